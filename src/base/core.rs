@@ -6,10 +6,11 @@
 use super::chance::{Chance, Draws};
 use super::cluster::Cluster;
 use super::conduct::Conduct;
-use super::cost::Cost;
 use super::describe::{Details, mutants_of};
+use super::milestone::Milestone;
 use super::monitor::Monitor;
 use super::setup::{Pace, TestSetup};
+use super::wire::Wire;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use std::fmt::{Debug, Display};
 use std::hash::Hash;
@@ -53,6 +54,16 @@ pub struct RequestId {
     pub serial: u64,
 }
 
+impl RequestId {
+    /// Keep-alive requests have the serial numbers above this one: see [`Core::keep_alive`].
+    pub const BACKGROUND: u64 = 1 << 52;
+
+    /// Whether the client has sent the request by itself, beside its operations.
+    pub const fn is_background(self) -> bool {
+        self.serial > RequestId::BACKGROUND
+    }
+}
+
 impl Display for RequestId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "c{}#{}", self.client, self.serial)
@@ -79,7 +90,8 @@ impl Display for RequestId {
 ///
 /// - Required: [`Core::Op`], [`Core::Reply`], [`Core::Memory`], [`Core::Stamp`], [`Core::WORKLOADS`],
 ///   [`Core::workload`], [`Core::stamp`], [`Core::judge`]
-/// - Optional: [`Core::RETRY_TO_ALL`], [`Core::asks`], [`Core::client_clock`], [`Core::result`]
+/// - Optional: [`Core::RETRY_TO_ALL`], [`Core::asks`], [`Core::client_clock`], [`Core::result`], [`Core::serves`],
+///   [`Core::keep_alive_every`], [`Core::keep_alive`], [`Core::kept_alive`]
 ///
 /// # Safety properties
 ///
@@ -88,7 +100,8 @@ impl Display for RequestId {
 ///
 /// # Membership and Byzantine faults
 ///
-/// - Optional: [`Core::membership`], [`Core::learner`], [`Core::removal`], [`Core::takes_in`], [`Core::CONDUCTS`]
+/// - Optional: [`Core::membership`], [`Core::learner`], [`Core::removal`], [`Core::takes_in`], [`Core::CONDUCTS`],
+///   [`Core::SCRIPT_CONDUCTS`]
 ///
 /// # Hunts
 ///
@@ -220,6 +233,29 @@ pub trait Core: Clone + Sized + 'static {
     /// and [`Core::stamp`] come next. Otherwise a reply has arrived, and [`Core::judge`] comes next.
     fn client_clock(_: &Self::Options, _: &mut Self::Memory, _now: Micros, _asks: bool) {}
 
+    /// Whether `node` takes requests like `op`. A client skips the nodes that do not.
+    fn serves(_: &Self::Options, _op: &Self::Op, _node: NodeId) -> bool {
+        true
+    }
+
+    /// How often a client calls [`Core::keep_alive`], from its first operation on. `None` for never.
+    fn keep_alive_every(_: &Self::Options) -> Option<Micros> {
+        None
+    }
+
+    /// The request with which a client renews what it holds, if it needs one now. `open` is the operation for whose
+    /// response it waits. The client sends the request once as `id`, and no history records it.
+    fn keep_alive(
+        _: &mut Self::Memory,
+        _id: RequestId,
+        _open: Option<&Self::Op>,
+    ) -> Option<Self::Op> {
+        None
+    }
+
+    /// A client receives a reply to its keep-alive request `id`.
+    fn kept_alive(_: &mut Self::Memory, _id: RequestId, _reply: &Self::Reply) {}
+
     /// The part of a reply that is the operation's result, as the client's history records it.
     fn result(reply: &Self::Reply) -> serde_json::Value {
         serde_json::to_value(reply).unwrap_or_default()
@@ -268,6 +304,10 @@ pub trait Core: Clone + Sized + 'static {
     /// Names of the ways in which a faulty node may misbehave, 32 at most: see [`Input::Conduct`].
     /// Empty for a protocol that tolerates only crashes.
     const CONDUCTS: &'static [&'static str] = &[];
+
+    /// All names that a script may give a faulty node, 32 at most: [`Core::CONDUCTS`], followed by names that only narrow
+    /// them, such as the nodes that it lies to. A hunt and the description use only [`Core::CONDUCTS`].
+    const SCRIPT_CONDUCTS: &'static [&'static str] = Self::CONDUCTS;
 
     // ---- Hunts ----
 
@@ -528,69 +568,4 @@ impl<C: Core> Effects<C> {
     pub fn ignore(&mut self, reason: &'static str) {
         self.list.push(Effect::Ignore(reason));
     }
-}
-
-/// A protocol's message. `Display` writes it in one line: the kind, then the fields that identify it, as in
-/// `AppendEntries term=3 prev=4/2 commit=3 entries=[5/3]`.
-pub trait Wire: Clone + Hash + Debug + Display + PartialEq + Serialize {
-    /// Names of the kinds, in the paper's words.
-    const KINDS: &'static [&'static str];
-
-    /// Which of [`Wire::KINDS`] this message is.
-    fn kind(&self) -> usize;
-
-    /// The message's name in a sentence. The default is its kind.
-    fn called(&self) -> String {
-        Self::KINDS[self.kind()].to_owned()
-    }
-
-    /// Whether this message responds to another.
-    fn is_reply(&self) -> bool;
-
-    /// The message's term, ballot round or view. The page colours messages by it.
-    fn epoch(&self) -> u64;
-
-    /// Whether the message only shows that its sender is alive. The page may hide such messages and their replies if
-    /// they have no effects.
-    fn is_heartbeat(&self) -> bool {
-        false
-    }
-
-    /// The cost of sending and checking the message.
-    fn cost(&self) -> Cost {
-        Cost::of(self)
-    }
-
-    /// A malformed message that no correct node sends, for tests of input validation.
-    fn garbage(rng: &mut Draws) -> Self;
-}
-
-/// A fact that a node reports, such as an election that it has won. The page shows facts, and monitors check them.
-pub trait Milestone: Clone + Hash + Debug + Serialize {
-    /// The kind of fact, as reports name it: `elected`, `committed`, ...
-    fn kind(&self) -> &'static str;
-
-    /// The importance of the fact for a person who watches the run.
-    fn class(&self) -> Class;
-
-    /// The fact as one sentence about `node`, without the full stop:
-    /// "Node 2 is elected leader of term 3".
-    fn sentence(&self, node: NodeId) -> String;
-}
-
-/// How a milestone is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
-#[serde(rename_all = "snake_case")]
-pub enum Class {
-    /// Only for the checkers; not in the trace.
-    Quiet,
-    /// A small step: in the trace and the list of events, without a mark on the timeline.
-    Step,
-    /// A node stands for leadership, wins it or loses it.
-    Leadership,
-    /// Something is decided: committed, chosen, granted.
-    Decision,
-    /// The cluster itself changes: members, snapshots.
-    Change,
 }

@@ -1,11 +1,12 @@
 //! Implements [`Core`] for any [`Protocol`], which is the simpler trait.
 
 use super::chance::Draws;
-use super::core::{Context, Core, Effect, Effects, Input, Judgement, NodeId, RequestId, Wire};
+use super::core::{Context, Core, Effect, Effects, Input, Judgement, NodeId, RequestId};
 use super::describe::{Details, Kinds};
 use super::monitor::{Monitor, Violation};
 use super::protocol::{CallId, Node, Properties, Protocol};
 use super::setup::{Pace, TestSetup};
+use super::wire::Wire;
 use super::words::plain_words;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};

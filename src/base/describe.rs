@@ -2,7 +2,8 @@
 //! help text. The derives build these tables from the types and their doc comments.
 
 use super::chance::Ratio;
-use super::core::{Class, NodeId};
+use super::core::NodeId;
+use super::milestone::Class;
 use serde::Serialize;
 use serde_json::Value;
 use synod_types::{InvalidValue, Micros};

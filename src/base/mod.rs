@@ -20,6 +20,7 @@ mod cost;
 mod describe;
 mod digest;
 pub mod explain;
+mod milestone;
 mod monitor;
 mod printable;
 mod protocol;
@@ -28,6 +29,7 @@ pub mod quorum;
 mod schema;
 mod seq;
 mod setup;
+mod wire;
 #[cfg_attr(not(feature = "hunt"), allow(unused))]
 pub(crate) mod wiring;
 
@@ -35,8 +37,7 @@ pub use chance::{Chance, Draws, Ratio};
 pub use cluster::{ClientState, Cluster, NodeState};
 pub use conduct::Conduct;
 pub use core::{
-    Class, Context, Core, Effect, Effects, Input, Judgement, Membership, Milestone, NodeId,
-    RequestId, Target, Wire,
+    Context, Core, Effect, Effects, Input, Judgement, Membership, NodeId, RequestId, Target,
 };
 pub use core_of::CoreOf;
 pub use cost::Cost;
@@ -45,12 +46,14 @@ pub use describe::{
 };
 pub use digest::Digest;
 pub use explain::Subject;
+pub use milestone::{Class, Milestone};
 pub use monitor::{Monitor, Violation};
 pub use protocol::{CallId, NoOptions, Node, OneRole, Properties, Protocol};
 pub use seq::Seq;
 pub use setup::{Hardships, Pace, TestSetup};
 #[doc(inline)]
 pub use synod_types::{ActionError, ClientId, Invalid, InvalidValue, Micros, ScenarioError};
+pub use wire::Wire;
 
 // Only the page, the derives and the built-in protocols need these.
 #[doc(hidden)]

@@ -3,11 +3,12 @@
 //! [`Core`](super::Core) from that.
 
 use super::chance::Draws;
-use super::core::{Effects, Milestone, NodeId, RequestId};
+use super::core::{Effects, NodeId, RequestId};
 use super::core_of::{Answer, CoreOf, Packet};
 use super::describe::{
     DescribeChoices, DescribeOptions, FactTable, Kinds, OptionTable, beyond_limits,
 };
+use super::milestone::Milestone;
 use super::monitor::Violation;
 use super::setup::Hardships;
 use serde::{Deserialize, Serialize, Serializer, de::DeserializeOwned};

@@ -33,9 +33,9 @@ macro_rules! list {
 list! {
     "paxos": crate::protocol::paxos::Designed, if "paxos";
     "raft": crate::protocol::raft::KvRaft, if "raft";
-    "pbft": crate::protocol::pbft::Pbft, if "pbft";
+    "pbft": crate::protocol::pbft::Designed, if "pbft";
     "kv": crate::protocol::kv::Kv, if "kv";
-    "locks": crate::protocol::locks::Locks, if "locks";
+    "locks": crate::protocol::locks::Designed, if "locks";
     "sequence": crate::protocol::sequence::Sequence, if "sequence";
     "commit": crate::base::CoreOf<crate::protocol::commit::TwoPhaseCommit>;
     "crdt": crate::base::CoreOf<crate::protocol::crdt::Crdt>;

@@ -22,7 +22,7 @@ pub const FORMAT_VERSION: u32 = 2;
 const FIRST_VERSION: u32 = 1;
 
 /// The most entries that a script may have.
-const SCRIPT_MAX: usize = 100_000;
+pub const SCRIPT_MAX: usize = 100_000;
 
 /// A scenario: protocol, cluster, options, seed, and a script of what is done to them.
 /// Everything that Synod shows is a function of it.
@@ -362,7 +362,6 @@ impl Document {
         if let Some(invalid) = beyond_limits(&settings, &described()) {
             return Err(invalid);
         }
-        within("clients.attempts", u64::from(self.clients.attempts), 1, u64::from(u32::MAX))?;
         within("script", self.script.len() as u64, 0, SCRIPT_MAX as u64)?;
         ordered("network.latency_ms", self.network.latency)?;
         ordered("clients.latency_ms", self.clients.latency)?;
@@ -433,6 +432,12 @@ fn read_script(
     }
     entries.sort_by_key(|(_, ScriptEntry(entry))| entry.at);
     Ok(entries.into_iter().unzip())
+}
+
+/// Reads script entries, and keeps their order.
+pub fn read_entries(objects: Vec<Map<String, Value>>) -> Result<Vec<Entry>, ScenarioError> {
+    let read = |(place, object)| Ok(read_entry(&format!("script[{place}]"), object)?);
+    objects.into_iter().enumerate().map(read).collect()
 }
 
 fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, InvalidValue> {

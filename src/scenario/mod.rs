@@ -40,7 +40,7 @@ pub use export::TraceExport;
 pub use facts::{ExpectFact, ExpectMilestone};
 pub use format::{FORMAT_VERSION, Network, Scenario, ScriptEntry};
 #[doc(hidden)]
-pub use format::{action_object, read_action};
+pub use format::{SCRIPT_MAX, action_object, read_action, read_entries};
 #[cfg(feature = "hunt")]
 pub use history::contradicts;
 #[cfg(feature = "hunt")]
@@ -54,6 +54,8 @@ pub use info::ProtocolInfo;
 pub use opened::{Opened, open, open_text};
 pub use registry::Registry;
 pub use report::{Availability, Latency, Report, Verdict};
+#[doc(hidden)]
+pub use report::{HistoryCheck, check_history, script_notes};
 pub use versions::EarlierDefault;
 
 /// The default limit of events and messages in a run: about 250 MB of trace.

@@ -95,6 +95,44 @@ pub struct Latency {
     pub max: Micros,
 }
 
+/// The part of a [`Report`] that judges the clients' history. It costs far less than the whole report.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct HistoryCheck {
+    /// See [`Report::linearizable`].
+    pub linearizable: Option<bool>,
+    /// See [`Report::blame`].
+    pub blame: Option<String>,
+    /// See [`Report::blamed`].
+    pub blamed: Option<usize>,
+    /// The history, if an operation is blamed; otherwise empty.
+    pub history: Vec<Operation>,
+    /// What could not be checked.
+    pub notes: Vec<String>,
+}
+
+impl HistoryCheck {
+    fn of(model: Option<&str>, history: &[Operation]) -> HistoryCheck {
+        let judged = model.and_then(|model| judge(model, history));
+        let is_undecided = judged.as_ref().is_some_and(|judged| judged.linearizable.is_none());
+        let notes = is_undecided.then(|| notes::UNDECIDED.to_owned()).into_iter().collect();
+        let HistoryVerdict { linearizable, blame, blamed } = judged.unwrap_or_default();
+        HistoryCheck { linearizable, blame, blamed, history: Vec::new(), notes }
+    }
+}
+
+/// Checks the clients' history up to the moment that `run` shows.
+pub fn check_history(run: &dyn Simulation) -> HistoryCheck {
+    let history = run.model().map_or_else(Vec::new, |_| run.history());
+    let check = HistoryCheck::of(run.model(), &history);
+    if check.blamed.is_some() { HistoryCheck { history, ..check } } else { check }
+}
+
+/// A note for each entry of the script that has been played without an effect.
+pub fn script_notes(run: &dyn Simulation) -> Vec<String> {
+    run.idle_entries().into_iter().map(notes::no_effect).collect()
+}
+
 impl Report {
     /// Reports on `run` up to the moment it shows.
     pub(super) fn of(run: &dyn Simulation) -> Report {
@@ -102,11 +140,9 @@ impl Report {
         let violations: Vec<_> =
             run.violations().into_iter().filter(|v| v.event < position).collect();
         let history = run.history();
-        let judged = run.model().and_then(|model| judge(model, &history));
-        let is_undecided = judged.as_ref().is_some_and(|judged| judged.linearizable.is_none());
-        let undecided = is_undecided.then(|| notes::UNDECIDED.to_owned());
-        let HistoryVerdict { linearizable, blame, blamed } = judged.unwrap_or_default();
-        let idle = run.idle_entries().into_iter().map(notes::no_effect);
+        let HistoryCheck { linearizable, blame, blamed, mut notes, .. } =
+            HistoryCheck::of(run.model(), &history);
+        notes.extend(script_notes(run));
         let broken = !violations.is_empty() || linearizable == Some(false);
         let ids = NodeId::first(run.nodes());
         Report {
@@ -123,7 +159,7 @@ impl Report {
             blamed,
             availability: Availability::of(&history),
             history,
-            notes: undecided.into_iter().chain(idle).collect(),
+            notes,
             final_nodes: ids.filter_map(|id| run.node(id)).collect(),
         }
     }

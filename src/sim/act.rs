@@ -4,7 +4,7 @@ use super::action::{Action, Pick};
 use super::agenda::Due;
 use super::client::Client;
 use super::forger::conducts;
-use super::in_flight::InFlight;
+use super::in_flight::{HOLD, InFlight};
 use super::network::{Conditions, Loss};
 use super::node::{Life, Slot, timer_name};
 use super::step::{Step, check_nodes};
@@ -39,6 +39,7 @@ impl<C: Core> World<C> {
             (None, None) => Place::World,
         };
         let event = self.event(trace, place, NONE, EventKind::Action(number, step.is_some()));
+        trace.note_action_event(number, event);
         if let Some(step) = step {
             self.perform(action, step, event, trace);
         }
@@ -139,6 +140,10 @@ impl<C: Core> World<C> {
             Resume { node } => self.resume(*node),
             Skew { .. } | PauseClient { .. } | ResumeClient { .. } | SkewClient { .. } => {
                 self.perform_on_time(action);
+            }
+            MendClient { client } if self.client_count() <= *client as usize => {
+                self.connect_client(*client);
+                trace.note_connection(self.mark.actions - 1);
             }
             Cut { .. }
             | Mend { .. }
@@ -302,6 +307,7 @@ impl<C: Core> World<C> {
         let held: Vec<(u32, NodeId, NodeId)> = self
             .flying
             .iter()
+            .filter(|(_, flying)| !flying.is_held)
             .filter_map(|(place, flying)| match trace.flights[flying.flight as usize].ends() {
                 (Peer::Node(from), Peer::Node(to)) if flying.due == Micros::NEVER => {
                     (!self.nodes[to.index()].inbox.contains(&place)).then_some((place, from, to))
@@ -331,6 +337,7 @@ impl<C: Core> World<C> {
         };
         if let Some(flying) = self.flying.at_mut(place) {
             flying.lost = None;
+            flying.is_held = false;
             flying.due = self.now;
         }
         self.forget_held(place);
@@ -380,10 +387,12 @@ impl<C: Core> World<C> {
             return;
         };
         let due = self.flying.at(place).map_or(Micros::NEVER, |flying| flying.due);
-        if due < Micros::NEVER {
-            self.send_on(place, due + by);
-        } else {
+        if due == Micros::NEVER {
             self.note_no_effect("the message waits, so it has no arrival time", trace);
+        } else if by != HOLD {
+            self.send_on(place, due + by);
+        } else if let Some(flying) = self.flying.at_mut(place) {
+            (flying.due, flying.is_held) = (Micros::NEVER, true);
         }
     }
 

@@ -1,6 +1,7 @@
 //! All actions that change a cluster from outside: from a script, a user, a hunt or a chapter of
 //! the course.
 
+use super::in_flight::HOLD;
 use crate::base::words::listed;
 use crate::base::{ClientId, Micros, NodeId, Ratio};
 use serde::{Deserialize, Serialize, Serializer};
@@ -150,7 +151,7 @@ pub enum Action {
     /// Copies a message that waits or is in flight. The copy waits too, or arrives after a latency
     /// of its own.
     Duplicate(Pick),
-    /// Makes a message arrive later.
+    /// Makes a message arrive later. A delay of 1000000000 ms holds it until it is delivered or dropped.
     Delay {
         /// The message.
         message: u32,
@@ -217,7 +218,7 @@ pub enum Action {
         /// The nodes that it can no longer reach; at least one.
         nodes: Vec<NodeId>,
     },
-    /// Mends all links of a client.
+    /// Mends all links of a client. A client that does not exist yet connects, and sends nothing on its own.
     MendClient {
         /// Which client.
         client: ClientId,
@@ -483,6 +484,7 @@ impl Action {
             Deliver(pick) => format!("Delivered by hand: {pick}"),
             Drop(pick) => format!("Dropped by hand: {pick}"),
             Duplicate(pick) => format!("Duplicated by hand: {pick}"),
+            Delay { message, by: HOLD } => format!("Message {message} is held"),
             Delay { message, by } => format!("Message {message} is delayed by {by} ms"),
             Request { node, client, op } => {
                 let who = client.map_or("A client".into(), |client| format!("Client {client}"));

@@ -13,6 +13,8 @@ pub(super) enum Due {
     Wake(NodeId),
     /// A client's pause or timeout ends, if it is still due at that moment.
     Client(ClientId),
+    /// A client renews what it holds.
+    KeepAlive(ClientId),
 }
 
 impl Due {
@@ -23,6 +25,7 @@ impl Due {
             Due::Flight(place) => place,
             Due::Wake(node) => 1 << Self::KIND_BITS | u32::from(node.0),
             Due::Client(client) => 2 << Self::KIND_BITS | client,
+            Due::KeepAlive(client) => 3 << Self::KIND_BITS | client,
         }
     }
 
@@ -31,7 +34,8 @@ impl Due {
         match code >> Self::KIND_BITS {
             0 => Due::Flight(number),
             1 => Due::Wake(NodeId(number as u16)),
-            _ => Due::Client(number),
+            2 => Due::Client(number),
+            _ => Due::KeepAlive(number),
         }
     }
 }

@@ -1,6 +1,11 @@
 //! Clients: they send requests, wait, follow redirections, retry with the same serial number after
 //! a timeout, and give up in the end.
 
+mod keep_alive;
+mod records;
+
+pub use records::{ClientSummary, OpenRequest, RequestRecord, RequestStatus};
+
 use super::agenda::Due;
 use super::clock::Clock;
 use super::in_flight::InFlight;
@@ -37,9 +42,13 @@ pub(super) struct Client<C: Core> {
     asking: Option<PendingRequest<C>>,
     /// Created by a script or a user: it sends no requests on its own.
     scripted: bool,
+    /// An action has connected it before its first request, as a user does.
+    is_own: bool,
+    ended: records::EndedRequests,
     clock: Clock,
     /// The messages that arrived during the client's pause, as slab indexes. `None` unless it is paused.
     paused: Option<Vec<u32>>,
+    keep_alive: keep_alive::KeepAlive,
 }
 
 #[derive(Clone, Debug)]
@@ -55,6 +64,8 @@ struct PendingRequest<C: Core> {
     backing_off: bool,
     /// The event in which the client last sent it on its own.
     sent_by: u32,
+    /// The event in which the client first sent it.
+    began: u32,
 }
 
 impl<C: Core> Client<C> {
@@ -70,8 +81,11 @@ impl<C: Core> Client<C> {
             favourite: None,
             asking: None,
             scripted,
+            is_own: false,
+            ended: records::EndedRequests::default(),
             clock: Clock::TRUE,
             paused: None,
+            keep_alive: keep_alive::KeepAlive::default(),
         }
     }
 }
@@ -132,7 +146,19 @@ impl<C: Core> World<C> {
         if client.paused.is_some() {
             return Some(format!("client {number}, which is paused"));
         }
-        client.asking.as_ref().map(|_| format!("client {number}, which still waits for a response"))
+        let open = client.asking.as_ref().filter(|_| !self.interrupts(client));
+        open.map(|_| format!("client {number}, which still waits for a response"))
+    }
+
+    /// Whether a client gives up its open request for a new one.
+    fn interrupts(&self, client: &Client<C>) -> bool {
+        client.is_own || self.setup.clients.attempts == 0
+    }
+
+    /// Creates a client before its first request.
+    pub(super) fn connect_client(&mut self, number: ClientId) {
+        self.add_clients_up_to(number);
+        self.clients[number as usize].is_own = true;
     }
 
     /// A client sends `op`. `cause` is the event that made it do so.
@@ -146,7 +172,17 @@ impl<C: Core> World<C> {
     ) {
         let number = client.unwrap_or_else(|| self.idle_scripted_client(|_| true));
         self.add_clients_up_to(number);
+        if let Some(open) = self.clients[number as usize].asking.as_ref() {
+            self.end_request(number, cause, EventKind::GiveUp(open.request), trace);
+        }
         self.ask(number, node, op, cause, trace);
+    }
+
+    /// The first node from `first` on that takes `op`.
+    fn server_from(&self, first: NodeId, op: &C::Op) -> NodeId {
+        let count = self.nodes.len();
+        let mut nodes = (0..count).map(|k| NodeId(((first.index() + k) % count) as u16));
+        nodes.find(|node| C::serves(&self.setup.options, op, *node)).unwrap_or(first)
     }
 
     /// An administrator sends `op`, through a client that can reach every node.
@@ -192,6 +228,8 @@ impl<C: Core> World<C> {
         };
         let target = first.or(client.favourite).unwrap_or(any);
         let stamp = C::stamp(&self.setup.options, &client.memory, id, &op);
+        let target = self.server_from(target, &op);
+        self.start_keep_alive(number);
         if self.watches(trace) {
             self.monitor.asked(id, &op, &stamp);
         }
@@ -208,6 +246,7 @@ impl<C: Core> World<C> {
             replies: Vec::new(),
             backing_off: false,
             sent_by: event,
+            began: event,
         });
         if all {
             self.send_request_to_all(number, event, trace);
@@ -249,19 +288,19 @@ impl<C: Core> World<C> {
             asking.attempt += 1;
             asking.replies.clear();
         }
-        if asking.attempt > attempts || asking.hops > attempts.saturating_mul(HOPS_PER_ATTEMPT) {
+        let hops_max = attempts.saturating_mul(HOPS_PER_ATTEMPT);
+        if attempts > 0 && (asking.attempt > attempts || asking.hops > hops_max) {
             let request = asking.request;
             client.favourite = None;
-            client.asking = None;
-            self.event(trace, place, cause, EventKind::GiveUp(request));
+            self.end_request(number, cause, EventKind::GiveUp(request), trace);
             return self.client_goes_on(number);
         }
         let nodes = self.nodes.len() as u16;
-        asking.target = NodeId((asking.target.0 + 1) % nodes);
-        let (request, target) = (asking.request, asking.target);
+        let (request, next) = (asking.request, NodeId((asking.target.0 + 1) % nodes));
+        let target = self.server_from(next, &trace.requests[request as usize].op);
         let event = self.event(trace, place, cause, EventKind::Retry(request));
         if let Some(asking) = &mut self.clients[number as usize].asking {
-            asking.sent_by = event;
+            (asking.sent_by, asking.target) = (event, target);
         }
         if C::RETRY_TO_ALL {
             self.send_request_to_all(number, event, trace);
@@ -410,26 +449,28 @@ impl<C: Core> World<C> {
         let Reply { id, node: from, reply, .. } = trace.replies[reply_number as usize].clone();
         let (nodes, setup) = (self.nodes.len(), Arc::clone(&self.setup));
         self.read_client_clock(number, false);
+        if id.is_background() {
+            self.hear_keep_alive(from, id, &reply);
+            return trace.explain(cause);
+        }
         let client = &mut self.clients[number as usize];
         let Some(asking) = client.asking.as_mut().filter(|asking| asking.id == id) else {
             return;
         };
         asking.replies.push((from, reply));
-        let place = Place::Client(number as u16);
         let memory = &mut client.memory;
         match C::judge(&setup.options, memory, id, &asking.replies, nodes) {
             Judgement::Wait => {}
             Judgement::Done => {
                 client.favourite = Some(from);
-                client.asking = None;
-                let event = self.event(trace, place, cause, EventKind::Answer(reply_number));
+                let event = self.end_request(number, cause, EventKind::Answer(reply_number), trace);
                 self.judge_answer(id, reply_number, event, trace);
                 trace.explain(event);
                 self.client_goes_on(number);
             }
             Judgement::Refused(_) => {
-                client.asking = None;
-                let event = self.event(trace, place, cause, EventKind::Refused(reply_number));
+                let event =
+                    self.end_request(number, cause, EventKind::Refused(reply_number), trace);
                 trace.explain(event);
                 self.client_goes_on(number);
             }

@@ -1,6 +1,7 @@
 //! A run as the page sees it, without the protocol's types: frames, details and records.
 
 use super::action::{Action, Entry};
+use super::client::{ClientSummary, RequestRecord};
 use super::forger::conducts;
 use super::in_flight::InFlight;
 use super::json::{exact, to_value};
@@ -10,13 +11,15 @@ use super::node::timer_name;
 use super::node::{Life, Slot};
 use super::run::{OverBudget, Run};
 use super::simulation::{
-    Counts, IdleEntry, MarkCode, MessageDetail, MessageFate, MilestoneRecord, NodeDetail,
-    Operation, PeerRecord, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
+    Counts, IdleEntry, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,
+    PeerRecord, Progress, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
 };
-use super::trace::{Body, Event, EventKind, Flight, NONE, Peer, Place};
+use super::step::Step;
+use super::trace::{Body, EventKind, Flight, NONE, Peer, Place};
 use super::traffic::Traffic;
 use crate::base::{
-    ActionError, Class, Context, Core, Effects, Micros, Milestone, Monitor, NodeId, Wire,
+    ActionError, ClientId, Context, Core, Effects, Micros, Milestone, Monitor, NodeId, RequestId,
+    Wire,
 };
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -96,6 +99,33 @@ impl<C: Core> Simulation for Run<C> {
     }
     fn cluster_facts(&self, query: &Value) -> Value {
         exact(C::cluster_facts(&self.world.cluster(), query))
+    }
+    fn replace_script(&mut self, from: usize, entries: Vec<Entry>) -> Result<(), ActionError> {
+        Ok(Run::replace_script(self, from, entries)?)
+    }
+    fn event_of_entry(&self, entry: usize) -> Option<u32> {
+        self.trace.action_events.get(entry).copied()
+    }
+    fn sentence(&self, action: &Action) -> String {
+        let op = Step::<C>::parse(action).ok().and_then(|step| step.op);
+        let words =
+            |json: &Value| op.as_ref().map_or_else(|| json.to_string(), ToString::to_string);
+        action.sentence(self.world.nodes.len(), &words)
+    }
+    fn progress(&self) -> Progress {
+        let (played, responses, mark) =
+            (self.world.script_done, self.world.responses, self.world.mark);
+        let used = mark.events.saturating_add(mark.flights);
+        Progress { played, responses, used, budget: self.budget }
+    }
+    fn client_summaries(&self) -> Vec<ClientSummary> {
+        self.world.client_summaries(&self.trace)
+    }
+    fn last_requests(&self, client: ClientId) -> Vec<RequestRecord> {
+        self.world.request_records(client, &self.trace)
+    }
+    fn copy(&self) -> Option<Box<dyn Simulation>> {
+        Some(Box::new(self.clone()))
     }
 
     fn frame(&self, out: &mut Vec<f64>) {
@@ -310,6 +340,7 @@ impl<C: Core> Simulation for Run<C> {
                 _ => {}
             }
         }
+        history.retain(|operation| operation.id <= RequestId::BACKGROUND);
         history
     }
 
@@ -391,10 +422,13 @@ impl<C: Core> Run<C> {
             Body::Reply(_) => (-2.0, 0.0),
         };
         let waits = flying.due == Micros::NEVER;
+        let loss = self.world.loss_now(flying, flight.ends()).filter(|_| !waits);
         let flags = u8::from(is_reply(flight))
             + 2 * u8::from(flying.lost.is_some())
             + 4 * u8::from(flight.copy)
-            + 8 * u8::from(waits);
+            + 8 * u8::from(waits)
+            + 16 * u8::from(loss == Some(Loss::Cut))
+            + 32 * u8::from(loss == Some(Loss::Down));
         let due = if waits { -1.0 } else { flying.due.as_ms() };
         [
             f64::from(flying.flight),
@@ -421,20 +455,6 @@ impl<C: Core> Run<C> {
             .filter(|id| self.trace.events[*id as usize].cause == event)
             .take(64)
             .collect()
-    }
-
-    pub(super) fn mark_of(&self, event: &Event<C::Timer>) -> Option<MarkCode> {
-        match event.kind {
-            EventKind::Milestone(number) => match self.trace.milestones[number as usize].class() {
-                Class::Leadership => Some(MarkCode::Leadership),
-                Class::Decision => Some(MarkCode::Decision),
-                Class::Change => Some(MarkCode::Change),
-                Class::Quiet | Class::Step => None,
-            },
-            EventKind::Action(number, true) => mark_of_action(&self.trace.actions[number as usize]),
-            EventKind::Violation(_) => Some(MarkCode::Violation),
-            _ => None,
-        }
     }
 
     fn describe_event(&self, id: u32) -> TraceEvent {
@@ -484,8 +504,10 @@ impl<C: Core> Run<C> {
             EventKind::Action(number, done) => {
                 let mut action = to_value(&self.trace.actions[number as usize]);
                 let fields = action.as_object_mut().and_then(|it| it.values_mut().next());
-                if let (Some(Value::Object(fields)), false) = (fields, done) {
-                    fields.insert("no_effect".to_owned(), Value::Bool(true));
+                let is_new = self.trace.is_connection(number);
+                let flag = if done { is_new.then_some("is_new") } else { Some("no_effect") };
+                if let (Some(Value::Object(fields)), Some(flag)) = (fields, flag) {
+                    fields.insert(flag.to_owned(), Value::Bool(true));
                 }
                 action
             }
@@ -521,37 +543,5 @@ fn is_reply<C: Core>(flight: &Flight<C>) -> bool {
         Body::Message(message) => message.is_reply(),
         Body::Request(_) => false,
         Body::Reply(_) => true,
-    }
-}
-
-fn mark_of_action(action: &Action) -> Option<MarkCode> {
-    use Action::*;
-    match action {
-        Crash { .. } | DiskLoss { .. } => Some(MarkCode::Crash),
-        Restart { .. } => Some(MarkCode::Restart),
-        Pause { .. }
-        | PauseClient { .. }
-        | Skew { .. }
-        | SkewClient { .. }
-        | Cut { .. }
-        | CutClient { .. }
-        | Isolate { .. }
-        | Partition { .. }
-        | Link { .. }
-        | Drop(_)
-        | Garbage { .. }
-        | Conduct { .. } => Some(MarkCode::Fault),
-        Resume { .. } | ResumeClient { .. } | Mend { .. } | MendClient { .. } | Heal {} => {
-            Some(MarkCode::Mend)
-        }
-        Request { .. } => Some(MarkCode::Request),
-        Join {} | JoinLearner | Leave { .. } | Remove { .. } => Some(MarkCode::Change),
-        Manual { .. }
-        | Deliver(_)
-        | Duplicate(_)
-        | Delay { .. }
-        | Timeout { .. }
-        | Bandwidth { .. }
-        | Reseed { .. } => None,
     }
 }

@@ -51,7 +51,7 @@ impl Explanations {
     pub fn cut(&mut self, events: u32) {
         self.events = self.events.min(events);
         self.rules.truncate(self.rules.partition_point(|(event, _)| *event < events));
-        self.notes.retain(|(event, _), _| *event < events);
+        self.notes.split_off(&(events, ""));
         self.subjects.retain(|event, _| *event < events);
     }
 

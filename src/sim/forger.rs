@@ -10,7 +10,7 @@ const OF_ANY: &[&str] = &["impersonate"];
 
 /// The ways in which nodes of a protocol can misbehave.
 pub(super) const fn conducts<C: Core>() -> &'static [&'static str] {
-    if C::CONDUCTS.is_empty() { OF_ANY } else { C::CONDUCTS }
+    if C::CONDUCTS.is_empty() { OF_ANY } else { C::SCRIPT_CONDUCTS }
 }
 
 impl<C: Core> World<C> {

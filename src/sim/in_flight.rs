@@ -3,6 +3,9 @@
 use super::network::Loss;
 use crate::base::Micros;
 
+/// A delay of this length holds a message: the longest time that a scenario can name.
+pub(super) const HOLD: Micros = Micros::from_ms(1_000_000_000);
+
 /// A message in flight. The trace has its content, sender and receiver.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct InFlight {
@@ -14,12 +17,14 @@ pub(super) struct InFlight {
     pub lost: Option<Loss>,
     /// It has reached its receiver, which was paused at that time.
     pub arrived: bool,
+    /// An action holds it, so the end of manual delivery does not release it.
+    pub is_held: bool,
 }
 
 impl InFlight {
     /// Adds a message that is sent.
     pub(super) fn new(flight: u32, due: Micros, lost: Option<Loss>) -> InFlight {
-        InFlight { flight, due, lost, arrived: false }
+        InFlight { flight, due, lost, arrived: false, is_held: false }
     }
 }
 

@@ -9,6 +9,13 @@ const COUNT_MAX: usize = 96;
 /// The largest number of bytes that all keyframes may take together.
 const WEIGHT_MAX: usize = 64 << 20;
 
+/// The least number of events between a bookmark and the copy before it.
+pub(super) const BOOKMARK_SPACING: u32 = 256;
+
+/// The largest number of bookmarks, and of bytes that they may take together.
+const BOOKMARKS_MAX: usize = 24;
+const BOOKMARKS_WEIGHT_MAX: usize = 32 << 20;
+
 /// Keyframes in order of the run. When there are too many or they become too large, every second
 /// one is removed, except the first, and the distance between them doubles.
 #[derive(Clone)]
@@ -16,11 +23,13 @@ pub(super) struct Keyframes<W> {
     /// The number of events so far, the world at that moment, and its size in bytes.
     frames: Vec<(u32, W, usize)>,
     spacing: u32,
+    /// More copies, near the places that a user has seen last. The oldest comes first.
+    bookmarks: Vec<(u32, W, usize)>,
 }
 
 impl<W> Default for Keyframes<W> {
     fn default() -> Keyframes<W> {
-        Keyframes { frames: Vec::new(), spacing: SPACING }
+        Keyframes { frames: Vec::new(), spacing: SPACING, bookmarks: Vec::new() }
     }
 }
 
@@ -34,9 +43,23 @@ impl<W: Clone> Keyframes<W> {
     pub(super) fn offer(&mut self, events: u32, world: &W, weight: impl Fn(&W) -> usize) {
         let weight = weight(world);
         self.frames.push((events, world.clone(), weight));
-        while self.frames.len() > 2 && (self.frames.len() > COUNT_MAX || self.weight() > WEIGHT_MAX)
+        while self.frames.len() > 2
+            && (self.frames.len() > COUNT_MAX || weight_of(&self.frames) > WEIGHT_MAX)
         {
             self.thin();
+        }
+    }
+
+    /// Adds a bookmark, unless a copy lies shortly before it.
+    pub(super) fn bookmark(&mut self, events: u32, world: &W, weight: impl Fn(&W) -> usize) {
+        if self.before(events).is_some_and(|(at, _)| events - at < BOOKMARK_SPACING) {
+            return;
+        }
+        self.bookmarks.push((events, world.clone(), weight(world)));
+        while self.bookmarks.len() > BOOKMARKS_MAX
+            || weight_of(&self.bookmarks) > BOOKMARKS_WEIGHT_MAX
+        {
+            self.bookmarks.remove(0);
         }
     }
 
@@ -49,10 +72,12 @@ impl<W: Clone> Keyframes<W> {
         self.spacing = self.spacing.saturating_mul(2);
     }
 
-    /// The latest keyframe at which at most `events` events had happened.
+    /// The latest keyframe or bookmark at which at most `events` events had happened.
     pub(super) fn before(&self, events: u32) -> Option<(u32, &W)> {
         let after = self.frames.partition_point(|(at, ..)| *at <= events);
-        self.frames[..after].last().map(|(at, world, _)| (*at, world))
+        let bookmarks = self.bookmarks.iter().filter(|(at, ..)| *at <= events);
+        let latest = bookmarks.chain(self.frames[..after].last()).max_by_key(|(at, ..)| *at);
+        latest.map(|(at, world, _)| (*at, world))
     }
 
     pub(super) fn first(&self) -> Option<&W> {
@@ -62,11 +87,16 @@ impl<W: Clone> Keyframes<W> {
     /// Removes the keyframes after `events` events.
     pub(super) fn cut(&mut self, events: u32) {
         self.frames.retain(|(at, ..)| *at <= events);
+        self.bookmarks.retain(|(at, ..)| *at <= events);
     }
 
     pub(super) fn weight(&self) -> usize {
-        self.frames.iter().map(|(.., weight)| weight).sum()
+        weight_of(&self.frames) + weight_of(&self.bookmarks)
     }
+}
+
+fn weight_of<W>(copies: &[(u32, W, usize)]) -> usize {
+    copies.iter().map(|(.., weight)| weight).sum()
 }
 
 #[cfg(test)]

@@ -25,6 +25,9 @@ pub struct EventExplanation {
     /// The response that ends the request, in words.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub response: Option<String>,
+    /// The index of an action in the script.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub entry: Option<u32>,
 }
 
 /// The request that a message between a client and a node belongs to.
@@ -60,6 +63,7 @@ impl<C: Core> Trace<C> {
                 explanation.request = Some(reply.id);
                 explanation.response = Some(reply.reply.to_string());
             }
+            EventKind::Action(number, _) => explanation.entry = Some(number),
             EventKind::Violation(_) => explanation.subject = Some(explanations.subject_of(id)),
             _ => {}
         }

@@ -14,6 +14,7 @@ mod idle;
 mod in_flight;
 mod json;
 mod keyframes;
+mod marks;
 mod meaning;
 mod network;
 mod node;
@@ -35,7 +36,7 @@ mod world;
 pub use crate::base::ActionError;
 pub use act::NODES_MAX;
 pub use action::{Action, Entry, Pick};
-pub use client::CLIENTS_MAX;
+pub use client::{CLIENTS_MAX, ClientSummary, OpenRequest, RequestRecord, RequestStatus};
 pub use clock::DRIFT_PPM_MAX;
 pub use meaning::{EventExplanation, MessageRequest};
 pub use network::{Conditions, Loss};
@@ -46,7 +47,7 @@ pub use setup::{Clients, Setup};
 pub use simulation::MarkCode;
 pub use simulation::{
     Counts, IdleEntry, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,
-    PeerRecord, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
+    PeerRecord, Progress, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
 };
 pub use step::{BANDWIDTH_MAX, SEED_MAX};
 pub(crate) use step::{Step, check_nodes};

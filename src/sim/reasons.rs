@@ -3,8 +3,8 @@
 use super::action::Action;
 use super::network::Loss;
 use super::run::Run;
-use super::trace::{Event, EventKind, Flight, Peer, Place};
-use crate::base::{Core, NodeId};
+use super::trace::{EventKind, Flight, Peer};
+use crate::base::Core;
 
 impl<C: Core> Run<C> {
     /// The action that caused the loss of a message: it crashed the receiver, cut the link, set its
@@ -66,29 +66,18 @@ impl<C: Core> Run<C> {
         flight: &Flight<C>,
     ) -> impl Iterator<Item = (u32, &Action)> {
         let (from, to) = flight.ends();
-        let there = move |event: &Event<C::Timer>| match (event.kind, event.place()) {
-            (EventKind::Boot, Place::Node(node)) => {
-                let end = Peer::Node(NodeId(node));
-                !(self.is_join(event.cause) && (end == from || end == to))
-            }
-            _ => true,
+        let trace = &self.trace;
+        // A new node starts in the event after its action.
+        let starts_end = move |id: u32| {
+            let boot = trace.events.get(id as usize + 1).filter(|_| id + 1 < until);
+            boot.is_some_and(|boot| [from, to].contains(&boot.spot.into()))
         };
-        let events = &self.trace.events[..self.trace.events.len().min(until as usize)];
-        events.iter().enumerate().rev().take_while(move |(_, event)| there(event)).filter_map(
-            |(id, event)| match event.kind {
-                EventKind::Action(number, true) => {
-                    Some((id as u32, &self.trace.actions[number as usize]))
-                }
-                _ => None,
-            },
-        )
-    }
-
-    fn is_join(&self, id: u32) -> bool {
-        match self.trace.events.get(id as usize).map(|event| event.kind) {
-            Some(EventKind::Action(number, _)) => self.trace.actions[number as usize].starts_node(),
-            _ => false,
-        }
+        let before = &trace.action_events[..trace.action_events.partition_point(|id| *id < until)];
+        let done = before.iter().rev().filter_map(|id| match trace.events[*id as usize].kind {
+            EventKind::Action(number, true) => Some((*id, &trace.actions[number as usize])),
+            _ => None,
+        });
+        done.take_while(move |(id, action)| !(action.starts_node() && starts_end(*id)))
     }
 }
 

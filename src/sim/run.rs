@@ -1,16 +1,17 @@
 //! A run: the world at one moment, the trace of all that was simulated, the script, and keyframes.
 //! To go back, a run replays from the nearest keyframe.
 
+use super::act::NODES_MAX;
 use super::action::{Action, Entry};
-use super::keyframes::Keyframes;
+use super::keyframes::{BOOKMARK_SPACING, Keyframes};
 use super::script::Script;
 use super::setup::Setup;
 use super::spacetime::Overview;
-use super::step::Step;
+use super::step::{Step, check_nodes};
 use super::trace::Trace;
 use super::world::World;
 use crate::base::explain::Recording;
-use crate::base::{ActionError, Core, Micros};
+use crate::base::{ActionError, Core, InvalidValue, Micros};
 use std::fmt;
 use std::sync::Arc;
 
@@ -44,7 +45,9 @@ pub struct Run<C: Core> {
     keyframes: Keyframes<World<C>>,
     /// How far time has been simulated.
     end: Micros,
-    budget: u32,
+    pub(super) budget: u32,
+    /// Whether the next step that has an event leaves a bookmark.
+    wants_bookmark: bool,
     /// Increases whenever something other than time changes.
     pub(super) version: u64,
     pub(super) overview: Overview,
@@ -72,6 +75,7 @@ impl<C: Core> Run<C> {
             keyframes,
             end: Micros::ZERO,
             budget,
+            wants_bookmark: false,
             version: 0,
             overview: Overview::default(),
         }
@@ -136,8 +140,8 @@ impl<C: Core> Run<C> {
 
     /// Carries out the next entry of the script or the agenda.
     fn proceed(&mut self) {
-        let events = self.world.mark.events;
-        let is_unexplained = self.trace.explanations.as_ref().is_some_and(|it| it.events <= events);
+        let before = self.world.mark.events;
+        let is_unexplained = self.trace.explanations.as_ref().is_some_and(|it| it.events <= before);
         let _recording = is_unexplained.then(Recording::start);
         self.world.begins_step = true;
         if self.script_is_next() {
@@ -153,9 +157,22 @@ impl<C: Core> Run<C> {
         if let Some(explanations) = &mut self.trace.explanations {
             explanations.events = explanations.events.max(events);
         }
+        // A copy must be the earliest world with its number of events.
+        if events == before {
+            return;
+        }
         if self.keyframes.wants(events) {
             self.keyframes.offer(events, &self.world, World::weight);
         }
+        if self.wants_bookmark {
+            self.wants_bookmark = false;
+            self.keyframes.bookmark(events, &self.world, World::weight);
+        }
+    }
+
+    /// Makes it cheap to return to the next step. Only a run that explains itself has a user who may want that.
+    fn ask_for_bookmark(&mut self) {
+        self.wants_bookmark = self.trace.explanations.is_some();
     }
 
     fn check_budget(&self) -> Result<(), OverBudget> {
@@ -177,6 +194,7 @@ impl<C: Core> Run<C> {
     /// When the budget is used up. The run then stays at the time that it reached.
     pub fn advance(&mut self, to: Micros) -> Result<(), OverBudget> {
         let before = self.world.mark.events;
+        self.ask_for_bookmark();
         while self.next_event_at() <= to {
             if let Err(over) = self.check_budget() {
                 self.touch();
@@ -199,6 +217,7 @@ impl<C: Core> Run<C> {
     /// When the budget is used up.
     pub fn step(&mut self) -> Result<bool, OverBudget> {
         let before = self.world.mark.events;
+        self.ask_for_bookmark();
         while self.world.mark.events == before {
             if self.next_event_at() == Micros::NEVER {
                 return Ok(false);
@@ -257,13 +276,19 @@ impl<C: Core> Run<C> {
     }
 
     /// Restores the latest keyframe with at most `events` events, if that saves replaying or if the
-    /// run goes `back`.
+    /// run goes `back`. Then replays until shortly before `events`, and leaves a bookmark there.
     fn go_to_keyframe(&mut self, events: u32, back: bool) {
         if let Some((at, world)) = self.keyframes.before(events)
             && (back || at > self.world.mark.events)
         {
             self.world = world.clone();
         }
+        while self.world.mark.events.saturating_add(BOOKMARK_SPACING) < events
+            && self.next_event_at() < Micros::NEVER
+        {
+            self.proceed();
+        }
+        self.ask_for_bookmark();
     }
 
     /// Carries out `action` at this moment and adds it to the script. If the run has a recorded
@@ -280,6 +305,7 @@ impl<C: Core> Run<C> {
         let agenda = &self.world.agenda;
         let after = if agenda.has_begun(at) { agenda.taken() } else { 0 };
         self.script.insert(self.world.script_done, Entry { at, after, action }, step);
+        self.ask_for_bookmark();
         self.proceed();
         self.touch();
         Ok(cut)
@@ -290,13 +316,76 @@ impl<C: Core> Run<C> {
         let events = self.world.mark.events;
         let cut = (events as usize) < self.trace.events.len();
         if cut {
-            self.trace.cut(&self.world.mark);
-            self.overview.cut(events);
-            self.keyframes.cut(events);
+            self.cut_trace();
             self.script.split_off(self.world.script_done);
-            self.end = self.world.now;
         }
         cut
+    }
+
+    /// Removes all that is recorded after this moment.
+    fn cut_trace(&mut self) {
+        self.trace.cut(&self.world.mark);
+        self.overview.cut(self.world.mark.events);
+        self.keyframes.cut(self.world.mark.events);
+        self.end = self.world.now;
+    }
+
+    /// See [`Simulation::replace_script`](super::Simulation::replace_script).
+    pub(super) fn replace_script(
+        &mut self,
+        from: usize,
+        entries: Vec<Entry>,
+    ) -> Result<(), InvalidValue> {
+        let steps = self.parse_from(from, &entries)?;
+        let changed = [self.script().get(from), entries.first()];
+        let earliest = changed.into_iter().flatten().map(|entry| entry.at).min();
+        if let Some(earliest) = earliest.filter(|earliest| *earliest <= self.end()) {
+            self.forget_from(earliest);
+        }
+        self.script.split_off(from);
+        for (index, (entry, step)) in (from..).zip(entries.into_iter().zip(steps)) {
+            self.script.insert(index, entry, step);
+        }
+        self.touch();
+        Ok(())
+    }
+
+    /// Parses entries that are to follow the first `from` entries of the script.
+    fn parse_from(&self, from: usize, entries: &[Entry]) -> Result<Vec<Step<C>>, InvalidValue> {
+        let Some(kept) = self.script().get(..from) else {
+            let expected = format!("at most {}", self.script().len());
+            return Err(InvalidValue::new("from", from.to_string(), expected));
+        };
+        let joins = kept.iter().filter(|entry| entry.action.starts_node()).count();
+        let mut nodes = self.world.setup.members.len() + joins;
+        let mut last = kept.last().map_or(Micros::ZERO, |entry| entry.at);
+        let mut parse = |Entry { at, action, .. }: &Entry| {
+            if *at < last {
+                let expected = format!("{last} or later");
+                return Err(InvalidValue::new("at_ms", at.to_string(), expected));
+            }
+            last = *at;
+            nodes = NODES_MAX.min(nodes + usize::from(action.starts_node()));
+            let step = Step::parse(action)?;
+            check_nodes(action, step.newcomer(), nodes).map(|()| step)
+        };
+        let named =
+            |(place, entry)| parse(entry).map_err(|it| it.under(&format!("script[{place}]")));
+        entries.iter().enumerate().map(named).collect()
+    }
+
+    /// Removes the recorded events from the time `earliest` on. The run goes back if it has reached that time.
+    fn forget_from(&mut self, earliest: Micros) {
+        let stays = (self.world.now < earliest).then(|| self.world.clone());
+        let kept = self.trace.events.partition_point(|event| event.at < earliest) as u32;
+        self.go_to_keyframe(kept.max(self.founding_events()), stays.is_none());
+        while self.next_event_at() < earliest {
+            self.proceed();
+        }
+        self.cut_trace();
+        if let Some(world) = stays {
+            self.world = world;
+        }
     }
 
     /// Takes the rest of the script out, and returns it.

@@ -24,8 +24,7 @@ pub struct Clients {
     #[serde(rename = "timeout_ms")]
     pub timeout: Micros,
     /// How often a client sends a request before it gives up. The operation may still take effect
-    /// afterwards.
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(range(min = 1)))]
+    /// afterwards. With 0 it gives up only for its next request.
     pub attempts: u32,
     /// Least and greatest latency between clients and nodes, in milliseconds.
     #[serde(rename = "latency_ms")]

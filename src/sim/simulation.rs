@@ -1,10 +1,11 @@
 //! A run without the types of its protocol, and the plain records that it returns.
 
 use super::action::{Action, Entry};
+use super::client::{ClientSummary, RequestRecord};
 use super::meaning::{EventExplanation, MessageRequest};
 use super::run::OverBudget;
 use super::traffic::Traffic;
-use crate::base::{ActionError, Class, ClientId, Micros, NodeId};
+use crate::base::{ActionError, Class, ClientId, InvalidValue, Micros, NodeId};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
@@ -134,6 +135,53 @@ pub trait Simulation {
     fn cluster_facts(&self, _query: &Value) -> Value {
         Value::Null
     }
+
+    /// Replaces the entries of the script from index `from` on. The run is then the same as if it had begun with the new
+    /// script. It forgets the events from the time of the first changed entry on, and goes back if it had reached them.
+    ///
+    /// # Errors
+    /// When an entry is invalid or out of order; nothing has changed then.
+    fn replace_script(&mut self, _from: usize, _entries: Vec<Entry>) -> Result<(), ActionError> {
+        Err(InvalidValue::new("script", "a fixed script", "one that can change").into())
+    }
+    /// The event of a script entry, if it is recorded.
+    fn event_of_entry(&self, _entry: usize) -> Option<u32> {
+        None
+    }
+    /// An action as a sentence, with its operation in the protocol's words.
+    fn sentence(&self, action: &Action) -> String {
+        action.sentence(self.nodes(), &Value::to_string)
+    }
+    /// How far the run has come, and how much of its budget it has used.
+    fn progress(&self) -> Progress {
+        Progress::default()
+    }
+    /// All clients at this moment.
+    fn client_summaries(&self) -> Vec<ClientSummary> {
+        Vec::new()
+    }
+    /// A client's last eight requests up to this moment, oldest first.
+    fn last_requests(&self, _client: ClientId) -> Vec<RequestRecord> {
+        Vec::new()
+    }
+    /// An independent copy of the run at the same moment, if it can be copied.
+    fn copy(&self) -> Option<Box<dyn Simulation>> {
+        None
+    }
+}
+
+/// How far a run has come at one moment.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Progress {
+    /// How many entries of the script have been played.
+    pub played: usize,
+    /// How many requests have ended with a response.
+    pub responses: u32,
+    /// How many events and messages there have been.
+    pub used: u32,
+    /// The largest number of events and messages.
+    pub budget: u32,
 }
 
 /// An entry of the script that has had no effect.
@@ -283,7 +331,7 @@ pub struct TraceEvent {
     /// The event that led to it.
     pub cause: Option<u32>,
     /// What happened: boot, deliver, lose, fire, request, retry, answer, refused, give_up,
-    /// milestone, ignore, action or violation.
+    /// keep_alive, milestone, ignore, action or violation.
     pub kind: String,
     /// The message's kind, the timer, the milestone's kind, the action or the invariant.
     pub name: String,

@@ -236,6 +236,10 @@ pub struct Trace<C: Core> {
     pub reasons: Vec<&'static str>,
     /// The numbers of the actions that had no effect, in order, each with the reason.
     pub(super) no_effect: Vec<(u32, String)>,
+    /// The event of each action.
+    pub(super) action_events: Vec<u32>,
+    /// The numbers of the actions that have connected a new client, in order.
+    connections: Vec<u32>,
     /// What the protocol has explained, if the run records that.
     pub(super) explanations: Option<Box<Explanations>>,
 }
@@ -252,6 +256,8 @@ impl<C: Core> Default for Trace<C> {
             actions: Vec::new(),
             reasons: Vec::new(),
             no_effect: Vec::new(),
+            action_events: Vec::new(),
+            connections: Vec::new(),
             explanations: None,
         }
     }
@@ -313,6 +319,23 @@ impl<C: Core> Trace<C> {
         }
     }
 
+    /// Records the event of an action, unless a replay finds it recorded.
+    pub(super) fn note_action_event(&mut self, mut action: u32, event: u32) {
+        record(&mut self.action_events, &mut action, || event);
+    }
+
+    /// Records that an action has connected a new client, unless a replay finds it recorded.
+    pub(super) fn note_connection(&mut self, action: u32) {
+        if self.connections.last().is_none_or(|last| *last < action) {
+            self.connections.push(action);
+        }
+    }
+
+    /// Whether an action has connected a new client.
+    pub(super) fn is_connection(&self, action: u32) -> bool {
+        self.connections.binary_search(&action).is_ok()
+    }
+
     /// Attaches all pending rules and notes to `event`, if the run records explanations.
     #[inline]
     pub(super) fn explain(&mut self, event: u32) {
@@ -340,21 +363,22 @@ impl<C: Core> Trace<C> {
 
     /// Removes everything after `mark`.
     pub(super) fn cut(&mut self, mark: &Mark) {
-        self.events.truncate(mark.events as usize);
+        for event in self.events.drain(mark.events as usize..) {
+            if let EventKind::Deliver(flight) | EventKind::Lose(flight, _) = event.kind {
+                self.flights[flight as usize].ended = NONE;
+            }
+        }
         self.flights.truncate(mark.flights as usize);
         self.requests.truncate(mark.requests as usize);
         self.replies.truncate(mark.replies as usize);
         self.milestones.truncate(mark.milestones as usize);
         self.violations.truncate(mark.violations as usize);
         self.actions.truncate(mark.actions as usize);
+        self.action_events.truncate(mark.actions as usize);
+        self.connections.retain(|action| *action < mark.actions);
         self.no_effect.retain(|(action, _)| *action < mark.actions);
         if let Some(explanations) = &mut self.explanations {
             explanations.cut(mark.events);
-        }
-        for flight in &mut self.flights {
-            if flight.ended != NONE && flight.ended >= mark.events {
-                flight.ended = NONE;
-            }
         }
     }
 

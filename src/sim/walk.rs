@@ -409,6 +409,9 @@ impl<C: Core> Walk for Run<C> {
                 return None;
             }
             let request = &self.trace.requests[number as usize];
+            if request.id.is_background() {
+                return None;
+            }
             let sent = self.trace.flights.iter().filter(|it| it.sent_by == id);
             let mut nodes = sent.filter_map(|flight| match flight.to() {
                 Peer::Node(node) => Some(node),

@@ -90,6 +90,9 @@ impl<C: Core> Run<C> {
     /// The action of a script entry as a sentence. Actions have the same numbers in trace and script.
     pub(super) fn entry_words(&self, number: u32) -> String {
         let action = &self.script.entries()[number as usize].action;
+        if let (true, Some(client)) = (self.trace.is_connection(number), action.client()) {
+            return format!("Client {client} connects");
+        }
         action.sentence(self.world.nodes.len(), &|op| self.op_words(number, op))
     }
 
@@ -104,6 +107,10 @@ impl<C: Core> Run<C> {
         let trace = &self.trace;
         let op = |number: u32| trace.requests[number as usize].op.to_string();
         match kind {
+            EventKind::Request(number) if trace.requests[number as usize].id.is_background() => {
+                let op = op(number);
+                ("keep_alive", op.clone(), format!("{who} sends a keep-alive request: {op}"))
+            }
             EventKind::Request(number) => {
                 let op = op(number);
                 ("request", op.clone(), format!("{who} requests {op}"))

@@ -30,6 +30,8 @@ pub(super) struct World<C: Core> {
     pub mark: Mark,
     /// How many entries of the script have been carried out.
     pub script_done: usize,
+    /// How many requests have ended with a response.
+    pub responses: u32,
     /// Whether the next event is the first of a step.
     pub begins_step: bool,
     /// Reused for each input; empty between them.
@@ -52,6 +54,7 @@ impl<C: Core> World<C> {
             monitor: C::Invariants::default(),
             mark: Mark::default(),
             script_done: 0,
+            responses: 0,
             begins_step: true,
             effects: Effects::default(),
             found: Vec::new(),
@@ -111,6 +114,7 @@ impl<C: Core> World<C> {
             }
             Due::Wake(node) => self.wake(node, trace),
             Due::Client(client) => self.client_alarm(client, trace),
+            Due::KeepAlive(client) => self.keep_alive(client, trace),
         }
         self.agenda.finish();
         true
@@ -285,32 +289,43 @@ impl<C: Core> World<C> {
         place
     }
 
+    /// Why a message would be lost if it arrived at this moment.
+    #[inline]
+    pub(super) fn loss_now(&self, flying: &InFlight, ends: (Peer, Peer)) -> Option<Loss> {
+        if flying.lost.is_some() {
+            return flying.lost;
+        }
+        // A message that has waited at its receiver has left the link already.
+        if !flying.arrived && self.network.is_cut_between(ends) {
+            return Some(Loss::Cut);
+        }
+        let Peer::Node(to) = ends.1 else {
+            return None;
+        };
+        match self.nodes.get(to.index()) {
+            None => Some(Loss::Nobody),
+            Some(slot) => (!slot.is_up()).then_some(Loss::Down),
+        }
+    }
+
     /// A message arrives, is lost, or begins to wait for a paused node.
     pub(super) fn arrive(&mut self, place: u32, trace: &mut Trace<C>) {
-        let Some(flying) = self.flying.at_mut(place) else {
+        let Some(flying) = self.flying.at(place) else {
             return;
         };
-        let flight = &trace.flights[flying.flight as usize];
-        let mut lost = flying.lost;
-        // A message that has waited at its receiver has left the link already.
-        if lost.is_none() && !flying.arrived && self.network.is_cut_between(flight.ends()) {
-            lost = Some(Loss::Cut);
-        }
-        if let (None, Peer::Node(to)) = (lost, flight.to()) {
-            match self.nodes.get_mut(to.index()) {
-                None => lost = Some(Loss::Nobody),
-                Some(slot) if !slot.is_up() => lost = Some(Loss::Down),
-                Some(slot) if slot.paused => {
-                    slot.inbox.push(place);
-                    (flying.due, flying.arrived) = (Micros::NEVER, true);
-                    return;
-                }
-                Some(_) => {}
+        let record = &trace.flights[flying.flight as usize];
+        let lost = self.loss_now(flying, record.ends());
+        let (flight, sent_by) = (flying.flight, record.sent_by);
+        let inbox = match record.to() {
+            _ if lost.is_some() => None,
+            Peer::Node(to) => {
+                let slot = &mut self.nodes[to.index()];
+                slot.paused.then_some(&mut slot.inbox)
             }
-        }
-        let (flight, sent_by, to) = (flying.flight, flight.sent_by, flight.to());
-        if let (None, Peer::Client(client)) = (lost, to)
-            && let Some(inbox) = self.clients.get_mut(client as usize).and_then(Client::inbox)
+            Peer::Client(client) => self.clients.get_mut(client as usize).and_then(Client::inbox),
+        };
+        if let Some(inbox) = inbox
+            && let Some(flying) = self.flying.at_mut(place)
         {
             inbox.push(place);
             (flying.due, flying.arrived) = (Micros::NEVER, true);

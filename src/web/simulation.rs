@@ -1,6 +1,7 @@
 //! A run, as the page walks it.
 
 mod export;
+mod play;
 
 use super::error::thrown;
 use super::runs::{JsReport, open_scenario};

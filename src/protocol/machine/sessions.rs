@@ -101,7 +101,8 @@ impl<M: StateMachine> Replicated<M> {
         op: &M::Op,
         once: bool,
     ) -> Outcome<M::Output> {
-        let has_session = id != INTERNAL;
+        // A keep-alive request may run twice, and does not replace the client's operation.
+        let has_session = id != INTERNAL && !id.is_background();
         let place = self.place(id.client);
         if let (true, Ok(place)) = (once && has_session, place)
             && let Some(outcome) = self.sessions[place].outcome_of_retry(id.serial)

@@ -91,6 +91,7 @@ impl Core for Designed {
     const TIMERS: &'static [Timer] = Pbft::TIMERS;
     const WORKLOADS: &'static [&'static str] = Pbft::WORKLOADS;
     const CONDUCTS: &'static [&'static str] = Pbft::CONDUCTS;
+    const SCRIPT_CONDUCTS: &'static [&'static str] = &SCRIPT_NAMES;
     const RETRY_TO_ALL: bool = Pbft::RETRY_TO_ALL;
 
     fn read_options(mut json: Value) -> Result<DesignedOptions, InvalidValue> {
