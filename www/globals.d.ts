@@ -38,6 +38,7 @@ type SequenceView = import("./pkg/types").SequenceView;
 type RunPage = import("./run/page/page.js").RunPage;
 type Panel = import("./run/page/page.js").Panel;
 type Player = import("./run/player.js").Player;
+type Play = import("./run/play/types").Play;
 type Branch = import("./run/branches.js").Branch;
 type Route = import("./run/links/route.js").Route;
 type Pen = import("./lib/svg-pen.js").Pen;

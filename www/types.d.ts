@@ -27,6 +27,8 @@ export type TraceEvent = import("./pkg/types").TraceEvent & {
   request?: RequestId;
   /** The response that ends a request, in words. */
   response?: string;
+  /** The index of an action in the script. */
+  entry?: number;
 };
 
 export type RequestId = { client: number; serial: number };
@@ -99,8 +101,11 @@ export type MessageDetail = Omit<import("./pkg/types").MessageDetail, "body" | "
 /** A run. All protocols' modules have this interface. */
 export type Simulation = Omit<
   import("./pkg/raft").Simulation,
-  "node" | "message" | "trace" | "violations"
+  "node" | "message" | "trace" | "violations" | "clients" | "requests" | "copy"
 > & {
+  clients: () => import("./run/play/types").ClientSummary[];
+  requests: (client: number) => import("./run/play/types").RequestRecord[];
+  copy: () => Simulation;
   violations: () => Violation[];
   node: (id: number) => NodeDetail;
   message: (id: number) => MessageDetail;
@@ -199,6 +204,10 @@ export interface Description {
 export interface OwnView {
   /** The pictures, by name. The first one that a run offers is its default. */
   pictures: Record<string, Picture>;
+  /** Roles and quorums for the space-time diagram. */
+  timeline?: import("./run/stage/spacetime-story.js").TimelineView;
+  /** What the system offers in free play. */
+  play?: import("./run/play/types").Play;
   /** Says what a message is and what it carries. The default is the label of its kind. */
   label?: (message: MessageDetail, moment: Moment) => MessageLabel | undefined;
   /** Puts a sentence of the trace into the words of a picture with this focus. */
@@ -219,6 +228,8 @@ export interface OwnView {
     node?: number | null;
     /** The node that `watch` is about. The inspector shows it after a crash or a violation. */
     watched?: number | null;
+    /** What the picture should show and outline. The default outline is `node`. */
+    mark?: import("./run/picture/types").Mark;
     /** Whether the headline describes routine work. */
     calm?: boolean;
     /** The kind of a recurring step. Playback stops only for the first few steps of each kind. */

@@ -1,7 +1,7 @@
 // Finds the time of the next notable event, so that playback can skip idle time. It advances a second simulation a
 // little in each frame, so the displayed run does not reveal its future.
 
-import { simulate } from "../wasm/simulator.js";
+import { RunCopy } from "./copy.js";
 
 /** How far to look ahead, and the size of each step, in virtual milliseconds. */
 const LOOKAHEAD_MS = 1500;
@@ -18,29 +18,19 @@ const COUNT = 2 ** 24;
 const TIMER = 4;
 
 export class Ahead {
-  constructor() {
-    /** The second simulation. `key` identifies the run that it copies. @type {Simulation | null} */
-    this.sim = null;
-    this.key = "";
+  /** @param {Player} player */
+  constructor(player) {
+    this.player = player;
+    this.copy = new RunCopy(player);
     /** The known idle interval: nothing happens between `from` and `next`. */
     this.from = this.next = 0;
   }
 
-  /**
-   * Returns the idle time from now on, in virtual milliseconds, or 0 if it is not known yet.
-   * @param {Player} player
-   */
-  idle(player) {
-    const { now, info, histories, scenario, goesOn, until } = player;
-    const key = `${histories} ${scenario.script?.length}`;
-    if (key !== this.key) {
-      this.sim?.free();
-      this.sim = simulate(info.name, scenario);
-      this.key = key;
-      this.from = this.next = 0;
-    }
-    const { sim } = this;
-    if (!sim) return 0;
+  /** Returns the idle time from now on, in virtual milliseconds, or 0 if it is not known yet. */
+  idle() {
+    const { now, goesOn, until } = this.player;
+    if (this.copy.sync() !== Infinity) this.from = this.next = 0;
+    const sim = this.copy.simulation;
     const end = goesOn ? Infinity : until;
     const started = performance.now();
     while (

@@ -17,6 +17,11 @@
  * @property {number} end_ms how far it has run
  * @property {number | null} parent
  * @property {boolean} touched whether the user has changed this run
+ * @property {import("./script.js").Origin[]} [origins] who has made each entry of the script; by default the scenario
+ * @property {boolean} [keepsScript] whether the scenario's script goes on after an action of the user
+ * @property {import("./script.js").Stopped} [stopped] what that script had left when an action stopped it
+ * @property {boolean} [isOwn] whether it is the user's own cluster
+ * @property {import("./play/types").Plan} [plan] its traffic and random faults
  */
 
 /**

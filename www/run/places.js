@@ -22,6 +22,12 @@ export function simulateAt(protocol, scenario, at_ms, position) {
   }
 }
 
+/** Seeks to a place, also if more events follow at its time. @param {Simulation} sim @param {import("./player.js").Place} place */
+export function seekExactly(sim, { position, now }) {
+  sim.seek_ms(now);
+  if (sim.position !== position && position > 0) sim.seek_event(position - 1);
+}
+
 /**
  * Seeks to the exact event of a link. Returns whether the event happens at the link's time. If it does not, this build
  * runs the scenario differently.

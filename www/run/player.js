@@ -1,24 +1,22 @@
-// Controls a run: time, speed, branches and the user's actions. It draws nothing. Other files read its fields, and
-// change them only through its methods.
+// Controls a run: time, speed and the user's actions. It draws nothing. Other files read its fields, and change them
+// only through its methods.
 
 import { Ahead } from "./ahead.js";
-import { Findings } from "./findings.js";
-import { Frame } from "./stage/frame.js";
-import { freeName, isWorkedOn, without } from "./branches.js";
 import { LONG_WAIT_MS } from "./clients.js";
-import { actionWords } from "../lib/format.js";
-import { simulateAt } from "./places.js";
-import { withSimulation, simulate, errorKind } from "../wasm/simulator.js";
+import { Edits } from "./edits.js";
+import { LoadedRun } from "./loaded-run.js";
+import { seekExactly, simulateAt } from "./places.js";
+import { restoreSnapshot, snapshotOf } from "./play/snapshot.js";
+import { simulate } from "../wasm/simulator.js";
 
+/** @typedef {import("./loaded-run.js").Listener} Listener */
 /** A moment of a run. Several events can have the same time. @typedef {{ position: number, now: number }} Place */
 
 /**
- * The player's callbacks.
- * @typedef {object} Listener
- * @property {() => void} onChange the page must redraw
- * @property {() => void} onJump the player has jumped to another time or run
- * @property {(kind: "budget" | "panic" | "refused", error: unknown) => void} onTrouble
- * @property {(name: string) => void} onForgotten there were too many branches, so the player deleted this one
+ * @typedef {object} Opening
+ * @property {boolean} [keep] always keep the current run as a branch
+ * @property {number} [ahead_ms] first simulate up to this time, to find future marks
+ * @property {Partial<Branch>} [fields] of the new branch
  */
 
 export const SPEED_MIN = 1 / 1000;
@@ -27,7 +25,6 @@ export const SPEED_MAX = 10;
 const FRAME_MS_MAX = 50;
 /** The playback duration of a run that was simulated in advance, in real milliseconds. */
 const AHEAD_PLAYS_MS = 15_000;
-const BRANCHES_MAX = 24;
 /**
  * At `speed` or slower, playback skips idle time that would take more than `max_ms` of real time. It resumes `lead_ms`
  * before the next event.
@@ -39,14 +36,10 @@ export const SAME_MS = 0.0005;
 const JUDGE_SHARE = 1 / 40;
 const JUDGE_MS = 250;
 
-export class Player {
+export class Player extends LoadedRun {
   /** @param {ProtocolInfo} info @param {Listener} listener */
   constructor(info, listener) {
-    this.info = info;
-    this.listener = listener;
-    this.frameReader = new Frame(info.glance, info.roles, info.conducts);
-    /** @type {Simulation | null} */
-    this.sim = null;
+    super(info, listener);
     this.playing = false;
     this.speed = 1 / 30;
     /** The speed for runs that do not set their own. */
@@ -56,12 +49,6 @@ export class Player {
     this.lastTick = 0;
     /** The remaining pause for reading a headline, in real milliseconds. */
     this.held = 0;
-    /** Increases with each change that a panel may have to draw. */
-    this.version = 0;
-    /** @type {Branch[]} */
-    this.branches = [];
-    this.current = 0;
-    this.nextBranch = 0;
     /** The scenario's end time, and whether the user has continued past it. */
     this.until = Infinity;
     this.goesOn = false;
@@ -70,48 +57,18 @@ export class Player {
     /** The factor on the speed that `hurry` has set, and the factor of the last frame. */
     this.haste = this.fastForward = 1;
     /**
-     * The user's last action, its time, and the positions before and after it.
-     * @type {{ action: Action, now: number, before: number, position: number } | null}
+     * The user's last gesture with its main action, its time, and the positions before and after it.
+     * @type {{ action: Action, actions?: Action[], now: number, before: number, position: number } | null}
      */
     this.acted = null;
-    this.ahead = new Ahead();
+    this.edits = new Edits(this);
+    this.ahead = new Ahead(this);
     /** The length and the end time of the last skipped interval. */
     this.skipped = { ms: 0, to: -1 };
     /** How many events have been shown. */
     this.shownTo = 0;
-    /** The simulator's error message after a panic, or "". */
-    this.dead = "";
-    this.findings = new Findings();
     /** The earliest real time for the next check of the clients' history. */
     this.judgeAt = 0;
-  }
-
-  /** Clears everything that was derived from the recorded events, after they have changed. */
-  forgetMarks() {
-    this.findings = new Findings();
-    this.judgeAt = 0;
-  }
-
-  get histories() {
-    return this.findings.histories;
-  }
-  get marks() {
-    return this.findings.marks;
-  }
-  get violations() {
-    return this.findings.violations;
-  }
-  get historyViolation() {
-    return this.findings.historyViolation;
-  }
-  get linear() {
-    return this.findings.linear;
-  }
-  get waiting() {
-    return this.findings.waiting;
-  }
-  get notes() {
-    return this.findings.notes;
   }
 
   /** Whether playback is at the scenario's end, and the user has not continued past it. */
@@ -125,74 +82,44 @@ export class Player {
     return first !== null && this.now - first.at_ms < SAME_MS;
   }
 
-  /** @returns {Simulation} */
-  get simulation() {
-    if (!this.sim) throw new Error("no run is loaded");
-    return this.sim;
-  }
-  get now() {
-    return this.simulation.now_ms;
-  }
-  get end() {
-    return this.simulation.end_ms;
-  }
-  get position() {
-    return this.simulation.position;
-  }
-  /** @returns {Place} */
-  get place() {
-    return { position: this.position, now: this.now };
-  }
-  get length() {
-    return this.simulation.length;
-  }
-  get branch() {
-    return /** @type {Branch} */ (this.branches.find((b) => b.id === this.current));
-  }
-  /** The run's scenario, including the user's actions. */
-  get scenario() {
-    return this.branch.scenario;
-  }
-
-  /** The scenario and the current position, for a link. */
-  get moment() {
-    const { scenario, position, now: now_ms } = this;
-    return { scenario, position, now_ms };
-  }
-
-  /** Whether the user has changed the current run. */
-  get touched() {
-    return this.branch.touched;
-  }
-
   /**
    * Loads a scenario. If the scenario is invalid, throws and keeps the current run. Other branches remain. The current
    * run remains as a branch if the user has changed it or a related branch.
    * @param {Scenario} scenario
-   * @param {{ at_ms?: number, position?: number, keep?: boolean, ahead_ms?: number }} [how] `keep`: always keep the
-   *   current run; `ahead_ms`: first simulate up to this time, to find future marks
+   * @param {{ at_ms?: number, position?: number } & Opening} [how]
    * @returns {{ exact: boolean }} whether the requested event happens at the requested time
    */
-  load(scenario, { at_ms = 0, position, keep = false, ahead_ms = 0 } = {}) {
+  load(scenario, { at_ms = 0, position, ...how } = {}) {
     const { sim: next, exact } = this.attempt(() => simulateAt(this.info.name, scenario, at_ms, position));
-    if (this.sim) {
-      this.remember();
-      if (!keep && !isWorkedOn(this.branches, this.current))
-        this.branches = without(this.branches, this.current);
-    }
-    this.open(next, ahead_ms);
+    this.replace(next, how);
     return { exact };
   }
 
-  /** Makes a simulation the current run, as a new branch. @param {Simulation} next @param {number} [ahead_ms] as for `load` */
-  open(next, ahead_ms = 0) {
+  /** Like `load`, for a simulation. @param {Simulation} next @param {Opening} how */
+  replace(next, { keep = false, ahead_ms = 0, fields }) {
+    if (this.sim) this.leave(keep);
+    this.open(next, ahead_ms, fields);
+  }
+
+  /** Makes a simulation the current run, as a new branch. @param {Simulation} next @param {number} [ahead_ms] @param {Partial<Branch>} [fields] as for `load` */
+  open(next, ahead_ms = 0, fields = {}) {
     const full = next.scenario();
     const name = full.title || "First run";
-    this.begin({ name, scenario: full, fork_ms: 0, end_ms: next.end_ms, parent: null, touched: false });
+    this.begin({
+      name,
+      scenario: full,
+      fork_ms: 0,
+      end_ms: next.end_ms,
+      parent: null,
+      touched: false,
+      ...fields,
+    });
+    this.edits.clear();
     this.put(next);
     if (ahead_ms > 0) this.lookAhead(ahead_ms);
     this.speed = ahead_ms > 0 ? clampSpeed(ahead_ms / AHEAD_PLAYS_MS) : this.usual;
-    this.until = full.until_ms && full.until_ms > this.now ? full.until_ms : Infinity;
+    const { until_ms = 0 } = full;
+    this.until = until_ms > this.now && !this.isOwn && !this.touched ? until_ms : Infinity;
     this.changed();
   }
 
@@ -209,38 +136,36 @@ export class Player {
     this.jumped();
   }
 
-  /** Restores the branches that were saved before a reload. @param {Branch[]} kept */
-  adopt(kept) {
-    this.branches = kept;
-    this.nextBranch = Math.max(-1, ...kept.map((branch) => branch.id)) + 1;
-  }
-
   /** @param {Simulation} next */
   put(next) {
-    if (this.sim && !this.dead) this.sim.free();
-    this.sim = next;
-    next.onUpdate?.((corrected) => {
-      if (corrected) this.forgetMarks();
-      this.changed();
-    });
-    this.dead = "";
+    this.setSimulation(next);
     this.acted = null;
-    this.shownTo = 0;
-    this.forgetMarks();
+    this.shownTo = this.judgeAt = 0;
     this.jumped();
   }
 
   /** Frees the run. */
   close() {
     this.pause();
-    this.sim?.free();
-    this.sim = null;
+    this.ahead.copy.free();
+    this.setSimulation(null);
   }
 
-  /** Restores the user's changes in a run that has come from elsewhere. @param {boolean} touched @param {Player["acted"]} [acted] */
-  restoreChanges(touched, acted = null) {
-    this.branch.touched = touched;
+  /** Restores the user's changes in a run that has come from elsewhere. @param {boolean} touched @param {Player["acted"]} [acted] @param {Branch["origins"]} [origins] */
+  restoreChanges(touched, acted = null, origins = this.branch.origins) {
+    Object.assign(this.branch, { touched, origins });
+    if (touched) this.endAt(Infinity);
     this.acted = acted;
+  }
+
+  /** The current run and place, as data that JSON can hold. */
+  snapshot() {
+    return snapshotOf(this);
+  }
+
+  /** Makes a snapshot the current run, and keeps the old one as a branch. Throws if it is damaged. @param {unknown} snapshot */
+  restore(snapshot) {
+    restoreSnapshot(this, snapshot, true);
   }
 
   /** From now on, playback skips idle time and stops at a violation. */
@@ -282,6 +207,7 @@ export class Player {
     this.changed();
   }
 
+  /** @override */
   pause() {
     this.playing = false;
     this.held = 0;
@@ -336,7 +262,7 @@ export class Player {
     const { position, speed } = this;
     const rest = Math.max(0, Math.min(stop_ms, this.goesOn ? Infinity : this.until) - this.now);
     this.guard(() => {
-      const idle = !this.narrates || speed > IDLE.speed ? 0 : this.ahead.idle(this);
+      const idle = !this.narrates || speed > IDLE.speed ? 0 : this.ahead.idle();
       const over = idle > IDLE.max_ms * speed ? Math.min(idle - IDLE.lead_ms * speed, rest) : 0;
       this.simulation.advance_ms(over || Math.min(ms, rest));
       if (over > 0) this.skipped = { ms: over, to: this.now };
@@ -355,10 +281,11 @@ export class Player {
     this.pause();
   }
 
-  /** @returns {Frame} */
+  /** @returns {import("./stage/frame.js").Frame} */
   frame() {
     if (this.dead) return this.frameReader;
     const seen = this.frameReader.version;
+    this.planAhead();
     this.guard(() =>
       this.frameReader.read((this.numbers = this.simulation.frame(this.numbers)), this.scenario.script),
     );
@@ -382,6 +309,7 @@ export class Player {
 
   /** Advances by one step. Returns whether there was a step before the scenario's end, or undefined after an error. */
   step() {
+    this.planAhead();
     const moved = this.guard(() => this.simulation.step());
     return moved && (this.goesOn || this.now <= this.until);
   }
@@ -395,16 +323,15 @@ export class Player {
 
   /** @param {number} ms */
   seek(ms) {
+    this.planAhead(ms);
     this.guard(() => this.simulation.seek_ms(Math.max(0, ms)));
     this.jumped();
   }
 
   /** Seeks to an exact moment. Playback goes on if it plays. @param {Place} place */
-  seekPlace({ position, now }) {
-    this.guard(() => {
-      this.simulation.seek_ms(now);
-      if (this.position !== position && position > 0) this.simulation.seek_event(position - 1);
-    });
+  seekPlace(place) {
+    this.planAhead(place.now);
+    this.guard(() => seekExactly(this.simulation, place));
     this.jumped();
   }
 
@@ -415,31 +342,83 @@ export class Player {
     this.jumped();
   }
 
+  /** Makes sure that traffic and random faults are in the script for some time after `ms`. @param {number} [ms] */
+  planAhead(ms) {
+    if (this.branch.plan) this.guard(() => this.edits.planAhead(ms ?? this.now));
+  }
+
   /**
-   * Applies an action at the current time. If that discards later events, the old run remains as a branch. Throws if
-   * the action is invalid.
+   * Applies an action at the current time. The scenario's script stops, unless `keepScript` is on. If the user has seen
+   * later events, the old run remains as a branch. Throws if the action is invalid.
    * @param {Action} action
-   * @returns {{ cut: boolean }}
+   * @returns {{ cut: boolean }} whether the old run remains as a branch
    */
   apply(action) {
-    const sim = this.simulation;
-    const [now, end, before] = [sim.now_ms, sim.end_ms, sim.position];
-    const old = this.scenario;
-    const isCut = this.attempt(() => sim.apply(action));
-    // Keep the old future only if the user has seen some of it.
-    const cut = isCut && this.shownTo > sim.position;
-    this.shownTo = 0;
-    if (isCut) this.forgetMarks();
-    if (cut) {
-      this.branch.end_ms = end;
-      const name = `${actionWords(action)} at ${now.toFixed(0)} ms`;
-      this.begin({ name, scenario: old, fork_ms: now, end_ms: now, parent: this.current, touched: true });
-    }
-    this.branch.scenario = sim.scenario();
-    this.branch.touched = true;
-    this.acted = { action, now, before, position: sim.position };
-    this.changed();
-    return { cut };
+    return { cut: this.edits.make({ actions: [action] }).cut };
+  }
+
+  /**
+   * Like `apply`, for one gesture: all of its actions happen or none, and one undo takes them back. It first connects
+   * the clients that they name, if those do not exist.
+   * @param {Action | Action[]} gesture
+   */
+  act(gesture) {
+    const actions = [gesture].flat();
+    if (actions.length === 0) return { cut: false };
+    let { length: count } = this.clients;
+    const connected = actions.flatMap((action) => {
+      const client = ("client" in action ? action.client : null) ?? -1;
+      if (client < count) return [action];
+      count = client + 1;
+      return action.do === "mend_client"
+        ? [action]
+        : [/** @type {Action} */ ({ do: "mend_client", client }), action];
+    });
+    return { cut: this.edits.make({ actions: connected }).cut };
+  }
+
+  /** Connects a new client, and returns its number. */
+  addClient() {
+    const client = this.freeClient;
+    this.act({ do: "mend_client", client });
+    return client;
+  }
+
+  /** Lets the scenario's script go on from where it has stopped, or stops it. @param {boolean} isOn */
+  keepScript(isOn) {
+    if (isOn !== Boolean(this.branch.keepsScript)) this.edits.make({ keepsScript: isOn });
+  }
+
+  /**
+   * Plays the script again under other settings, up to the current time. Throws if they are invalid.
+   * @param {import("./play/types").RunSettings} settings
+   * @returns {{ leftOut: number }} how many entries name a node or a message that the new run does not have
+   */
+  replayWith(settings) {
+    return { leftOut: this.edits.make({ settings }).leftOut };
+  }
+
+  /** The changes that `undo` and `redo` would take back and make; null if there is none. */
+  get undoChange() {
+    return this.sim && !this.dead ? this.edits.last : null;
+  }
+  get redoChange() {
+    return this.edits.undone.at(-1)?.change ?? null;
+  }
+  get canUndo() {
+    return this.undoChange !== null;
+  }
+  get canRedo() {
+    return this.redoChange !== null;
+  }
+
+  /** Takes back the last change, and pauses at its place. */
+  undo() {
+    if (this.canUndo) this.edits.undo();
+  }
+
+  redo() {
+    this.edits.redo();
   }
 
   /** Switches to a branch, at the current time or at the branch's end if that is earlier. @param {number} id */
@@ -454,59 +433,11 @@ export class Player {
       sim.seek_ms(Math.min(now, branch.end_ms));
       return sim;
     });
-    this.current = id;
+    this.select(id);
+    this.edits.clear();
     this.until = Infinity;
     this.put(next);
     this.shownTo = this.length;
-  }
-
-  /**
-   * Runs a branch to its end in a separate simulation, and passes that simulation to a function.
-   * @template T
-   * @param {number} id
-   * @param {(sim: Simulation) => T} look
-   */
-  atEnd(id, look) {
-    const { scenario, end_ms } = this.branches.find((branch) => branch.id === id) ?? this.branch;
-    return this.attempt(() =>
-      withSimulation(this.info.name, scenario, (sim) => {
-        sim.advance_ms(end_ms);
-        return look(sim);
-      }),
-    );
-  }
-
-  /** @param {number} id */
-  forget(id) {
-    if (id === this.current) return;
-    this.branches = without(this.branches, id);
-    this.changed();
-  }
-
-  /**
-   * Adds a branch and makes it current. If there are too many, deletes the oldest and notifies the listener.
-   * @param {Omit<Branch, "id">} branch
-   */
-  begin(branch) {
-    this.current = this.nextBranch++;
-    this.branches.push({ ...branch, id: this.current, name: freeName(this.branches, branch.name) });
-    while (this.branches.length > BRANCHES_MAX) {
-      const oldest = this.branches.find((b) => b.id !== this.current);
-      if (!oldest) return;
-      this.forget(oldest.id);
-      this.listener.onForgotten(oldest.name);
-    }
-  }
-
-  /** Records in the current branch how far it has run. */
-  remember() {
-    if (!this.dead) this.branch.end_ms = Math.max(this.branch.end_ms, this.end);
-  }
-
-  readMarks() {
-    if (this.dead || this.length === this.findings.marked) return;
-    if (this.length < this.findings.marked) this.forgetMarks();
-    this.guard(() => this.findings.readMarks(this.simulation));
   }
 
   /** Checks the clients' history so far for linearizability. During playback, it does so only now and then. @param {number} realNow */
@@ -514,10 +445,10 @@ export class Player {
     if (this.dead || this.historyViolation || this.position <= this.findings.judgedTo) return;
     if (this.playing && realNow < this.judgeAt) return;
     const started = performance.now();
-    const report = this.guard(() => this.simulation.report());
-    if (!report) return;
+    const isNew = this.guard(() => this.findings.judge(this.simulation));
+    if (isNew === undefined) return;
     this.judgeAt = realNow + Math.max(JUDGE_MS, (performance.now() - started) / JUDGE_SHARE);
-    if (this.findings.readReport(this.simulation, report)) this.version++;
+    if (isNew) this.version++;
     const [first] = this.violations;
     if (this.narrates && this.playing && first === this.findings.historyViolation)
       this.seekEvent(first.event);
@@ -543,12 +474,6 @@ export class Player {
     return this.waiting.some(({ call_ms }) => call_ms >= last.at_ms);
   }
 
-  /** Requests a redraw. */
-  changed() {
-    this.version++;
-    this.listener.onChange();
-  }
-
   jumped() {
     if (!this.dead) {
       if (this.now < this.until) this.goesOn = false;
@@ -556,39 +481,6 @@ export class Player {
     }
     this.changed();
     this.listener.onJump();
-  }
-
-  /** The first violation, if it has happened by now. */
-  get violationNow() {
-    const first = this.violations[0];
-    return first && first.event < this.position ? first : null;
-  }
-
-  /**
-   * Runs work that can fail only if the run is too long or the simulator panics. Reports such an error to the listener.
-   * @template T
-   * @param {() => T} work
-   * @returns {T | undefined}
-   */
-  guard(work) {
-    if (this.dead) return undefined;
-    try {
-      return this.attempt(work);
-    } catch (error) {
-      this.pause();
-      this.listener.onTrouble(errorKind(error), error);
-      return undefined;
-    }
-  }
-
-  /** @template T @param {() => T} work @returns {T} */
-  attempt(work) {
-    try {
-      return work();
-    } catch (error) {
-      if (errorKind(error) === "panic") this.dead = String(error);
-      throw error;
-    }
   }
 }
 

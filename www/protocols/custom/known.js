@@ -146,6 +146,13 @@ class ShownRun {
     this.inner.free();
   }
 
+  copy() {
+    const copy = shownRun(this.Simulation, this.inner.scenario());
+    copy.explain();
+    copy.seek_ms(this.inner.now_ms);
+    return copy;
+  }
+
   /** @param {number} ms */
   advance_ms(ms) {
     const { now_ms } = this.inner;

@@ -3,7 +3,18 @@
 const HEADER = 8;
 const FLIGHT = 8;
 
-export const FLAG = { reply: 1, lost: 2, copy: 4, held: 8 };
+/** `blocked` and `receiverDown`: the message will be lost at a cut link or a crashed node, unless that is mended in time. */
+export const FLAG = { reply: 1, lost: 2, copy: 4, held: 8, blocked: 16, receiverDown: 32 };
+
+/** A delay of this length holds a message until it is delivered or dropped: `HOLD` in src/sim/in_flight.rs. */
+export const HOLD_MS = 1e9;
+
+/** @param {number} message @returns {Action} */
+export const holdMessage = (message) => ({ do: "delay", message, by_ms: HOLD_MS });
+
+/** @param {Action} action */
+export const isHold = (action) => action.do === "delay" && action.by_ms === HOLD_MS;
+
 const STATUS = /** @type {const} */ (["up", "crashed", "paused"]);
 
 export class Frame {
