@@ -1,7 +1,7 @@
 // The ready scenarios with their steps, played and painted without a browser.
 
 import { protocolsWithLessons, readLessons, scenarioPath, stepsPath } from "../../tools/lessons.js";
-import { encloses, grown, overlap } from "../../www/run/picture/geometry.js";
+import { encloses, grown, overlap, stretchIn } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
 import { Player } from "../../www/run/player.js";
@@ -71,7 +71,8 @@ export function painted(director, size, picture = director.picture) {
 }
 
 /** Lists what is wrong with a drawing. */
-export function faultsOf({ problems, texts, width, height, markup }) {
+export function faultsOf(drawing) {
+  const { problems, texts, width, height, markup } = drawing;
   const faults = [...problems];
   if (/NaN|undefined|Infinity|\[object/.test(Object.values(markup).join("")))
     faults.push("a value is missing");
@@ -81,5 +82,44 @@ export function faultsOf({ problems, texts, width, height, markup }) {
     for (const other of texts.slice(0, k))
       if (overlap(grown(box, -0.5), other.box)) faults.push(`“${text}” overlaps “${other.text}”`);
   });
-  return faults;
+  return [...faults, ...labelFaults(drawing), ...wallFaults(drawing)];
+}
+
+const cardsIn = ({ parts }) => [...parts].filter(([name]) => /^(node|client|proposer) \d+$/.test(name));
+
+/** Notes and the labels of messages cover nothing, and a note's line crosses no text. */
+function labelFaults(drawing) {
+  const { labels, texts, controls, editors } = drawing;
+  const covered = [
+    // A picture may offer the empty room in its cards to notes.
+    ...cardsIn(drawing).flatMap(([name, box]) =>
+      drawing.taken.includes(box) ? [[`the card of ${name}`, box]] : [],
+    ),
+    ...controls.flatMap(({ name, items }) => items.map(({ box }) => [`the control “${name}”`, box])),
+    ...editors.map(({ name, box }) => [`the editor “${name}”`, box]),
+  ];
+  return labels.flatMap(({ text, box, pointer = [] }, k) => {
+    const others = [
+      ...covered,
+      ...labels.slice(0, k).map((other) => [`the label “${other.text}”`, other.box]),
+    ];
+    const isOnLabel = (other) => labels.some((label) => encloses(grown(label.box, 1), other.box));
+    const struck = texts.filter(
+      (other) => pointer.some(([a, b]) => stretchIn(other.box, a, b)) && !isOnLabel(other),
+    );
+    return [
+      ...others
+        .filter(([, other]) => overlap(grown(box, -0.5), other))
+        .map(([name]) => `the label “${text}” covers ${name}`),
+      ...struck.map((other) => `the line of the note “${text}” strikes through “${other.text}”`),
+    ];
+  });
+}
+
+/** No wall runs through the card of a node or client that has a side. */
+function wallFaults(drawing) {
+  return cardsIn(drawing)
+    .filter(([name]) => drawing.sides?.has(name))
+    .filter(([, box]) => drawing.walls.some(([a, , b]) => stretchIn(grown(box, -1), a, b)))
+    .map(([name]) => `a wall runs through the card of ${name}`);
 }

@@ -1,7 +1,6 @@
 // Places the cards of an exercise's nodes, and draws those of test nodes.
 
 import { NAMED, drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
-import { groupsOf } from "../../run/picture/cuts.js";
 import { boxAround, centreOf, grown } from "../../run/picture/geometry.js";
 import { lineLayout, ringLayout } from "../../run/picture/layout.js";
 import { wrapText } from "../../run/picture/measure.js";
@@ -47,7 +46,7 @@ function seatsOf(drawing, { moment, testNodes }, largest) {
     height: Math.min(largest.height, area.height * down),
   });
   const own = moment.nodes.filter(({ id }) => !testNodes.includes(id));
-  if (own.length === 1 && length > 1 && groupsOf(moment).length < 2) {
+  if (own.length === 1 && length > 1) {
     const size = sizeOf(drawing.isNarrow ? 1 : 0.62, 0.42);
     const height = Math.min(TEST_CARD.height, area.height * 0.28);
     const row = { ...area, y: area.y + area.height - height, height };

@@ -1,6 +1,7 @@
 // Points, boxes and curves.
 
 /** @typedef {[start: Point, control: Point, end: Point]} Curve a quadratic Bézier curve */
+/** @typedef {[start: Point, end: Point]} Segment a straight line */
 
 /** @param {Box} box @returns {Point} */
 export const centreOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
@@ -108,3 +109,58 @@ export const rowsOf = (box, count, gap = 0) => columnsOf(transposed(box), count,
 
 /** Swaps the two axes. @param {Box} box @returns {Box} */
 export const transposed = ({ x, y, width, height }) => ({ x: y, y: x, width: height, height: width });
+
+/**
+ * The part of a line that lies in a box, as shares of the line; null if the line misses the box.
+ * @param {Box} box @param {Point} a @param {Point} b
+ * @returns {[from: number, to: number] | null}
+ */
+export function stretchIn(box, a, b) {
+  let [from, to] = [0, 1];
+  for (const [start, step, low, high] of [
+    [a.x, b.x - a.x, box.x, box.x + box.width],
+    [a.y, b.y - a.y, box.y, box.y + box.height],
+  ]) {
+    if (step === 0 && (start <= low || start >= high)) return null;
+    if (step === 0) continue;
+    const [p, q] = [(low - start) / step, (high - start) / step];
+    [from, to] = [Math.max(from, Math.min(p, q)), Math.min(to, Math.max(p, q))];
+  }
+  return from < to ? [from, to] : null;
+}
+
+/** The pieces of a line that lie outside all boxes. @param {Box[]} boxes @param {Segment} line @returns {Segment[]} */
+export function piecesOutside(boxes, [a, b]) {
+  const hidden = boxes.map((box) => stretchIn(box, a, b)).filter((stretch) => stretch !== null);
+  /** @type {Segment[]} */
+  const pieces = [];
+  let start = 0;
+  for (const [from, to] of [...hidden.sort((p, q) => p[0] - q[0]), [1, 1]]) {
+    if (from > start) pieces.push([between(a, b, start), between(a, b, from)]);
+    start = Math.max(start, to);
+  }
+  return pieces;
+}
+
+/** The distance from a point to a line. @param {Segment} line @param {Point} point */
+export function distanceToLine([a, b], point) {
+  const along = (point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y);
+  return distance(point, between(a, b, clamp(along / (distance(a, b) ** 2 || 1), 0, 1)));
+}
+
+/** The shares of a curve at which it crosses straight walls, in order. @param {Curve[]} walls @param {Curve} curve */
+export function crossingsOf(walls, curve) {
+  if (walls.length === 0) return [];
+  const count = distanceToLine([curve[0], curve[2]], curve[1]) < 1 ? 1 : 12;
+  const points = Array.from({ length: count + 1 }, (_, k) => pointOn(curve, k / count));
+  const shares = [];
+  for (const [c, , d] of walls)
+    for (let k = 0; k < count; k++) {
+      const [a, b] = [points[k], points[k + 1]];
+      const area = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
+      const own = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / area;
+      const other = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / area;
+      if (own > 0 && own <= 1 && other >= 0 && other <= 1) shares.push((k + own) / count);
+    }
+  return shares.sort((p, q) => p - q);
+}

@@ -1,14 +1,15 @@
-// Arranges the cards of nodes. A partition moves its groups apart and puts a wall between them.
+// Arranges the cards of nodes. They keep their places in a partition, unless its groups interleave.
 
-import { drawWall, groupsOf } from "./cuts.js";
 import { boxAround, centreOf, columnsOf, gapBetween, rowsOf, transposed } from "./geometry.js";
+import { sidesAlong, sidesOf } from "./sides.js";
+import { divideOf } from "./wall-shapes.js";
 
 /** @typedef {Map<number, Box>} Seats the box of each node's card */
 
-/** The room for a wall between two groups. */
-const WALL_GAP = 80;
-/** More groups than this get no walls. Their cut links are drawn one by one. */
-const GROUPS_MAX = 4;
+/** A line of cards leaves at most this much room for a wall. */
+const WALL_GAP_MAX = 28;
+/** More nodes than this may stand in a grid, where a group cannot wrap around. */
+const TURNED_MAX = 9;
 /** Large clusters use these sizes when the protocol's own cards do not fit. */
 const SMALL_SIZES = [
   { width: 112, height: 46 },
@@ -17,14 +18,6 @@ const SMALL_SIZES = [
   { width: 38, height: 26 },
   { width: 26, height: 18 },
 ];
-
-/** The groups of a partition, reduced to the given nodes. @param {Moment} moment @param {number[]} ids */
-function groupsAmong(moment, ids) {
-  const groups = groupsOf(moment)
-    .map((group) => ids.filter((id) => group.includes(id)))
-    .filter((group) => group.length > 0);
-  return groups.length > GROUPS_MAX || groups.length === 0 ? [ids] : groups;
-}
 
 /**
  * Arranges nodes in a ring, or in a grid if a ring does not fit. It uses the largest size that leaves room for messages.
@@ -36,9 +29,13 @@ function groupsAmong(moment, ids) {
  */
 export function ringLayout(drawing, moment, sizes, how = {}) {
   const { area = drawing.area, ids = moment.nodes.map(({ id }) => id), gap = 36 } = how;
-  const groups = groupsAmong(moment, ids);
-  const weights = groups.map(({ length }) => Math.ceil(Math.sqrt(length - 1)) || 1);
-  const rooms = divide(drawing, area, weights, area.width < area.height, WALL_GAP);
+  const boxes = ringOf(ids.length, area, sizes, gap);
+  drawing.wallRooms.push(area);
+  return seatsOf(drawing, orderOf(moment, ids, boxes), boxes);
+}
+
+/** @param {number} count @param {Box} area @param {Size[]} sizes @param {number} gap */
+function ringOf(count, area, sizes, gap) {
   /** @type {[arrange: typeof inRing, size: Size, gap: number][]} */
   const attempts = [];
   for (const size of sizes) attempts.push([inRing, size, gap], [inGrid, size, gap * 1.5]);
@@ -46,14 +43,10 @@ export function ringLayout(drawing, moment, sizes, how = {}) {
   for (const size of SMALL_SIZES) attempts.push([inRing, size, size.height / 4]);
   for (const size of SMALL_SIZES) attempts.push([inGrid, size, size.height / 3]);
   for (const [arrange, size, least] of attempts) {
-    const boxes = groups.map(({ length }, k) => arrange(length, rooms[k], size, least));
-    if (boxes.every((group) => group !== null)) return seatsOf(drawing, groups.flat(), boxes.flat());
+    const boxes = arrange(count, area, size, least);
+    if (boxes) return boxes;
   }
-  return seatsOf(
-    drawing,
-    groups.flat(),
-    groups.flatMap(({ length }, k) => packed(length, rooms[k])),
-  );
+  return packed(count, area);
 }
 
 /**
@@ -61,56 +54,81 @@ export function ringLayout(drawing, moment, sizes, how = {}) {
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {Size} size the largest size of a card
- * @param {{ area?: Box, ids?: number[], gap?: number, vertical?: boolean, wallGap?: number }} [how] `gap`: the least distance
+ * @param {{ area?: Box, ids?: number[], gap?: number, vertical?: boolean, wallGap?: number }} [how] `gap`: the least distance; `wallGap`: the same at a wall
  * @returns {Seats}
  */
 export function lineLayout(drawing, moment, size, how = {}) {
   const { area = drawing.area, ids = moment.nodes.map(({ id }) => id), vertical = false } = how;
   const { gap = 12, wallGap = vertical ? 28 : 56 } = how;
-  const groups = groupsAmong(moment, ids);
-  const rooms = divide(
-    drawing,
-    area,
-    groups.map(({ length }) => length),
-    vertical,
-    wallGap,
-  );
-  const slots = groups.flatMap(({ length }, k) => (vertical ? rowsOf : columnsOf)(rooms[k], length));
-  const shrunk = (/** @type {number} */ room) => Math.max(room * 0.7, room - gap);
-  const boxes = slots.map((slot) =>
-    boxAround(centreOf(slot), {
-      width: Math.min(size.width, vertical ? slot.width : shrunk(slot.width)),
-      height: Math.min(size.height, vertical ? shrunk(slot.height) : slot.height),
-    }),
-  );
-  return seatsOf(drawing, groups.flat(), boxes);
+  const turn = (/** @type {Box} */ box) => (vertical ? transposed(box) : box);
+  const [room, most] = [turn(area), turn({ x: 0, y: 0, ...size })];
+  const widthAt = (/** @type {number} */ pitch) => Math.min(most.width, Math.max(pitch * 0.7, pitch - gap));
+  const order = orderOf(moment, ids);
+  const sides = sidesAlong(moment, order);
+  const walls = sides.filter((side, k) => k > 0 && side !== sides[k - 1]).length;
+  // Cards that stand too close make room for a wall.
+  const usual = room.width / ids.length;
+  const wanted = Math.min(wallGap, WALL_GAP_MAX, room.width / 10);
+  const extra = walls > 0 && usual - widthAt(usual) < wanted ? Math.max(0, wanted - gap) : 0;
+  const pitch = (room.width - walls * extra) / ids.length;
+  let x = room.x - pitch / 2;
+  const boxes = sides.map((side, k) => {
+    x += pitch + (k > 0 && side !== sides[k - 1] ? extra : 0);
+    const card = { width: widthAt(pitch), height: Math.min(most.height, room.height) };
+    return turn(boxAround({ x, y: centreOf(room).y }, card));
+  });
+  drawing.wallRooms.push(area);
+  return seatsOf(drawing, order, boxes);
+}
+
+/**
+ * The nodes in the order of their seats. If groups interleave, no wall can part them without crossing links that work.
+ * Then as few nodes as possible swap their seats.
+ * @param {Moment} moment
+ * @param {number[]} ids
+ * @param {Box[]} [ring] the seats, unless they are in a line
+ */
+function orderOf(moment, ids, ring) {
+  if (sidesOf(moment).groups.length === 1) return ids;
+  const sides = sidesAlong(moment, ids);
+  const distinct = [...new Set(sides)];
+  /** @param {Box[]} seats @param {number} side */
+  const isApart = (seats, side) => {
+    const centres = seats.map((box) => boxAround(centreOf(box), { width: 0, height: 0 }));
+    const [own, others] = [true, false].map((is) => centres.filter((_, k) => (sides[k] === side) === is));
+    return divideOf(own, others).gap > 0;
+  };
+  if (!interleave(sides) || (ring && distinct.every((side) => isApart(ring, side)))) return ids;
+  const grouped = distinct.flatMap((own) => sides.filter((side) => side === own));
+  const turns = ring && ids.length <= TURNED_MAX ? ids.map((_, k) => k) : [0];
+  const kept = (/** @type {number[]} */ seats) => seats.filter((side, k) => side === sides[k]).length;
+  const best = [
+    ...turns.map((k) => [...grouped.slice(k), ...grouped.slice(0, k)]),
+    grouped.toReversed(),
+  ].reduce((most, next) => (kept(next) > kept(most) ? next : most));
+  const movers = ids.flatMap((id, k) => (best[k] === sides[k] ? [] : [{ id, side: sides[k] }]));
+  return ids.map((id, k) => {
+    if (best[k] === sides[k]) return id;
+    const next = movers.findIndex(({ side }) => side === best[k]);
+    return movers.splice(next, 1)[0].id;
+  });
+}
+
+/** Whether two sides alternate, as in a, b, a, b. @param {number[]} sides */
+function interleave(sides) {
+  /** The sides that have begun, and that no earlier side has ended by going on. @type {number[]} */
+  const open = [];
+  return sides.some((side, k) => {
+    if (sides.indexOf(side) === k) open.push(side);
+    if (!open.includes(side)) return true;
+    open.length = open.indexOf(side) + 1;
+    return false;
+  });
 }
 
 /** @param {Drawing} drawing @param {number[]} ids @param {Box[]} boxes @returns {Seats} */
 const seatsOf = (drawing, ids, boxes) =>
   new Map(ids.map((id, k) => [id, drawing.ease(`node ${id}`, boxes[k])]));
-
-/**
- * Divides an area in proportion to weights, and draws a wall between the parts.
- * @param {Drawing} drawing
- * @param {Box} area
- * @param {number[]} weights
- * @param {boolean} vertical
- * @param {number} wanted the room for a wall; a small area gives less
- */
-function divide(drawing, area, weights, vertical, wanted) {
-  const turn = (/** @type {Box} */ box) => (vertical ? transposed(box) : box);
-  const whole = turn(area);
-  const gap = Math.min(wanted, whole.width / 10);
-  const unit = (whole.width - gap * (weights.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
-  let x = whole.x;
-  return weights.map((weight, k) => {
-    if (k > 0) drawWall(drawing, turn({ ...whole, x: x - gap / 2, width: 0 }));
-    const room = turn({ ...whole, x, width: unit * weight });
-    x += unit * weight + gap;
-    return room;
-  });
-}
 
 /** Returns boxes on an ellipse, or null if they come too close. @param {number} count @param {Box} room @param {Size} size @param {number} gap */
 function inRing(count, room, size, gap) {

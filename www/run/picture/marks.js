@@ -1,7 +1,8 @@
 // Draws what a step points at: outlines, notes and the legend.
 
-import { boxAround, centreOf, gapBetween, grown, nearestIn } from "./geometry.js";
+import { boxAround, gapBetween, grown } from "./geometry.js";
 import { textWidth, wrapText } from "./measure.js";
+import { drawPointer } from "./pointers.js";
 import { findPlace } from "./places.js";
 
 const [HEAD_SIZE, REST_SIZE, LINE] = [15, 13, 19];
@@ -39,24 +40,30 @@ export function drawOutline(drawing, box, colour) {
 
 /** Places and draws either the optional notes or the others. @param {Drawing} drawing @param {boolean} optional */
 export function drawNotes(drawing, optional) {
-  for (const { text, near, colour = "ink" } of drawing.notes.filter(
+  for (const { text, near, colour = "ink", isQuiet = false, onPlace } of drawing.notes.filter(
     (note) => Boolean(note.optional) === optional,
   )) {
     const place = findPlace(
       drawing,
-      WIDTHS.map((room) => blockOf(text, room)),
+      WIDTHS.map((room) => blockOf(text, room, isQuiet)),
       near,
       optional ? 40 : Infinity,
     );
     if (!place && !optional) drawing.problems.push(`no room for the note “${text}”`);
-    if (place) drawing.on("notes", () => drawNote(drawing, place, near, colour));
+    if (!place) continue;
+    const pointer = gapBetween(place, near) > LINE_FROM ? drawPointer(drawing, place, near, colour) : [];
+    drawing.on("notes", () => drawNote(drawing, place, near, colour));
+    const box = { x: place.x, y: place.y, width: place.width, height: place.height };
+    drawing.labels.push({ text, box, pointer });
+    onPlace?.(box);
   }
 }
 
-/** Breaks a note into lines. @param {string} text @param {number} room */
-function blockOf(text, room) {
+/** Breaks a note into lines. @param {string} text @param {number} room @param {boolean} isQuiet */
+function blockOf(text, room, isQuiet) {
   const lines = text.split("\n").flatMap((part, k) => {
-    const [size, bold] = [k === 0 ? HEAD_SIZE : REST_SIZE, k === 0];
+    const bold = k === 0 && !isQuiet;
+    const size = bold ? HEAD_SIZE : REST_SIZE;
     const longest = Math.max(...part.split(/ (?!\d+\b)/).map((word) => textWidth(word, size, bold)));
     return wrapText(part, Math.min(WIDTHS[0], Math.max(room, longest)), size, bold).map((words) => ({
       words,
@@ -70,11 +77,6 @@ function blockOf(text, room) {
 
 /** @param {Drawing} drawing @param {ReturnType<typeof blockOf> & Box} place @param {Box} near @param {Colour} colour */
 function drawNote(drawing, place, near, colour) {
-  if (gapBetween(place, near) > LINE_FROM) {
-    const end = nearestIn(near, centreOf(place));
-    drawing.line(nearestIn(grown(place, 3), end), end, { stroke: colour, width: 1.2 });
-    drawing.circle(end, 2.5, { fill: colour });
-  }
   const isLeft = place.x + place.width <= near.x;
   place.lines.forEach(({ words, size, bold }, k) => {
     const at = { x: isLeft ? place.x + place.width : place.x, y: place.y + (k + 0.5) * LINE };

@@ -1,12 +1,12 @@
 // Finds free space in a drawing.
 
-import { boxAround, centreOf, clamp, grown, overlap } from "./geometry.js";
+import { boxAround, centreOf, clamp, crossingsOf, grown, overlap, straight } from "./geometry.js";
 
 /** The space that stays free around a placed box, in pixels. */
 const MARGIN = 4;
 /** The distance between the candidates of a search, in pixels. */
 const STEP = 12;
-/** A line through a box counts as this much distance, in pixels. */
+/** A line through a box, or a wall between it and its target, counts as this much distance, in pixels. */
 const LINE_COST = 120;
 /** How far the first search reaches from its target, in pixels. */
 const NEARBY = 60;
@@ -40,7 +40,7 @@ export function findPlace(drawing, shapes, near, reach = Infinity) {
 
 /** @param {Drawing} drawing @param {Size} size @param {Box} near @param {number} radius */
 function search(drawing, size, near, radius) {
-  const { area, linePoints, taken } = drawing;
+  const { area, linePoints, taken, walls } = drawing;
   const target = centreOf(near);
   const xs = candidates(
     target.x,
@@ -73,11 +73,16 @@ function search(drawing, size, near, radius) {
       let cost = gap + 0.15 * Math.min(dx, dy * 2);
       if (gap > radius || cost >= least || isCovered(boxes, x - across, x + across)) continue;
       if (points.some((point) => Math.abs(point.x - x) <= across)) cost += LINE_COST;
+      if (cost < least && isBehind(walls, target, { x, y })) cost += LINE_COST;
       if (cost < least) [best, least] = [{ x, y }, cost];
     }
   }
   return best && { box: boxAround(best, size), cost: least };
 }
+
+/** Whether a wall stands between a target and a point. A target on the wall has no side. @param {Drawing["walls"]} walls @param {Point} target @param {Point} point */
+const isBehind = (walls, target, point) =>
+  walls.length > 0 && crossingsOf(walls, straight(target, point)).some((share) => share > 0.01);
 
 /** @param {Box[]} boxes @param {number} left @param {number} right */
 function isCovered(boxes, left, right) {

@@ -1,6 +1,17 @@
 // The way of a message from one card to another: a straight line, or an arc around the cards in between.
 
-import { between, centreOf, contains, distance, exitOf, grown, pointsAlong, straight } from "./geometry.js";
+import {
+  between,
+  centreOf,
+  contains,
+  crossingsOf,
+  distance,
+  exitOf,
+  grown,
+  pointsAlong,
+  straight,
+} from "./geometry.js";
+import { areApart, cardsOf } from "./walls.js";
 
 /** @typedef {import("./geometry.js").Curve} Curve */
 
@@ -10,6 +21,8 @@ const LANE = 9;
 const LENGTH_MIN = 70;
 /** Among more cards than this, all routes are straight. */
 const ARCS_UP_TO = 14;
+/** Crossing a wall is as bad as this many hidden points of a route. */
+const WALL_COST = 3;
 
 /** @type {WeakMap<Drawing, Map<string, Curve | null>>} */
 const known = new WeakMap();
@@ -32,16 +45,18 @@ function findRoute(drawing, from, to) {
   if (!a || !b || a === b) return null;
   const direct = line(a, b);
   if (drawing.parts.has(`node ${ARCS_UP_TO}`)) return direct;
-  const cards = [...drawing.parts].flatMap(([name, box]) =>
-    /^(node|client) \d+$/.test(name) ? [grown(box, -1)] : [],
-  );
-  const hiddenLength = (/** @type {Curve} */ curve) =>
+  const cards = cardsOf(drawing).map((box) => grown(box, -1));
+  const walls = (/** @type {Curve} */ curve) => crossingsOf(drawing.walls, curve).length;
+  // A route within one side keeps off the walls. A route between two sides does not sneak around them.
+  const isThrough = areApart(drawing, from, to) || walls(direct) % 2 === 1;
+  const costOf = (/** @type {Curve} */ curve) =>
     pointsAlong(curve).filter(
       (point) => !contains(drawing.area, point) || cards.some((card) => contains(card, point)),
-    ).length;
-  if (distance(direct[0], direct[2]) >= LENGTH_MIN && hiddenLength(direct) === 0) return direct;
+    ).length +
+    WALL_COST * (isThrough ? Number(walls(curve) === 0) : walls(curve));
+  if (distance(direct[0], direct[2]) >= LENGTH_MIN && costOf(direct) === 0) return direct;
   const curves = [...arcs(a, b), direct];
-  const costs = curves.map(hiddenLength);
+  const costs = curves.map(costOf);
   return curves[costs.indexOf(Math.min(...costs))];
 }
 

@@ -1,9 +1,9 @@
-// Direct manipulation with a pointer: draw a line between nodes to partition them, and drag a message off the picture to lose it.
+// Direct manipulation with a pointer: draw a line between nodes to partition them, click the wall to heal it, and drag a message off the picture to lose it.
 
-import { nodesListed } from "../../lib/format.js";
 import { Drawing } from "../picture/drawing.js";
-import { between, boxAround, centreOf, contains, distance, grown } from "../picture/geometry.js";
-import { textWidth } from "../picture/measure.js";
+import { cutAlong } from "../picture/drawn-line.js";
+import { between, centreOf, contains, distance, distanceToLine, grown } from "../picture/geometry.js";
+import { textWidth, wrapText } from "../picture/measure.js";
 import { markupOf } from "../picture/slide.js";
 
 /** A press becomes a drag after this distance, and a line partitions from this length on, in pixels. */
@@ -11,6 +11,8 @@ const DRAG_FROM = 9;
 const LINE_MIN = 40;
 /** A message is lost this close to the edge, because a finger cannot leave a phone's screen. */
 const EDGE = 16;
+/** A click this near to a wall heals it. */
+const WALL_REACH = 12;
 
 export class Gestures {
   /** @param {import("./stage.js").Stage} stage @param {SVGElement} layer shows the gesture */
@@ -35,11 +37,19 @@ export class Gestures {
     return hits.sort((a, b) => rank(a) - rank(b))[0]?.id ?? -1;
   }
 
+  /** Whether a click at a point would heal a wall. @param {Point} point */
+  isOnWall(point) {
+    const { drawing, callbacks } = this.stage;
+    const walls = (callbacks.act && drawing?.walls) || [];
+    return walls.some(([from, , to]) => distanceToLine([from, to], point) <= WALL_REACH);
+  }
+
   /** @param {PointerEvent} event */
   onDown(event) {
     // A second finger is a pinch, not a line.
     if (this.press) return this.end();
-    const isButton = event.target instanceof Element && event.target.matches(".node, .client");
+    const isButton =
+      event.target instanceof Element && event.target.closest(".target.node, .target.client, .controls");
     if (event.button !== 0 || !event.isPrimary || isButton) return;
     const from = this.stage.pointOf(event);
     const message = this.messageAt(from);
@@ -52,7 +62,12 @@ export class Gestures {
   onMove(event) {
     const { press, stage } = this;
     const to = stage.pointOf(event);
-    if (!press) return void stage.host.classList.toggle("on-message", this.messageAt(to) >= 0);
+    if (!press) {
+      const isOnMessage = this.messageAt(to) >= 0;
+      stage.host.classList.toggle("on-message", isOnMessage);
+      stage.host.classList.toggle("on-wall", !isOnMessage && this.isOnWall(to));
+      return;
+    }
     if (event.pointerId !== press.pointer) return;
     press.to = to;
     if (!press.isDrag && distance(press.from, to) <= DRAG_FROM) return;
@@ -63,12 +78,13 @@ export class Gestures {
 
   /** @param {PointerEvent} event */
   onUp(event) {
-    const { press, action } = this;
+    const { press, outcome } = this;
     const { callbacks } = this.stage;
     this.end();
-    if (action) callbacks.act?.(action);
-    else if (press && !press.isDrag && press.message >= 0)
-      callbacks.openMessage(press.message, { x: event.clientX, y: event.clientY });
+    if (outcome) callbacks.act?.(outcome.actions[0], ...outcome.actions.slice(1));
+    if (!press || press.isDrag) return;
+    if (press.message >= 0) callbacks.openMessage(press.message, { x: event.clientX, y: event.clientY });
+    else if (this.isOnWall(press.from)) callbacks.act?.({ do: "heal" });
   }
 
   end() {
@@ -76,51 +92,42 @@ export class Gestures {
     this.layer.replaceChildren();
   }
 
-  /** What releasing the pointer now would do. @returns {Action | null} */
-  get action() {
+  /** What releasing the pointer now would do. @returns {ReturnType<typeof cutAlong>} */
+  get outcome() {
     const { press } = this;
-    const { drawing } = this.stage;
-    if (!press?.isDrag || !drawing) return null;
+    const { drawing, moment } = this.stage;
+    if (!press?.isDrag || !drawing || !moment) return null;
     const { from, to, message } = press;
-    if (message >= 0) return contains(grown(drawing.area, -EDGE), to) ? null : { do: "drop", message };
-    const nodes = this.stage.targets.all.filter(({ kind }) => kind === "node");
-    const isLeft = (/** @type {Point} */ { x, y }) =>
-      (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
-    const groups = [true, false].map((side) =>
-      nodes.filter(({ box }) => isLeft(centreOf(box)) === side).map(({ id }) => id),
-    );
-    return distance(from, to) >= LINE_MIN && groups.every(({ length }) => length > 0)
-      ? { do: "partition", groups }
-      : null;
+    if (message < 0) return distance(from, to) >= LINE_MIN ? cutAlong(drawing, moment, from, to) : null;
+    const isOff = !contains(grown(drawing.area, -EDGE), to);
+    return isOff ? { actions: [{ do: "drop", message }], words: "lose the message" } : null;
   }
 
   draw() {
-    const { press, action } = this;
+    const { press, outcome } = this;
     if (!press || !this.stage.drawing) return;
     const { from, to, message } = press;
     const drawing = new Drawing(this.stage.drawing);
-    const colour = action ? "bad" : "soft";
+    const colour = outcome ? "bad" : "soft";
     const reach = (drawing.width + drawing.height) / distance(from, to);
     if (message < 0)
       drawing.line(between(from, to, -reach), between(from, to, reach), { stroke: colour, dash: "2 6" });
     else drawing.rect(grown(drawing.area, -EDGE), { stroke: colour, dash: "6 6", radius: 14 });
     drawing.line(from, to, { stroke: colour, width: 3, arrow: message >= 0 });
-    const words = hintOf(action, message >= 0);
-    const box = boxAround(
-      { x: drawing.width / 2, y: 20 },
-      { width: Math.min(drawing.width, textWidth(words, 14, true) + 24), height: 30 },
+    const advice =
+      message < 0
+        ? "Draw a line between nodes to partition them"
+        : "Drag the message off the picture to lose it";
+    const lines = wrapText(outcome ? `Release to ${outcome.words}` : advice, drawing.width - 24, 14, true);
+    const width = Math.max(...lines.map((line) => textWidth(line, 14, true))) + 24;
+    const x = drawing.width / 2;
+    drawing.rect(
+      { x: x - width / 2, y: 5, width, height: 12 + 18 * lines.length },
+      { fill: colour, radius: 15 },
     );
-    drawing.rect(box, { fill: colour, radius: 15 });
-    drawing.text(words, centreOf(box), { bold: true, colour: "on", align: "middle", room: box.width - 12 });
+    lines.forEach((line, k) =>
+      drawing.text(line, { x, y: 20 + 18 * k }, { bold: true, colour: "on", align: "middle" }),
+    );
     this.layer.innerHTML = markupOf(drawing);
   }
-}
-
-/** @param {Action | null} action @param {boolean} isMessage */
-function hintOf(action, isMessage) {
-  if (action?.do === "partition")
-    return `Release to cut off ${nodesListed(action.groups[0])} from ${nodesListed(action.groups[1])}`;
-  if (isMessage)
-    return action ? "Release to lose the message" : "Drag the message off the picture to lose it";
-  return "Draw a line between nodes to partition them";
 }

@@ -1,0 +1,158 @@
+// The walls of a partition. They run between the cards, wherever the picture has put those.
+
+import { xy } from "./drawing.js";
+import {
+  boundsOf,
+  boxAround,
+  crossingsOf,
+  distance,
+  grown,
+  piecesOutside,
+  pointOn,
+  pointsAlong,
+  straight,
+} from "./geometry.js";
+import { findPlace } from "./places.js";
+import { sideOfClient, sidesAlong, sidesOf } from "./sides.js";
+import { wallsBetween } from "./wall-shapes.js";
+
+/** @typedef {import("./geometry.js").Curve} Curve */
+/** @typedef {{ part: string, side: number, boxes: Box[] }} Member */
+
+/** A shorter piece of a wall is left out, in pixels. */
+const PIECE_MIN = 6;
+const TARGET = { width: 26, height: 26 };
+/** About the size of the wall's label. */
+const LABEL = { width: 84, height: 38 };
+/** A port of at least this height is a second card of its node. */
+const CARD_MIN = 28;
+/** Half the width of a bridge, in pixels. */
+const BRIDGE = 7;
+const PLANS_KEPT = 8;
+
+/** The walls of the last arrangements of cards. Most frames have the same one. @type {Map<string, ReturnType<typeof wallsBetween>>} */
+const plans = new Map();
+
+/** Draws the walls, unless they are drawn already. Call it after the cards. @param {Drawing} drawing @param {Moment} moment */
+export function drawWalls(drawing, moment) {
+  if (drawing.sides) return;
+  drawing.sides = new Map();
+  const { groups, newcomers } = sidesOf(moment);
+  if (groups.length === 1 && moment.clientCuts.size === 0) return;
+  const nodes = nodesOf(drawing, moment);
+  let members = [...nodes, ...clientsOf(drawing, moment)];
+  // A client that stands among the cards of another side gets no wall. Its cut links are drawn instead.
+  if (!planFor(drawing, members).isWhole) members = nodes;
+  const { lines } = planFor(drawing, members);
+  if (lines.length === 0) return;
+  for (const { part, side } of members) drawing.sides.set(part, side);
+  for (const id of newcomers) drawing.sides.delete(`node ${id}`);
+  drawing.walls.push(...lines.map(([from, to]) => straight(from, to)));
+  const obstacles = [...drawing.texts.map(({ box }) => grown(box, 2)), ...cardsOf(drawing)];
+  const pieces = lines
+    .flatMap((line) => piecesOutside(obstacles, line))
+    .filter(([from, to]) => distance(from, to) >= PIECE_MIN);
+  const data = pieces.map(([from, to]) => `M${xy(from)}L${xy(to)}`).join("");
+  drawing.on("lines", () => drawing.path(data, { stroke: "bad", width: 3.5, dash: "11 7" }));
+  const dot = (/** @type {Point} */ point) => boxAround(point, { width: 2, height: 2 });
+  for (const [from, to] of pieces) {
+    if (from.x === to.x || from.y === to.y) drawing.take(boundsOf([dot(from), dot(to)]));
+    else for (const point of pointsAlong(straight(from, to), 16)) drawing.take(dot(point));
+  }
+  drawing.part("wall", grown(boundsOf(lines.flat().map(dot)), 3));
+  nameWall(drawing, pieces.length > 0 ? pieces : lines, moment.isStep);
+}
+
+/** @param {Drawing} drawing @param {Moment} moment @returns {Member[]} */
+function nodesOf({ parts, ports }, moment) {
+  const ids = moment.nodes.map(({ id }) => id).filter((id) => parts.has(`node ${id}`));
+  return sidesAlong(moment, ids).map((side, k) => {
+    const part = `node ${ids[k]}`;
+    const [card, port] = [/** @type {Box} */ (parts.get(part)), ports.get(part)];
+    const isCard = port && Math.min(port.width, port.height) >= CARD_MIN;
+    return { part, side, boxes: isCard ? [card, port] : [card] };
+  });
+}
+
+/** The clients that belong to one side. @param {Drawing} drawing @param {Moment} moment @returns {Member[]} */
+function clientsOf({ parts, wallsClients }, moment) {
+  if (!wallsClients || moment.clientCuts.size === 0) return [];
+  return [...Array(moment.clients).keys()].flatMap((id) => {
+    const [box, side] = [parts.get(`client ${id}`), sideOfClient(moment, id)];
+    return box && side !== undefined ? [{ part: `client ${id}`, side, boxes: [box] }] : [];
+  });
+}
+
+/** The cards of nodes and clients. @param {Drawing} drawing */
+export const cardsOf = ({ parts }) =>
+  [...parts].flatMap(([name, box]) => (/^(node|client) \d+$/.test(name) ? [box] : []));
+
+/** @param {Drawing} drawing @param {Member[]} members */
+function planFor({ width, height, wallRooms }, members) {
+  const groups = [...new Set(members.map(({ side }) => side))].map((own) =>
+    members.flatMap(({ side, boxes }) => (side === own ? boxes : [])),
+  );
+  if (groups.length < 2) return { lines: [], isWhole: true };
+  const room = grown(boundsOf([...wallRooms, ...groups.flat()]), 2);
+  const key = JSON.stringify([groups, room, width, height]);
+  if (plans.size >= PLANS_KEPT && !plans.has(key)) plans.clear();
+  const plan = plans.get(key) ?? wallsBetween(groups, room, { x: 0, y: 0, width, height });
+  plans.set(key, plan);
+  return plan;
+}
+
+/** Labels the wall near an end that has room. The label is the button that heals it. @param {Drawing} drawing @param {import("./geometry.js").Segment[]} pieces @param {boolean} isStep */
+function nameWall(drawing, pieces, isStep) {
+  const ends = pieces.flat().sort((a, b) => Math.round(a.y - b.y) || b.x - a.x);
+  const middles = pieces.map(([from, to]) => pointOn(straight(from, to), 0.5));
+  const spots = [...ends, ...middles].slice(0, 12).map((point) => boxAround(point, { width: 8, height: 8 }));
+  const near = spots.find((spot) => findPlace(drawing, [LABEL], spot, 12));
+  /** @type {Drawing["breaks"][number]} */
+  const button = { box: boxAround(middles[0], TARGET), label: "Heal the partition", action: { do: "heal" } };
+  drawing.breaks.push(button);
+  drawing.note(drawing.canAct ? "Partition\nClick to heal" : "Partition", near ?? spots[0], {
+    colour: "bad",
+    // Between full rows, the label needs a line to the wall.
+    optional: Boolean(near) || isStep || drawing.isNarrow,
+    onPlace: (box) => (button.box = grown(box, 3)),
+  });
+}
+
+/** Whether a wall stands between two nodes or clients. @param {Drawing} drawing @param {string} from @param {string} to */
+export function areApart({ sides }, from, to) {
+  const [a, b] = [sides?.get(from), sides?.get(to)];
+  return a !== undefined && b !== undefined && a !== b;
+}
+
+/** @type {WeakMap<Curve, number[]>} */
+const crossings = new WeakMap();
+
+/** @param {Drawing} drawing @param {Curve} curve */
+function crossingsOn({ walls }, curve) {
+  if (walls.length === 0) return [];
+  const shares = crossings.get(curve) ?? crossingsOf(walls, curve);
+  crossings.set(curve, shares);
+  return shares;
+}
+
+/** The share of a curve at which it meets the first wall. @param {Drawing} drawing @param {Curve} curve @returns {number | undefined} */
+export const wallOn = (drawing, curve) => crossingsOn(drawing, curve)[0];
+
+/** Draws a bridge wherever a link that works passes a wall. Draw the link afterwards. @param {Drawing} drawing @param {Curve} curve */
+export function drawBridges(drawing, curve) {
+  for (const share of crossingsOn(drawing, curve)) {
+    const [at, ahead] = [pointOn(curve, share), pointOn(curve, share + 0.01)];
+    const unit = BRIDGE / (distance(at, ahead) || 1);
+    const [dx, dy] = [(ahead.x - at.x) * unit, (ahead.y - at.y) * unit];
+    const corner = (/** @type {number} */ along, /** @type {number} */ aside) =>
+      xy({ x: at.x + along * dx - aside * dy, y: at.y + along * dy + aside * dx });
+    const rail = (/** @type {number} */ side) =>
+      `M${corner(-2, 1.6 * side)}L${corner(-1.4, side)}L${corner(1.4, side)}L${corner(2, 1.6 * side)}`;
+    drawing.on("lines", () => {
+      drawing.path(`M${corner(-2, -1)}L${corner(2, -1)}L${corner(2, 1)}L${corner(-2, 1)}Z`, {
+        fill: "paper",
+      });
+      drawing.path(rail(1) + rail(-1), { stroke: "soft", width: 2 });
+    });
+  }
+}
