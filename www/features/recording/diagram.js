@@ -19,7 +19,7 @@ export class RecordingDiagram extends Spacetime {
 
   /** @param {Playback} playback */
   drawPlayback(playback) {
-    const { player, excerpt, view, index, trail } = playback;
+    const { player, excerpt, index, trail } = playback;
     if (playback !== this.playback) this.shades = shadesOf(excerpt);
     if (playback !== this.playback || (index >= 0 && index !== this.step)) this.reset();
     [this.playback, this.step] = [playback, index];
@@ -28,8 +28,6 @@ export class RecordingDiagram extends Spacetime {
       histories: player.histories,
       nodes: excerpt.nodes.length,
       clients: excerpt.others.length,
-      kinds: [],
-      look: view.message,
       playing: player.playing,
       nameOf: excerpt.nameAt,
       shades: this.shades,

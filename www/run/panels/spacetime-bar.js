@@ -43,7 +43,8 @@ export function drawSpacetimeLegend({ view }) {
     <p class="note">
       Time runs to the right. An arrow is a message, in the colour of its ${epochName}. A hollow head marks a
       response, dashes and a cross a lost message, dashes and dots a second copy. The line of a node is dashed
-      while the node is down, and double while it is paused. Point at an event: a stroke above marks each
+      while the node is down, and double while it is paused. A bar along a line is a role, such as leader.
+      Green bands mark the messages that made a decision. Point at an event: a stroke above marks each
       possible cause, and a stroke below each possible effect. All other events are faint.
     </p>
     <p class="note">

@@ -5,10 +5,12 @@ import { toneOf } from "../../lib/color.js";
 import { FUTURE, HERE, NEITHER, PAST } from "../cones.js";
 import { drawMargins, drawTimes, xOf } from "../../lib/process-lines.js";
 import { KIND, MARK, SEEN, WORLD } from "./spacetime-data.js";
-import { placeLabels } from "./spacetime-labels.js";
+import { drawWords } from "./spacetime-labels.js";
 import { drawMark } from "./spacetime-marks.js";
+import { drawQuorumBands, drawRoleBars, quorumsInSight } from "./spacetime-story.js";
 
 /** @typedef {import("./spacetime-data.js").Flight} Flight */
+/** @typedef {{ flight: Flight, x0: number, y0: number, x1: number, y1: number }} Arrow */
 
 /**
  * @typedef {object} Contents
@@ -29,6 +31,10 @@ import { drawMark } from "./spacetime-marks.js";
  * @property {Shade[]} [shades]
  * @property {number[]} [wrong] the places whose names are red
  * @property {(kind: number, id: number) => string} labelOf a message
+ * @property {(id: number) => boolean} [isOwn] whether a message carries the user's value
+ * @property {(id: number) => MessageDetail} [messageOf]
+ * @property {import("./spacetime-story.js").Past} [past] the roles and the decisions
+ * @property {{ at: number, name: string }[]} [stops]
  */
 
 /** Its times are virtual milliseconds. @typedef {import("../../lib/process-lines.js").Plot & Contents} Scene */
@@ -36,9 +42,7 @@ import { drawMark } from "./spacetime-marks.js";
 /** The line of a place. @typedef {{ place: number, name: string, y: number }} Lane */
 /** Draws a part of the picture over what is there. @typedef {(pen: Pen, scene: Scene, palette: Palette) => void} Layer */
 
-/** Up to so many messages have their names written beside them, and up to so many have heads. */
-const NAMED_MAX = 24;
-/** From so many on they are drawn finer. */
+/** From so many messages on, they are drawn finer. */
 const CROWD = 150;
 const ARROWHEADS_MAX = 700;
 const DIM = 0.16;
@@ -58,6 +62,7 @@ export const linesOf = ({ lanes }) => new Map(lanes.map(({ place, y }) => [place
  * The messages that are drawn, and from where to where: one that is lost on the way ends half-way, and one under way where it
  * is by the end of what is known.
  * @param {Scene} scene
+ * @returns {Arrow[]}
  */
 export function arrowsOf(scene) {
   const { stretch, quiet, end } = scene;
@@ -89,18 +94,14 @@ export function drawSpacetime(pen, scene, palette) {
   setPen(pen, palette.paper);
   pen.fillRect(0, 0, scene.width, scene.height);
   drawTimes(pen, scene, palette);
-  for (const draw of [
-    drawShades,
-    drawActions,
-    drawLines,
-    drawParts,
-    drawArrows,
-    drawEvents,
-    drawAhead,
-    drawNames,
-    drawNow,
-  ])
-    draw(pen, scene, palette);
+  for (const draw of [drawShades, drawActions, drawRoleBars, drawLines, drawParts]) draw(pen, scene, palette);
+  const arrows = arrowsOf(scene);
+  const quorums = quorumsInSight(scene, arrows);
+  drawQuorumBands(pen, quorums, scene, palette);
+  const drawn = drawArrows(pen, scene, palette, arrows);
+  drawEvents(pen, scene, palette);
+  drawWords(pen, scene, palette, drawn, quorums);
+  for (const draw of [drawAhead, drawNames, drawNow]) draw(pen, scene, palette);
 }
 
 /** @type {Layer} */
@@ -179,14 +180,11 @@ function drawParts(pen, scene, palette) {
   }
 }
 
-/** @type {Layer} */
-function drawArrows(pen, scene, palette) {
-  const { cones, focus, laneHeight, left, width } = scene;
-  const arrows = arrowsOf(scene);
+/** Returns the arrows, each with its opacity. @param {Pen} pen @param {Scene} scene @param {Palette} palette @param {Arrow[]} arrows */
+function drawArrows(pen, scene, palette, arrows) {
+  const { cones, focus } = scene;
   const crowd = arrows.length > CROWD;
-  const named = arrows.length <= NAMED_MAX && laneHeight >= 24;
-  /** @type {import("./spacetime-labels.js").Label[]} */
-  const labels = [];
+  const drawn = [];
   for (const arrow of arrows) {
     const { flight, x0, y0, x1, y1 } = arrow;
     const { flags, endedBy } = flight;
@@ -204,8 +202,7 @@ function drawArrows(pen, scene, palette) {
     if (lost) dash = [4, 4];
     setPen(pen, color, { width: thick, alpha, dash });
     stroke(pen, x0, y0, x1, y1);
-    if (chosen) labels.unshift({ ...arrow, text: scene.labelOf(flight.kind, flight.id), alpha });
-    else if (named) labels.push({ ...arrow, text: scene.labelOf(flight.kind, flight.id), alpha });
+    drawn.push({ flight, x0, y0, x1, y1, alpha: alpha === DIM ? DIM : 1 });
     if (lost) drawMark(pen, palette, KIND.lose, x1, y1, 0.8);
     if (endedBy < 0) continue;
     if (lost && endedBy === focus) drawFocus(pen, palette, x1, y1);
@@ -217,14 +214,7 @@ function drawArrows(pen, scene, palette) {
     fill(pen, x1, y1, x1 - ux - 0.43 * uy, y1 - uy + 0.43 * ux, x1 - ux + 0.43 * uy, y1 - uy - 0.43 * ux);
     if (flags & MARK.reply) pen.stroke();
   }
-  setFont(pen, `12.5px ${scene.font}`, "center");
-  for (const { text, x, y, alpha, half } of placeLabels(labels, left, width)) {
-    // The arrow would strike through its label.
-    setPen(pen, palette.paper, { alpha: 0.85 * alpha });
-    pen.fillRect(x - half, y - 6, 2 * half, 12);
-    setPen(pen, palette.soft, { alpha });
-    pen.fillText(text, x, y);
-  }
+  return drawn;
 }
 
 /**

@@ -9,11 +9,12 @@ const LANE_HEIGHT_MAX = 72;
 const WORLD_HIGH = 14;
 
 /**
- * @param {{ nodes: number, clients: number, height: number, short: boolean, nameOf?: (place: number) => string }} of `short`: names of few letters
+ * @param {{ nodes: number, clients: number, height: number, short: boolean, you?: number, nameOf?: (place: number) => string }} of
+ *   `short`: names of few letters; `you`: the user's client
  * @returns {{ lanes: import("./spacetime-draw.js").Lane[], laneHeight: number, tall: number }} `tall`: all
  *   of them together
  */
-export function lanesOf({ nodes, clients, height, short, nameOf }) {
+export function lanesOf({ nodes, clients, height, short, you, nameOf }) {
   const laneHeight = Math.max(
     LANE_HEIGHT_MIN,
     Math.min(LANE_HEIGHT_MAX, (height - WORLD_HIGH) / Math.max(1, nodes + clients)),
@@ -21,7 +22,10 @@ export function lanesOf({ nodes, clients, height, short, nameOf }) {
   const [node, client] = short || nodes > 16 ? ["n", "c"] : ["node ", "client "];
   const processes = [
     ...Array.from({ length: nodes }, (_, id) => ({ place: id, name: `${node}${id}` })),
-    ...Array.from({ length: clients }, (_, id) => ({ place: -id - 1, name: `${client}${id}` })),
+    ...Array.from({ length: clients }, (_, id) => ({
+      place: -id - 1,
+      name: id === you ? "You" : `${client}${id}`,
+    })),
   ];
   return {
     lanes: [

@@ -51,7 +51,7 @@ const heightOf = (scene, width) =>
 function spanOf({ from, to, quiet, parts }) {
   const what = parts
     ? "bars: how much happened"
-    : "arrows: messages (hollow: responses; dashed and crossed: lost)";
+    : "arrows: messages (hollow: responses; dashed and crossed: lost; in a band: a quorum)";
   return `${from.toFixed(1)} to ${to.toFixed(1)} ms of virtual time; ${what}${quiet ? ", without heartbeats" : ""}`;
 }
 

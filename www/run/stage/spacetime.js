@@ -8,6 +8,7 @@ import { xOf } from "../../lib/process-lines.js";
 import { conesAround, Lives, MARK, Parts, Stretch } from "./spacetime-data.js";
 import { arrowsOf, drawSpacetime, linesOf, marksOf } from "./spacetime-draw.js";
 import { listenTo } from "./spacetime-hand.js";
+import { STOPS_HEIGHT } from "./spacetime-labels.js";
 import { lanesOf } from "./spacetime-lanes.js";
 import { tipPlace } from "./spacetime-tip.js";
 import { placeOf, Walk } from "./spacetime-walk.js";
@@ -29,21 +30,20 @@ const NOW_AT = 0.82;
 /** Where lines begin, below the times. */
 const TOP = 26;
 
-/** Names of what has no kind of the protocol's. @type {Record<number, string>} */
-const BETWEEN_CLIENTS = { [-1]: "request", [-2]: "answer" };
-
 /**
  * @typedef {object} SpacetimeState
  * @property {Simulation} sim
  * @property {number} histories counts how often the run's events became others
  * @property {number} nodes
  * @property {number} clients
- * @property {string[]} kinds of the protocol's messages
- * @property {(kind: string) => { label: string }} look of a kind of message
  * @property {boolean} playing
  * @property {(place: number) => string} [nameOf] a line, if the run has its own names
  * @property {Scene["shades"]} [shades]
  * @property {Scene["wrong"]} [wrong]
+ * @property {number} [you] the user's client
+ * @property {(id: number) => { text: string, isOwn: boolean }} [labelOf] a message
+ * @property {Scene["past"]} [past]
+ * @property {Scene["stops"]} [stops]
  */
 
 /**
@@ -239,7 +239,7 @@ export class Spacetime {
 
   /** Reads what is in sight. @param {number} width @param {number} height @returns {Scene} */
   sceneOf(width, height) {
-    const { sim, nodes, clients, kinds, look, nameOf, shades, wrong } = this.state;
+    const { sim, nodes, clients, nameOf, shades, wrong, you, labelOf, past, stops } = this.state;
     const { quiet } = this.store.now;
     const short = width < 500;
     const left = short && !nameOf ? 46 : 72;
@@ -253,8 +253,8 @@ export class Spacetime {
       this.to = this.from + part * partCount;
       this.parts = new Parts(sim.bins(this.from, part, partCount, quiet, this.parts.data));
     }
-    const room = height - TOP;
-    const { lanes, laneHeight, tall } = lanesOf({ nodes, clients, height: room, short, nameOf });
+    const room = height - TOP - (stops ? STOPS_HEIGHT : 0);
+    const { lanes, laneHeight, tall } = lanesOf({ nodes, clients, height: room, short, you, nameOf });
     this.scroll = Math.max(0, Math.min(this.scroll, tall - room));
     this.surface.classList.toggle("tall", tall > room + 1);
     for (const lane of lanes) lane.y += TOP - this.scroll;
@@ -264,9 +264,8 @@ export class Spacetime {
       ...{ from, to, now: sim.now_ms, end: sim.end_ms },
       ...{ stretch, parts: stretch.isWhole ? null : this.parts, partCount, lives, quiet, shades, wrong },
       ...this.looked(),
-      // A message of a user's own code may have a type that is not among the kinds. It counts as the first kind.
-      labelOf: (kind, id) =>
-        BETWEEN_CLIENTS[kind] ?? look((kind === 0 && sim.message(id)?.kind) || (kinds[kind] ?? "")).label,
+      ...{ past, stops, messageOf: (id) => sim.message(id), isOwn: (id) => labelOf?.(id).isOwn ?? false },
+      labelOf: (_, id) => labelOf?.(id).text ?? "",
       font: getComputedStyle(this.host).fontFamily.replaceAll('"', "'"),
     };
   }
@@ -388,7 +387,7 @@ export class Spacetime {
     const { tall } = lanesOf({ nodes, clients, height: 0, short: false });
     const { scroll, to } = this;
     this.scroll = 0;
-    const scene = this.sceneOf(width, Math.max(this.surface.clientHeight, TOP + tall));
+    const scene = this.sceneOf(width, Math.max(this.surface.clientHeight, TOP + tall + STOPS_HEIGHT));
     [this.scroll, this.to] = [scroll, to];
     this.redraw();
     return scene;

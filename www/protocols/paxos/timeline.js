@@ -1,0 +1,41 @@
+// Paxos in the space-time diagram: who proposes or leads, and the quorum of each phase.
+
+import { counted, shortened } from "../../lib/format.js";
+import { hasBallots, orderOf, shortName } from "./names.js";
+
+/** The fields of all milestones. Each has only some of them. @typedef {{ ballot: string, value: string, voters: number[], promised: number[] }} Fact */
+
+/** @param {TraceEvent} event @returns {Fact} */
+const factOf = ({ fact }) => /** @type {Fact} */ (Object.values(fact)[0]);
+
+/** @type {import("../../run/stage/spacetime-story.js").TimelineView} */
+export const timeline = {
+  role(event, { options }) {
+    const { kind, name } = event;
+    const isSingle = options.mode === "single";
+    const usual = { text: isSingle ? "Acceptor" : "Follower" };
+    if (kind === "boot") return isSingle ? undefined : usual;
+    if (kind !== "milestone") return undefined;
+    const { ballot, value } = factOf(event) ?? {};
+    /** @param {string} word */
+    const named = (word) => ({
+      text: hasBallots(options) ? [`${word} · ${shortName(ballot)}`, word] : word,
+      epoch: orderOf(ballot),
+    });
+    if (name === "prepared") return named("Prepares");
+    if (name === "proposed") return { ...named(`Proposes ${shortened(value, 12)}`), leads: true };
+    if (name === "elected") return { ...named("Leader"), leads: true };
+    if (name === "backed_off") return { text: "Waits to retry" };
+    if (name === "stepped_down") return usual;
+    return isSingle && name === "learned" ? { text: `Knows ${shortened(value, 12)}` } : undefined;
+  },
+  quorum(event) {
+    const { kind, name, notes } = event;
+    if (kind !== "milestone") return undefined;
+    const { value, voters, promised } = factOf(event) ?? {};
+    if (name === "chosen" && voters)
+      return { text: `${shortened(value, 12)} is chosen: ${counted(voters.length, "vote")}`, nodes: voters };
+    const nodes = name === "elected" ? promised : name === "proposed" ? notes?.proposed?.quorum : undefined;
+    return nodes?.length > 0 ? { text: counted(nodes.length, "promise"), nodes } : undefined;
+  },
+};
