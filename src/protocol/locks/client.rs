@@ -6,7 +6,7 @@
 //! locks and renews its session.
 
 use super::{Error, LockOp, LockOutput, Mode, Mutant, Options, Terms};
-use crate::base::{ClientId, ClientState, Draws, Micros, explain};
+use crate::base::{ClientId, ClientState, Draws, Micros, RequestId, explain};
 use serde_json::{Value, json};
 use std::sync::Arc;
 
@@ -27,6 +27,10 @@ pub struct Memory {
     holds: Vec<Held>,
     /// The error of the last operation, if the service refused it.
     refused: Option<Error>,
+    /// The serial number of the keep-alive request whose response counts, and when it was sent.
+    renewal: Option<(u64, Micros)>,
+    /// Until when keep-alive requests have renewed the session.
+    kept_until: Micros,
 }
 
 /// A lock that the service has granted to the client.
@@ -56,6 +60,13 @@ impl Memory {
         if asks || options.is(Mutant::LeaseFromAnswer) {
             self.lease_start = now;
         }
+        if let (Some((_, sent)), true) = (&mut self.renewal, options.is(Mutant::LeaseFromAnswer)) {
+            *sent = now;
+        }
+        // The service may shorten the session of a client that holds nothing.
+        if asks && self.holds.is_empty() {
+            (self.renewal, self.kept_until) = (None, Micros::ZERO);
+        }
         self.checks_lease = options.check_lease;
         self.drift_ppm = drift_ppm;
     }
@@ -63,11 +74,43 @@ impl Memory {
     /// The service has renewed the session for `ttl`. If it is a new session, the client has lost
     /// all locks of the old one.
     fn renewed_for(&mut self, ttl: Micros, session: u64) {
+        self.enter(session);
+        self.until = self.kept_until.max(self.lease_start + ttl.less_drift(self.drift_ppm));
+    }
+
+    fn enter(&mut self, session: u64) {
         if self.session != session {
             self.holds.clear();
-            self.session = session;
+            (self.session, self.kept_until) = (session, Micros::ZERO);
         }
-        self.until = self.lease_start + ttl.less_drift(self.drift_ppm);
+    }
+
+    /// The keep-alive request of a client that holds a lock, or whose `open` operation waits for one.
+    pub(super) fn keep_alive(&mut self, id: RequestId, open: Option<&LockOp>) -> Option<LockOp> {
+        let is_needed = !self.holds.is_empty() || matches!(open, Some(LockOp::Acquire(..)));
+        self.renewal = is_needed.then_some((id.serial, self.now));
+        is_needed.then_some(LockOp::Renew)
+    }
+
+    /// The client receives the response to a keep-alive request.
+    pub(super) fn on_kept_alive(&mut self, id: RequestId, output: &LockOutput) {
+        let Some((_, sent)) = self.renewal.take_if(|(serial, _)| *serial == id.serial) else {
+            return;
+        };
+        match output {
+            LockOutput::Renewed { ttl, session } => {
+                self.enter(*session);
+                self.kept_until = sent + ttl.less_drift(self.drift_ppm);
+                self.until = self.until.max(self.kept_until);
+            }
+            _ if self.holds.is_empty() => return,
+            _ => {
+                explain::note("lost", || Vec::from_iter(self.holds.iter().map(|it| &*it.lock)));
+                self.holds.clear();
+            }
+        }
+        explain::note("kept_alive", || output);
+        self.note_lease();
     }
 
     /// Whether the client considers its lease valid when its clock shows `now`.
@@ -80,6 +123,10 @@ impl Memory {
         self.refused = None;
         match output {
             LockOutput::Granted { lock, mode, token, count, ttl, session } => {
+                // The response to an earlier keep-alive request may be about an earlier session.
+                if self.session != *session {
+                    self.renewal = None;
+                }
                 self.renewed_for(*ttl, *session);
                 self.holds.retain(|held| held.lock != *lock || held.token == *token);
                 match self.holds.iter_mut().find(|held| held.lock == *lock) {
@@ -127,6 +174,10 @@ impl Memory {
             }
             LockOutput::Lock(_) | LockOutput::Noted => {}
         }
+        self.note_lease();
+    }
+
+    fn note_lease(&self) {
         explain::note("lease", || {
             let tokens: Vec<u64> = self.holds.iter().map(|held| held.token).collect();
             json!({ "tokens": tokens, "left_ms": self.until.as_ms() - self.now.as_ms() })

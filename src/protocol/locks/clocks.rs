@@ -95,7 +95,17 @@ impl Clocks {
                 due.push(LockOp::EndWait { client, serial: wait.serial });
             }
         }
+        if !due.is_empty() {
+            explain::note("due", || &due);
+        }
         due
+    }
+
+    /// What is left of a session's lease when the leader's clock shows `now`. The lease is whole
+    /// until the leader's next check starts its timer.
+    pub(super) fn lease_left(&self, client: ClientId, session: &Session, now: Micros) -> Micros {
+        let timer = self.sessions.get(&client).filter(|timer| timer.cause == session.renewed);
+        timer.map_or(session.ttl, |timer| (timer.since + session.ttl).since(now))
     }
 
     fn should_expire(&mut self, client: ClientId, session: &Session, options: &Options) -> bool {

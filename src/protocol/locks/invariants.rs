@@ -5,6 +5,7 @@
 
 use super::committed::Committed;
 use super::oracle::{AGREE, Broken, ENDS, LEASE_LASTS, NAMES, Oracle, at_lock};
+use super::storage::NO_ENTRY;
 use super::timeouts::WaitTimeouts;
 use super::{Clocks, Fact, LockOp, LockTable, Memory, Stamp};
 use crate::base::checks::{of_node, partition_point, report, report_about};
@@ -127,6 +128,11 @@ impl Watch<LockTable> for LockWatch {
     }
 
     fn observe(&mut self, node: NodeId, index: u64, fact: &Fact, found: &mut Vec<Violation>) {
+        // A separate storage has no replicas.
+        if index == NO_ENTRY {
+            self.oracle.observe(fact);
+            return self.report(node, found);
+        }
         let Progress::At(place) = *self.progress_of(node) else { return };
         let digest = Digest::of(fact);
         match self.reports.at(place) {

@@ -21,13 +21,15 @@
 //! - [`Options`]: the settings. [`Mutant`]: the lock manager with one rule left out.
 //!
 //! Simplifications: the protected resources are a separate part of the same replicated state as the
-//! locks. A client has one request at a time. An upgraded lock stays exclusive until it is
-//! released.
+//! locks, unless a scenario sets `"design": "separate_storage"`. A client has one operation at a
+//! time. An upgraded lock stays exclusive until it is released.
 
 mod broken;
 mod client;
 mod clocks;
 mod committed;
+mod design;
+mod designed;
 mod fact;
 mod invariants;
 mod mutant;
@@ -39,6 +41,7 @@ mod release;
 mod resource;
 mod session;
 mod setup;
+mod storage;
 mod table;
 mod timeouts;
 mod trie;
@@ -49,6 +52,7 @@ pub use client::{Memory, Stamp};
 pub use clocks::Clocks;
 #[doc(hidden)]
 pub use clocks::{Dial, Dials};
+pub(crate) use designed::Designed;
 pub use fact::{Fact, WaitEnd};
 pub use invariants::LockWatch;
 pub use op::{COUNT_MAX, Error, LockOp, LockOutput, Mode, NAME_MAX, Seen, TTL_MAX, Terms};

@@ -4,14 +4,16 @@ use super::table::{Lock, LockTable, Step};
 use super::{
     Error, Fact, LockOutput, Mutant, Options, Place, Session, Terms, Victim, Wait, WaitEnd, Waiter,
 };
-use crate::base::{ClientId, RequestId};
+use crate::base::{ClientId, RequestId, explain};
 use crate::protocol::machine::Answer;
 use std::sync::Arc;
 
 impl LockTable {
     /// A new request cancels the client's earlier wait, because the client would ignore that grant.
+    /// A keep-alive request does not.
     pub(super) fn cancel_older_wait(&mut self, step: &mut Step, id: RequestId) {
-        if self.wait_of(id.client).is_some_and(|wait| wait.serial < id.serial) {
+        let is_newer = |wait: &Wait| wait.serial < id.serial && !id.is_background();
+        if self.wait_of(id.client).is_some_and(is_newer) {
             self.end_wait(step, id.client, WaitEnd::GivenUp, None);
         }
     }
@@ -118,6 +120,7 @@ impl LockTable {
             if !lock.admits(waiter.client, waiter.mode) {
                 return;
             }
+            explain::rule("grant_to_waiter");
             let (place, waiter) = (*place, waiter.clone());
             lock.queue.remove(&place);
             let id = RequestId { client: waiter.client, serial: waiter.serial };
