@@ -75,6 +75,7 @@ export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
     mutant?: string;
     reads?: string;
     design?: string;
+    keep_alive?: boolean;
     machine?: Partial<import("./pkg/types").LockOptions>;
   };
 

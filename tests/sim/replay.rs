@@ -90,3 +90,24 @@ fn a_run_goes_back_to_each_event_of_its_start() {
         assert_eq!((run.now(), run.position()), (Micros::ZERO, start), "event {event}");
     }
 }
+
+#[test]
+fn a_run_with_a_replaced_script_is_that_script() {
+    for seed in 0..100 {
+        let mut rng = Draws::new(Chance::from_seed(seed).of(0x7265_706c));
+        let scenario = crowded(seed);
+        let mut run = build(&scenario, BUDGET).expect("it fits");
+        run.explain();
+        by_hand(seed, &mut rng, run.as_mut());
+        let end = run.end() + Micros::from_ms(200);
+        run.seek(Micros(rng.between(0, end.0))).expect("within budget");
+        let from = rng.between(0, run.script().len() as u64) as usize;
+        let every_second = run.script()[from..].iter().skip(1).step_by(2).cloned().collect();
+        run.replace_script(from, every_second).expect("the entries are in order");
+        run.seek(end).expect("within budget");
+        let script = run.script().iter().cloned().map(ScriptEntry).collect();
+        let mut again = build(&Scenario { script, ..scenario }, BUDGET).expect("it fits");
+        again.advance(end).expect("within budget");
+        assert_eq!(again.trace_hash(), run.trace_hash(), "seed {seed}");
+    }
+}

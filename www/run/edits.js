@@ -99,7 +99,7 @@ export class Edits {
     player.shownTo = 0;
     // Keep the old future only if the user has seen some of it.
     const isSeen = shownTo > player.position;
-    if (isSeen) this.fork(before, action ? branchName(actions) : "You changed the switches");
+    if (isSeen) this.fork(before, action ? branchName(actions, player.opWords) : "You changed the switches");
     return isSeen;
   }
 

@@ -5,6 +5,7 @@ import { errorKind, withSimulation } from "../wasm/simulator.js";
 import { freeName, isWorkedOn, without } from "./branches.js";
 import { Findings } from "./findings.js";
 import { actionIn, gestureAt, isScripted, itemsFrom, resumed, scriptOf } from "./script.js";
+import { plannedWords } from "./script-words.js";
 import { Frame } from "./stage/frame.js";
 
 /** @import { Place } from "./player.js" */
@@ -44,6 +45,8 @@ export class LoadedRun {
     /** The simulator's error message after a panic, or "". */
     this.dead = "";
     this.findings = new Findings();
+    /** @type {(options: ProtocolOptions) => (op: unknown) => string} */
+    this.wordsFor = () => () => "";
     this.memos = { clients: memoizeLast(), namedClients: memoizeLast() };
   }
 
@@ -138,6 +141,16 @@ export class LoadedRun {
     return this.branch.touched;
   }
 
+  /** Sets the words for requests in the names of branches and in the remaining script. @param {LoadedRun["wordsFor"]} wordsFor */
+  nameRequests(wordsFor) {
+    this.wordsFor = wordsFor;
+  }
+
+  /** Puts an operation of the current run into words, such as "write x = 42", or returns "". */
+  get opWords() {
+    return this.wordsFor(this.scenario.options ?? {});
+  }
+
   /** Whether the current run is the user's own cluster. */
   get isOwn() {
     return this.sim !== null && this.branch?.isOwn === true;
@@ -168,12 +181,12 @@ export class LoadedRun {
 
   /** What the scenario's script would still do. @returns {RemainingScript} */
   get remainingScript() {
-    const { branch, now, simulation: sim } = this;
+    const { branch, now, opWords, simulation: sim } = this;
     const later = itemsFrom(branch, sim.progress().played).filter(isScripted);
     const all = [...later.map(({ entry }) => entry), ...resumed(branch.stopped, now)];
     const entries = all.slice(0, LISTED_MAX).map((entry) => {
       const action = actionIn(entry);
-      return { action, in_ms: entry.at_ms - now, text: sim.sentence(action) };
+      return { action, in_ms: entry.at_ms - now, text: plannedWords(action, opWords) };
     });
     const clients = branch.scenario.clients?.count ?? 0;
     return { isOn: branch.keepsScript === true, count: all.length, entries, clients };
@@ -266,6 +279,8 @@ export class LoadedRun {
 
   /** Prepares for another run. The current one remains as a branch if the user has worked on it. @param {boolean} keep in any case */
   leave(keep) {
+    // Watchers get a last look, because playback does not call them.
+    this.changed();
     this.remember();
     if (!keep && !isWorkedOn(this.branches, this.current))
       this.branches = without(this.branches, this.current);

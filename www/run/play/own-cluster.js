@@ -39,8 +39,11 @@ export class OwnCluster {
     this.isOpening = true;
     try {
       const { isRestored, isDamaged } = this.kept.read((snapshot) => {
-        if (!player.dead) restoreSnapshot(player, { ...Object(snapshot), isOwn: true }, false);
+        // A run that makes the simulator fail must not come back from another copy.
+        if (player.dead) throw new Error(player.dead);
+        restoreSnapshot(player, { ...Object(snapshot), isOwn: true }, false);
       });
+      if (player.dead) throw new Error(player.dead);
       if (!isRestored) this.begin();
       // The run has come back, so its old branch is a duplicate.
       else if (noted) this.dropBranch(noted.id);

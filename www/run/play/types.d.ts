@@ -74,7 +74,7 @@ export interface RemainingScript {
   /** Whether it will do that after an action of the user. */
   isOn: boolean;
   count: number;
-  /** The first entries. `in_ms` counts from now. */
+  /** The first entries. `in_ms` counts from now, and `text` follows "It would". */
   entries: { action: Action; in_ms: number; text: string }[];
   /** The number of automatic clients. They go on in either case. */
   clients: number;
