@@ -7,6 +7,7 @@ import { actorWords, valueWords, vectorWords } from "./events.js";
 import { kvHeadline } from "./headline.js";
 import { label } from "./labels.js";
 import { replicas } from "./replicas-picture.js";
+import { timeline } from "./timeline.js";
 import { vectors } from "./vectors-picture.js";
 import { COMPARE } from "../common/parts.js";
 import { factsOf, nodeLook, pausedWords, said } from "../common/words.js";
@@ -23,6 +24,7 @@ export const kv = {
   question: ({ glance }) =>
     glance.conflicts > 0 ? "Why does it have a conflict?" : "What happened here last?",
   pictures: { replicas, vectors },
+  timeline,
   label,
   tables: drawKv,
   actions: [COMPARE],
