@@ -9,6 +9,7 @@ import { paxosLabel } from "./labels.js";
 import { fullName, shortName } from "./names.js";
 import { quorums } from "./quorums.js";
 import { slots } from "./slots.js";
+import { timeline } from "./timeline.js";
 import { adoptedBy, reportedSoFar } from "./standing.js";
 
 /** How much of a value stands beside a node. */
@@ -23,6 +24,7 @@ export const paxos = {
   facts,
   question,
   pictures: { quorums, ballots, slots },
+  timeline,
   label: paxosLabel,
   diagramNodes: 31,
   tables: drawPaxos,
