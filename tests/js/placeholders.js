@@ -35,6 +35,8 @@ export function withoutSentences(player) {
       return { ...message, body: hideTexts(message.body), request };
     },
     cluster_facts: (query) => hideTexts(player.simulation.cluster_facts(query)),
+    clients: () => player.simulation.clients(),
+    requests: (client) => player.simulation.requests(client).map((each) => hideIn(each, "words", "response")),
     tallies: () => player.simulation.tallies(),
   };
   const replaced = {

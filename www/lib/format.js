@@ -1,4 +1,4 @@
-// Formats numbers, lists and actions as text.
+// Formats numbers and lists as text.
 
 /** Formats milliseconds: `620.4 ms`. @param {number} ms @param {number} [decimals] */
 export function inMs(ms, decimals = 1) {
@@ -58,53 +58,6 @@ export function fileName(words) {
 /** `node 3` or `client 1`. @param {Peer} peer */
 export function peerName(peer) {
   return peer.node != null ? `node ${peer.node}` : `client ${peer.client}`;
-}
-
-/** Describes an action: "crash node 0". @param {Action} action */
-export function actionWords(action) {
-  const node = "node" in action ? action.node : undefined;
-  switch (action.do) {
-    case "partition":
-      return `cut ${action.groups.map((/** @type {number[]} */ g) => g.join(" ")).join(" | ")}`;
-    case "cut":
-    case "mend":
-      return `${action.do} ${action.from}${action.one_way ? " to " : "–"}${action.to}`;
-    case "heal":
-      return "heal all links";
-    case "disk_loss":
-      return `node ${node} loses its disk`;
-    case "skew":
-      return `set clock of node ${node}`;
-    case "timeout":
-      return `timeout of node ${node}`;
-    case "request":
-      return `request ${JSON.stringify(action.op)}`;
-    case "conduct":
-      return action.ways.length > 0
-        ? `node ${node} misbehaves: ${action.ways.map(spaced).join(", ")}`
-        : `node ${node} follows the protocol`;
-    case "join":
-      return action.learner ? "a learner joins" : "a node joins";
-    case "cut_client":
-      return `cut client ${action.client} from ${nodesListed(action.nodes)}`;
-    case "mend_client":
-      return `reconnect client ${action.client}`;
-    case "leave":
-      return `node ${node} leaves`;
-    case "manual":
-      return action.on ? "manual delivery" : "automatic delivery";
-    case "link":
-      return "change links";
-    case "garbage":
-      return `malformed message to node ${node}`;
-    case "deliver":
-    case "drop":
-    case "duplicate":
-    case "delay":
-      return `${action.do} ${("kind" in action && action.kind) || "message"}${action.message != null ? ` ${action.message}` : ""}`;
-    default:
-      return node == null ? action.do : `${action.do} node ${node}`;
-  }
 }
 
 /** @param {number} bytes */

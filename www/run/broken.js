@@ -71,3 +71,10 @@ export function brokenWords(property, subject = {}) {
 /** Describes a violation, and names the property that it breaks. @param {Violation} violation */
 export const violationWords = ({ invariant, text }) =>
   `✕ ${capital(text)}. This breaks the property “${invariant}”.`;
+
+/** The parts that conflict in a violation: its nodes, or else its clients. @param {Violation} violation */
+export function partsAtFault({ nodes, subject }) {
+  return nodes.length > 0
+    ? nodes.map((id) => `node ${id}`)
+    : (subject.clients ?? []).map((id) => `client ${id}`);
+}

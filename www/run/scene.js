@@ -6,25 +6,28 @@ import { html, nothing, render } from "../lib/dom.js";
 import { drawSoon } from "../lib/frames.js";
 import { inMs, speedWords } from "../lib/format.js";
 import { icon } from "../lib/icons.js";
-import { openMenu } from "../lib/menu.js";
 import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
 import { goToPlace, ruleIndex } from "./links/place.js";
 import { speedSlider } from "./panels/clock.js";
-import { drawSteps, drawTransport } from "./panels/transport.js";
+import { drawSteps, drawStops, drawTransport, nextMove } from "./panels/transport.js";
 import { errorWords, notice } from "../lib/notices.js";
 import { Player } from "./player.js";
 import { Stage } from "./stage/stage.js";
+import { Caption } from "./story/caption.js";
 import { Director, scenarioOf } from "./story/director.js";
 import { lessonsOf } from "./story/lessons.js";
 import { openingOf } from "./story/narrator.js";
 import { TITLES } from "./titles.js";
 import { loadProtocol, viewOf } from "./views.js";
 import { prepareRun, protocolInfo } from "../wasm/simulator.js";
-import { messageMenu, nodeMenu } from "./page/data.js";
+import { actionsIn } from "./controls/forms.js";
+import { messageVerbs } from "./controls/verbs.js";
+import { momentOf } from "./picture/moment.js";
+import { itemsOf, messageHead, nodeHead, showMenu } from "./stage/menus.js";
 
-/** The interval between updates of the headline during playback, in real milliseconds. */
-const STORY_MS = 120;
+/** The interval between updates of the controls during playback, in real milliseconds. */
+const BAR_MS = 120;
 /** Above real time, the animation is too fast to follow. */
 const SPEED_MAX = 1;
 
@@ -90,7 +93,8 @@ export class Scene {
       () => this.player?.changed(),
     );
     this.speed = 1 / 30;
-    /** The real time and the player's version at the last update of the headline. */
+    this.caption = new Caption();
+    /** The real time and the player's version at the last update of the controls. */
     this.writtenAt = 0;
     this.writtenVersion = -1;
     this.stage = new Stage(stage, {
@@ -98,7 +102,7 @@ export class Scene {
       focusNode: () => {},
       openMessage: (id, at) => this.openMessage(id, at),
       openClient: (client, at) => this.openClient(client, at),
-      act: callbacks.cuts ? (action) => this.act(action) && this.player?.play() : undefined,
+      act: callbacks.cuts ? (...actions) => this.act(...actions) && this.player?.play() : undefined,
       hold: () => this.player?.pause(),
       redraw: () => this.redraw(),
     });
@@ -166,7 +170,7 @@ export class Scene {
       },
       onForgotten: () => {},
     });
-    this.director = new Director(this.player, this.view);
+    this.director = new Director(this.player, this.view, { paces: Boolean(this.callbacks.moves) });
   }
 
   /** Whether a run is loaded and visible. */
@@ -191,10 +195,10 @@ export class Scene {
     this.callbacks.followed?.();
     // The callback may have moved the player.
     player.frame();
-    const isDue = realNow - this.writtenAt > STORY_MS || this.story.isStep !== director.index >= 0;
+    const isDue = realNow - this.writtenAt > BAR_MS || this.story.isStep !== director.index >= 0;
+    if (this.caption.update(director, realNow)) this.drawStory(director);
     if (player.playing ? isDue : player.version !== this.writtenVersion) {
       [this.writtenAt, this.writtenVersion] = [realNow, player.version];
-      this.drawStory(director);
       render(this.callbacks.bar?.() ?? this.drawBar(director), this.bar);
     }
     const { picture, notes, wrong, presents } = this.state.now;
@@ -207,17 +211,22 @@ export class Scene {
       wrong: [...(mark.wrong ?? []), ...wrong],
     };
     const hasDots = !this.story.isStep && !this.callbacks.isAtStep?.();
-    this.stage.draw(director, { mark: { ...mark, ...own }, isStep, hasDots }, realNow, {
-      picture: picture || director.picture,
-      presents,
-    });
+    this.stage.draw(
+      director,
+      { mark: { ...mark, ...own, live: mark.live || !this.story.isStep }, isStep, hasDots },
+      realNow,
+      {
+        picture: picture || director.picture,
+        presents,
+      },
+    );
     this.callbacks.drawn?.();
     if (player.playing || this.stage.isMoving) this.redraw();
   };
 
   /** Draws the headline and the sentence below it. @param {Director} director */
   drawStory(director) {
-    const story = (this.story = director.story());
+    const story = (this.story = this.caption.story);
     const { violationNow: past } = director.player;
     // A scene has no line of properties, so its sentence names an earlier violation.
     const isPast = past && !story.broken && !story.isStep;
@@ -237,14 +246,17 @@ export class Scene {
     const more = this.callbacks.more?.() ?? nothing;
     if (this.callbacks.moves) {
       const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
-      const next = { label: "Next step", isPossible: director.hasNext, run: () => director.move(1) };
+      const next = nextMove(director, () => director.move(1));
+      const steps = director.isGuided
+        ? drawSteps(director, (index) => director.goTo(index))
+        : drawStops(director);
       return html`<div class="transport">
           ${drawTransport(player, back, next, !this.callbacks.quiet)}
           <button aria-label="Restart" title="Restart" @click=${() => this.restart()}>
             ${icon(RotateCcw)}
           </button>
         </div>
-        <div class="steps-host">${drawSteps(director, (index) => director.goTo(index))}</div>
+        <div class="steps-host">${steps}</div>
         ${more}`;
     }
     const change = (/** @type {number} */ next) => player.setSpeed((this.speed = next));
@@ -258,12 +270,12 @@ export class Scene {
       ${more}`;
   }
 
-  /** Applies an action at the current time. Returns false if it was refused. @param {Action} action */
-  act(action) {
+  /** Applies a gesture at the current time. Returns false if it was refused. @param {Action[]} actions */
+  act(...actions) {
     const { player } = this;
     if (!player?.sim) return false;
     try {
-      player.apply(action);
+      player.act(actions);
     } catch (error) {
       notice(errorWords(error), { bad: true });
       return false;
@@ -276,16 +288,17 @@ export class Scene {
   openNode(id) {
     const { player, view, stage } = this;
     if (!player || !view) return;
-    this.openNote(nodeMenu({ player, view, stage }, id), this.callbacks.actions?.(player.frame().node(id)));
+    this.openNote(nodeHead({ player, view, stage }, id), this.callbacks.actions?.(player.frame().node(id)));
   }
 
   /** @param {number} id @param {{ x: number, y: number }} at */
   openMessage(id, at) {
-    const message = this.player?.simulation.message(id);
-    if (!message) return;
-    const drop = { label: "Drop", run: () => void this.act({ do: "drop", message: id }) };
-    const canDrop = this.callbacks.actions && message.fate === "flying";
-    this.openNote({ ...at, ...messageMenu(message) }, canDrop ? [drop] : []);
+    const { player, view } = this;
+    const message = player?.simulation.message(id);
+    if (!player || !view || !message) return;
+    const verbs = this.callbacks.actions ? messageVerbs(message) : [];
+    const items = itemsOf(verbs, ({ intent }) => this.act(...(actionsIn(intent) ?? [])));
+    this.openNote({ ...at, ...messageHead(message, view, momentOf(player, this.story)) }, items);
   }
 
   /** @param {number} client @param {{ x: number, y: number }} at */
@@ -304,11 +317,7 @@ export class Scene {
     const { player } = this;
     const plays = player?.playing;
     player?.pause();
-    openMenu({
-      ...note,
-      items: [...items, { label: "Close", run: () => {} }],
-      onClose: () => void (plays && this.player === player && player?.play()),
-    });
+    showMenu(note, items, () => void (plays && this.player === player && player?.play()));
   }
 }
 

@@ -164,8 +164,8 @@ export class Pair extends Tour {
   /** Returns the time of the nearest new headline of either run. It moves the players. @param {1 | -1} way */
   nearestHeadline(way) {
     const { now } = this.clock;
-    const headlines = this.directors.map(({ narrator, player }) => {
-      narrator.toHeadline(way);
+    const headlines = this.directors.map(({ free, player }) => {
+      free.step(way);
       return player.now;
     });
     const times = [...headlines, this.parting?.at_ms ?? now, this.start, this.end];

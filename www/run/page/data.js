@@ -1,17 +1,15 @@
 // What a run gives to the code that shows it: its own page, and the scenes in other pages.
 
 import { brokenWords, violationWords } from "../broken.js";
-import { peerName } from "../../lib/format.js";
 import { openDialog } from "../../lib/dialog.js";
 import { momentOf } from "../picture/moment.js";
-import { toResponse } from "../story/news.js";
+import { toResponse } from "../story/response.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
 const BROKEN_MS = 60;
 
-/** Returns what a view makes its headline from. @param {import("../picture/moment.js").Source} player @returns {StageState} */
-export function stageStateOf(player) {
-  const moment = momentOf(player);
+/** Returns what a view makes its headline from. @param {import("../picture/moment.js").Source} player @param {Moment} [moment] @returns {StageState} */
+export function stageStateOf(player, moment = momentOf(player)) {
   const { now, nodes, cuts, flights, violations, options } = moment;
   /** A moment keeps a node's state until the next event, but a headline may read its running clock. @type {NodeDetail[]} */
   const details = [];
@@ -30,14 +28,15 @@ export function stageStateOf(player) {
 }
 
 /**
- * What happens now, and what to watch for.
+ * How things stand, and what to watch for.
  * @param {Player} player
  * @param {View} view
+ * @param {Mark["focus"]} [focus] that of the picture
  * @returns {ReturnType<View["headline"]> & { broken?: boolean }} `broken`: whether both describe a violation
  */
-export function headlineOf(player, view) {
+export function headlineOf(player, view, focus) {
   const { violationNow, frameReader: frame } = player;
-  const story = view.headline(stageStateOf(player));
+  const story = view.headline(stageStateOf(player, momentOf(player, { mark: { focus } })));
   if (!violationNow) return story;
   const isNews = frame.now - violationNow.at_ms < BROKEN_MS;
   // A run that broke a property must not end as if all were well.
@@ -73,25 +72,3 @@ export function tableControls(player, state, callbacks, isShown) {
     ...callbacks,
   };
 }
-
-/**
- * Where the menu of a node opens, and what stands above it.
- * @param {{ player: Player, view: View, stage: import("../stage/stage.js").Stage }} shown
- * @param {number} id
- */
-export function nodeMenu({ player, view, stage }, id) {
-  const box = stage.targets.rectOf(id);
-  const { state } = view.node(player.frame().node(id), player.simulation.node(id));
-  return {
-    x: box ? box.right - 10 : 0,
-    y: box ? box.top : 0,
-    title: `Node ${id}`,
-    text: state,
-  };
-}
-
-/** What stands above the menu of a message. @param {MessageDetail} message */
-export const messageMenu = ({ kind, from, to, text }) => ({
-  title: `${kind}, ${peerName(from)} → ${peerName(to)}`,
-  text,
-});

@@ -1,5 +1,6 @@
 // What Back and Next do on the page of a run. After a recap, Next goes on to the variant without the rule, and then to the next scenario.
 
+import { nextMove } from "../panels/transport.js";
 import { galleryOrder } from "../story/lessons.js";
 
 /** @typedef {import("../panels/transport.js").Move} Move */
@@ -11,14 +12,16 @@ const isInPlaylist = () => document.body.classList.contains("lecturing");
 export function nextOf(run) {
   const { director, player } = run;
   const { stops, index } = director.tour;
-  const label = (index >= 0 && stops[index + 1]?.label) || "Next step";
-  const step = { label, isPossible: director.hasNext, run: () => run.move(1) };
+  const step = {
+    ...nextMove(director, () => run.move(1)),
+    ...(index >= 0 && stops[index + 1]?.label && { label: stops[index + 1].label }),
+  };
   // A run without an end would hold a clicker for ever.
   if (isInPlaylist())
     return {
-      ...step,
-      isPossible:
-        step.isPossible && (director.isGuided || (player.now < player.until && player.until < Infinity)),
+      label: "Next step",
+      isPossible: step.isPossible && (director.isGuided || player.now < (player.scenario.until_ms ?? 0)),
+      run: () => run.move(1),
     };
   const sequel = director.isRecap ? sequelOf(run) : undefined;
   if (!sequel || !director.lesson) return step;

@@ -3,12 +3,29 @@
 import { Pause, Play } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
+import { firstWhere } from "../../lib/search.js";
 
 /** The timeline names at most this many steps at a time. */
 const NAMES_MAX = 7;
+/** Of a free run's stops, it shows this many at a time. */
+const STOPS_MAX = 13;
 
 /** @typedef {Pick<Director, "reached" | "index" | "isGuided" | "isRecap"> & { steps: { name: string, mark?: Mark }[] }} Stepper */
-/** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void }} Move */
+/** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean }} Move */
+
+/** What Next does. In a free run it glides, unless the user prefers reduced motion. @param {Director} director @param {() => void} move goes to the next step at once @returns {Move} */
+export function nextMove(director, move) {
+  const { free, tour, visit, hasNext } = director;
+  const isFree = !tour.isOn && !visit;
+  const glides = () => isFree && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const isGliding = isFree && free.gliding !== null;
+  return {
+    label: isFree && !isGliding && director.hasStops && free.isResting ? "Let time pass" : "Next step",
+    isPossible: hasNext,
+    isGliding,
+    run: () => (glides() ? director.glide() : move()),
+  };
+}
 
 /**
  * @param {Player} player
@@ -17,7 +34,7 @@ const NAMES_MAX = 7;
  * @param {boolean} [isPrimary] whether Next is the page's dark button
  */
 export function drawTransport(player, back, next, isPrimary = true) {
-  const plays = player.playing && player.held !== Infinity;
+  const plays = player.playing && player.held !== Infinity && !next.isGliding;
   // A disabled button would lose the focus, and with it the keyboard's place.
   const button = (/** @type {Move} */ { label, isPossible, run }, /** @type {string} */ kind) =>
     html`<button class=${kind} aria-disabled=${!isPossible} @click=${() => isPossible && run()}>
@@ -41,10 +58,31 @@ export function stepCount({ steps, reached, isRecap }) {
  * @param {(index: number) => void} goTo
  */
 export function drawSteps(director, goTo) {
-  const { steps, reached, index, isGuided } = director;
-  if (!isGuided) return nothing;
+  return director.isGuided ? drawSlider(director, goTo, Infinity) : nothing;
+}
+
+/** The stops that a free run has shown so far, as the same slider. @param {Director} director */
+export function drawStops({ free, player, hasStops }) {
+  if (!hasStops) return nothing;
+  const { reached, index, stops } = free;
+  // What leads up to the opening appears only if the user goes back there.
+  const opens = Math.min(player.scenario.open_ms ?? 0, player.now);
+  const first = firstWhere(stops.length, (k) => stops[k].place.now >= opens);
+  const steps = stops.slice(first, free.finder.countUpTo(player.length));
+  if (steps.length === 0)
+    return player.isOwn
+      ? html`<p class="steps-to-come">Each action and each decision becomes a stop here.</p>`
+      : nothing;
+  const stepper = { steps, reached: reached - first, index: index - first, isGuided: false, isRecap: false };
+  return drawSlider(stepper, (k) => free.goTo(first + Math.min(k, steps.length - 1)), STOPS_MAX);
+}
+
+/** @param {Stepper} stepper @param {(index: number) => void} goTo @param {number} shownMax how many steps it shows at a time */
+function drawSlider(stepper, goTo, shownMax) {
+  const { steps, reached, index } = stepper;
   const at = Math.max(0, Math.min(reached, steps.length - 1));
   const firstNamed = Math.max(0, Math.min(at - 2, steps.length - NAMES_MAX));
+  const first = Math.max(0, Math.min(firstNamed - (shownMax - NAMES_MAX) / 2, steps.length - shownMax));
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const to = {
       ArrowRight: at + 1,
@@ -66,10 +104,11 @@ export function drawSteps(director, goTo) {
       aria-valuemin="1"
       aria-valuemax=${steps.length}
       aria-valuenow=${at + 1}
-      aria-valuetext=${`${stepCount(director)}: ${steps[at].name}`}
+      aria-valuetext=${`${stepCount(stepper)}: ${steps[at].name}`}
       @keydown=${onKey}
     >
-      ${steps.map(({ name, mark }, k) => {
+      ${steps.slice(first, first + shownMax).map(({ name, mark }, offset) => {
+        const k = first + offset;
         const isNamed = k >= firstNamed && k < firstNamed + NAMES_MAX;
         const kind = [
           k <= reached && "passed",
@@ -87,5 +126,5 @@ export function drawSteps(director, goTo) {
         </div>`;
       })}
     </div>
-    <span class="step-count">${stepCount(director)}</span>`;
+    <span class="step-count">${stepCount(stepper)}</span>`;
 }

@@ -1,67 +1,169 @@
-// The headline that follows an action of the user.
+// The words for an action: its headline, its name on the timeline, and the name of the branch that it begins.
 
-import { actionWords, nodesListed } from "../../lib/format.js";
+import { capital, duration, listed, nodesListed, peerName, spaced } from "../../lib/format.js";
+import { isHold } from "../stage/frame.js";
+import { who } from "./requests.js";
 
-/** Returns the headline, and the node that it is about. @param {Action} action */
-export function actionHeadline(action) {
-  return { headline: `You ${pastTense(action)}`, node: "node" in action ? action.node : undefined };
+/**
+ * What is known about an action beside its fields.
+ * @typedef {object} Names
+ * @property {import("./requests.js").OpWords} [op]
+ * @property {string} [message] the message that it is done to
+ * @property {Record<string, string>} [conducts] the label of each way to misbehave
+ * @property {number} [you] the user's client
+ */
+/** An action as its event has it. @typedef {Action & { is_new?: boolean, no_effect?: boolean }} Done */
+
+/** The action of an event whose kind is "action". @param {TraceEvent} event */
+export const actionOf = ({ name, data }) => /** @type {Done} */ ({ do: name, ...Object(data?.[name]) });
+
+/** Names the branch that a gesture begins: "You crashed node 0". @param {Action | Action[]} actions @param {Names["op"]} [op] */
+export function branchName(actions, op) {
+  const all = [actions].flat();
+  return `You ${deedOf(all.find((action) => action.do !== "mend_client") ?? all[0], { op })[0]}`;
 }
 
-/** @param {Action} action */
-function pastTense(action) {
+/** The headline and the name of an action of the user. @param {Done} action @param {Names} names */
+export function userActionWords(action, names) {
+  const [long, short = long] = deedOf(action, names);
+  return { headline: `You ${long}`, name: `You ${short}` };
+}
+
+/** What the user has done, in the past tense: in full, and briefly if that differs. @param {Done} action @param {Names} names @returns {string[]} */
+function deedOf(action, names) {
+  if ("client" in action && action.do !== "request") return deedToClient(action, names);
   const node = `node ${"node" in action ? action.node : ""}`;
+  const { message = "a message" } = names;
   switch (action.do) {
     case "crash":
     case "restart":
-      return `${action.do}ed ${node}`;
+      return [`${action.do}ed ${node}`];
     case "pause":
     case "resume":
     case "remove":
-      return `${action.do}d ${node}`;
-    case "isolate":
-      return `cut off ${node}`;
-    case "partition":
-      return action.groups.length === 2
-        ? `cut off ${nodesListed(action.groups[0])} from ${nodesListed(action.groups[1])}`
-        : "partitioned the network";
-    case "cut":
-    case "mend":
-      return `${action.do === "cut" ? "cut" : "mended"} the link ${action.one_way ? `from node ${action.from} to node` : `between nodes ${action.from} and`} ${action.to}`;
-    case "heal":
-      return "healed all links";
+      return [`${action.do}d ${node}`];
     case "disk_loss":
-      return `erased the disk of ${node}`;
+      return [`erased the disk of ${node}`, "erased a disk"];
     case "skew":
-      return `changed the clock of ${node}`;
+      return [`changed the clock of ${node}`, "changed a clock"];
     case "timeout":
-      return `triggered the timeout of ${node}`;
-    case "request":
-      return action.node == null ? "sent a request" : `sent a request to ${node}`;
+      return [`made the timer of ${node} run out`, `timed out ${node}`];
+    case "request": {
+      const words = names.op?.(action.op);
+      if (words) return [`asked to ${words}`, words];
+      return [action.node == null ? "sent a request" : `sent a request to ${node}`, "sent a request"];
+    }
     case "conduct":
-      return `made ${node} ${action.ways.length > 0 ? "misbehave" : "follow the protocol"}`;
+      return [`made ${node} ${action.ways.length > 0 ? "misbehave" : "honest again"}`];
+    case "garbage":
+      return [`sent ${node} a malformed message`, "sent garbage"];
     case "join":
-      return action.learner ? "added a learner" : "added a node";
+      return [action.learner ? "added a learner" : "added a node"];
     case "leave":
-      return `asked ${node} to leave`;
+      return [`asked ${node} to leave`, `removed ${node}`];
     case "manual":
-      return action.on ? "now deliver each message by hand" : "switched to automatic delivery";
+      return action.on
+        ? ["now hold all messages", "hold messages"]
+        : ["let messages travel again", "let messages go"];
     case "drop":
-      return "dropped a message";
+      return [`dropped ${message}`, "dropped a message"];
     case "deliver":
-    case "delay":
-      return `${action.do}ed a message`;
+      return [`delivered ${message}`, "delivered a message"];
     case "duplicate":
-      return "duplicated a message";
-    case "pause_client":
-    case "resume_client":
-      return `${action.do === "pause_client" ? "paused" : "resumed"} client ${action.client}`;
-    case "skew_client":
-      return `changed the clock of client ${action.client}`;
-    case "cut_client":
-      return `cut off client ${action.client} from ${nodesListed(action.nodes)}`;
-    case "mend_client":
-      return `reconnected client ${action.client}`;
+      return [`duplicated ${message}`, "duplicated a message"];
+    case "delay":
+      return isHold(action)
+        ? [`held ${message}`, "held a message"]
+        : [`delayed ${message} by ${duration(action.by_ms)}`, "delayed a message"];
+    case "reseed":
+      return ["changed the random seed", "changed the seed"];
     default:
-      return `changed the run: ${actionWords(action)}`;
+      return deedToLinks(action);
   }
+}
+
+/** @param {Done & { client: number }} action @param {Names} names */
+function deedToClient(action, { you }) {
+  const client = action.client === you ? "your client" : `client ${action.client}`;
+  if (action.do === "cut_client")
+    return [`cut off ${client} from ${nodesListed(action.nodes)}`, `cut off ${client}`];
+  if (action.do === "mend_client") return [`${action.is_new ? "added" : "reconnected"} ${client}`];
+  if (action.do === "skew_client") return [`changed the clock of ${client}`, "changed a clock"];
+  return [`${action.do === "pause_client" ? "paused" : "resumed"} ${client}`];
+}
+
+/** @param {Done} action */
+function deedToLinks(action) {
+  switch (action.do) {
+    case "isolate":
+      return [`cut off node ${action.node}`];
+    case "partition": {
+      if (action.groups.length !== 2)
+        return [`split the network into ${action.groups.length} parts`, "split the network"];
+      const [few, many] = action.groups
+        .toSorted((a, b) => a.length - b.length)
+        .map((group) => nodesListed(group));
+      return [`cut off ${few} from ${many}`, `cut off ${few}`];
+    }
+    case "cut":
+    case "mend": {
+      const verb = action.do === "cut" ? "cut" : "mended";
+      const ends = action.one_way ? `from node ${action.from} to node` : `between nodes ${action.from} and`;
+      return [`${verb} the link ${ends} ${action.to}`, `${verb} a link`];
+    }
+    case "heal":
+      return ["healed all links"];
+    case "bandwidth":
+      return ["changed the bandwidth"];
+    default:
+      return ["changed the links"];
+  }
+}
+
+/**
+ * The headline and the name of an action of a script, or of a random fault.
+ * @param {TraceEvent} event
+ * @param {Names} names
+ */
+export function scriptActionWords(event, names) {
+  const action = actionOf(event);
+  const node = `Node ${event.node}`;
+  const words = (/** @type {string} */ headline, name = headline) => ({ headline, name });
+  switch (action.do) {
+    case "crash":
+      return words(`${node} has crashed`, `${node} crashes`);
+    case "restart":
+      return words(`${node} has restarted`, `${node} restarts`);
+    case "pause":
+      return words(`${node} is paused`, `${node} pauses`);
+    case "resume":
+      return words(`${node} runs again`, `${node} resumes`);
+    case "partition":
+      return words(
+        `The network is split: ${action.groups.map((group) => nodesListed(group)).join(" | ")}`,
+        "Partition",
+      );
+    case "heal":
+      return words("All links work again", "Links heal");
+    case "request": {
+      const op = names.op?.(action.op);
+      const client = action.client == null ? "A client" : `Client ${action.client}`;
+      return op ? words(`${client} asks to ${op}`, capital(op)) : words(event.text, "A request");
+    }
+    case "conduct":
+      return action.ways.length > 0
+        ? words(`${node} misbehaves: it ${conductWords(action.ways, names)}`, `${node} misbehaves`)
+        : words(`${node} is honest again`);
+    default:
+      return words(event.text, capital(spaced(action.do)));
+  }
+}
+
+/** "sends nothing and lies to clients". @param {string[]} ways @param {Names} names */
+const conductWords = (ways, { conducts = {} }) =>
+  listed(ways.flatMap((way) => conducts[way] ?? [])) || "forges messages";
+
+/** "“Vote for me” to node 1". @param {Moment} moment @param {MessageDetail} message @param {string} label */
+export function messageWords(moment, { to }, label) {
+  return `“${label}” to ${to.client === undefined ? peerName(to) : who(moment, to.client)}`;
 }

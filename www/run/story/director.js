@@ -1,8 +1,10 @@
 // Leads through a run. It follows the named steps of a ready scenario until the user changes the run, and then the
-// headlines of the trace. It draws nothing.
+// stops of the free run. It draws nothing.
 
-import { recentEvents } from "../picture/moment.js";
-import { Narrator } from "./narrator.js";
+import { lastStepOf, litLines } from "./code.js";
+import { FreeTour } from "./free-tour.js";
+import { Narrator, hasChangedSince } from "./narrator.js";
+import { opWordsOf } from "./requests.js";
 import { without } from "./rules.js";
 import { placeSteps } from "./steps.js";
 import { Tour } from "./tour.js";
@@ -16,11 +18,17 @@ export const scenarioOf = ({ scenario, rules }, rule) =>
   rule < 0 ? scenario : without(scenario, rules[rule]);
 
 export class Director {
-  /** @param {Player} player @param {View} view */
-  constructor(player, view) {
+  /** @param {Player} player @param {View} view @param {{ paces?: boolean }} [how] `paces`: whether playback waits at the stops of a free run */
+  constructor(player, view, { paces = true } = {}) {
     this.player = player;
     this.view = view;
-    this.narrator = new Narrator(player, view);
+    this.paces = paces;
+    player.nameRequests((options) => opWordsOf(view, options));
+    /** Leads through the run where no named step does. */
+    this.free = new FreeTour(player, view);
+    this.narrator = new Narrator(player, view, this.free);
+    /** The topic of the pseudocode that was lit last. @type {string | undefined} */
+    this.topic = undefined;
     /** Leads through the named steps, or through the stops of `stopAt`. @type {Tour} */
     this.tour = new Tour(player);
     /** @type {Lesson | null} */
@@ -39,8 +47,7 @@ export class Director {
    * @param {number} [rule]
    */
   begin(lesson = null, rule = -1) {
-    Object.assign(this, { lesson, rule, steps: [], visit: null });
-    this.narrator = new Narrator(this.player, this.view);
+    Object.assign(this, { lesson, rule, steps: [], visit: null, topic: undefined });
     this.tour = new Tour(this.player);
     if (!lesson) return;
     const scenario = scenarioOf(lesson, rule);
@@ -94,13 +101,13 @@ export class Director {
   }
 
   get hasNext() {
-    return this.isGuided ? this.tour.hasNext : !this.player.isOver;
+    return this.isGuided ? this.tour.hasNext : this.free.hasNext;
   }
 
   get hasPrevious() {
-    const { player, visit } = this;
+    const { visit } = this;
     if (visit?.isAtStart || visit?.isAtLatest) return !visit.isAtStart;
-    return this.isGuided ? this.tour.hasPrevious : player.position > player.frameReader.nodes;
+    return this.isGuided ? this.tour.hasPrevious : this.free.hasPrevious;
   }
 
   /** @returns {import("./visit.js").Spot} */
@@ -138,7 +145,7 @@ export class Director {
     this.tour.show(index);
   }
 
-  /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
+  /** Goes to the next step or stop, or to the previous one. @param {1 | -1} way */
   move(way) {
     if (this.visit) this.visit.move(way);
     else this.step(way);
@@ -147,13 +154,30 @@ export class Director {
   /** @param {1 | -1} way */
   step(way) {
     if (this.isGuided) this.tour.step(way);
-    else this.tour.stepWith(way, () => this.narrator.toHeadline(way));
+    else this.tour.stepWith(way, () => this.free.step(way));
+  }
+
+  /** Like `move(1)`, but in a free run the user sees the messages travel. */
+  glide() {
+    if (this.visit || this.tour.isOn) this.move(1);
+    else this.free.glide();
+  }
+
+  /** Whether the stops of the free run tell the story now. */
+  get hasStops() {
+    const { player, free, steps } = this;
+    if (this.isGuided && (this.index >= 0 || this.reached < steps.length - 1)) return false;
+    return !player.playing || free.gliding !== null || (this.paces && !free.isRacing);
   }
 
   /** Advances playback, and waits at each step for the user to read it. @param {number} realNow */
   tick(realNow) {
-    this.tour.tick(realNow);
-    return this.player.frameReader;
+    const { tour, free, player } = this;
+    const isLed = tour.hasNext && (tour.isAtStop || tour.reached < tour.stops.length - 1);
+    if (isLed) tour.tick(realNow);
+    else if (this.paces || free.gliding) free.tick(realNow);
+    else player.tick(realNow);
+    return player.frameReader;
   }
 
   /** Returns the words and marks of the current moment. The player's frame must have been read. @returns {Story} */
@@ -163,19 +187,50 @@ export class Director {
     if (stop) return stop;
     // Between two steps, playback keeps the earlier headline.
     const shown = index >= 0 ? index : player.playing && reached < steps.length - 1 ? reached : -1;
-    if (shown < 0) {
-      const words = this.narrator.tell();
-      const outline = words.calm ? [] : subjectsOf(words.headline, player);
-      const wrong = words.broken && player.violationNow ? partsAtFault(player.violationNow) : [];
-      return { ...words, mark: { outline, wrong }, isStep: false };
-    }
-    const { headline, why, mark = {} } = steps[Math.min(shown, steps.length - 1)];
+    if (shown < 0) return this.narrator.tell(this.hasStops);
+    const { headline, why, place, mark = {} } = steps[Math.min(shown, steps.length - 1)];
     const broken = (mark.wrong ?? []).length > 0 || player.isBroken;
     const node = Number(/\bnode (\d+)/i.exec(headline)?.[1] ?? NaN);
     const words = { headline, watch: why, broken, node: Number.isNaN(node) ? null : node };
-    if (index < 0) return { ...words, mark: { focus: mark.focus }, isStep: false };
+    if (index < 0) {
+      const watch = hasChangedSince(player, place.position) ? "" : why;
+      return { ...words, watch, mark: { focus: mark.focus }, isStep: false };
+    }
     const recap = shown === steps.length ? { headline: "What this run shows", watch: this.recap } : {};
     return { ...words, ...recap, mark: { outline: namedIn(headline), ...mark }, isStep: true };
+  }
+
+  /** The pseudocode of the current topic, and its lines that the last step has used. */
+  code() {
+    const { player, view } = this;
+    const all = view.play?.story?.code?.(player.scenario.options ?? {}) ?? [];
+    const stop = this.hasStops ? this.free.stop : undefined;
+    // During playback a line stays lit too briefly to be read.
+    const events = stop
+      ? player.simulation.trace(stop.from, stop.place.position)
+      : player.playing
+        ? []
+        : this.justNow();
+    const lit = litLines(all, events, player);
+    // One step can light several topics. The event that the stop is about decides.
+    const decisive =
+      stop &&
+      litLines(
+        all,
+        events.filter(({ id }) => id <= stop.event.id),
+        player,
+      );
+    const leading = decisive?.at(-1) ?? lit.at(-1);
+    if (leading && (stop || this.index >= 0)) this.topic = leading.rule.topic;
+    const topic = all.some((rule) => rule.topic === this.topic) ? this.topic : all[0]?.topic;
+    const rules = all.filter((rule) => rule.topic === topic || rule.topic === undefined);
+    return { rules, lit: lit.filter(({ rule }) => rules.includes(rule)) };
+  }
+
+  /** The events of the last step, unless time has passed since. */
+  justNow() {
+    const events = lastStepOf(this.player);
+    return events[0]?.at_ms === this.player.now ? events : [];
   }
 
   get recap() {
@@ -190,22 +245,7 @@ function storyOfStop({ stops, reached, isAtStop, setsPace }) {
   return { headline, watch: why, broken: true, mark: isAtStop ? mark : {}, isStep: isAtStop };
 }
 
-/** The parts that conflict in a violation: its nodes, or else its clients. @param {Violation} violation */
-export function partsAtFault({ nodes, subject }) {
-  return nodes.length > 0
-    ? nodes.map((id) => `node ${id}`)
-    : (subject.clients ?? []).map((id) => `client ${id}`);
-}
-
-/** The parts that a generated headline is about. If it quotes the simulator, the quoted event decides. @param {string} headline @param {Player} player */
-function subjectsOf(headline, player) {
-  const quoted = recentEvents(player).findLast(({ text }) => text !== "" && headline.includes(text));
-  if (!quoted) return namedIn(headline);
-  const { node, client } = quoted;
-  return [...(node === null ? [] : [`node ${node}`]), ...(client === null ? [] : [`client ${client}`])];
-}
-
-/** The parts that a headline names: "Nodes 1 and 2 beat client 0" gives "node 1", "node 2" and "client 0". @param {string} headline */
+/** The parts that an author's headline names: "Nodes 1 and 2 beat client 0" gives "node 1", "node 2" and "client 0". @param {string} headline */
 function namedIn(headline) {
   return [...headline.matchAll(/\b(node|client)s? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, kind, ids]) =>
     ids.split(/, | and /).map((id) => `${kind.toLowerCase()} ${id}`),

@@ -1,144 +1,108 @@
-// Makes headlines from the trace, for runs and moments that have no named step. It also goes from headline to headline.
+// Chooses the words of a moment that is no named step: those of a stop, or else the view's words for how things stand.
 
-import { actionHeadline } from "./actions.js";
-import { firstWhere } from "../../lib/search.js";
+import { partsAtFault } from "../broken.js";
 import { headlineOf } from "../page/data.js";
-import { toNews } from "./news.js";
-import { Repeats } from "./repeats.js";
+import { momentOf, recentEvents } from "../picture/moment.js";
+import { followedRequests } from "./requests.js";
+import { whyStuck } from "./waiting.js";
 
-/** @typedef {import("../player.js").Place} Place */
-/** @typedef {Headline & { broken?: boolean }} Words `broken`: whether they describe a violation */
+/** @typedef {Omit<Headline, "mark"> & { broken?: boolean }} Words `broken`: whether they describe a violation */
 
-/** How long a scenario's own sentence counts as news, in virtual milliseconds. */
-const HINT_MS = 10;
-/** That sentence announces an action of the script only within this time, in virtual milliseconds. */
-const ANNOUNCED_MS = 500;
-/** How long the user's action is the headline, in virtual milliseconds. */
-const ACTION_MS = 2;
-/** The time limit of the search for another headline, in real milliseconds. */
-const SEARCH_MS_MAX = 1500;
-/** After this long without news, a headline may have changed by itself, in virtual milliseconds. */
-const PAUSE_MS = 60;
+/** A scenario's own sentence stays at least and at most this long after its opening, in virtual milliseconds. */
+const LEAD_IN = { min_ms: 10, max_ms: 500 };
+/** Playback keeps a stop's headline at most this long, in virtual milliseconds. */
+const KEPT_MS = 100;
 
 /** Where a scenario opens, in virtual milliseconds. @param {Scenario} scenario */
 export const openingOf = (scenario) => scenario.open_ms ?? 0;
 
+/** Whether a node has reported something, or something was done, since a position. @param {Player} player @param {number} position */
+export function hasChangedSince(player, position) {
+  const recent = recentEvents(player);
+  return (
+    recent[0]?.id > position ||
+    recent.some(({ id, kind }) => id >= position && ["milestone", "action"].includes(kind))
+  );
+}
+
 export class Narrator {
-  /** @param {Player} player @param {View} view */
-  constructor(player, view) {
+  /** @param {Player} player @param {View} view @param {import("./free-tour.js").FreeTour} tour */
+  constructor(player, view, tour) {
     this.player = player;
     this.view = view;
-    this.repeats = new Repeats();
-    /** The headline with which the run opened. */
-    this.opening = "";
-    /** When another headline first replaced it, in virtual milliseconds. */
-    this.movedOnAt = Infinity;
-    /** The moves from headline to headline that led to this moment. @type {Record<"from" | "to", Place & { histories: number }>[]} */
-    this.moves = [];
+    this.tour = tour;
   }
 
-  /** Returns the headline of the current moment. The player's frame must have been read. @returns {Words} */
-  tell() {
-    const { player, repeats } = this;
-    const words = headlineOf(player, this.view);
-    const { acted, now, position, violationNow } = player;
-    const isAction = acted && position >= acted.position && now >= acted.now && now - acted.now < ACTION_MS;
-    if (isAction && !(violationNow && violationNow.event >= acted.before))
-      return { ...actionHeadline(acted.action), watch: `${words.headline}. ${words.watch}` };
-    repeats.follow(`${player.histories} ${player.scenario.script?.length}`);
-    const calm = words.calm || repeats.isKnown(words.step, words.headline, now);
-    return violationNow ? { ...words, calm } : this.withHint({ ...words, calm });
+  /** The player's frame must have been read. @param {boolean} [hasStops] whether the stops of the free run count @returns {Story} */
+  tell(hasStops = true) {
+    const { player, tour } = this;
+    const latest = hasStops ? tour.latest : undefined;
+    const focus = { ...(player.isOwn && this.view.play?.focus), ...latest?.mark.focus };
+    const isAtStop = latest && tour.isAtStop;
+    if (!latest || !(isAtStop || this.keeps(latest)))
+      return this.withLeadIn(this.standing(focus, hasStops), latest);
+    const { headline, why, broken, event, place, mark } = latest;
+    const watch = player.position === place.position ? why : "";
+    const story = {
+      headline,
+      watch,
+      broken,
+      node: event.node,
+      mark: { ...(isAtStop && mark), focus },
+      isStep: false,
+    };
+    return broken ? story : this.withLeadIn(story, latest);
   }
 
-  /** Shows the scenario's own sentence from its opening until the announced event begins. @param {Words} words @returns {Words} */
-  withHint(words) {
-    const { scenario, now, touched, marks } = this.player;
+  /** Whether a stop's headline is still true on the way to the next stop. @param {import("./types").FreeStop} stop */
+  keeps({ place, outdatedAt }) {
+    const { player, tour } = this;
+    if (!player.playing || player.held > 0 || player.position >= outdatedAt) return false;
+    if (tour.gliding && tour.readAt?.position === place.position) return true;
+    return player.now - place.now < KEPT_MS && !hasChangedSince(player, place.position);
+  }
+
+  /** How things stand. @param {Mark["focus"]} focus @param {boolean} hasStops @returns {Story} */
+  standing(focus, hasStops) {
+    const { player, tour } = this;
+    const { mark: own, ...words } = headlineOf(player, this.view, focus);
+    const outline = words.calm || words.node == null ? [] : [`node ${words.node}`];
+    const wrong = words.broken && player.violationNow ? partsAtFault(player.violationNow) : [];
+    const mark = { outline, wrong, ...own, focus: { ...focus, ...own?.focus } };
+    const isStill = !player.playing || player.held > 0;
+    const watch =
+      hasStops && isStill && !words.broken && tour.isResting
+        ? this.restWords(words.watch, focus)
+        : words.watch;
+    return { ...words, watch, mark, isStep: false };
+  }
+
+  /** The sentence of a run at rest. It says why a request is still open. @param {string} watch @param {Mark["focus"]} focus */
+  restWords(watch, focus) {
+    const { player, view } = this;
+    const { latest } = this.tour;
+    const moment = momentOf(player, { mark: { focus } });
+    const stuck = followedRequests(view, moment, player.isOwn).map((request) =>
+      whyStuck(view, moment, request),
+    );
+    const reason = stuck.find(Boolean);
+    if (reason) return `${stuck.length > 1 ? "Requests still wait." : "The request still waits."} ${reason}`;
+    if (!latest || !player.touched) return watch;
+    return `${watch} ${latest.outdatedAt < Infinity ? "This repeats until you change something." : "The cluster is at rest."}`.trim();
+  }
+
+  /** Shows the scenario's own sentence from its opening until something happens. @param {Story} story @param {import("./types").FreeStop} [latest] @returns {Story} */
+  withLeadIn(story, latest) {
+    const { scenario, now, touched, violationNow } = this.player;
     const opens = openingOf(scenario);
-    const isEarly = now >= opens && now - opens < HINT_MS;
-    if (isEarly) this.opening ||= words.headline;
-    const isOpening = words.headline === this.opening;
-    if (now > opens && !isOpening) this.movedOnAt = Math.min(this.movedOnAt, now);
-    const action = scenario.script?.find(({ at_ms }) => at_ms > opens && at_ms <= opens + ANNOUNCED_MS);
-    const marked = marks.find((ms, k) => k % 3 === 1 && ms > opens) ?? Infinity;
-    const begins = action?.at_ms ?? Math.min(marked, this.movedOnAt);
-    if (touched || !scenario.watch || now < opens || now >= begins || !(words.calm || isOpening))
-      return words;
-    const watched = action && "node" in action ? action.node : null;
-    return { ...words, watch: scenario.watch, watched, calm: words.calm && !(isEarly && isOpening) };
+    if (touched || violationNow || !scenario.watch || now < opens || (latest && latest.place.now > opens))
+      return story;
+    const lasts_ms = story.calm ? LEAD_IN.max_ms : LEAD_IN.min_ms;
+    return now - opens < lasts_ms ? { ...story, watch: scenario.watch } : story;
   }
 
-  /** Goes to the next moment with another headline, or to the previous one. It skips routine work. @param {1 | -1} way */
+  /** @deprecated Use `Director.step`. @param {1 | -1} way */
   toHeadline(way) {
-    const { player } = this;
-    const placeNow = () => ({ histories: player.histories, ...player.place });
-    player.pause();
-    const here = placeNow();
-    const last = this.moves.at(-1);
-    if (JSON.stringify(last?.to) !== JSON.stringify(here)) this.moves = [];
-    // Going back undoes the last move. A search backwards could stop in between.
-    const undone = way < 0 ? this.moves.pop() : undefined;
-    if (undone) player.seekPlace(undone.from);
-    else this.search(way);
-    const to = placeNow();
-    if (way > 0 && (to.position > here.position || to.now > here.now)) this.moves.push({ from: here, to });
-    player.changed();
-  }
-
-  /** The current headline, or "" for routine work. */
-  news() {
-    this.player.frame();
-    const { calm, headline } = this.tell();
-    return calm ? "" : headline;
-  }
-
-  /** @param {1 | -1} way */
-  search(way) {
-    const { player } = this;
-    const start = player.position;
-    const first = this.news();
-    const isNews = (/** @type {string} */ words) => words !== "" && words !== first;
-    const began = performance.now();
-    let found = "";
-    while (!isNews(found) && performance.now() - began < SEARCH_MS_MAX) {
-      const { position, now: from } = player;
-      if (!toNews(player, way)) break;
-      const there = player.position;
-      const isPause = Math.abs(player.now - from) > PAUSE_MS;
-      const between = isPause && this.toPause(Math.min(position, there), Math.max(position, there), isNews);
-      if (isPause && !between) player.seekEvent(there - 1);
-      found = between || this.news();
-    }
-    // A stale response is known only once the history is checked. The search must not pass over it.
-    player.judge(0);
-    const { violationNow: passed } = player;
-    if (way > 0 && passed && passed.event >= start) player.seekEvent(passed.event);
-    // Go back to where this headline began.
-    while (way < 0 && isNews(found)) {
-      const { position } = player;
-      if (!toNews(player, -1)) break;
-      if (this.news() === found) continue;
-      player.seekEvent(position - 1);
-      break;
-    }
-  }
-
-  /**
-   * Goes to a headline that began between two notable events, such as that of a long wait. Returns it, or "".
-   * @param {number} first the player's position after the first event
-   * @param {number} second and after the second one
-   * @param {(words: string) => boolean} isNews
-   */
-  toPause(first, second, isNews) {
-    const { player } = this;
-    player.seekEvent(second - 1);
-    player.stepBack();
-    const words = this.news();
-    if (!isNews(words) || player.position <= first) return "";
-    const began = firstWhere(player.position - first - 1, (events) => {
-      player.seekEvent(first + events);
-      return this.news() === words;
-    });
-    player.seekEvent(first + began);
-    return words;
+    this.tour.step(way);
   }
 }

@@ -36,7 +36,8 @@ export const readingTime = (letters) =>
   PACES[paceNow()].times * Math.min(READING.max, READING.base + letters * READING.letter);
 
 /** Negative if the first place is the earlier one, and 0 if they are the same. @param {Place} a @param {Place} b */
-const order = (a, b) => a.position - b.position || (Math.abs(a.now - b.now) < SAME_MS ? 0 : a.now - b.now);
+export const order = (a, b) =>
+  a.position - b.position || (Math.abs(a.now - b.now) < SAME_MS ? 0 : a.now - b.now);
 
 /** @template {Stop} [S=Stop] */
 export class Tour {

@@ -4,8 +4,10 @@ import { capital, peerName } from "../../../lib/format.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { Player } from "../../../run/player.js";
+import { scriptActionWords } from "../../../run/story/actions.js";
+import { opWordsOf } from "../../../run/story/requests.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
-import { isEffect } from "./events.js";
+import { lastStepOf } from "../../../run/story/code.js";
 import { scenarioOf } from "./parts.js";
 
 /** @typedef {import("../../../run/player.js").Place} Place */
@@ -83,22 +85,11 @@ export class Playback {
     const { player } = this;
     player.pause();
     do if (!(way > 0 ? player.step() : player.stepBack())) return this.seek(bound);
-    while (way * (bound.position - player.position) > 0 && !this.lastStep().some(isNews));
+    while (way * (bound.position - player.position) > 0 && !lastStepOf(player).some(isNews));
     if (way * (bound.position - player.position) <= 0) this.seek(bound);
-    this.from = this.lastStep()[0]?.id ?? 0;
+    this.from = lastStepOf(player)[0]?.id ?? 0;
     player.judgeNow();
     player.changed();
-  }
-
-  /** The events of the simulator's last step. */
-  lastStep() {
-    const events = this.player.simulation.trace(this.instantStart(), this.player.position);
-    return events.slice(
-      Math.max(
-        0,
-        events.findLastIndex((event) => !isEffect(event)),
-      ),
-    );
   }
 
   /** @param {MessageDetail} message */
@@ -132,11 +123,11 @@ export class Playback {
 
   /** Describes the last events with the names that the picture uses. @returns {string} */
   narrate() {
-    const sentences = this.news.slice(-SENTENCES_MAX).map(({ kind, message: id, node, text }) => {
+    const sentences = this.news.slice(-SENTENCES_MAX).map((event) => {
+      const { kind, message: id, node } = event;
       // The reason may use a term that the chapter has not introduced yet.
       if (kind === "ignore") return `Node ${node} ignores it.`;
-      if (id == null || !["deliver", "lose"].includes(kind))
-        return `${this.view.reword?.(text, this.focus) ?? text}.`;
+      if (id == null || !["deliver", "lose"].includes(kind)) return `${this.wordsOf(event)}.`;
       const message = this.player.simulation.message(id);
       const [label, from, to] = [this.labelOf(message), peerName(message.from), peerName(message.to)];
       return kind === "lose"
@@ -144,6 +135,24 @@ export class Playback {
         : `${capital(to)} receives “${label}” from ${from}.`;
     });
     return sentences.join(" ") || "Time passes.";
+  }
+
+  /** Describes an event that is no message. It names a request as the client's card does. @param {TraceEvent} event */
+  wordsOf(event) {
+    const { view, player } = this;
+    const names = { op: opWordsOf(view, player.scenario.options ?? {}), conducts: view.conductLabels };
+    if (["request", "conduct"].includes(event.name) && event.kind === "action")
+      return scriptActionWords(event, names).headline;
+    const op = event.request && names.op(event.data?.op);
+    /** @type {Record<string, string>} */
+    const sentences = {
+      request: `asks to ${op}`,
+      retry: `asks again to ${op}`,
+      answer: `gets the response “${event.response}” to its request to ${op}`,
+      refused: `gets no result for its request to ${op}`,
+      give_up: `gives up its request to ${op}, which may still take effect`,
+    };
+    return op ? `Client ${event.client} ${sentences[event.kind]}` : event.text;
   }
 
   close() {

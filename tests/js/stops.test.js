@@ -1,0 +1,207 @@
+// The story of a free run: its stops, its pace, its rest, and why a request cannot finish.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { holdMessage } from "../../www/run/stage/frame.js";
+import { branchName } from "../../www/run/story/actions.js";
+import { Caption } from "../../www/run/story/caption.js";
+import { placeSteps } from "../../www/run/story/steps.js";
+import { stuckWords, waitingWords } from "../../www/run/story/waiting.js";
+import { FreeRun, freePlay } from "./free-play.js";
+import { directorOf, guided, lessonsOf } from "./lessons.js";
+import { assertWellFormed } from "./truth.js";
+
+const leaderOf = ({ player }) =>
+  player
+    .frame()
+    .everyNode()
+    .find(({ role }) => role === "leader").id;
+const write = (run, value, node = leaderOf(run)) => ({
+  do: "request",
+  client: 0,
+  node,
+  op: { put: ["x", value] },
+});
+const momentIn = (run) => momentOf(run.player, run.story());
+const summary = (stops) => stops.map(({ place, name, headline, why }) => ({ place, name, headline, why }));
+
+test("a write is followed from the action to the response, and then the cluster rests", async () => {
+  const run = await freePlay("raft");
+  assert.equal(run.act(write(run, 42)).headline, "You asked to write x = 42");
+  const stops = run.stops();
+  assert.ok(stops.length >= 3, "the decisions on the way are stops");
+  assert.equal(run.player.requestsOf(0).at(-1).status, "answered");
+  assert.ok(stops.some(({ event }) => event.kind === "answer"));
+  assert.match(run.story().watch, /The cluster is at rest\.$/);
+  const { now } = run.player;
+  run.next();
+  assert.equal(Math.round(run.player.now - now), 1000);
+});
+
+test("Back goes through the stops of Next, and finding them records no future", async () => {
+  const run = await freePlay("raft");
+  run.act(write(run, 42));
+  assert.equal(run.director.free.isResting, false);
+  assert.equal(run.player.length, run.player.position);
+  const stops = [run.stop, ...run.stops()];
+  for (const stop of stops.toReversed()) assert.equal(run.back().headline, stop.headline);
+});
+
+test("the stops after an undo are those of a run that never had the action", async () => {
+  const [run, direct] = [await freePlay("raft"), await freePlay("raft")];
+  for (const each of [run, direct]) each.act(write(each, 42));
+  run.act({ do: "crash", node: leaderOf(run) });
+  run.stops();
+  run.player.undo();
+  assert.equal(run.story().headline, "You asked to write x = 42");
+  assert.deepEqual(summary(run.stops()), summary(direct.stops()));
+});
+
+test("a gesture of several actions is one stop", async () => {
+  const run = await freePlay("raft");
+  const gesture = [
+    { do: "partition", groups: [[0, 1], [2]] },
+    { do: "cut_client", client: 0, nodes: [2] },
+  ];
+  assert.equal(run.act(gesture).headline, "You cut off node 2 from nodes 0 and 1");
+  assert.equal(run.director.free.stops.filter(({ kind }) => kind === "action").length, 1);
+  assert.equal(branchName(gesture), "You cut off node 2 from nodes 0 and 1");
+});
+
+test("elections without an end are told twice, and then the story says that they repeat", async () => {
+  const run = await freePlay("raft");
+  const leader = leaderOf(run);
+  run.act([leader, (leader + 1) % 3].map((node) => ({ do: "crash", node })));
+  const campaigns = run.stops().filter(({ event }) => event.name === "campaigned");
+  assert.equal(campaigns.length, 2);
+  run.next();
+  assert.match(run.story().watch, /This repeats until you change something\.$/);
+});
+
+for (const [what, fault, words] of [
+  [
+    "a client that reaches no node",
+    () => ({ do: "cut_client", client: 0, nodes: [0, 1, 2] }),
+    /^You reach no node\./,
+  ],
+  ["a crashed target", (node) => ({ do: "crash", node }), /^Node \d has crashed, so it does not answer\./],
+  ["a paused target", (node) => ({ do: "pause", node }), /^Node \d is paused, so it does not answer\./],
+  [
+    "a target that is cut off",
+    (node) => ({ do: "cut_client", client: 0, nodes: [node] }),
+    /^You are cut off from/,
+  ],
+  ["a leader without a majority", (node) => ({ do: "isolate", node }), /reaches 1 of 3 nodes\. It needs 2\./],
+])
+  test(`a request says why it cannot finish: ${what}`, async () => {
+    const run = await freePlay("raft");
+    const leader = leaderOf(run);
+    run.act(fault(leader));
+    run.act(write(run, 42, leader));
+    run.director.free.follow(0);
+    assert.equal(run.stop.headline, "Your request to write x = 42 cannot finish yet");
+    assert.match(run.stop.why, words);
+  });
+
+test("a held request says so, and so does the node that waits for it", async () => {
+  const run = await freePlay("raft");
+  run.act(write(run, 42));
+  assert.equal(stuckWords(run.view, momentIn(run), 0), "");
+  const { id, to } = momentIn(run).flights.find(({ from }) => from < 0);
+  assert.match(run.act(holdMessage(id)).headline, /^You held “.*42.*” to node \d$/);
+  assert.match(stuckWords(run.view, momentIn(run), 0), /^Your request is held/);
+  assert.match(waitingWords(run.view, momentIn(run), to), /1 message to it is held\.$/);
+});
+
+test("Play waits at each stop, rests without using up the run, and goes on with the next action", async () => {
+  const [run, stepped] = [await freePlay("raft"), await freePlay("raft")];
+  const { player } = run;
+  for (const each of [run, stepped]) each.act(write(each, 42));
+  const read = new Set();
+  for (const _ of run.frames(1500)) if (player.held > 0 && run.stop) read.add(run.stop.headline);
+  assert.deepEqual(
+    [...read].slice(-3),
+    stepped
+      .stops()
+      .map(({ headline }) => headline)
+      .slice(-3),
+  );
+  assert.ok(player.playing && Math.abs(player.now - stepped.player.now) < 0.01);
+  run.act(write(run, 43));
+  Array.from(run.frames(1500));
+  assert.equal(player.requestsOf(0).at(-1).status, "answered");
+});
+
+test("a glide ends where Next goes, also if Next is pressed on the way", async () => {
+  const [run, stepped] = [await freePlay("raft"), await freePlay("raft")];
+  for (const each of [run, stepped]) each.act(write(each, 42));
+  const [, second] = stepped.stops();
+  run.director.glide();
+  Array.from(run.frames(2));
+  assert.ok(run.player.playing);
+  run.director.glide();
+  Array.from(run.frames(100));
+  assert.deepEqual([run.player.place, run.player.playing], [second.place, false]);
+});
+
+test("during playback, the words on screen are those of the moment that is drawn", async () => {
+  const run = new FreeRun(
+    await directorOf({ protocol: "raft", nodes: 3, clients: { count: 2 }, until_ms: 2000 }),
+  );
+  run.player.seek(600);
+  const caption = new Caption();
+  const sentences = new Set();
+  for (const realNow of run.frames(400)) {
+    caption.update(run.director, realNow);
+    const { watch } = caption.story;
+    sentences.add(watch);
+    if (watch) assert.equal(watch, run.director.story().watch);
+  }
+  assert.ok(sentences.size > 2);
+});
+
+test("the records of a run's stops find their places again, also with some left out", async () => {
+  const run = await freePlay("raft");
+  run.act(write(run, 42));
+  run.stops();
+  run.act([{ do: "isolate", node: leaderOf(run) }, write(run, 43)]);
+  run.stops();
+  const scenario = { ...run.player.scenario, until_ms: run.player.now + 1 };
+  for (const keep of [() => true, (_, k) => k % 3 === 2]) {
+    const records = run.director.free.records(keep);
+    assert.ok(records.length >= 3);
+    assert.deepEqual(summary(placeSteps(scenario, records)), summary(records));
+  }
+});
+
+test("Back reaches stops that are older than the list of a long run", async () => {
+  const run = await freePlay("raft");
+  run.act(write(run, 42));
+  run.player.seek(90_000);
+  const fresh = new FreeRun(await directorOf(run.player.scenario));
+  fresh.player.seek(90_000);
+  assert.equal(fresh.director.free.latest, undefined);
+  fresh.back();
+  assert.ok(fresh.stop && fresh.player.now < 2000);
+});
+
+test("a decision lights its line of the pseudocode", async () => {
+  const run = await freePlay("raft");
+  run.act(write(run, 42));
+  const lit = [1, 2, 3].map(() => (run.next(), run.director.code().lit.at(-1)?.line.code));
+  assert.ok(lit.every(Boolean) && new Set(lit).size > 1, String(lit));
+});
+
+for (const protocol of ["commit", "crdt"])
+  test(`${protocol} has a story without decisions of its own`, async () => {
+    const director = await guided(lessonsOf(protocol)[0]);
+    director.goTo(0);
+    const run = new FreeRun(director);
+    run.player.keepScript(true);
+    assert.equal(run.act({ do: "pause", node: 1 }).headline, "You paused node 1");
+    run.act({ do: "resume", node: 1 });
+    const stops = run.stops(8);
+    assert.ok(stops.length >= 3);
+    for (const { name, headline } of stops)
+      [name, headline].forEach((text) => assertWellFormed(text, "A stop"));
+  });

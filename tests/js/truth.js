@@ -1,0 +1,232 @@
+// Plays seeded random actions of a user. At each stop it checks the words and the picture, and calls the system's oracle.
+// SYNOD_SEED=N plays one run, and SYNOD_RUNS=N so many. SYNOD_SAVE=FOLDER saves each stop as a slide with its link.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { picturesOf } from "../../www/run/picture/paint.js";
+import { waitingWords } from "../../www/run/story/waiting.js";
+import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
+import { faultsOf, guided, lessonsOf } from "./lessons.js";
+import { randomMove } from "./random-moves.js";
+import { isAll } from "./sample.js";
+
+const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG, SYNOD_SAVE } = process.env;
+const RUNS = Number(SYNOD_RUNS ?? (SYNOD_LONG ? 1000 : isAll ? 24 : 8));
+const SEEDS = SYNOD_SEED ? [Number(SYNOD_SEED)] : Array.from({ length: RUNS }, (_, k) => k + 1);
+/** How many moves a run has, and how often Next is pressed after one at most. */
+const MOVES = 6;
+const PRESSES_MAX = 6;
+/** One run in so many begins at a step of a ready scenario. */
+const READY_ONE_IN = 4;
+const REPORTED_MAX = 5;
+
+/** What no sentence may contain. A user's own text stands in quotation marks, and is not checked. */
+const MALFORMED = [
+  /\b(undefined|NaN|null|Infinity)\b|\[object|[{}]/,
+  /(?<![\d.,] ?|(?:[Nn]ode|[Cc]lient|term|view|[Ee]ntry|number|ballot|slot|token|=|and|to) )\b1 (nodes|replicas|votes|copies|entries|messages|clients|promises|edits|letters|versions|acceptors)\b/,
+  /\b[Yy]ou (is|has|was|gets|asks|waits|holds)\b|\bis crashed\b/,
+  /\S {2,}\S| [.,;:]|[.,;:]{2}|^\s|\s$/,
+];
+
+/** Returns numbers from 0 up to 1 (xorshift). */
+export function seeded(seed) {
+  let state = Math.imul(seed, 0x9e3779b1) | 1;
+  return () => {
+    state ^= state << 13;
+    state ^= state >>> 17;
+    state ^= state << 5;
+    return (state >>> 0) / 2 ** 32;
+  };
+}
+
+export function assertWellFormed(text, what) {
+  const own = text.replaceAll(/“[^”]*”/g, "“”");
+  for (const pattern of MALFORMED) assert.doesNotMatch(own, pattern, `${what} is malformed: ${text}`);
+  assert.match(text, /^[^a-z]|^[a-z]\w* =/, `${what} is empty, or begins with a small letter: ${text}`);
+}
+
+/** The nodes that a headline names. */
+const nodesIn = (headline) =>
+  [...headline.replaceAll(/“[^”]*”/g, "").matchAll(/\bnodes? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(
+    ([, ids]) => ids.split(/, | and /).map(Number),
+  );
+
+function checkWords(run, story, moment) {
+  const { stop, view, director } = run;
+  assertWellFormed(story.headline, "The headline");
+  assert.doesNotMatch(story.headline, /\.$/, "A headline has no full stop");
+  if (stop || story.watch) assertWellFormed(story.watch, "The sentence");
+  for (const id of nodesIn(story.headline))
+    assert.ok(id < moment.nodes.length, `The headline names node ${id}, which does not exist`);
+  if (!stop) {
+    for (const { id } of moment.nodes)
+      assertWellFormed(waitingWords(view, moment, id), `What node ${id} waits for`);
+    return;
+  }
+  assertWellFormed(stop.name, "The stop's name");
+  const isAtNode = stop.kind === "decision" && stop.event.node !== null && stop.event.kind !== "lose";
+  if (isAtNode && view.play?.story?.code)
+    assert.ok(director.code().lit.length > 0, "The decision lights no line of the pseudocode");
+}
+
+function checkPicture({ picture, size, drawing }, story, stop, isFirst) {
+  const where = `picture “${picture}” at ${size}`;
+  // A small picture may leave out a note.
+  drawing.problems = drawing.problems.filter((problem) => !problem.startsWith("no room"));
+  assert.deepEqual(faultsOf(drawing), [], `The ${where} has faults`);
+  // The system's other pictures, and a phone, may show less.
+  if (!isFirst || size !== "laptop") return;
+  for (const part of [...(story.mark.outline ?? []), ...Object.keys(story.mark.notes ?? {})])
+    assert.ok(
+      /^(node|client) \d+$/.test(part) || drawing.parts.has(part),
+      `The ${where} has no part “${part}”`,
+    );
+  for (const text of stop?.shows ?? []) {
+    assert.ok(`${story.headline} ${story.watch}`.includes(text), `The words do not contain “${text}”`);
+    const drawn = [...drawing.texts.map((each) => each.text), ...drawing.messages.map(({ label }) => label)];
+    assert.ok(
+      drawn.some((each) => each.includes(text)),
+      `The ${where} does not show “${text}”`,
+    );
+  }
+}
+
+/** One run of random moves. */
+class Trial {
+  log = [];
+  checked = 0;
+
+  constructor(run, random, oracle, name) {
+    Object.assign(this, { run, random, oracle, name });
+    const { view, player, director } = run;
+    const offered = picturesOf(view, player.scenario.options).map(([picture]) => picture);
+    const usual = (player.isOwn && view.play.picture) || director.picture;
+    this.first = offered.includes(usual) ? usual : offered[0];
+    this.picture = random() < 0.7 ? this.first : offered[this.below(offered.length)];
+  }
+
+  below(count) {
+    return Math.floor(this.random() * count);
+  }
+
+  async check() {
+    const { run, picture } = this;
+    const { player, stop } = run;
+    const story = run.story();
+    const drawings = Object.entries(FREE_SIZES).map(([size, box]) => ({
+      ...{ picture, size },
+      drawing: run.paint(picture, box, story),
+    }));
+    this.drawing = drawings[0].drawing;
+    // The named steps have their own tests.
+    if (run.director.isGuided) return;
+    if (SYNOD_SAVE)
+      await run.save(SYNOD_SAVE, `${this.name}-${String(this.checked).padStart(2, "0")}`, picture);
+    this.checked++;
+    const moment = momentOf(player, story);
+    checkWords(run, story, moment);
+    for (const drawn of drawings) checkPicture(drawn, story, stop, player.isOwn && picture === this.first);
+    this.oracle({ stop: run.stop, story, player, sim: player.simulation, moment, drawings, assert });
+  }
+
+  /** Returns false if the simulator refuses the move, as it may refuse a user. */
+  move() {
+    const { player, view, desk } = this.run;
+    if (player.canUndo && this.random() < 0.1) {
+      this.log.push("Undo");
+      player.undo();
+      return true;
+    }
+    const move = randomMove({ player, view, desk, drawing: this.drawing }, this.random);
+    if (!move) return false;
+    const { label, actions, ...settings } = move;
+    try {
+      if (actions) player.act(actions);
+      else player.replayWith(settings);
+    } catch (error) {
+      if (player.dead || error instanceof TypeError) throw error;
+      return false;
+    }
+    this.log.push(`at ${player.now} ms, ${label}: ${JSON.stringify(actions ?? settings)}`);
+    if (actions) assert.ok(this.run.stop, "The user's action is no stop");
+    return true;
+  }
+
+  async play() {
+    const { run } = this;
+    await this.check();
+    for (let k = 0; k < MOVES; k++) {
+      if (this.move()) await this.check();
+      if (run.director.isGuided) continue;
+      for (let presses = this.below(PRESSES_MAX + 1); presses > 0; presses--) {
+        const isBack = this.random() < 0.08;
+        this.log.push(isBack ? "Back" : "Next");
+        run.director.move(isBack ? -1 : 1);
+        await this.check();
+        if (!run.stop) break;
+      }
+      if (this.random() >= 0.2) continue;
+      run.player.seek(run.player.now + 1 + this.below(12));
+      this.log.push(`Play until ${run.player.now} ms`);
+      await this.check();
+    }
+  }
+}
+
+async function open(protocol, seed, random, variants) {
+  const pick = (list) => list[Math.floor(random() * list.length)];
+  if (seed % READY_ONE_IN !== 0) {
+    const variant = seed % 2 === 1 ? {} : pick([{}, ...variants]);
+    return [await freePlay(protocol, { seed, ...variant }), `your own cluster ${JSON.stringify(variant)}`];
+  }
+  const lesson = pick(lessonsOf(protocol));
+  const director = await guided(lesson);
+  const step = Math.floor(random() * director.steps.length);
+  director.goTo(step);
+  return [new FreeRun(director), `${lesson.name}, step ${step + 1}`];
+}
+
+/**
+ * @param {string} protocol
+ * @param {(seen: object) => void} oracle gets `{ stop, story, player, sim, moment, drawings, assert }`, and throws at a false claim
+ * @param {{ variants?: object[] }} [how] `variants` change the system's own cluster
+ */
+export function testTruth(protocol, oracle, { variants = [] } = {}) {
+  test(`${protocol}: words and picture are true in ${SEEDS.length} runs of random actions`, async (context) => {
+    const failures = [];
+    let checked = 0;
+    for (const seed of SEEDS) {
+      const random = seeded(seed);
+      const [run, start] = await open(protocol, seed, random, variants);
+      const trial = new Trial(run, random, oracle, `${protocol}-${seed}`);
+      try {
+        await trial.play();
+      } catch (error) {
+        const cause = error instanceof assert.AssertionError ? error.message : error.stack;
+        const where = error.stack.split("\n").find((line) => line.includes(".test.js")) ?? "";
+        failures.push(`SYNOD_SEED=${seed}, ${start}\n${cause}\n${where}\n${await describe(run, trial)}`);
+        if (failures.length === REPORTED_MAX) break;
+      } finally {
+        checked += trial.checked;
+        run.director.free.finder.free();
+        if (!run.player.dead) run.player.close();
+      }
+    }
+    context.diagnostic(`${checked} moments checked`);
+    assert.ok(failures.length === 0, `\n\n${failures.join("\n\n")}\n`);
+    assert.ok(checked > 0);
+  });
+}
+
+/** What a failing run shows, and how it got there. */
+async function describe(run, { log, picture }) {
+  let words = "";
+  try {
+    const { headline, watch } = run.story();
+    words = `“${headline}” | ${watch}\n`;
+  } catch {
+    // The failure is in the words themselves.
+  }
+  return `${words}${log.map((line) => `  ${line}`).join("\n")}\n${await run.link(picture)}`;
+}

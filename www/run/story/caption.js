@@ -1,0 +1,51 @@
+// Keeps the words on screen true of the moment that is drawn, without letting them flicker.
+
+/** While only time passes, the words are made again after this long. They may hold a countdown. In real milliseconds. */
+const REFRESH_MS = 120;
+/** Routine words that change faster than this cannot be read, in real milliseconds. */
+const SEEN_MS = 900;
+const ROUTINE = "Routine work goes on";
+
+export class Caption {
+  /** @type {Story} */
+  story = { headline: "", watch: "", mark: {}, isStep: false };
+  /** Identifies what the story was made for, and when. */
+  key = "";
+  madeAt = -Infinity;
+  /** The latest words, and the times of their last two changes. */
+  fields = {
+    headline: { text: "", changes: [-Infinity, -Infinity] },
+    watch: { text: "", changes: [-Infinity, -Infinity] },
+  };
+
+  /** Call this in each frame. Returns whether it has made `story` again. @param {Director} director its player's frame must have been read @param {number} realNow */
+  update(director, realNow) {
+    const { histories, position, playing, held, version } = director.player;
+    const isMoving = playing && held <= 0;
+    const isVague = this.story.headline === ROUTINE && realNow - this.madeAt < REFRESH_MS;
+    const key = isMoving ? `${histories} ${position}` : `${histories} ${version} still`;
+    const isDue = isMoving && (this.story.isStep || realNow - this.madeAt >= REFRESH_MS);
+    if ((key === this.key && !isDue) || (isMoving && isVague)) return false;
+    [this.key, this.madeAt] = [key, realNow];
+    const story = director.story();
+    const [headline, watch] = /** @type {const} */ (["headline", "watch"]).map((name) =>
+      this.isRestless(name, story[name], realNow, isMoving && Boolean(story.calm)),
+    );
+    this.story = headline
+      ? { ...story, headline: ROUTINE, watch: "" }
+      : watch
+        ? { ...story, watch: "" }
+        : story;
+    return true;
+  }
+
+  /** Whether routine words have changed twice in a short time, and have not stood still since. @param {"headline" | "watch"} name @param {string} text @param {number} realNow @param {boolean} isRoutine */
+  isRestless(name, text, realNow, isRoutine) {
+    const field = this.fields[name];
+    if (!isRoutine) field.changes = [-Infinity, -Infinity];
+    else if (text !== field.text) field.changes = [field.changes[1], realNow];
+    field.text = text;
+    const [earlier, later] = field.changes;
+    return later - earlier < SEEN_MS && realNow - later < SEEN_MS;
+  }
+}

@@ -1,0 +1,206 @@
+// The stops of a free run. They depend only on the run, and are found when somebody asks for them.
+
+import { firstWhere } from "../../lib/search.js";
+import { Scout } from "./scout.js";
+import { eventsIn, isEvent } from "./selector.js";
+import { Teller, partsOf, tellViolation } from "./teller.js";
+
+/** @import { FreeStop, StopRecord } from "./types" */
+/** @typedef {import("./teller.js").Found} Found */
+
+/** How many stops with the same key are told after an action. */
+const TOLD_MAX = 2;
+/** A request is examined whenever this much time has passed without a stop, in virtual milliseconds. */
+const STUCK_MS = 100;
+/** After a jump to a distant moment, the list begins this many events before it. */
+const LOOK_BACK = 2000;
+/** The kinds of events whose `name` is words, which a release may change. */
+const NAMED_IN_WORDS = ["ignore", "request", "retry", "answer", "refused", "give_up"];
+
+export class Stops {
+  /** The stops between the positions `from` and `to`, in order. @type {FreeStop[]} */
+  list = [];
+  from = 0;
+  to = 0;
+  /** The time of the last step before `to`, and whether a further step exists. */
+  reached_ms = 0;
+  isExhausted = false;
+  /** Increases when the run has changed. */
+  edition = 0;
+  /** @type {Scout | null} */
+  scout = null;
+
+  /** @param {Player} player @param {View} view */
+  constructor(player, view) {
+    this.player = player;
+    this.view = view;
+  }
+
+  free() {
+    this.scout?.free();
+    this.scout = null;
+  }
+
+  /** Forgets the stops that a change of the run has outdated. */
+  sync() {
+    const isNew = this.scout === null;
+    this.scout ??= new Scout(this.player);
+    const valid = this.scout.sync();
+    if (valid === Infinity && !isNew) return this.scout;
+    this.edition++;
+    if (isNew || valid <= this.from) this.restart(this.player.position - LOOK_BACK);
+    else this.cut(Math.min(valid, this.to));
+    return this.scout;
+  }
+
+  /** Keeps the stops up to a position, and goes on from there. @param {number} position */
+  cut(position) {
+    const { list } = this;
+    const scout = /** @type {Scout} */ (this.scout);
+    list.length = this.countUpTo(position);
+    const last = list.at(-1);
+    if (last && last.outdatedAt > position) last.outdatedAt = Infinity;
+    scout.seek(position);
+    this.to = scout.position;
+    this.reached_ms = scout.simulation.trace(Math.max(0, this.to - 1), this.to)[0]?.at_ms ?? 0;
+    this.isExhausted = false;
+  }
+
+  /** Begins the list again at a position. @param {number} position */
+  restart(position) {
+    this.list.length = 0;
+    this.cut(Math.max(0, position));
+    this.from = position > 0 ? this.to : 0;
+  }
+
+  /** How many stops of the list are at or before a position. @param {number} position */
+  countUpTo(position) {
+    return firstWhere(this.list.length, (k) => this.list[k].place.position > position);
+  }
+
+  /** Makes the list reach the player's moment. */
+  cover() {
+    this.sync();
+    const { position } = this.player;
+    if (position < this.from || position > this.to + LOOK_BACK) this.restart(position - LOOK_BACK);
+    while (this.to < position && this.advance());
+    this.adoptViolation();
+  }
+
+  /** Makes the list begin earlier. Returns false if it begins with the run. */
+  extendBack() {
+    if (this.from === 0) return false;
+    const { position } = this.player;
+    this.restart(this.from - Math.max(LOOK_BACK, position - this.from));
+    while (this.to < position && this.advance());
+    return true;
+  }
+
+  /**
+   * Looks for the first stop after the player's moment. Returns null if there is none up to a time, and undefined if
+   * it has read `events` events without an answer.
+   * @param {number} until_ms
+   * @param {number} events
+   */
+  next(until_ms, events) {
+    this.cover();
+    const index = this.countUpTo(this.player.position);
+    const last = this.to + events;
+    while (!this.list[index] && this.reached_ms <= until_ms && this.to < last && this.advance());
+    const stop = this.list.at(index);
+    if (stop) return stop.place.now <= until_ms ? stop : null;
+    return this.reached_ms > until_ms || this.isExhausted ? null : undefined;
+  }
+
+  /** Reads one more step. Returns false if there is none. */
+  advance() {
+    const scout = /** @type {Scout} */ (this.scout);
+    const events = scout.step();
+    this.isExhausted = events.length === 0;
+    if (this.isExhausted) return false;
+    const [previous, before_ms] = [this.list.at(-1), this.reached_ms];
+    [this.to, this.reached_ms] = [scout.position, scout.now];
+    const teller = new Teller(scout, this.view, events, previous);
+    const found = teller.tell();
+    if (found && this.isNews(found)) return this.add(found, events[0].id);
+    if (previous && found?.kind === "decision") previous.outdatedAt = Math.min(previous.outdatedAt, this.to);
+    const periods = (/** @type {number} */ ms) => Math.floor((ms - (previous?.place.now ?? 0)) / STUCK_MS);
+    if (periods(this.reached_ms) === periods(before_ms) || !this.hasRequests()) return true;
+    const stuck = teller.stuck().find((each) => this.isNews(each));
+    return stuck ? this.add(stuck, this.to) : true;
+  }
+
+  /** Whether a client waits that does not act on its own. */
+  hasRequests() {
+    return Boolean(
+      this.scout?.simulation.clients().some(({ waiting, is_automatic }) => waiting && !is_automatic),
+    );
+  }
+
+  /** Whether a stop has been told too seldom since the last action to count as a repetition. @param {Found} found */
+  isNews({ kind, repeats, request, event }) {
+    if (kind === "action" || kind === "violation") return true;
+    const isAttempt = kind === "request" && ["retry", "lose"].includes(event.kind);
+    let left = kind === "stuck" ? 1 : TOLD_MAX;
+    for (let k = this.list.length - 1; k >= 0 && this.list[k].kind !== "action"; k--) {
+      const told = this.list[k];
+      if (told.repeats === repeats && --left === 0) return false;
+      // Further attempts add nothing to the reason why a request is stuck.
+      if (isAttempt && told.kind === "stuck" && told.request?.client === request?.client) return false;
+    }
+    return true;
+  }
+
+  /** @param {Found} found @param {number} from the first event that lights the pseudocode */
+  add(found, from) {
+    const focus = found.mark?.focus ?? this.list.at(-1)?.mark.focus;
+    const mark = { outline: partsOf(found.event), ...found.mark, focus };
+    const place = { position: this.to, now: this.reached_ms };
+    this.list.push({ ...found, place, mark, from, outdatedAt: Infinity });
+    return true;
+  }
+
+  /** No event reports a violation of linearizability. It becomes a stop when the player stands on it. */
+  adoptViolation() {
+    const { historyViolation: violation, position, place } = this.player;
+    if (!violation || violation.event >= position || place.now !== violation.at_ms) return;
+    const count = this.countUpTo(position);
+    const last = count > 0 ? this.list[count - 1] : undefined;
+    const replaces = last?.place.position === position;
+    if (last?.kind === "violation" && last.place.now === place.now) return;
+    const [event] = this.player.simulation.trace(violation.event, violation.event + 1);
+    const told = tellViolation(violation, last?.mark);
+    const stop = { ...told, mark: told.mark ?? {}, place, event, from: event.id, outdatedAt: Infinity };
+    this.list.splice(count - Number(replaces), Number(replaces), { ...stop, kind: "violation" });
+  }
+
+  /** The stops of the whole recorded run, as steps. @param {(stop: FreeStop, index: number) => boolean} keep @returns {StopRecord[]} */
+  records(keep) {
+    const { simulation: sim, length } = this.player;
+    this.sync();
+    if (this.from > 0) this.restart(0);
+    while (this.to < length && this.advance());
+    let from = 0;
+    return this.list
+      .slice(0, this.countUpTo(length))
+      .filter(keep)
+      .map(({ kind, place, name, headline, why, mark }) => {
+        // The last event identifies the place also where a gesture has several steps.
+        const [last] = sim.trace(place.position - 1, place.position);
+        const selector = selectorOf(last);
+        let nth = 0;
+        for (const event of eventsIn(sim, from, place.position)) if (isEvent(selector, event, sim)) nth++;
+        from = place.position;
+        const when = nth > 1 ? { ...selector, nth } : selector;
+        return { kind, place, name, headline, why, mark: { ...mark, live: true }, when };
+      });
+  }
+}
+
+/** @param {TraceEvent} event @returns {import("./selector.js").EventSelector} */
+const selectorOf = ({ kind, name, node, client }) => ({
+  kind,
+  ...(!NAMED_IN_WORDS.includes(kind) && { name }),
+  ...(node !== null && { node }),
+  ...(client !== null && { client }),
+});

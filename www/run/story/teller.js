@@ -1,0 +1,226 @@
+// Decides whether a step of a run is a stop, and finds its words. A violation comes first, then the system's decisions,
+// and then what all systems share.
+
+import { capital, spaced } from "../../lib/format.js";
+import { brokenWords, partsAtFault, violationWords } from "../broken.js";
+import { stageStateOf } from "../page/data.js";
+import { plainLabel } from "../picture/chosen-messages.js";
+import { actionOf, messageWords, scriptActionWords, userActionWords } from "./actions.js";
+import {
+  ENDS,
+  followedRequests,
+  opWordsOf,
+  requestWords,
+  targetWords,
+  tellRequest,
+  whose,
+} from "./requests.js";
+import { isEvent } from "./selector.js";
+import { whyStuck, whyUnheard } from "./waiting.js";
+
+/** @import { FreeStop, OpenRequest, StepContext, Telling } from "./types" */
+/** @typedef {Telling & Pick<FreeStop, "kind" | "event">} Found */
+
+/** What an action does, where the picture does not show it. @type {Record<string, string>} */
+const EFFECTS = {
+  crash: "It loses its memory, and keeps its disk.",
+  restart: "It knows only what is on its disk.",
+  pause: "It keeps its memory. Messages to it wait.",
+  drop: "Its sender is not told.",
+  duplicate: "Both copies travel on their own.",
+  pause_client: "Its clock goes on, but it sends nothing.",
+};
+
+/** The parts at which an event happens. @param {Pick<TraceEvent, "node" | "client">} event */
+export const partsOf = ({ node, client }) => [
+  ...(node === null ? [] : [`node ${node}`]),
+  ...(client === null ? [] : [`client ${client}`]),
+];
+
+/** The stop of a violation. @param {Violation} violation @param {Mark} [mark] @returns {Telling} */
+export const tellViolation = (violation, mark) => ({
+  name: "Guarantee broken",
+  headline: brokenWords(violation.invariant, violation.subject),
+  why: violationWords(violation),
+  mark: { focus: mark?.focus, outline: [], wrong: partsAtFault(violation) },
+  broken: true,
+  repeats: violation.invariant,
+});
+
+/** Tells one step. It makes a moment only if the step may be a stop. */
+export class Teller {
+  /** @type {Moment | undefined} */
+  #moment;
+  /** @type {OpenRequest[] | undefined} */
+  #requests;
+
+  /**
+   * @param {import("./scout.js").Scout} scout it stands just after the step
+   * @param {View} view
+   * @param {TraceEvent[]} events
+   * @param {FreeStop | undefined} previous
+   */
+  constructor(scout, view, events, previous) {
+    this.scout = scout;
+    this.view = view;
+    this.events = events;
+    this.previous = previous;
+    const actions = events.filter(({ kind }) => kind === "action");
+    /** The action that names the step. A gesture may connect a client first. */
+    this.action = actions.find((event) => !actionOf(event).is_new) ?? actions.at(0);
+    this.origin = this.action ? scout.player.originOf(this.action) : null;
+  }
+
+  get moment() {
+    const { scout, view } = this;
+    return (this.#moment ??= scout.moment({ focus: scout.player.isOwn ? view.play?.focus : undefined }));
+  }
+
+  get requests() {
+    return (this.#requests ??= followedRequests(
+      this.view,
+      this.moment,
+      this.scout.player.isOwn,
+      this.events,
+    ));
+  }
+
+  /** How things stand after the step. */
+  standing() {
+    return this.view.headline(stageStateOf(this.scout, this.moment));
+  }
+
+  /** @returns {Found | undefined} */
+  tell() {
+    const { events, view, origin } = this;
+    const decided = view.play?.story ? this.decision() : undefined;
+    const broken = events.find(({ kind }) => kind === "violation");
+    const violation = broken && this.moment.violations.find(({ event }) => event === broken.id);
+    if (decided?.event.kind === "violation") return { ...decided, kind: "violation", broken: true };
+    if (
+      violation &&
+      this.moment.violations.find(({ invariant }) => invariant === violation.invariant) === violation
+    )
+      return { ...tellViolation(violation, decided?.mark), kind: "violation", event: broken };
+    const action =
+      decided && origin !== "user" && this.action?.name === "request" ? undefined : this.actionStop();
+    if (!decided) return action ?? this.requestStop() ?? (view.play?.story ? undefined : this.news());
+    if (!action) return decided;
+    // The timeline shows what was done. The delivery of a message says less than what it leads to.
+    const keepsName = decided.event.kind === "action" || action.event.name === "deliver";
+    return { request: action.request, ...decided, kind: "action", name: (keepsName ? decided : action).name };
+  }
+
+  /** @returns {Found | undefined} */
+  decision() {
+    const { events, scout, previous } = this;
+    const decisions = this.view.play?.story?.decisions ?? [];
+    /** @type {StepContext | undefined} */
+    let context;
+    for (const [index, { when, tell }] of decisions.entries())
+      for (const event of events) {
+        if (![when].flat().some((selector) => isEvent(selector, event, scout.simulation))) continue;
+        const common = () => this.actionStop() ?? this.requestStop();
+        context ??= { events, previous, requests: this.requests, isByUser: this.origin === "user", common };
+        const told = tell(event, this.moment, context);
+        if (!told) continue;
+        const repeats = [index, event.node, event.client, told.request?.client, told.request?.serial].join();
+        return { repeats, ...told, kind: "decision", event };
+      }
+    return undefined;
+  }
+
+  /** @returns {Found | undefined} */
+  actionStop() {
+    const { action: event, origin, view } = this;
+    if (!event || origin === "traffic") return undefined;
+    const action = actionOf(event);
+    const isByUser = origin === "user";
+    if (!isByUser && (action.no_effect || action.is_new)) return undefined;
+    const { moment } = this;
+    const request = this.requests.find((open) => this.events.some(({ id }) => id === open.event));
+    const id = "message" in action ? action.message : null;
+    const names = {
+      op: opWordsOf(view, moment.options),
+      conducts: view.conductLabels,
+      you: moment.you,
+      message: id == null ? undefined : this.messageName(moment.message(id)),
+    };
+    if (action.do === "request" && request) {
+      const isOthers = request.client !== moment.you;
+      const words = isByUser && !isOthers ? userActionWords(action, names) : scriptActionWords(event, names);
+      const way = `${capital(whose(moment, request.client))} request is on its way to ${targetWords(moment, request)}.`;
+      const mark = { outline: [`client ${request.client}`] };
+      return { ...words, why: whyUnheard(moment, request) || way, mark, request, kind: "action", event };
+    }
+    const words = isByUser ? userActionWords(action, names) : scriptActionWords(event, names);
+    const standing = this.standing();
+    const effect = action.no_effect ? "That changes nothing." : EFFECTS[action.do];
+    const state = `${standing.headline}. ${standing.watch}`.trim();
+    const why =
+      effect && (standing.calm || standing.headline === words.headline)
+        ? `${effect} ${standing.calm ? `${standing.headline}.` : standing.watch}`
+        : state;
+    const outline =
+      "client" in action && action.client != null ? [`client ${action.client}`] : partsOf(event);
+    const mark = { focus: standing.mark?.focus, outline, ...(id != null && { messages: [{ id }] }) };
+    return { ...words, why, mark, kind: "action", event };
+  }
+
+  /** @param {MessageDetail} message */
+  messageName(message) {
+    const { view, moment } = this;
+    const { text, cargo = [] } = view.label?.(message, moment) ?? plainLabel(message, view);
+    return messageWords(moment, message, [text, ...cargo.slice(0, 1).map((cell) => cell.text)].join(" "));
+  }
+
+  /** @returns {Found | undefined} */
+  requestStop() {
+    for (const event of this.events) {
+      const isLoss = event.kind === "lose" && ["Request", "Reply"].includes(event.name);
+      if (!isLoss && event.kind !== "retry" && !ENDS.includes(event.kind)) continue;
+      if (event.client !== null && event.client < (this.scout.scenario.clients?.count ?? 0)) continue;
+      const told = tellRequest(this.view, this.moment, event, this.requests);
+      if (!told?.request) continue;
+      const repeats = `${event.kind} ${told.request.client} ${told.request.serial}`;
+      return { ...told, repeats, kind: "request", event };
+    }
+    return undefined;
+  }
+
+  /** For a system that declares no decisions, each milestone that changes the headline is one. @returns {Found | undefined} */
+  news() {
+    const event = this.events.findLast(({ kind }) => kind === "milestone");
+    if (!event) return undefined;
+    const { headline, watch, calm, step, node, mark } = this.standing();
+    if (calm || headline === this.previous?.headline) return undefined;
+    return {
+      name: `Node ${event.node}: ${spaced(event.name)}`,
+      headline,
+      why: watch,
+      mark: { outline: partsOf({ node: node ?? null, client: null }), ...mark },
+      repeats: step ?? `${event.name} ${event.node}`,
+      kind: "decision",
+      event,
+    };
+  }
+
+  /** A stop for each request that cannot finish. @returns {Found[]} */
+  stuck() {
+    const { view, moment } = this;
+    return this.requests.flatMap((request) => {
+      const why = moment.clientStates()[request.client]?.waiting && whyStuck(view, moment, request);
+      if (!why) return [];
+      return {
+        name: "Request is stuck",
+        headline: `${capital(requestWords(view, moment, request))} cannot finish yet`,
+        why,
+        mark: { outline: [`client ${request.client}`] },
+        request,
+        repeats: `stuck ${request.client} ${request.serial} ${why}`,
+        kind: /** @type {const} */ ("stuck"),
+        event: this.events[0],
+      };
+    });
+  }
+}
