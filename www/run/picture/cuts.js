@@ -9,8 +9,6 @@ import { routeOf } from "./routes.js";
 import { reachOf, sidesOf } from "./sides.js";
 import { areApart, drawBridges, drawWalls, wallOn } from "./walls.js";
 
-export { groupsOf } from "./sides.js";
-
 /** @typedef {{ from: string, to: string, oneWay: boolean, action: Action }} Cut */
 
 /** More cut links than this are hairlines without a cross. */

@@ -116,16 +116,12 @@ export const transposed = ({ x, y, width, height }) => ({ x: y, y: x, width: hei
  * @returns {[from: number, to: number] | null}
  */
 export function stretchIn(box, a, b) {
-  let [from, to] = [0, 1];
-  for (const [start, step, low, high] of [
-    [a.x, b.x - a.x, box.x, box.x + box.width],
-    [a.y, b.y - a.y, box.y, box.y + box.height],
-  ]) {
-    if (step === 0 && (start <= low || start >= high)) return null;
-    if (step === 0) continue;
-    const [p, q] = [(low - start) / step, (high - start) / step];
-    [from, to] = [Math.max(from, Math.min(p, q)), Math.min(to, Math.max(p, q))];
-  }
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const [left, right] = [(box.x - a.x) / dx, (box.x + box.width - a.x) / dx];
+  const [top, bottom] = [(box.y - a.y) / dy, (box.y + box.height - a.y) / dy];
+  // A level or upright line divides by zero. The infinite shares still compare as they should.
+  const from = Math.max(0, Math.min(left, right), Math.min(top, bottom));
+  const to = Math.min(1, Math.max(left, right), Math.max(top, bottom));
   return from < to ? [from, to] : null;
 }
 
@@ -148,6 +144,14 @@ export function distanceToLine([a, b], point) {
   return distance(point, between(a, b, clamp(along / (distance(a, b) ** 2 || 1), 0, 1)));
 }
 
+/** The share of the line from `a` to `b` at which it crosses the line from `c` to `d`, or 0. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */
+export function crossingOf(a, b, c, d) {
+  const area = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
+  const own = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / area;
+  const other = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / area;
+  return own > 0 && own <= 1 && other >= 0 && other <= 1 ? own : 0;
+}
+
 /** The shares of a curve at which it crosses straight walls, in order. @param {Curve[]} walls @param {Curve} curve */
 export function crossingsOf(walls, curve) {
   if (walls.length === 0) return [];
@@ -156,11 +160,8 @@ export function crossingsOf(walls, curve) {
   const shares = [];
   for (const [c, , d] of walls)
     for (let k = 0; k < count; k++) {
-      const [a, b] = [points[k], points[k + 1]];
-      const area = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
-      const own = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / area;
-      const other = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / area;
-      if (own > 0 && own <= 1 && other >= 0 && other <= 1) shares.push((k + own) / count);
+      const share = crossingOf(points[k], points[k + 1], c, d);
+      if (share > 0) shares.push((k + share) / count);
     }
   return shares.sort((p, q) => p - q);
 }

@@ -1,6 +1,17 @@
 // The labels of messages: their words, their sizes, and a free place for each.
 
-import { between, boxAround, centreOf, clamp, distance, nearestIn, pointOn } from "./geometry.js";
+import {
+  between,
+  boundsOf,
+  boxAround,
+  centreOf,
+  clamp,
+  distance,
+  grown,
+  nearestIn,
+  overlap,
+  pointOn,
+} from "./geometry.js";
 import { fitText, textWidth } from "./measure.js";
 import { findPlace, isFree } from "./places.js";
 
@@ -152,17 +163,20 @@ function placeOf(drawing, message, shape, reach, isStill) {
   const shares = SHARES.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
   const points = (isStill ? shares : [wanted, ...shares]).map((each) => pointOn(curve, each));
   const [across, down] = [size.width / 2 - 14, HEIGHT / 2];
+  const range = grown(boundsOf(curve.map((point) => boxAround(point, size))), across + HEIGHT, HEIGHT);
+  const { width, height } = drawing;
+  const nearby = { width, height, taken: drawing.taken.filter((box) => overlap(box, range)) };
   for (const [dx, dy] of [
     [0, 0],
     [across, 0],
     [-across, 0],
     [0, -down],
     [0, down],
-  ])
+  ].slice(0, reach > 0 ? undefined : 1))
     for (const { x, y } of points) {
       const box = boxAround({ x: x + dx, y: y + dy }, size);
       // The arrow's head must stay in sight.
-      if (distance(nearestIn(box, curve[2]), curve[2]) > 10 && isFree(drawing, box))
+      if (isFree(nearby, box) && distance(nearestIn(box, curve[2]), curve[2]) > 10)
         return { ...shape, box, isAside: false };
     }
   return beside(boxAround(pointOn(curve, 0.5), { width: 0, height: 0 }));

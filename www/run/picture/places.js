@@ -1,6 +1,6 @@
 // Finds free space in a drawing.
 
-import { boxAround, centreOf, clamp, crossingsOf, grown, overlap, straight } from "./geometry.js";
+import { boxAround, centreOf, clamp, crossingOf, grown, overlap } from "./geometry.js";
 
 /** The space that stays free around a placed box, in pixels. */
 const MARGIN = 4;
@@ -11,7 +11,7 @@ const LINE_COST = 120;
 /** How far the first search reaches from its target, in pixels. */
 const NEARBY = 60;
 
-/** Whether a box is inside the picture and covers nothing. @param {Drawing} drawing @param {Box} box */
+/** Whether a box is inside the picture and covers nothing. @param {Pick<Drawing, "width" | "height" | "taken">} drawing @param {Box} box */
 export function isFree({ width, height, taken }, box) {
   if (box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height) return false;
   const padded = grown(box, MARGIN);
@@ -29,18 +29,32 @@ export function isFree({ width, height, taken }, box) {
  */
 export function findPlace(drawing, shapes, near, reach = Infinity) {
   for (const radius of reach > NEARBY ? [NEARBY, reach] : [reach]) {
-    const found = shapes.flatMap((shape, rank) => {
-      const place = search(drawing, shape, near, radius);
-      return place ? [{ box: { ...shape, ...place.box }, cost: place.cost + rank * NEARBY * 2 }] : [];
-    });
-    if (found.length > 0) return found.reduce((best, next) => (next.cost < best.cost ? next : best)).box;
+    /** @type {(Shape & Box) | null} */
+    let best = null;
+    let least = Infinity;
+    for (const [rank, shape] of shapes.entries()) {
+      const penalty = rank * NEARBY * 2;
+      const isTried = shapes
+        .slice(0, rank)
+        .some(({ width, height }) => width === shape.width && height === shape.height);
+      const place = penalty < least && !isTried ? search(drawing, shape, near, radius) : null;
+      if (place && place.cost + penalty < least)
+        [best, least] = [{ ...shape, ...place.box }, place.cost + penalty];
+    }
+    if (best) return best;
   }
   return null;
 }
 
 /** @param {Drawing} drawing @param {Size} size @param {Box} near @param {number} radius */
 function search(drawing, size, near, radius) {
-  const { area, linePoints, taken, walls } = drawing;
+  const { area, linePoints, walls } = drawing;
+  const range = grown(
+    near,
+    Math.min(radius, drawing.width) + size.width + 3 * MARGIN,
+    Math.min(radius, drawing.height) + size.height + 3 * MARGIN,
+  );
+  const taken = drawing.taken.filter((box) => overlap(box, range));
   const target = centreOf(near);
   const xs = candidates(
     target.x,
@@ -82,7 +96,7 @@ function search(drawing, size, near, radius) {
 
 /** Whether a wall stands between a target and a point. A target on the wall has no side. @param {Drawing["walls"]} walls @param {Point} target @param {Point} point */
 const isBehind = (walls, target, point) =>
-  walls.length > 0 && crossingsOf(walls, straight(target, point)).some((share) => share > 0.01);
+  walls.some((wall) => crossingOf(target, point, wall[0], wall[2]) > 0.01);
 
 /** @param {Box[]} boxes @param {number} left @param {number} right */
 function isCovered(boxes, left, right) {

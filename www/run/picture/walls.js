@@ -4,6 +4,7 @@ import { xy } from "./drawing.js";
 import {
   boundsOf,
   boxAround,
+  centreOf,
   crossingsOf,
   distance,
   grown,
@@ -12,7 +13,7 @@ import {
   pointsAlong,
   straight,
 } from "./geometry.js";
-import { findPlace } from "./places.js";
+import { isFree } from "./places.js";
 import { sideOfClient, sidesAlong, sidesOf } from "./sides.js";
 import { wallsBetween } from "./wall-shapes.js";
 
@@ -106,7 +107,15 @@ function nameWall(drawing, pieces, isStep) {
   const ends = pieces.flat().sort((a, b) => Math.round(a.y - b.y) || b.x - a.x);
   const middles = pieces.map(([from, to]) => pointOn(straight(from, to), 0.5));
   const spots = [...ends, ...middles].slice(0, 12).map((point) => boxAround(point, { width: 8, height: 8 }));
-  const near = spots.find((spot) => findPlace(drawing, [LABEL], spot, 12));
+  const hasRoom = (/** @type {Box} */ spot) =>
+    [-1, 1].some((across) =>
+      [1, 0, -1].some((down) => {
+        const { x, y } = centreOf(spot);
+        const centre = { x: x + across * (LABEL.width / 2 + 12), y: y + down * (LABEL.height / 2 + 8) };
+        return isFree(drawing, boxAround(centre, LABEL));
+      }),
+    );
+  const near = spots.find(hasRoom);
   /** @type {Drawing["breaks"][number]} */
   const button = { box: boxAround(middles[0], TARGET), label: "Heal the partition", action: { do: "heal" } };
   drawing.breaks.push(button);

@@ -1,0 +1,57 @@
+// The space-time diagram of a simulated run, in the words of its protocol's view.
+
+import { plainLabel } from "../picture/chosen-messages.js";
+import { momentOf } from "../picture/moment.js";
+import { pastOf } from "./spacetime-story.js";
+import { Spacetime } from "./spacetime.js";
+
+/** The labels of more messages than this are made anew. */
+const LABELS_KEPT = 5000;
+/** A protocol without roles still shows which nodes have crashed. */
+const NO_ROLES = {};
+
+export class RunDiagram extends Spacetime {
+  /** The labels of messages by id. @type {Map<number, { text: string, isOwn: boolean }>} */
+  labels = new Map();
+  /** Identifies the run and the focus for which the labels were made. */
+  labelled = "";
+
+  /** @param {import("../story/director.js").Director} director its player's frame must have been read */
+  drawRun(director) {
+    const { player, view } = director;
+    const { nodes, clients } = player.frameReader;
+    const { focus } = director.story().mark;
+    const moment = momentOf(player, { mark: { focus } });
+    const labelled = JSON.stringify([view.protocol, player.histories, focus?.values]);
+    if (labelled !== this.labelled || this.labels.size > LABELS_KEPT) this.labels.clear();
+    this.labelled = labelled;
+    const stops = director.isGuided
+      ? director.steps
+      : director.free.stops.filter(({ place }) => place.now <= player.now);
+    this.draw({
+      // A getter, because the player frees a simulation when it replaces it.
+      get sim() {
+        return player.simulation;
+      },
+      ...{ nodes, clients, you: player.you, histories: player.histories, playing: player.playing },
+      labelOf: (id) => this.labelOf(id, view, moment),
+      past: pastOf(view.timeline ?? NO_ROLES, moment),
+      stops: stops.map(({ name, place }) => ({ name, at: place.now })),
+    });
+  }
+
+  /** @param {number} id @param {View} view @param {Moment} moment */
+  labelOf(id, view, moment) {
+    const known = this.labels.get(id);
+    if (known) return known;
+    const message = moment.message(id);
+    const { text, cargo = [], subject } = view.label?.(message, moment) ?? plainLabel(message, view);
+    const label = {
+      text: [text, ...cargo.map((cell) => `[${cell.text}]`)].join(" "),
+      isOwn: Boolean(subject),
+    };
+    // A view may know too little of a message that is not sent yet.
+    if (message.sent_by < moment.position) this.labels.set(id, label);
+    return label;
+  }
+}
