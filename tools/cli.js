@@ -17,6 +17,7 @@ const BENCHES = [
   "exercises",
   "experiments",
   "frames",
+  "play",
   "relay",
   "released",
 ];

@@ -211,8 +211,6 @@ export interface OwnView {
   play?: import("./run/play/types").Play;
   /** Says what a message is and what it carries. The default is the label of its kind. */
   label?: (message: MessageDetail, moment: Moment) => MessageLabel | undefined;
-  /** Puts a sentence of the trace into the words of a picture with this focus. */
-  reword?: (text: string, focus: Mark["focus"]) => string;
   node(node: NodeSummary, detail?: NodeDetail | null): NodeLook;
   /** Whether `node` needs the full state, not only the summary. */
   wantsDetail?: (node: NodeSummary) => boolean;

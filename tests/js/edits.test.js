@@ -305,6 +305,7 @@ test("a hidden copy and the findings follow random changes", async () => {
     moves[random(moves.length)]();
     player.judgeNow();
     const shared = Math.min(lines.length, player.sharedEvents(histories));
+    assert.ok(shared > 0, "the events before a change stay valid");
     assert.deepEqual(
       sim.trace(0, shared).map(({ line }) => line),
       lines.slice(0, shared),

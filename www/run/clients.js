@@ -3,6 +3,24 @@
 /** The page names a client that has waited this long for a response, in virtual milliseconds. */
 export const LONG_WAIT_MS = 2000;
 
+/** Each moment reads these entries, and a long script has few of them. @type {WeakMap<ScriptEntry[], ScriptEntry[]>} */
+const entriesAboutClients = new WeakMap();
+const ABOUT_CLIENTS = new Set([
+  "pause_client",
+  "resume_client",
+  "cut_client",
+  "mend_client",
+  "skew_client",
+  "heal",
+]);
+
+/** @param {ScriptEntry[]} script never changes */
+function aboutClients(script) {
+  const entries = entriesAboutClients.get(script) ?? script.filter((entry) => ABOUT_CLIENTS.has(entry.do));
+  entriesAboutClients.set(script, entries);
+  return entries;
+}
+
 /**
  * Returns the clients that are paused at `now`.
  * @param {ScriptEntry[]} script in time order
@@ -12,7 +30,7 @@ export const LONG_WAIT_MS = 2000;
 export function pausedClients(script, now) {
   /** @type {Set<number>} */
   const still = new Set();
-  for (const entry of script) {
+  for (const entry of aboutClients(script)) {
     if (entry.at_ms > now) break;
     if (entry.do === "pause_client") still.add(entry.client);
     else if (entry.do === "resume_client") still.delete(entry.client);
@@ -29,7 +47,7 @@ export function pausedClients(script, now) {
 export function clientCuts(script, now) {
   /** @type {Map<number, number[]>} */
   const cuts = new Map();
-  for (const entry of script) {
+  for (const entry of aboutClients(script)) {
     if (entry.at_ms > now) break;
     if (entry.do === "heal") cuts.clear();
     else if (entry.do === "mend_client") cuts.delete(entry.client);
@@ -56,7 +74,7 @@ const DRIFT_MAX = 500_000;
  */
 export function clientClock(script, client, now) {
   let [since, shown, pace] = [0, 0, 1];
-  for (const entry of script) {
+  for (const entry of aboutClients(script)) {
     if (entry.at_ms > now) break;
     if (entry.do !== "skew_client" || entry.client !== client) continue;
     shown += (entry.at_ms - since) * pace + (entry.ahead_ms ?? 0);
