@@ -10,10 +10,10 @@ const COUNT_MAX: usize = 96;
 const WEIGHT_MAX: usize = 64 << 20;
 
 /// The least number of events between a bookmark and the copy before it.
-pub(super) const BOOKMARK_SPACING: u32 = 256;
+pub(super) const BOOKMARK_SPACING: u32 = 64;
 
 /// The largest number of bookmarks, and of bytes that they may take together.
-const BOOKMARKS_MAX: usize = 24;
+const BOOKMARKS_MAX: usize = 48;
 const BOOKMARKS_WEIGHT_MAX: usize = 32 << 20;
 
 /// Keyframes in order of the run. When there are too many or they become too large, every second
@@ -56,9 +56,15 @@ impl<W: Clone> Keyframes<W> {
             return;
         }
         self.bookmarks.push((events, world.clone(), weight(world)));
-        while self.bookmarks.len() > BOOKMARKS_MAX
-            || weight_of(&self.bookmarks) > BOOKMARKS_WEIGHT_MAX
-        {
+        if self.bookmarks.len() > BOOKMARKS_MAX {
+            // The older half becomes sparser, so a long look ahead leaves some where it began.
+            let mut place = 0;
+            self.bookmarks.retain(|_| {
+                place += 1;
+                place % 2 == 1 || place > BOOKMARKS_MAX / 2
+            });
+        }
+        while weight_of(&self.bookmarks) > BOOKMARKS_WEIGHT_MAX {
             self.bookmarks.remove(0);
         }
     }
@@ -119,5 +125,20 @@ mod tests {
         }
         frames.cut(100_000);
         assert!(frames.before(u32::MAX).is_some_and(|(at, _)| at <= 100_000));
+    }
+
+    #[test]
+    fn bookmarks_are_bounded_and_denser_near_the_last_place() {
+        let mut frames = Keyframes::default();
+        frames.offer(0, &0, |_| 1);
+        for event in 0..8_000u32 {
+            frames.bookmark(event, &event, |_| 1);
+        }
+        assert!(frames.bookmarks.len() <= BOOKMARKS_MAX);
+        let gap = |event| frames.before(event).map(|(at, _)| event - at);
+        assert!((7_000..8_000).all(|event| gap(event) < Some(BOOKMARK_SPACING)));
+        assert!((5_000..7_000).all(|event| gap(event) < Some(8 * BOOKMARK_SPACING)));
+        frames.cut(100);
+        assert!(frames.before(u32::MAX).is_some_and(|(at, _)| at <= 100));
     }
 }
