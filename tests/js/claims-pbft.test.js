@@ -24,29 +24,35 @@ const replicas = (all, which) => new Set(all.filter(which).map(({ replica }) => 
 
 holdClaims("pbft", [
   {
-    says: /^(\d+) replicas? (?:has|have) collected \d+ commits and executed it/,
+    says: /^(\d+) replicas? (?:has|have) executed it, and/,
     holds: ({ state, headline }, count) =>
-      replicas(views(state), (view) => view.executed >= numbersIn(headline)[0]) === count,
+      replicas(views(state), (view) => view.executed >= numbersIn(headline)[0]) >= count,
   },
   {
-    says: /^(\d+) replicas? (?:has|have) \d+ matching messages for it\./,
+    says: /^(\d+) honest replicas? (?:has|have) \d+ matching votes for it\./,
     holds: ({ state, headline }, count) =>
       views(state).filter(({ log }) =>
         log.some((/** @type {any} */ slot) => slot.seq === numbersIn(headline)[0] && slot.prepared),
       ).length >= count,
   },
   {
-    says: /^Request number (\d+)(?: \(.+\))? is being prepared$/,
-    holds: ({ state }, number) => views(state).every((view) => view.executed < number),
+    says: /^Request \w+ is proposed as number (\d+)$/,
+    holds: ({ state }, number) => views(state).some((view) => view.executed < number),
   },
   {
-    says: /and no replica has more than (\d+) yet/,
+    says: /and no honest, active one has more than (\d+) yet/,
     holds: ({ state, headline }, most) =>
-      state.nodes.every(({ glance }) => glance.number !== numbersIn(headline)[0] || glance.prepares <= most),
+      state.nodes.every(
+        ({ glance, status }) =>
+          glance.faulty ||
+          status !== "up" ||
+          glance.number !== numbersIn(headline)[0] ||
+          glance.prepares <= most,
+      ),
   },
   {
     // Whatever was executed stays so.
-    says: /(?:All|(\d+) of) (\d+) replicas (?:has|have) executed everything up to request number (\d+)\./,
+    says: /(?:All|(\d+) of) (\d+) replicas (?:has|have) executed everything up to number (\d+)\./,
     holds: ({ state, run }, some, all, number) =>
       replicas(views(state), (view) => view.executed >= number) === (some ?? all) &&
       run.report.final.some((/** @type {any} */ { view }) => view.executed >= number),
@@ -111,20 +117,6 @@ holdClaims("pbft", [
     holds: ({ state, run }, id) =>
       facts(run, "view_entered", state.now).some(
         (/** @type {any} */ { node, text }) => node === id && /begins/.test(text),
-      ),
-  },
-  {
-    says: /It carries over (\d+) prepared requests?/,
-    holds: ({ state, run }, count) =>
-      facts(run, "view_entered", state.now).some((/** @type {any} */ { text }) =>
-        new RegExp(`with ${count} numbers? kept from before`).test(text),
-      ),
-  },
-  {
-    says: /so none carries over\.|It carries over no request\./,
-    holds: ({ state, run }) =>
-      facts(run, "view_entered", state.now).some((/** @type {any} */ { text }) =>
-        /as its primary$/.test(text),
       ),
   },
   {

@@ -6,7 +6,7 @@ import { GuidedRun } from "../../www/features/course/article/guided-run.js";
 import { paintFigure } from "../../www/features/course/article/verify.js";
 import { describe } from "../../www/pkg/pbft.js";
 import { isRefusal } from "../../www/protocols/pbft/messages.js";
-import { isLie, roundOf } from "../../www/protocols/pbft/round.js";
+import { roundOf } from "../../www/protocols/pbft/round.js";
 import { centreOf, contains } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { chapterFile, sourceOf } from "./chapter-player.js";
@@ -45,7 +45,7 @@ test("two conflicting certificates are red without a step, and only liars send l
   );
   assert.equal(drawing.markup.cards.match(/<rect[^>]*height="44"[^>]*fill="var\(--bad\)"/g).length, 2);
   const round = roundOf(momentOf(director.player));
-  const liars = new Set(round.said.filter((said) => isLie(round, said)).map(({ from }) => from));
+  const liars = new Set(round.said.filter(({ lie }) => lie).map(({ from }) => from));
   assert.deepEqual([...liars].sort(), [0, 3]);
 });
 
@@ -59,7 +59,7 @@ test("an honest replica that votes for a forged request is no liar", async () =>
   const round = roundOf(momentOf(player));
   assert.ok(round.said.some(({ phase }) => phase === "commit"));
   assert.deepEqual(
-    round.said.filter((said) => isLie(round, said)).map(({ from }) => from),
+    round.said.filter(({ lie }) => lie).map(({ from }) => from),
     [0, 0, 0],
   );
 });
@@ -96,7 +96,7 @@ test("a replica that leaves its view alone does not hide the work of the others"
   for (const ms of [530, 600]) {
     const round = roundAt(player, ms);
     assert.deepEqual([round.seq, round.view], [2, 0]);
-    assert.ok(!round.said.some((said) => isLie(round, said)), "a forwarded pre-prepare is no forgery");
+    assert.ok(!round.said.some(({ lie }) => lie), "a forwarded pre-prepare is no forgery");
   }
 });
 
@@ -167,6 +167,6 @@ test("after a false new view, the picture shows the logs, the skipped request an
   assert.ok(paintFigure(tour, SIZES.laptop).texts.some(({ text }) => text.startsWith("skipped")));
   // Node 1 had prepared nothing when it left view 0, so its view change was true.
   const round = roundOf(momentOf(tour.player, tour.caption()));
-  const lies = round.said.filter((said) => isLie(round, said));
+  const lies = round.said.filter(({ lie }) => lie);
   assert.deepEqual([...new Set(lies.map(({ phase }) => phase))], ["new view"]);
 });

@@ -17,13 +17,17 @@ const pbft = viewOf(info);
 
 test("a message is read from its fields", () => {
   const read = (kind, body, more) => linesOf({ kind, body, from: { node: 1 }, to: { node: 2 }, ...more });
-  const auth = { sender: 3, holds: false };
+  const auth = { sender: 3, holds: false, lie: { kind: "impersonation", node: 1 } };
   const [vote] = read("Prepare", { view: 4, seq: 15, digest: "abcd1234", auth });
   assert.deepEqual(
-    [vote.phase, vote.view, vote.seq, vote.from, vote.to, vote.by, vote.digest, vote.forged],
-    ["prepare", 4, 15, 1, 2, 3, "abcd1234", true],
+    [vote.phase, vote.view, vote.seq, vote.from, vote.to, vote.by, vote.digest, vote.lie],
+    ["prepare", 4, 15, 1, 2, 3, "abcd1234", "impersonation"],
   );
-  assert.equal(read("Prepare", { auth: { ...auth, fails_for: [0] } })[0].forged, false);
+  assert.equal(
+    read("Prepare", { auth }, { from: { node: 0 } })[0].lie,
+    "",
+    "who passes a lie on does not lie",
+  );
   const [asked] = read("Request", {}, { from: { client: 1 }, request: { client: 1, serial: 7 } });
   assert.deepEqual([asked.phase, asked.from, asked.request], ["request", -2, "c1#7"]);
   const pre_prepares = ["aa00bb11", "null"].map((digest, k) => ({ seq: k + 1, digest }));
@@ -62,13 +66,11 @@ test("the headline follows a request, and the change of a view", () => {
     if (line !== lines.at(-1)) lines.push(line);
   }
   for (const pattern of [
-    /^Request number 1 \(put x 1\) is being prepared$/,
-    /^Request number 1 \(put x 1\) is prepared$/,
-    /^Request number 1 is executed$/,
-    /^Node 0 misbehaves: it sends nothing$/,
-    /wait for a request to be ordered$/,
+    /^Request A is proposed as number 1$/,
+    /^Request A is prepared as number 1$/,
+    /^Request A is executed as number 1$/,
+    /wait for request B to get a number$/,
     /want view 1$/,
-    /^Node 1 begins view 1 as its primary$/,
     /^View 1: node 1 is the primary$/,
   ])
     assert.ok(
@@ -81,12 +83,8 @@ test("the headline follows a request, and the change of a view", () => {
 test("who leaves a view alone hides nothing of what the others do", () => {
   const twins = JSON.parse(readFileSync("www/content/scenarios/pbft/twins.json", "utf8"));
   const { sim, reported, says } = walk(twins);
-  sim.seek_ms(420);
-  assert.equal(reported(), "Replicas disagree about request number 1");
-  sim.seek_ms(465);
-  assert.match(reported(), /disagree about|wants view 1/);
   sim.seek_ms(530);
-  assert.match(reported(), /^Request number 2 /);
+  assert.match(reported(), / as number 2$/);
   sim.seek_ms(600);
   assert.match(reported(), /behind$/);
   assert.match(says().watch, /Only node 1 has left the view/);
@@ -97,16 +95,6 @@ test("who leaves a view alone hides nothing of what the others do", () => {
   end.sim.seek_ms(4000);
   assert.equal(end.reported(), "View 3: node 3 is the primary");
   end.sim.free();
-});
-
-test("the headline tells of what is dropped for want of proof, while a request waits behind it", () => {
-  const { sim, says } = walk(
-    JSON.parse(readFileSync("www/content/scenarios/pbft/forged-signature.json", "utf8")),
-  );
-  sim.seek_ms(200);
-  assert.match(says().headline, /^Node [123] drops a message$/);
-  assert.match(says().watch, /^The reason: a request that its client did not sign/);
-  sim.free();
 });
 
 test("what is left of a timer does not hang on the node's clock", () => {
@@ -132,21 +120,6 @@ test("where no backup gives up on its primary, none is said to do so soon", () =
   sim.free();
 });
 
-test("one headline tells of requests that replicas disagree about at the same time", () => {
-  const { sim, reported } = walk(
-    JSON.parse(readFileSync("www/content/scenarios/pbft/seven-replicas.json", "utf8")),
-  );
-  /** @type {string[]} */
-  const lines = [];
-  for (let t = 90; t < 800; t++) {
-    sim.seek_ms(t);
-    if (reported() !== lines.at(-1)) lines.push(reported());
-  }
-  sim.free();
-  const disagree = lines.filter((line) => line.startsWith("Replicas disagree"));
-  assert.deepEqual(disagree, ["Replicas disagree about request numbers 1 and 2"]);
-});
-
 test("liars who do the same are named together, and a client waits for as many answers as it does", () => {
   const seven = JSON.parse(readFileSync("www/content/scenarios/pbft/seven-replicas.json", "utf8"));
   const { sim, says } = walk(seven);
@@ -169,7 +142,7 @@ test("liars who do the same are named together, and a client waits for as many a
       heard.push(run.says().watch);
     }
     assert.ok(
-      heard.some((watch) => watch.includes(`The client waits for ${words}.`)),
+      heard.some((watch) => watch.includes(`A client needs ${words}.`)),
       words,
     );
     run.sim.free();

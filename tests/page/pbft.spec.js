@@ -1,82 +1,31 @@
 // PBFT on the page, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { chooseOnNode, failOnErrors, openLesson, openOwn, seek } from "./runs.js";
 
 failOnErrors();
 
 /** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
 const open = (page, lesson, ms) => openLesson(page, "pbft", lesson, ms);
 
-/**
- * Plays fast until something holds.
- * @param {import("@playwright/test").Page} page
- * @param {() => boolean} holds
- */
-async function playUntil(page, holds) {
-  await page.evaluate(() => {
-    window.synod.player.setSpeed(1);
-    window.synod.player.play();
-  });
-  await page.waitForFunction(holds);
-  await page.evaluate(() => window.synod.player.pause());
-}
-
-test("silence the primary, and force a view change @journey", async ({ page }) => {
-  await open(page, "three-phases", 90);
-  await page.evaluate(async () => {
-    await window.synod.load({ protocol: "pbft", nodes: 4, until_ms: 5000 });
-    window.synod.player.pause();
-    window.synod.player.seek(20);
-  });
-  await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /primary, view 0/);
-  await page.locator('[data-node="0"]').click();
-  await page.getByRole("menuitem", { name: "Silence it" }).click();
-  await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /liar: silent/);
-  await expect(page.locator("#headline")).toContainText("You made node 0 misbehave");
-  await page.locator('#request input[name="value"], #request input').last().fill("7");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  await playUntil(page, () =>
-    window.synod.player
-      .frame()
-      .everyNode()
-      .every((/** @type {any} */ node) => node.glance.view === 1 && node.glance.executed > 0),
-  );
-  await expect(page.locator('[data-node="1"]')).toHaveAttribute("aria-label", /primary, view 1/);
-  const report = await page.evaluate(() => window.synod.simulation.report());
-  expect(report.violations).toEqual([]);
-  // Back to where the backups timed out, and forward again.
-  const end = await page.evaluate(() => {
-    const { player, page } = window.synod;
-    const { position, now } = player;
-    const events = player.simulation.trace(0, position);
-    const left = events.filter((/** @type {any} */ event) => event.name === "view_change_started");
-    page.openEvent(left[1].id);
-    return now;
-  });
-  await expect(page.locator("#headline")).toContainText(/want view 1/);
-  await expect(page.locator('[data-node="2"]')).toHaveAttribute("aria-label", /wants view 1|backup/);
-  await page.evaluate((ms) => window.synod.player.seek(ms), end);
+test("make the primary lie, and see it replaced @journey", async ({ page }) => {
+  const node = (id) => page.locator(`#stage [data-node="${id}"]`);
+  await openOwn(page, "pbft");
+  await expect(node(0)).toHaveAttribute("aria-label", /primary, view 0/);
+  await chooseOnNode(page, 0, "Make it lie…");
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Node 1").check();
+  await dialog.getByLabel("Node 2").uncheck();
+  await dialog.getByRole("button", { name: "Make it lie" }).click();
+  await expect(node(0)).toHaveAttribute("aria-label", /liar: two versions/);
+  await expect(page.locator("#watch")).toContainText("It will tell nodes 1 and 3 a false number");
+  await page.getByRole("button", { name: "Write", exact: true }).click();
+  await page.getByRole("button", { name: /waiting/ }).click();
+  await expect(page.locator("#headline")).toContainText("You accept the result “ok”");
+  await expect(node(1)).toHaveAttribute("aria-label", /primary, view 1/);
+  expect(await page.evaluate(() => window.synod.simulation.report().violations)).toEqual([]);
   // It behaves again, and the page says that it once did not.
-  await page.locator('[data-node="0"]').click();
-  await page.getByRole("menuitem", { name: "Let it behave again" }).click();
-  await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /has lied/);
-});
-
-test("ways to misbehave are switched in the inspector", async ({ page }) => {
-  await open(page, "silent-backup", 70);
-  await page.locator('[data-node="3"]').click();
-  await page.getByRole("menuitem", { name: "Let it misbehave…" }).click();
-  await expect(page.getByLabel("silent", { exact: true })).toBeFocused();
-  await page.getByLabel("wrong digest").check();
-  await page.getByLabel("replay").check();
-  await expect(page.locator("#inspector")).toContainText("votes for requests that do not exist and repeats");
-  await expect(page.locator('[data-node="3"]')).toHaveAttribute("aria-label", /liar: wrong digest, replay/);
-  const script = await page.evaluate(() =>
-    window.synod.simulation.scenario().script.findLast((/** @type {any} */ entry) => entry.node === 3),
-  );
-  expect(script).toMatchObject({ do: "conduct", node: 3, ways: ["wrong_digest", "replay"] });
-  await page.getByRole("button", { name: "Follow the protocol again" }).click();
-  await expect(page.locator("#inspector")).toContainText("it has misbehaved");
+  await chooseOnNode(page, 0, "Make it honest again");
+  await expect(node(0)).toHaveAttribute("aria-label", /has lied/);
 });
 
 test("a message tells whether its signature holds", async ({ page }) => {

@@ -4,7 +4,7 @@ import { listed } from "../../lib/format.js";
 import { centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { drawCertificate, drawClaims } from "./pieces.js";
 import { EMPTY } from "./record.js";
-import { isLie, viewChangesAt } from "./round.js";
+import { viewChangesAt } from "./round.js";
 import { HEADING } from "./sheet.js";
 
 /** @typedef {import("./round.js").Round} Round */
@@ -79,7 +79,7 @@ function drawReport(drawing, round, voter, report, line) {
     x: inner.x + indent,
     width: inner.width - indent,
   });
-  if (report) drawClaims(drawing, round, report.claims, box, { isWrong: isLie(round, report) });
+  if (report) drawClaims(drawing, round, report.claims, box, { isWrong: Boolean(report.lie) });
 }
 
 /** What the new view makes of the reported requests. @param {Round} round @param {number} id @param {import("./messages.js").Claim[]} reported */
@@ -95,8 +95,8 @@ function outcomeOf({ said, named }, id, reported) {
   if (kept.length === 0) return { texts: ["Nothing to carry over", "Keeps nothing"], colour: "ink" };
   const short = [`Keeps ${lettersOf(kept)}`, `Keeps ${kept.length} requests`, `Keeps ${kept.length}`];
   if (kept.length > 1) return { texts: short, colour: "ink" };
-  const { letter, colour } = named(kept[0].digest);
-  return { texts: [`${letter} keeps number ${kept[0].seq}`, ...short], colour };
+  const { letter, name = letter, colour } = named(kept[0].digest);
+  return { texts: [`${name} keeps number ${kept[0].seq}`, ...short], colour };
 }
 
 /** @param {Drawing} drawing @param {string[]} texts @param {Box} line @param {import("./record.js").Colour} colour */

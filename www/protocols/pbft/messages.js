@@ -1,7 +1,7 @@
 // What was said of each number and of each view in the recent messages.
 
 import { firstWhere } from "../../lib/search.js";
-import { opWords, requestName, resultWords } from "../common/operations.js";
+import { opWords, requestName } from "../common/operations.js";
 
 /** The phase that each kind of message belongs to. @type {Record<string, string>} */
 const PHASES = {
@@ -32,10 +32,11 @@ export const CHANGES = ["view change", "acknowledgement", "new view"];
  * @property {string} digest
  * @property {string} request "c0#1"
  * @property {"arrived" | "lost" | "refused" | "under way"} fate
- * @property {string} words the operation of a pre-prepare, or the result of a reply
+ * @property {string} words the operation of a pre-prepare
+ * @property {unknown} result of a reply
  * @property {Claim[]} claims what a view change or a new view carries
  * @property {Flight} [flight] while it is under way
- * @property {boolean} [forged] its proof does not hold
+ * @property {string} lie what its sender has falsified, as src/protocol/pbft/lie.rs names it; "" for an honest message
  */
 
 /** A request at a number. @typedef {{ seq: number, digest: string }} Claim */
@@ -64,6 +65,12 @@ const lookBack = ({ nodes }) => LOOK_BACK + 8 * nodes.length ** 2;
 /** @param {Peer} peer */
 const endOf = ({ node, client = 0 }) => node ?? -1 - client;
 
+/** What the sender has falsified in a message, or "". A node that passes on the lie of another does not lie. @param {MessageDetail} message */
+export function lieOf({ body, from }) {
+  const lie = /** @type {Body | null} */ (body)?.auth?.lie;
+  return lie && lie.node === from.node ? lie.kind : "";
+}
+
 /**
  * What a message says, if it belongs to a phase. A new view speaks of itself, and gives each number that it begins
  * with to a request.
@@ -86,9 +93,10 @@ export function linesOf(message) {
     by: auth?.sender ?? from,
     digest: body.digest ?? "",
     request: id ? requestName(id) : "",
-    words: phase === "reply" ? resultWords(body.result) : (opWords(request?.op) ?? ""),
+    words: opWords(request?.op) ?? "",
+    result: body.result,
     claims: (body.prepared ?? body.pre_prepares ?? []).map(({ seq, digest }) => ({ seq, digest })),
-    forged: auth?.holds === false && (auth.fails_for?.includes(to) ?? true),
+    lie: lieOf(message),
   };
   if (phase !== "new view") return [line];
   return [line, ...line.claims.map((claim) => ({ ...line, ...claim, phase: "pre-prepare", claims: [] }))];
@@ -96,12 +104,12 @@ export function linesOf(message) {
 
 /** All messages get the same fields in the same order, which keeps the many filters fast. @param {Line} line @param {number} event @param {Said["fate"]} fate @param {Flight} [flight] @returns {Said} */
 function saidOf(
-  { phase, seq, view, from, to, by, digest, request, words, claims, forged = false },
+  { phase, seq, view, from, to, by, digest, request, words, result, claims, lie },
   event,
   fate,
   flight,
 ) {
-  return { phase, seq, view, from, to, by, digest, request, words, claims, forged, event, fate, flight };
+  return { phase, seq, view, from, to, by, digest, request, words, result, claims, lie, event, fate, flight };
 }
 
 /** The highest number or view of some messages. @param {"seq" | "view"} what @param {Said[]} said @param {number} [least] */

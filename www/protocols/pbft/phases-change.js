@@ -6,12 +6,12 @@ import { primaryOf } from "./cluster.js";
 import { drawCollected } from "./collected.js";
 import { logColumn } from "./phases-ordering.js";
 import { drawClaims, drawLog } from "./pieces.js";
-import { isLie, preparedAt, reportOf } from "./round.js";
+import { preparedAt, reportOf } from "./round.js";
 
 /** @typedef {import("./sheet.js").Sheet} Sheet */
 
 /** @param {Sheet} sheet @returns {import("./sheet.js").Column[]} */
-function columnsOf({ drawing: { width }, round }) {
+function columnsOf({ width, round }) {
   const [claims, meter] =
     width >= 1000 ? [144, 236] : width >= 760 ? [92, 168] : width >= 580 ? [68, 124] : [52, 46];
   const last = round.moment.mark.focus?.timeouts
@@ -69,7 +69,7 @@ function drawReport(sheet, id) {
   if (!box || (!own && prepared.length === 0)) return;
   drawing.part(`report ${id}`, box);
   if (!own) return drawClaims(drawing, round, prepared, box, { isUnsent: true });
-  const isWrong = isLie(round, own);
+  const isWrong = Boolean(own.lie);
   const hidden = isWrong && prepared.at(-1);
   const none = hidden ? [`hides ${round.named(hidden.digest).letter}`, "lies"] : undefined;
   drawClaims(drawing, round, own.claims, box, { isWrong, none });
@@ -97,7 +97,7 @@ function drawStart(sheet, id) {
     drawing.cell(box, ["too late", "late"], { look: "dashed", size: 14 });
   else
     drawClaims(drawing, round, own.claims, box, {
-      isWrong: isLie(round, own),
+      isWrong: Boolean(own.lie),
       none: ["starts empty", "empty"],
     });
 }

@@ -2,9 +2,13 @@
 
 import { centreOf } from "../../run/picture/geometry.js";
 import { LETTER, drawCertificate, drawLetter, drawLog, lastExecuted } from "./pieces.js";
-import { certificatesAt, isLie, slotAt } from "./round.js";
+import { resultText } from "./record.js";
+import { certificatesAt, slotAt } from "./round.js";
 
 /** @typedef {import("./sheet.js").Sheet} Sheet */
+
+/** The room for "no. 2" beside a request, where replicas have heard different numbers. */
+const NUMBER = 40;
 
 /** The column of the logs. It has room for the used numbers only. @param {import("./round.js").Round} round @returns {import("./sheet.js").Column} */
 export const logColumn = (round) => ({
@@ -15,25 +19,31 @@ export const logColumn = (round) => ({
 });
 
 /** A step can choose up to three phases with `focus.columns`. @param {Sheet} sheet @returns {import("./sheet.js").Column[]} */
-function columnsOf({ drawing: { width }, round }) {
+function columnsOf({ width, round }) {
   const isWide = width >= 1000;
   const meter = isWide ? 112 : width >= 760 ? 92 : width >= 520 ? 64 : 46;
-  const hasLies = round.said.some((each) => each.phase === "prepare" && isLie(round, each));
+  const hasLies = round.said.some((each) => each.phase === "prepare" && each.lie);
   const sender = width >= 760 && hasLies ? 2 * LETTER : 0;
   const votes = [
-    { phase: "pre-prepare", before: 0, after: LETTER + 2, share: 1.15 },
+    { phase: "pre-prepare", before: 0, after: LETTER + 2 + (round.second ? NUMBER : 0), share: 1.15 },
     { phase: "prepare", before: sender, after: meter, share: 1 },
-    { phase: "commit", before: 0, after: meter, share: 1 },
+    ...(round.cluster.has_commit_phase ? [{ phase: "commit", before: 0, after: meter, share: 1 }] : []),
   ];
   const request = { phase: "request", before: LETTER, after: 0, share: 0.65 };
   const reply = { phase: "reply", before: 0, after: isWide ? 92 : width >= 760 ? 62 : 44, share: 0.7 };
   const { phase, columns } = round.moment.mark.focus ?? {};
   if (columns) return [request, ...votes, reply].filter((column) => columns.includes(column.phase));
-  if (width >= 580) return [request, ...votes, reply, ...(isWide ? [logColumn(round)] : [])];
+  if (width >= 580)
+    return [
+      request,
+      ...votes,
+      reply,
+      ...(isWide || !round.cluster.has_commit_phase ? [logColumn(round)] : []),
+    ];
   // A narrow picture has room for three phases. It follows the request through them.
   if (phase === "request" || round.seq === 0) return [request, ...votes.slice(0, 2)];
   const hasReplies = phase ? phase === "reply" : round.said.some((each) => each.phase === "reply");
-  return hasReplies ? [...votes.slice(1), reply] : votes;
+  return hasReplies ? [...votes.slice(-2), reply] : votes;
 }
 
 /** @param {Sheet} sheet */
@@ -66,18 +76,16 @@ function drawRequestAndResult(sheet, end) {
   if (start) drawLetter(drawing, request, centreOf(start));
   if (!box || request.result === undefined) return;
   const replies = round.said.filter(
-    (each) => each.phase === "reply" && each.request === id && each.words === request.result,
+    (each) =>
+      each.phase === "reply" && each.request === id && resultText(request, each.result) === request.result,
   );
-  const isFalse = replies.length > 0 && replies.every((each) => isLie(round, each));
+  const isFalse = replies.length > 0 && replies.every(({ lie }) => lie);
   const style = { colour: isFalse ? "bad" : request.colour, size: 13 };
   drawing.part(`result ${-1 - end}`, drawing.cell(box, resultTexts(request, request.result), style));
 }
 
 /** A read's result is named after its key: "x = 1". @param {import("./record.js").Request} request @param {string} result */
-const resultTexts = ({ read }, result) =>
-  read === undefined
-    ? [result, result === "not swapped" ? "failed" : result]
-    : [`${read} = ${result}`, result];
+const resultTexts = ({ read }, result) => (read === undefined ? [result] : [`${read} = ${result}`, result]);
 
 /** The request that the primary gave to a replica, or the one that the replica waits for. @param {Sheet} sheet @param {number} id */
 function drawProposal(sheet, id) {
@@ -95,11 +103,22 @@ function drawProposal(sheet, id) {
   ) =>
     drawing.part(
       `proposal ${id}`,
-      drawLetter(drawing, request, centreOf(box), look, Math.min(LETTER, box.height)),
+      drawLetter(
+        drawing,
+        request,
+        centreOf({ ...box, width: LETTER + 2 }),
+        look,
+        Math.min(LETTER, box.height),
+      ),
     );
+  if (slot && round.second) {
+    const style = { size: 13, bold: true, colour: slot.seq === round.seq ? "ink" : "bad", halo: true };
+    const at = { x: box.x + LETTER + 5, y: centreOf(box).y };
+    drawing.text([`no. ${slot.seq}`, `${slot.seq}`], at, { ...style, room: NUMBER - 2 });
+  }
   if (slot) return void draw(named(slot.digest), "solid");
-  if (views[id].role === "primary" && round.moment.nodes[id].conduct.includes("silent"))
-    drawSilence(sheet, id);
+  const isSilent = round.moment.nodes[id].conduct.includes("silent") && !cluster.nodes[id].audience;
+  if (views[id].role === "primary" && isSilent) drawSilence(sheet, id);
   const waiting = round.seq === 0 && views[id].role !== "primary" && cluster.nodes[id].waiting;
   const request = refused ? named(refused.digest) : waiting && record.withId(waiting);
   const beside = sheet.place("prepare", "after", id);
@@ -144,14 +163,17 @@ function drawReply(sheet, id) {
   const replies = round.said.filter(({ phase }) => phase === "reply");
   const own = replies.find(({ from }) => from === id);
   const box = sheet.place("reply", "after", id, 24);
-  if (!own || !box || !replies.some((each) => isLie(round, each))) return;
+  if (!own || !box || !replies.some(({ lie }) => lie)) return;
   const request = round.record.withId(own.request);
   const style = {
-    colour: isLie(round, own) ? "bad" : request.colour,
+    colour: own.lie ? "bad" : request.colour,
     look: /** @type {const} */ ("open"),
     size: 13,
   };
-  drawing.part(`reply ${id}`, drawing.cell(box, resultTexts(request, own.words), style));
+  drawing.part(
+    `reply ${id}`,
+    drawing.cell(box, resultTexts(request, resultText(request, own.result)), style),
+  );
 }
 
 /** Without a column for the logs, a word says that a replica has executed the shown number. @param {Sheet} sheet @param {number} id */

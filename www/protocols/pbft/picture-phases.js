@@ -1,15 +1,16 @@
 // The picture of phases: one row for each replica, and the phases of one number or one view change as columns.
 
-import { drawClient, drawTimer } from "../../run/picture/cards.js";
+import { drawClient } from "../../run/picture/cards.js";
 import { drawCuts } from "../../run/picture/cuts.js";
 import { lineLayout } from "../../run/picture/layout.js";
+import { drawWalls } from "../../run/picture/walls.js";
 import { cluster } from "./picture-cluster.js";
 import { drawChange } from "./phases-change.js";
 import { drawOrdering } from "./phases-ordering.js";
-import { LEGEND, drawLegend, drawReplica } from "./pieces.js";
+import { LEGEND, drawLegend, drawReplica, drawViewTimer } from "./pieces.js";
 import { DETAILED_MAX } from "./record.js";
 import { roundOf } from "./round.js";
-import { HEADING, Sheet } from "./sheet.js";
+import { HEADING, Sheet, widthOf } from "./sheet.js";
 
 const CLIENTS_MAX = 2;
 /** With less height for each row, the picture of the cluster takes over. */
@@ -26,8 +27,10 @@ export const phases = {
     if (count > DETAILED_MAX || height / (count + CLIENTS_MAX) < ROW_MIN)
       return cluster.draw(drawing, moment);
     const round = roundOf(moment);
-    const width = drawing.width >= 1000 ? 240 : drawing.width >= 760 ? 204 : drawing.width >= 520 ? 116 : 70;
+    const whole = widthOf(drawing);
+    const width = whole >= 1000 ? 240 : whole >= 760 ? 204 : whole >= 520 ? 116 : 70;
     const rows = drawRows(drawing, round, { ...area, y: area.y + HEADING, height }, width);
+    drawWalls(drawing, moment);
     const title = titlesOf(round);
     drawing.text(
       title,
@@ -45,9 +48,16 @@ export const phases = {
 };
 
 /** A chapter sets `focus.views` to false until it has explained views. @param {import("./round.js").Round} round */
-function titlesOf({ isChange, seq, view, moment }) {
+function titlesOf({ isChange, seq, view, second, moment }) {
   if (moment.mark.focus?.views === false) return seq > 0 ? [`Number ${seq}`, `No. ${seq}`] : [""];
   if (isChange) return [`Change to view ${view}`, `To view ${view}`, `View ${view}`];
+  if (second)
+    return [
+      `Number ${seq} or ${second.seq} in view ${view}`,
+      `Number ${seq} or ${second.seq}`,
+      `No. ${seq} or ${second.seq}`,
+      `${seq} or ${second.seq}`,
+    ];
   return seq > 0
     ? [`Number ${seq} in view ${view}`, `No. ${seq}, view ${view}`, `Number ${seq}`, `No. ${seq}`]
     : [`View ${view}`];
@@ -98,8 +108,7 @@ function drawRows(drawing, round, area, width) {
     rows.set(id, box);
     drawReplica(drawing, moment, node, box);
     const bar = { x: box.x + 10, y: box.y + box.height - 5, width: width - 20, height: 2 };
-    if (node.role !== "primary" && node.glance.waiting > 0 && box.height >= 34)
-      drawTimer(drawing, moment, node, bar);
+    if (box.height >= 34) drawViewTimer(drawing, moment, node, bar);
   }
   return rows;
 }

@@ -1,10 +1,11 @@
 // The pieces that both pictures are made of: cards, letters, certificates, logs and the legend.
 
-import { drawCard } from "../../run/picture/cards.js";
+import { drawCard, drawTimer } from "../../run/picture/cards.js";
 import { centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
+import { viewTimerOf } from "./cluster.js";
 import { EMPTY } from "./record.js";
-import { certificatesAt, isLie, preparedAt, reportOf, requestOf } from "./round.js";
+import { certificatesAt, preparedAt, reportOf, requestOf } from "./round.js";
 
 /** @typedef {import("./round.js").Round} Round */
 /** @typedef {import("./record.js").Request} Request */
@@ -46,9 +47,16 @@ export function drawReplica(drawing, { nodes, mark }, node, box, drawBody) {
   drawCard(drawing, node, box, { role, lies, leads, active, colour: lies ? "bad" : "ink" }, drawBody);
 }
 
+/** Draws how long a replica still waits before it asks for the next view. @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} bar */
+export function drawViewTimer(drawing, moment, node, bar) {
+  const timer = viewTimerOf(moment, node.id);
+  if (timer) drawTimer(drawing, moment, { ...node, timerSet: timer.set_ms, timerDue: timer.due_ms }, bar);
+}
+
 /** @param {Drawing} drawing @param {Pick<Request, "letter" | "colour">} request @param {Point} centre @param {import("../../run/picture/drawing.js").CellLook} [look] */
 export function drawLetter(drawing, { letter, colour }, { x, y }, look = "solid", size = LETTER) {
-  const box = { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  const width = letter.length > 1 ? Math.max(size, LETTER) : size;
+  const box = { x: x - width / 2, y: y - size / 2, width, height: size };
   return drawing.cell(box, letter, { colour, look, size: letter.length > 1 ? 13 : size * 0.64 });
 }
 
@@ -64,7 +72,12 @@ export function drawCertificate(
   const isTall = box.height >= 40 && box.width >= 88 && voters.length > 0 && needed <= NAMED_MAX;
   const count = `${voters.length} of ${needed}`;
   const texts = request
-    ? [`${request.letter}: ${count}`, `${request.letter} ${voters.length}/${needed}`, count]
+    ? [
+        `${request.name ?? request.letter}: ${count}`,
+        `${request.letter}: ${count}`,
+        `${request.letter} ${voters.length}/${needed}`,
+        count,
+      ]
     : [`${isFull ? done : ""}${count}`, count];
   const { x, y } = centreOf(box);
   const style = { align: /** @type {const} */ ("middle"), room: box.width - 4 };
@@ -114,15 +127,16 @@ export function drawClaims(drawing, { named }, claims, box, { isWrong, isUnsent,
     return void drawing.text(texts, { x, y }, { ...style, align: "middle" });
   }
   const side = Math.min(size > 13 ? LETTER + 6 : LETTER, box.height - 6);
-  const shown = requests.slice(-clamp(Math.floor((box.width - 6) / (side + 2)), 1, 3));
+  const pitch = 2 + (requests.some(({ letter }) => letter.length > 1) ? Math.max(side, LETTER) : side);
+  const shown = requests.slice(-clamp(Math.floor((box.width - 6) / pitch), 1, 3));
   shown.forEach((request, k) =>
-    drawLetter(drawing, request, { x: box.x + 4 + side / 2 + k * (side + 2), y }, "solid", side),
+    drawLetter(drawing, request, { x: box.x + 3 + (k + 0.5) * pitch, y }, "solid", side),
   );
   const numbers =
     first === last
       ? [`as number ${first}`, `number ${first}`, `no. ${first}`]
       : [`numbers ${first}–${last}`, `no. ${first}–${last}`];
-  const left = box.x + 7 + shown.length * (side + 2);
+  const left = box.x + 7 + shown.length * pitch;
   drawing.text([...numbers, ""], { x: left, y }, { ...style, room: box.x + box.width - left - 3 });
 }
 
@@ -189,11 +203,16 @@ export function drawLegend(drawing, round, line, sheet) {
   const { record, named, cluster, said, views } = round;
   const waiting = cluster.nodes.flatMap((node) => (node.waiting ? record.withId(node.waiting) : []));
   const executed = record.committed.flatMap((digests) => digests.slice(-2)).map((digest) => named(digest));
+  const { digest } = round.moment.mark.focus ?? {};
   const requests = [...said.flatMap((each) => requestOf(round, each) ?? []), ...waiting, ...executed];
-  const shown = [...new Map(requests.map((each) => [each.letter, each])).values()].slice(0, 4);
-  for (const request of shown.sort((a, b) => a.letter.localeCompare(b.letter)))
+  const all = new Map(
+    [...(digest ? [named(digest)] : []), ...requests].map((each) => [each.letter + each.op, each]),
+  );
+  const shown = [...all.values()].slice(0, 4);
+  // The request that the words name keeps the first place, because the last ones may find no room.
+  for (const request of digest ? shown : shown.sort((a, b) => a.letter.localeCompare(b.letter)))
     add(request.op, (centre) => drawLetter(drawing, request, centre, "solid", 20));
-  if (sheet && said.some((each) => isLie(round, each)))
+  if (sheet && said.some(({ lie }) => lie))
     add("a lie", ({ x }) =>
       drawing.line({ x: x - 10, y }, { x: x + 12, y }, { stroke: "bad", width: 2, dash: "5 3" }),
     );

@@ -1,18 +1,26 @@
-// Chooses what the pictures show: the ordering of one number, or one view change. Finds its lies and conflicts.
+// Chooses what the pictures show: the ordering of one number, or one view change. Finds its conflicts.
 
 import { CHANGES, VOTES, highest } from "./messages.js";
-import { FORGED, UNKNOWN, knowledgeOf } from "./record.js";
+import { knowledgeOf } from "./record.js";
 
 /** @typedef {import("./messages.js").Said} Said */
 /** @typedef {import("./record.js").Request} Request */
 /** @typedef {import("./record.js").Knowledge} Knowledge */
-/** `seq` is 0 in a view change, and before a request has a number. @typedef {{ isChange: boolean, seq: number, view: number, said: Said[] }} Choice */
+/**
+ * @typedef {object} Choice
+ * @property {boolean} isChange
+ * @property {number} seq 0 in a view change, and before a request has a number
+ * @property {number} view
+ * @property {Said[]} said
+ * @property {import("./record.js").SecondStory} [second] if the primary has told some nodes another number
+ */
 /** @typedef {Knowledge & Choice & { moment: Moment<PbftView> }} Round */
 
 /**
  * The votes that one replica has collected.
  * @typedef {object} Certificate
  * @property {Request | null} request
+ * @property {number} [seq]
  * @property {number[]} voters at most as many as are needed
  * @property {number} needed
  * @property {boolean} isFull
@@ -24,7 +32,11 @@ import { FORGED, UNKNOWN, knowledgeOf } from "./record.js";
 /** @param {Moment<PbftView>} moment @returns {Round} */
 export const roundOf = (moment) => moment.memo(chooseRound);
 
-/** A step chooses with `focus.number` or `focus.change`. @param {Moment<PbftView>} moment @returns {Round} */
+/**
+ * A step chooses with `focus.change`, or with `focus.number`. It may add `focus.view`, and the request as `focus.digest`.
+ * @param {Moment<PbftView>} moment
+ * @returns {Round}
+ */
 function chooseRound(moment) {
   const knowledge = knowledgeOf(moment);
   const { number, change } = moment.mark.focus ?? {};
@@ -53,23 +65,32 @@ function changingView({ nodes }, { said, cluster }) {
 }
 
 /** @param {Moment} moment @param {Knowledge} knowledge @param {number} [wanted] @returns {Choice} */
-function ordering({ nodes }, { said, record, named }, wanted) {
+function ordering({ nodes, mark }, { said, record, named }, wanted) {
+  const { view: wantedView, digest } = mark.focus ?? {};
+  const numberOf = (/** @type {Said} */ each) => record.trueNumber(each.view, each.seq, each.digest);
   const votes = said.filter(({ phase }) => VOTES.includes(phase));
   const newest = highest("view", votes);
   const numbered = new Set(votes.map(({ request }) => request));
   const isOpen = (/** @type {string} */ id) => record.requests.get(id)?.result === undefined;
   const isNew = !numbered.has(record.newest) && isOpen(record.newest);
   const orders = votes.filter(({ phase, view }) => phase === "pre-prepare" && view === newest);
-  const seq = wanted ?? (isNew ? 0 : highest("seq", orders));
-  const voted = votes.filter((each) => each.seq === seq);
+  const latest = isNew ? 0 : orders.reduce((most, each) => Math.max(most, numberOf(each)), 0);
+  const seq = wanted === undefined ? latest : record.trueNumber(wantedView, wanted, digest);
+  const voted = votes.filter((each) => numberOf(each) === seq);
   const views = nodes.map(({ id }) => record.entered[id] ?? 0);
-  const view = voted.length > 0 ? highest("view", voted) : Math.max(...views);
+  const view = wantedView ?? (voted.length > 0 ? highest("view", voted) : Math.max(...views));
   const own = voted.filter((each) => each.view === view);
-  const ids = new Set(own.map(({ digest }) => named(digest).id));
+  const ids = new Set([...own.map((each) => named(each.digest).id), digest && named(digest).id]);
   const isShown = (/** @type {string} */ id) =>
-    own.length > 0 ? ids.has(id) : id === record.newest || (isOpen(id) && !numbered.has(id));
+    own.length > 0 || digest ? ids.has(id) : id === record.newest || (isOpen(id) && !numbered.has(id));
   const asked = said.filter(({ phase, request }) => ["request", "reply"].includes(phase) && isShown(request));
-  return { isChange: false, seq, view, said: [...asked, ...own] };
+  return {
+    isChange: false,
+    seq,
+    view,
+    said: [...asked, ...own],
+    second: record.secondStories.get(`${view} ${seq}`),
+  };
 }
 
 /** The request that a message is about, if any. @param {Knowledge} knowledge @param {import("./messages.js").Line} said */
@@ -79,32 +100,14 @@ export function requestOf({ record, named }, { phase, digest, request, claims })
   return claims.length > 0 ? named(claims[claims.length - 1].digest) : null;
 }
 
-/** Whether a message is a lie. An honest sender never lies, even if it repeats what a liar said. @param {Round} round @param {import("./messages.js").Line} said */
-export function isLie(round, said) {
-  const { phase, from, by, request, words } = said;
-  const { glance, conduct = [] } = round.moment.nodes[from] ?? {};
-  if (!glance?.faulty || (glance.twin && conduct.length === 0)) return false;
-  if (said.forged) return true;
-  const peers = round.said.filter((each) => each.phase === phase);
-  if (phase === "reply") {
-    const truth = peers.find((each) => each.request === request && !round.views[each.from].faulty);
-    return truth ? truth.words !== words : conduct.includes("wrong_reply");
-  }
-  if (!VOTES.includes(phase))
-    return conduct.includes("lie_view_change") && by === glance.replica && hides(round, said);
-  const isReal = (/** @type {{ digest: string }} */ { digest }) =>
-    ![FORGED, UNKNOWN.letter].includes(round.named(digest).letter);
-  if (!isReal(said)) return true;
-  return peers.some((each) => each.from === from && each.digest !== said.digest && isReal(each));
+/** The slot of the shown number at a node, if it has a request. A node that has heard another number shows that one. @param {Round} round @param {number} id */
+export function slotAt({ views, seq, second, named, moment }, id) {
+  const at = (/** @type {number} */ number) =>
+    views[id]?.log.find((slot) => slot.seq === number && slot.digest);
+  if (!second) return at(seq);
+  const numbers = moment.mark.focus?.number === second.seq ? [second.seq, seq] : [seq, second.seq];
+  return numbers.map(at).find((slot) => slot && named(slot.digest).id === second.id) ?? at(seq);
 }
-
-/** @param {Round} round @param {import("./messages.js").Line} said */
-const hides = ({ record }, { phase, from, view }) =>
-  phase === "new view" ||
-  (phase === "view change" && (record.prepared[from] ?? []).some((each) => each.view < view));
-
-/** The slot of the shown number at a node, if it has a request. @param {Round} round @param {number} id */
-export const slotAt = ({ views, seq }, id) => views[id]?.log.find((slot) => slot.seq === seq && slot.digest);
 
 /** A node's prepare and commit certificates for the shown number. @param {Round} round @param {number} id @returns {Certificate[]} */
 export function certificatesAt(round, id) {
@@ -114,25 +117,25 @@ export function certificatesAt(round, id) {
   const { prepares: matching, commits } = cluster.needed;
   const rivals = views
     .flatMap(({ faulty }, other) => (faulty || views[id].faulty ? [] : (slotAt(round, other) ?? [])))
-    .filter(({ digest }) => digest !== slot.digest);
+    .filter(({ seq, digest }) => seq === slot.seq && digest !== slot.digest);
   const entered = record.entered[id] ?? 0;
   const shared = {
     request: named(slot.digest),
+    seq: slot.seq,
     isGrey: moment.nodes[id].conduct.length > 0,
     oldView: entered < round.view ? entered : undefined,
   };
   const isRival = (/** @type {typeof slot} */ other) =>
     other.prepared && other.prepared_in === slot.prepared_in;
-  return [
-    {
-      ...{ ...shared, voters: slot.prepares.slice(0, matching), needed: matching, isFull: slot.prepared },
-      isWrong: slot.prepared && rivals.some(isRival),
-    },
-    {
-      ...{ ...shared, voters: slot.commits.slice(0, commits), needed: commits, isFull: slot.committed },
-      isWrong: slot.committed && rivals.some(({ committed }) => committed),
-    },
-  ];
+  const prepare = {
+    ...{ ...shared, voters: slot.prepares.slice(0, matching), needed: matching, isFull: slot.prepared },
+    isWrong: slot.prepared && rivals.some(isRival),
+  };
+  const commit = {
+    ...{ ...shared, voters: slot.commits.slice(0, commits), needed: commits, isFull: slot.committed },
+    isWrong: slot.committed && rivals.some(({ committed }) => committed),
+  };
+  return cluster.has_commit_phase ? [prepare, commit] : [prepare];
 }
 
 /** The view changes that a node has collected for the shown view. @param {Round} round @param {number} id @returns {Certificate} */

@@ -4,9 +4,11 @@ import { capital } from "../../lib/format.js";
 import { between, boxAround, clamp, grown, pointsAlong, straight } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { isFree } from "../../run/picture/places.js";
+import { DOOMED } from "../../run/picture/chosen-messages.js";
+import { wallOn } from "../../run/picture/walls.js";
 import { FLAG } from "../../run/stage/frame.js";
 import { LETTER, drawLetter } from "./pieces.js";
-import { isLie, requestOf } from "./round.js";
+import { requestOf } from "./round.js";
 
 /** @typedef {import("./messages.js").Said} Said */
 /** @typedef {import("./round.js").Round} Round */
@@ -23,11 +25,16 @@ import { isLie, requestOf } from "./round.js";
 
 export const HEADING = 26;
 const PAD = 4;
+/** The margin around the area of a drawing. */
+const MARGIN = 6;
 const ARROWS_MIN = 16;
 /** A lie ends this far below its row, so that a true message on the same link does not hide it. */
 const LIE_SHIFT = 7;
 const OPACITY = { strong: 0.95, pale: 0.4, minor: 0.16 };
 const TARGET = { width: 24, height: 24 };
+
+/** The width that the clients' cards leave to the picture. @param {Drawing} drawing */
+export const widthOf = ({ width, area }) => width - area.x + MARGIN;
 
 /** @param {number[]} values */
 const sum = (values) => values.reduce((a, b) => a + b, 0);
@@ -55,6 +62,8 @@ export class Sheet {
     this.round = round;
     this.rows = rows;
     this.area = area;
+    /** The width of the whole picture, without the clients' cards. */
+    this.width = widthOf(drawing);
     /** @type {Map<string, Column & Box>} */
     this.columns = new Map();
     /** The messages in flight that are drawn. @type {Set<number>} */
@@ -66,7 +75,7 @@ export class Sheet {
   /** Draws the columns with their headings, and a line for each row. @param {Column[]} columns */
   drawColumns(columns) {
     const { drawing, area } = this;
-    const size = drawing.width >= 1000 ? 16 : 13;
+    const size = this.width >= 1000 ? 16 : 13;
     const widths = widthsOf(columns, area.width, size);
     let { x } = area;
     columns.forEach((column, k) => {
@@ -139,7 +148,7 @@ export class Sheet {
     for (const said of arrows.values()) {
       if (!this.columns.has(said.phase) || !this.rows.has(said.from) || !this.rows.has(said.to)) continue;
       const isOffTopic = this.round.moment.isStep && named && named !== said.phase;
-      const isPale = isOffTopic && (said.flight || !isLie(this.round, said));
+      const isPale = isOffTopic && (said.flight || !said.lie);
       if (said.flight && !hasDots && (isOffTopic || isMinor(said))) continue;
       if (isMinor(said)) this.drawArrow(said, "minor", 1);
       else if (said.claims.length > 0 && !(isPale && said.flight))
@@ -154,7 +163,7 @@ export class Sheet {
     const { drawing, round } = this;
     const { flight, fate } = said;
     const opacity = OPACITY[weight];
-    const lies = isLie(round, said);
+    const lies = Boolean(said.lie);
     const [left, right] = this.ends(said.phase);
     const [from, to] = [
       { x: left + 1, y: this.yOf(said.from) },
@@ -176,7 +185,7 @@ export class Sheet {
       line(end, fate === "lost" ? { opacity: 0.35 } : {});
       return void drawing.on("messages", () => drawing.cross(end, 4.5));
     }
-    const reach = flight.flags & FLAG.lost ? this.lossOn(from, to) : 1;
+    const reach = flight.flags & DOOMED ? this.lossOn(from, to) : 1;
     // A letter starts further out than a dot, where the arrows of a broadcast are apart.
     const start = said.claims.length > 0 ? 0.45 : 0.2;
     const at = between(from, to, (start + (0.9 - start) * this.shareOf(flight)) * reach);
@@ -192,7 +201,8 @@ export class Sheet {
       );
     if (weight === "strong" && (said.phase === "pre-prepare" || said.claims.length > 0))
       this.drawCargo(said, at);
-    const letter = requestOf(round, said)?.letter ?? "";
+    const request = requestOf(round, said);
+    const letter = request?.name ?? request?.letter ?? "";
     const name = (/** @type {number} */ end) => (end < 0 ? `client ${-1 - end}` : `node ${end}`);
     this.offer(
       flight.id,
@@ -216,10 +226,7 @@ export class Sheet {
 
   /** How far a lost message gets: to the first wall, or half the way. @param {Point} from @param {Point} to */
   lossOn(from, to) {
-    const shares = this.drawing.walls
-      .map(([{ y }]) => (y - from.y) / (to.y - from.y))
-      .filter((share) => share > 0 && share < 1);
-    return shares.length > 0 ? Math.min(...shares) : 0.5;
+    return wallOn(this.drawing, straight(from, to)) ?? 0.5;
   }
 
   /** @param {import("./messages.js").Flight} flight */

@@ -6,7 +6,9 @@ import { pbftHeadline } from "./headline.js";
 import { label } from "./label.js";
 import { cluster } from "./picture-cluster.js";
 import { phases } from "./picture-phases.js";
+import { play } from "./play.js";
 import { drawTables } from "./tables.js";
+import { timeline } from "./timeline.js";
 import { ENDLESS_MS, actionsOf, few, liarWords } from "./words.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 
@@ -21,22 +23,9 @@ export const pbft = {
     role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",
   pictures: { phases, cluster },
   label,
-  reword: (text) => text.replace(/(?<=misbehave: ).*/, (ways) => ways.replaceAll("_", " ")),
+  play,
+  timeline,
   tables: drawTables,
-  actions: [
-    {
-      id: "silence",
-      label: "Silence it",
-      when: (node) => node.status === "up" && !node.conduct.includes("silent"),
-      action: (node) => ({ do: "conduct", node: node.id, ways: [...node.conduct, "silent"] }),
-    },
-    {
-      id: "behave",
-      label: "Let it behave again",
-      when: (node) => node.conduct.length > 0,
-      action: (node) => ({ do: "conduct", node: node.id, ways: [] }),
-    },
-  ],
   warn: {
     read_only: (options) =>
       options.read_only
@@ -98,8 +87,8 @@ function explain(detail, now = detail.clock_ms, _options, details, moment) {
   if (status === "crashed")
     return [
       view.executed === 0 && view.log.length === 0
-        ? `Node ${id} is down, and its disk is empty.`
-        : `Node ${id} is down. Everything it sent is on its disk${view.faulty ? "" : ", so it will not contradict itself after a restart"}.`,
+        ? `Node ${id} has crashed, and its disk is empty.`
+        : `Node ${id} has crashed. Everything it sent is on its disk${view.faulty ? "" : ", so it will not contradict itself after a restart"}.`,
     ];
   const { view_changes: changes, quorum, fetching } = view;
   const have = `It has received ${changes?.length} of the ${quorum} view-change messages that it needs to begin.`;

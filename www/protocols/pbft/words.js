@@ -1,6 +1,7 @@
 // Describes how a replica misbehaves.
 
 import { listed, spaced } from "../../lib/format.js";
+import { clusterOf } from "./cluster.js";
 
 /** A replica that waits for longer than this waits without end, as far as somebody who watches is concerned; in virtual milliseconds. */
 export const ENDLESS_MS = 60_000;
@@ -30,3 +31,16 @@ export const few = (ids) =>
 
 /** How many replicas some nodes are: a replica and its twin are one. @param {NodeSummary[]} nodes */
 export const replicasOf = (nodes) => new Set(nodes.map((node) => node.glance.replica)).size;
+
+/** How many replicas are faulty, against how many PBFT tolerates. @param {Moment} moment */
+export function toleranceWords(moment) {
+  const { faulty, replicas, tolerated, too_many_faults: hasTooMany } = clusterOf(moment);
+  const have = `${faulty} of ${replicas} replicas ${faulty === 1 ? "is" : "are"} faulty.`;
+  if (hasTooMany)
+    return `${have} PBFT tolerates ${tolerated ? `only ${tolerated}` : "none"} here, so its guarantees may break.`;
+  if (moment.options.mutant)
+    return `${have} PBFT tolerates ${tolerated} here, but one of its rules is left out.`;
+  return moment.violations.length > 0
+    ? have
+    : `${have} PBFT tolerates ${tolerated} here, so agreement holds.`;
+}

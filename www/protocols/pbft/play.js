@@ -1,0 +1,83 @@
+// Free play with PBFT: the user's own cluster, what one can do in it, and its story.
+
+import { registerCard } from "../common/register-card.js";
+import { clientOf, viewTimerOf } from "./cluster.js";
+import { codeOf } from "./code.js";
+import { liarVerbs } from "./liar.js";
+import { changeStops } from "./stops-change.js";
+import { clientStops } from "./stops-client.js";
+import { faultStops, refusalStops } from "./stops-faults.js";
+import { orderStops } from "./stops-order.js";
+import { recoveryStops } from "./stops-recovery.js";
+import { stuck, waitsFor } from "./waiting.js";
+
+/** The smallest cluster that tolerates two liars. */
+const REPLICAS_MAX = 7;
+
+/** @type {import("../../run/controls/types").ClientCard} */
+const card = {
+  ...registerCard,
+  node: (moment, client) => clientOf(moment, client).asks,
+  result: (request) =>
+    request.result === false && !request.op.cas
+      ? { text: "failed", colour: "bad" }
+      : (registerCard.result?.(request) ?? { text: "" }),
+};
+
+/** PBFT cannot change its replicas, so the run starts again with more. @param {Moment} moment @returns {import("../../run/controls/types").Intent | null} */
+function addNode({ nodes: { length }, options }) {
+  if (length >= REPLICAS_MAX || options.twins?.length) return null;
+  const sizes = [...new Set([length + 1, REPLICAS_MAX])];
+  return {
+    dialog: {
+      title: "Add a replica",
+      text: "PBFT’s replicas are fixed from the start, so your actions are replayed in a larger cluster. Four to six replicas tolerate one liar. Seven tolerate two.",
+      fields: [],
+      buttons: sizes.map((nodes) => ({ label: `Replay with ${nodes} replicas`, press: () => ({ nodes }) })),
+    },
+  };
+}
+
+/** @type {NonNullable<OwnView["play"]>} */
+export const play = {
+  // Equal latencies keep the phases apart. A view change ends before the client asks a third time.
+  cluster: {
+    nodes: 4,
+    seed: 1,
+    options: { checkpoint_interval: 5, status_ms: 100 },
+    network: { latency_ms: [10, 10] },
+    clients: { timeout_ms: 500, latency_ms: [10, 10] },
+  },
+  picture: "cluster",
+  traffic: (random, { client }) => [
+    { do: "request", client, op: random(4) === 0 ? { get: "x" } : { put: ["x", 1 + random(39)] } },
+  ],
+  card: () => card,
+  addNode,
+  nodeVerbs: (node, moment) => [
+    ...liarVerbs(node, moment),
+    ...(node.status === "up" && viewTimerOf(moment, node.id)
+      ? [
+          {
+            id: "timeout",
+            label: "Make it ask for the next view",
+            intent: /** @type {Action} */ ({ do: "timeout", node: node.id, timer: "view_change" }),
+          },
+        ]
+      : []),
+  ],
+  story: {
+    decisions: [
+      ...faultStops,
+      ...changeStops,
+      ...orderStops,
+      ...refusalStops,
+      ...clientStops,
+      ...recoveryStops,
+    ],
+    code: codeOf,
+    stuck,
+    waitsFor,
+    horizon_ms: 6000,
+  },
+};
