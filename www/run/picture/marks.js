@@ -1,7 +1,7 @@
 // Draws what a step points at: outlines, notes and the legend.
 
 import { boxAround, gapBetween, grown } from "./geometry.js";
-import { textWidth, wrapText } from "./measure.js";
+import { textWidth, wordsOf, wrapText } from "./measure.js";
 import { drawPointer } from "./pointers.js";
 import { findPlace } from "./places.js";
 
@@ -64,7 +64,7 @@ function blockOf(text, room, isQuiet) {
   const lines = text.split("\n").flatMap((part, k) => {
     const bold = k === 0 && !isQuiet;
     const size = bold ? HEAD_SIZE : REST_SIZE;
-    const longest = Math.max(...part.split(/ (?!\d+\b)/).map((word) => textWidth(word, size, bold)));
+    const longest = Math.max(...wordsOf(part).map((word) => textWidth(word, size, bold)));
     return wrapText(part, Math.min(WIDTHS[0], Math.max(room, longest)), size, bold).map((words) => ({
       words,
       size,

@@ -51,12 +51,14 @@ export function fitText(texts, room, size, bold = false) {
   return `${kept.trimEnd()}…`;
 }
 
+/** Splits a text where a line may end. "node 2" and "x = 42" stay together. @param {string} text */
+export const wordsOf = (text) => text.split(/ (?!-?\d+\b|= )/);
+
 /** Breaks a text into lines at spaces. @param {string} text @param {number} room @param {number} size @param {boolean} [bold] */
 export function wrapText(text, room, size, bold = false) {
   /** @type {string[]} */
   const lines = [];
-  // A number stays with the word before it, as in "node 2".
-  for (const word of text.split(/ (?!\d+\b)/)) {
+  for (const word of wordsOf(text)) {
     const longer = `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && textWidth(longer, size, bold) <= room) lines[lines.length - 1] = longer;
     else lines.push(fitText(word, room, size, bold));

@@ -7,6 +7,7 @@ import {
   centreOf,
   clamp,
   distance,
+  gapBetween,
   grown,
   nearestIn,
   overlap,
@@ -14,10 +15,11 @@ import {
 } from "./geometry.js";
 import { fitText, textWidth } from "./measure.js";
 import { findPlace, isFree } from "./places.js";
+import { drawPointer } from "./pointers.js";
 
 /** @typedef {import("./messages.js").Routed} Routed */
 /** @typedef {{ words: string, cells: { text: string, colour: Colour, width: number }[], size: Size }} Shape */
-/** `isAside` says that the label is not on its message's line. @typedef {Shape & { box: Box, isAside: boolean }} Place */
+/** `isAside` says that the label does not touch its message's line. @typedef {Shape & { box: Box, isAside: boolean }} Place */
 /** @typedef {(typeof FORMS)[number]} Form */
 
 const HEIGHT = 26;
@@ -30,7 +32,7 @@ const SIGN = 10;
 const FORMS = /** @type {const} */ (["full", "plain", "short", "word", "sign"]);
 /** More held messages than this have the sign alone in place of the word "Held". */
 const FULL_MAX = 4;
-const SHORT_WIDTH = 76;
+const SHORT_WIDTH = 84;
 /** The smallest forms are as small as a finger can hit. */
 const SMALL = 24;
 /** A label stays this near to its line, unless it must be shown. */
@@ -66,7 +68,7 @@ function shapeOf(message, form) {
   const { label, isHeld } = message;
   if (form === "sign") return { words: "", cells: [], size: { width: SMALL, height: SMALL } };
   if (form === "word") {
-    const word = fitText(label.subject ?? label.text.split(/[ :]/)[0], SHORT_WIDTH * 0.7, TEXT_SIZE, true);
+    const word = fitText(label.subject ?? label.text.split(/[ :]/)[0], SHORT_WIDTH * 0.65, TEXT_SIZE, true);
     return {
       words: word,
       cells: [],
@@ -76,7 +78,7 @@ function shapeOf(message, form) {
   const text = form === "full" ? nameOf(message) : label.text;
   const words =
     form === "short"
-      ? fitText([text, label.subject ?? text], SHORT_WIDTH, TEXT_SIZE, true)
+      ? fitText([text, label.subject ?? text.split(/[,:] /)[0]], SHORT_WIDTH, TEXT_SIZE, true)
       : fitText(text, TEXT_WIDTH_MAX, TEXT_SIZE, true);
   const bare = textWidth(words, TEXT_SIZE, true);
   if (isLostValue(message)) return { words, cells: [], size: { width: bare + 4, height: 20 } };
@@ -118,7 +120,9 @@ export function placeLabels(drawing, messages, isStill) {
     if (isLostValue(message) && !isNeeded) return;
     // A moving label that left its line would jump about.
     if (put(message, "full", isNeeded ? Infinity : isStill ? REACH : 0)) return;
-    if (isNeeded && !message.isLost) put(message, "short", Infinity);
+    const isWanted = isStill && message.isNamed && !isTold(message);
+    if (isWanted && put(message, "full", 3 * REACH)) return;
+    if ((isNeeded || isWanted) && !message.isLost) put(message, "short", Infinity);
   };
   const flying = messages.filter(({ isHeld }) => !isHeld);
   // Held labels stand still, so they do not give way to labels that move.
@@ -156,7 +160,8 @@ function placeOf(drawing, message, shape, reach, isStill) {
   /** @param {Box} near */
   const beside = (near) => {
     const box = reach > 0 ? findPlace(drawing, [size], near, reach) : null;
-    return box && { ...shape, box, isAside: true };
+    if (!box) return null;
+    return { ...shape, box, isAside: message.isHeld || gapBetween(box, near) > REACH / 2 };
   };
   if (isLostValue(message)) return beside(boxAround(curve[2], { width: 12, height: 12 }));
   const wanted = isStill ? 0.35 + 0.3 * share : 0.08 + 0.84 * share;
@@ -183,14 +188,17 @@ function placeOf(drawing, message, shape, reach, isStill) {
 }
 
 /** @param {Drawing} drawing @param {Routed} message @param {Place} place @param {number} entrance */
-export function drawLabel(drawing, message, { words, cells, size, box: goal }, entrance) {
+export function drawLabel(drawing, message, { words, cells, size, box: goal, isAside }, entrance) {
   const { id, curve, isHeld } = message;
   const { colour, isHollow } = lookOf(message);
   // A held message is not on its way, so it does not glide.
   const box = boxAround(between(curve[0], centreOf(goal), isHeld ? 1 : entrance), size);
   const { y } = centreOf(box);
   const style = { size: TEXT_SIZE, bold: true, colour: isHollow ? colour : "on" };
-  drawing.labels.push({ text: nameOf(message), box: goal });
+  // The line of a held message bends to its label. Any other label points to its line.
+  const spot = boxAround(pointOn(curve, isLostValue(message) ? 1 : 0.5), { width: 0, height: 0 });
+  const pointer = isAside && !isHeld && entrance === 1 ? drawPointer(drawing, goal, spot, colour) : [];
+  drawing.labels.push({ text: nameOf(message), box: goal, pointer });
   drawing.messages.push({ id, box, label: spokenOf(drawing, message) });
   if (isLostValue(message)) return void drawing.text(words, { x: box.x + 2, y }, { ...style, halo: true });
   drawing.rect(box, { fill: isHollow ? "panel" : colour, stroke: colour, radius: isHeld ? 5 : HEIGHT / 2 });

@@ -100,8 +100,8 @@ export function drawSpacetime(pen, scene, palette) {
   drawQuorumBands(pen, quorums, scene, palette);
   const drawn = drawArrows(pen, scene, palette, arrows);
   drawEvents(pen, scene, palette);
-  drawWords(pen, scene, palette, drawn, quorums);
   for (const draw of [drawAhead, drawNames, drawNow]) draw(pen, scene, palette);
+  drawWords(pen, scene, palette, drawn, quorums);
 }
 
 /** @type {Layer} */

@@ -24,6 +24,8 @@ const ALL_NAMED_MAX = 24;
 const AREA_PER_LABEL = 4000;
 /** Among more messages than this, only the chosen one has a label. */
 const SEARCHED_MAX = 400;
+/** Of a steeper arrow, nobody could tell which label is its own. This is its least width, in pixels. */
+const SLANT_MIN = 12;
 /** Lines that are closer than this have no words between them. */
 const LANE_MIN = 22;
 /** The height of the row that names the stops. */
@@ -90,8 +92,15 @@ export function drawWords(pen, scene, palette, arrows, quorums) {
     width,
     taken,
   )) {
+    const isAhead = flight.sent > scene.now && !scene.showsAhead;
     const color = flight.flags & MARK.lost ? palette.bad : isOwn ? palette.ink : palette.soft;
-    writer.draw(text, boxAround({ x, y }, { width: 2 * half, height: LINE }), color, false, alpha);
+    writer.draw(
+      text,
+      boxAround({ x, y }, { width: 2 * half, height: LINE }),
+      color,
+      false,
+      isAhead ? 0.7 * alpha : alpha,
+    );
   }
 }
 
@@ -152,7 +161,9 @@ function labelsOf(scene, arrows) {
     ({ flight }) => flight.id !== chosen && (areFew || !(flight.flags & MARK.quiet)),
   );
   if (laneHeight < LANE_MIN || notable.length > SEARCHED_MAX) return first;
-  const all = notable.map(labelOf);
+  const all = notable
+    .map(labelOf)
+    .filter(({ x0, x1, isOwn }) => Math.abs(x1 - x0) >= (isOwn ? SLANT_MIN / 3 : SLANT_MIN));
   // The copies of a broadcast share a label, and so do equal replies to one node.
   const keyOf = (/** @type {(typeof all)[number]} */ { text, flight, x0 }) =>
     `${text} ${flight.flags & MARK.lost} ${flight.flags & MARK.reply ? `${flight.to} ${Math.round(x0 / 200)}` : flight.sentBy}`;

@@ -9,12 +9,16 @@ import { Spacetime } from "./spacetime.js";
 const LABELS_KEPT = 5000;
 /** A protocol without roles still shows which nodes have crashed. */
 const NO_ROLES = {};
+/** The window after an action shows at least so many virtual milliseconds. */
+const AFTER_ACTION_MS = 50;
 
 export class RunDiagram extends Spacetime {
   /** The labels of messages by id. @type {Map<number, { text: string, isOwn: boolean }>} */
   labels = new Map();
   /** Identifies the run and the focus for which the labels were made. */
   labelled = "";
+  /** The time of the latest action that is a stop of free play. @type {number | undefined} */
+  actedAt = undefined;
 
   /** @param {import("../story/director.js").Director} director its player's frame must have been read */
   drawRun(director) {
@@ -28,6 +32,13 @@ export class RunDiagram extends Spacetime {
     const stops = director.isGuided
       ? director.steps
       : director.free.stops.filter(({ place }) => place.now <= player.now);
+    const actedAt = director.isGuided
+      ? undefined
+      : director.free.stops.findLast(({ kind, place }) => kind === "action" && place.now <= player.now)?.place
+          .now;
+    if (actedAt !== this.actedAt && actedAt !== undefined && this.store.now.follows && !player.playing)
+      this.from = this.to = 0;
+    this.actedAt = actedAt;
     this.draw({
       // A getter, because the player frees a simulation when it replaces it.
       get sim() {
@@ -40,6 +51,16 @@ export class RunDiagram extends Spacetime {
     });
   }
 
+  /** The window begins at the latest action, while its consequences are few. @override */
+  open() {
+    super.open();
+    const { actedAt } = this;
+    if (actedAt === undefined || actedAt < this.from) return;
+    const span = Math.max(AFTER_ACTION_MS, 1.3 * (this.sim.now_ms - actedAt));
+    this.show(actedAt - 0.08 * span, span);
+    this.grows = true;
+  }
+
   /** @param {number} id @param {View} view @param {Moment} moment */
   labelOf(id, view, moment) {
     const known = this.labels.get(id);
@@ -47,7 +68,7 @@ export class RunDiagram extends Spacetime {
     const message = moment.message(id);
     const { text, cargo = [], subject } = view.label?.(message, moment) ?? plainLabel(message, view);
     const label = {
-      text: [text, ...cargo.map((cell) => `[${cell.text}]`)].join(" "),
+      text: [text, ...cargo.map((cell) => cell.text)].join(" "),
       isOwn: Boolean(subject),
     };
     // A view may know too little of a message that is not sent yet.

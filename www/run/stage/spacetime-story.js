@@ -44,7 +44,9 @@ import { placeOf } from "./spacetime-walk.js";
 /** @type {Role} */
 const CRASHED = { text: "Crashed", isFault: true };
 /** Among more decisions in sight than this, none shows its quorum. */
-const DECISIONS_MAX = 24;
+const DECISIONS_MAX = 40;
+/** The same holds if the decisions of one line have less room than this each, in pixels. */
+const DECISION_WIDTH = 140;
 /** A shorter role is not drawn, in pixels. */
 const ROLE_MIN = 2;
 
@@ -112,13 +114,16 @@ export function drawRoleBars(pen, scene, { tones }) {
 }
 
 /** The decisions in sight, each with the messages that have made it. @param {Scene} scene @param {Arrow[]} arrows */
-export function quorumsInSight({ past, from, to, stretch, parts, messageOf }, arrows) {
+export function quorumsInSight({ past, from, to, width, stretch, parts, messageOf }, arrows) {
   if (!past || parts) return [];
   const { decisions } = past;
   const first = firstWhere(decisions.length, (k) => decisions[k].at >= from);
   const end = firstWhere(decisions.length, (k) => decisions[k].at > to);
   if (end - first > DECISIONS_MAX) return [];
-  return decisions.slice(first, end).map((decision) => {
+  const seen = decisions.slice(first, end);
+  const isCrowded = (/** @type {Decision} */ { place }) =>
+    seen.filter((other) => other.place === place).length * DECISION_WIDTH > width;
+  return (seen.some(isCrowded) ? [] : seen).map((decision) => {
     const { id, cause, place, nodes, counts } = decision;
     const arrived = arrows
       .filter(({ flight }) => flight.to === place && flight.endedBy >= 0 && flight.endedBy <= id)

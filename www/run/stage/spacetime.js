@@ -24,6 +24,8 @@ const EVENTS_MAX = 4000;
 const WALK_MAX = 20_000;
 /** How many events are in sight at first, about. */
 const AT_FIRST = 90;
+/** A narrow diagram has fewer: one for so many pixels. */
+const PIXELS_PER_EVENT = 13;
 const SPAN_MIN = 0.02;
 /** Where now stands in the window while time goes on, as a share of it. */
 const NOW_AT = 0.82;
@@ -162,14 +164,15 @@ export class Spacetime {
     const { nodes } = this.state;
     const { position, now_ms: now } = this.sim;
     // After the start of the nodes there may be nothing for long.
-    const first = Math.max(nodes, position - AT_FIRST);
+    const count = Math.min(AT_FIRST, Math.ceil(this.surface.clientWidth / PIXELS_PER_EVENT));
+    const first = Math.max(nodes, position - count);
     const [early] = this.sim.trace(first, first + 1);
     const span = Math.max(20, Math.min(2000, 1.25 * (now - (early?.at_ms ?? 0))));
     this.from = Math.max(0, now - NOW_AT * span);
     this.to = this.from + span;
     this.store.set({ follows: true });
     // Where little has happened yet, there will be more to see.
-    this.grows = position < nodes + AT_FIRST;
+    this.grows = position < nodes + count;
   }
 
   /**
