@@ -42,7 +42,7 @@ test("write a value in one's own cluster, follow it, undo a crash, reload and st
   for (let presses = 0; !/77: ok/.test(await you(page).getAttribute("aria-label")); presses++) {
     expect(presses).toBeLessThan(10);
     const before = await page.locator("#headline").textContent();
-    await button(page, "Next step").click();
+    await page.locator("#transport .next").click();
     await expect(page.locator("#headline")).not.toHaveText(before);
     for (const line of await page.locator("#code .lit").allTextContents()) lit.add(line);
   }
@@ -161,7 +161,7 @@ for (const size of [LAPTOP, PHONE])
       const first = await place();
       expect(first.scrolls).toBe(false);
       expect(first.height).toBeGreaterThanOrEqual(460);
-      const next = () => button(page, "Next step").click();
+      const next = () => page.locator("#transport .next").click();
       const moves = [
         () => button(page, "Write").click(),
         ...[next, next, () => button(page, "Back").click(), () => chooseOnNode(page, 0, "Crash")],

@@ -1,5 +1,6 @@
 // What the tests of the pages of runs have in common.
 import { expect, test } from "@playwright/test";
+import { TITLES } from "../../www/run/titles.js";
 
 /**
  * Has every test of a file fail on an error that nobody caught on the page.
@@ -92,10 +93,8 @@ export async function chooseProtocol(page, title) {
 /** Opens the user's own cluster, and waits for its picture. */
 export async function openOwn(page, protocol) {
   await page.goto(`./#/${protocol}?cluster=own`);
-  await page.waitForFunction(
-    (name) => window.synod?.page?.info.name === name && window.synod.page.isOwn,
-    protocol,
-  );
+  await expect(page.locator("#protocols")).toHaveText(TITLES[protocol]);
+  await expect(page.locator("#scenarios")).toHaveText("Your own cluster");
   await expect(page.locator("#stage [data-node]").first()).toBeAttached();
 }
 

@@ -45,9 +45,8 @@ import { tellStory } from "./story.js";
 
 /** @typedef {import("../panels/open-panels.js").PanelName} PanelName */
 
-/** How often panels and the headline are drawn again while time goes on, in real milliseconds. */
+/** How often panels are drawn again while time goes on, in real milliseconds. */
 const PANEL_MS = 220;
-const STORY_MS = 120;
 /** How many nodes a diagram shows of a large cluster, at least. */
 const DIAGRAM_NODES = 12;
 /** How long the page says that playback has skipped idle time, in virtual milliseconds. */
@@ -119,9 +118,9 @@ export class RunPage {
       layOut(this);
       this.hurry();
     });
-    /** When the headline and the panels were drawn, and what they showed. */
-    this.storyAt = this.panelsAt = 0;
-    this.storyVersion = this.seen = -1;
+    /** When the panels were drawn, and what they showed. */
+    this.panelsAt = 0;
+    this.seen = -1;
     /** @type {Map<string, ProtocolState>} */
     this.protocolStates = new Map();
     this.current = this.stateOf(protocol);
@@ -300,7 +299,7 @@ export class RunPage {
 
   /** Shows the run that the player has just loaded from its first headline. */
   showOpened() {
-    Object.assign(this.current, { opens: true, newsAt: 0, writtenAt: 0 });
+    this.current.opens = true;
     this.state.set({ pinned: "no" });
     this.inspectNode(this.shown.node);
   }
@@ -366,7 +365,7 @@ export class RunPage {
 
   /** Draws the headline and all panels in the next frame, also while time goes on. */
   hurry() {
-    this.storyAt = this.panelsAt = 0;
+    this.panelsAt = 0;
     this.player.changed();
   }
 
@@ -387,12 +386,7 @@ export class RunPage {
     player.judge(realNow);
     this.doom.follow();
     const { version, playing, skipped, now } = player;
-    // Update the headline more often during fast-forward, and at once when a step begins or ends.
-    const isDue = (realNow - this.storyAt) * Math.max(1, player.fastForward / 3) > STORY_MS;
-    if (playing ? isDue || current.story.isStep !== director.index >= 0 : version !== this.storyVersion) {
-      [this.storyAt, this.storyVersion] = [realNow, version];
-      tellStory(this);
-    }
+    tellStory(this, realNow);
     const isSteady = playing ? realNow - this.panelsAt <= PANEL_MS : version === this.seen;
     if (!isSteady) {
       [this.panelsAt, this.seen] = [realNow, version];
@@ -531,7 +525,7 @@ export class RunPage {
   }
 
   onJump() {
-    this.storyAt = this.panelsAt = 0;
+    this.panelsAt = 0;
   }
 
   /** @param {string} name */

@@ -21,10 +21,6 @@ export class ProtocolState {
     this.lessons = [];
     /** The words and marks on screen. @type {Story} */
     this.story = { headline: "", watch: "", mark: {}, isStep: false };
-    /** The time of the last headline that was not routine, in virtual milliseconds. */
-    this.newsAt = 0;
-    /** When the headline was written last, in real milliseconds. */
-    this.writtenAt = 0;
     /** Whether the run was just opened, and its first headline is still to be drawn. */
     this.opens = false;
     /** The scenarios that Next has left, so that Back can return. @type {{ name: string, rule: number, to: string }[]} */

@@ -17,7 +17,8 @@ export function drawBranchName(run) {
   const { branch, branches } = run.player;
   // A fresh start of the own cluster leaves a branch that is no variant of this run.
   if (branches.length < 2 || (run.isOwn && branch.parent === null)) return nothing;
-  const name = branch.parent === null ? `“${branch.name}”` : `Your branch: ${branch.name}`;
+  const name =
+    branch.parent === null ? `“${branch.name}”` : `Your branch: ${branch.name.replace(/^You /, "")}`;
   return html`<span title=${branch.name}>${name}</span>
     <button class="link" @click=${() => openBranches(run)}>Branches (${branches.length})</button>
     <button class="link" @click=${() => void openBeside(run, lastPair(run.player))}>Side by side</button>`;

@@ -1,7 +1,7 @@
 // The bar below the picture: Back, Play and Next, the steps, and the buttons that open everything else.
 
 import { Undo2 } from "lucide";
-import { html, nothing } from "../../lib/dom.js";
+import { byId, html, nothing } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton, openMenu } from "../../lib/menu.js";
@@ -13,7 +13,7 @@ import { litLine } from "./code.js";
 import { PANEL_LABELS } from "./open-panels.js";
 import { ruleItems } from "./rules.js";
 import { switchesOf } from "./switches.js";
-import { drawSteps, drawTransport } from "./transport.js";
+import { drawSteps, drawStops, drawTransport } from "./transport.js";
 import { leaveButton } from "./leave-button.js";
 
 /** @typedef {import("../../lib/menu.js").MenuItem} MenuItem */
@@ -33,7 +33,7 @@ export function drawLitLine(run) {
 /** @type {Panel} */
 export function drawNamedSteps(run) {
   const { director, shown } = run;
-  const steps = director.isGuided ? drawSteps(director, (index) => run.goToStep(index)) : nothing;
+  const steps = director.isGuided ? drawSteps(director, (index) => run.goToStep(index)) : drawStops(director);
   if (!shown.presents) return steps;
   // A slide of a broken protocol must not pass for the real one.
   const rule = director.lesson?.rules.find(({ missing = false }, k) => missing !== (k === director.rule));
@@ -94,27 +94,25 @@ function moreItems(run) {
     ids
       .flatMap((id) => run.commands.filter((command) => command.id === id && command.when?.() !== false))
       .map(({ label, keys, run: start }) => ({ label, hint: keys[0], run: start }));
-  const submenu = (/** @type {string} */ title, /** @type {() => MenuItem[]} */ items) => ({
-    label: `${title}…`,
-    run() {
-      const { right: x, top: y } = document.getElementById("more")?.getBoundingClientRect() ?? new DOMRect();
-      openMenu({ x, y, title, items: items() });
-    },
-  });
+  const openRules = () => {
+    if (run.isOwn) return openBreakRule(run);
+    const { right: x, top: y } = byId("more").getBoundingClientRect();
+    openMenu({ x, y, title: BREAK, items: ruleItems(run) });
+  };
   const switches = switchesOf(run).map(({ label, isOn, set }) => ({
     label,
     checked: isOn,
     run: () => set(!isOn),
   }));
-  const network = () => run.callbacks.networkItems().filter(({ checked }) => checked === undefined);
+  const network = run.callbacks.networkItems().filter(({ checked }) => checked === undefined);
   // A narrow page has no room for some buttons.
   const isHidden = (/** @type {string} */ id) => document.getElementById(id)?.offsetParent === null;
   const back = returnOf(run);
   return [
     ...(back && isHidden("return") ? [{ label: RETURN, run: back }] : []),
-    ...(isHidden("break") ? [submenu(BREAK, () => ruleItems(run))] : []),
+    ...(isHidden("break") ? [{ label: `${BREAK}…`, run: openRules }] : []),
     ...switches,
-    submenu("Links, messages and clients", network),
+    ...network,
     ...commands("redo"),
     ...(run.isOwn ? [{ label: "Start again", run: () => startAgain(run) }] : []),
     ...commands("options", "branches", "save"),

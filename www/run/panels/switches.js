@@ -51,8 +51,9 @@ export function drawSwitches(run) {
 function drawScript(run) {
   const { isOn, count, entries, clients } = run.player.remainingScript;
   if (count === 0 && clients === 0) return nothing;
-  const more = count > 1 ? `, and ${counted(count - 1, "more thing")}` : "";
-  const script = count > 0 ? `It ${isOn ? "will" : "would"} ${entries[0].text}${more}.` : "";
+  const first = entries.slice(0, 2).map(({ text }) => text);
+  const more = count > 2 ? `, and do ${counted(count - 2, "more thing")}` : "";
+  const script = count > 0 ? `It ${isOn ? "will" : "would"} ${first.join(", then ")}${more}.` : "";
   const asking = automaticClients(run).filter(({ is_paused }) => !is_paused).length;
   const traffic =
     asking > 0
