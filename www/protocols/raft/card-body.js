@@ -118,6 +118,8 @@ export function statusOf(scene, { id, role, epoch, status, glance }) {
   if (role === "leader") {
     const reads = scene.view(id).reads_waiting;
     if (reads > 0 && (scene.key || commit === 0)) return { texts: [`${counted(reads, "read")} waiting`, ""] };
+    // The cells show what is committed, and the values need the room.
+    if (scene.isFree) return { texts: [] };
     const short = [`Commit index ${commit}`, `Commit ${commit}`];
     return { texts: commit > 0 ? [`Committed up to entry ${commit}`, ...short] : short };
   }

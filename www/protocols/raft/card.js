@@ -54,5 +54,5 @@ function valueTexts(view, key, width, size) {
     if (textWidth(longer, size, true) > width * KEYS_SHARE) break;
     text = longer;
   }
-  return [text, value === undefined ? `no ${key}` : `${key}: ${value}`];
+  return [text, value === undefined ? `no ${key}` : `${key}: ${value}`, String(value ?? "–")];
 }

@@ -3,7 +3,7 @@
 import { colourOf } from "../../run/picture/drawing.js";
 import { boundsOf, centreOf, grown } from "../../run/picture/geometry.js";
 import { fitText, textWidth } from "../../run/picture/measure.js";
-import { contentOf, keyOf, showsTerms, showsValues } from "./values.js";
+import { NO_OP, contentOf, keyOf, showsTerms, showsValues } from "./values.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./scene.js").Entry} Entry */
@@ -102,6 +102,7 @@ function drawEntry(drawing, scene, box, id, entry) {
 
 /** What a cell with values says, longest first. @param {Scene} scene @param {number} id @param {Entry} entry */
 export function textsOf(scene, id, entry) {
+  if (entry.kind === "noop" && scene.isFree) return [NO_OP];
   if (entry.kind === "config" && scene.isFree) return commandOf(scene, id, entry).slice(1);
   const { op } = scene.content(id, entry);
   const content = contentOf(entry, op);

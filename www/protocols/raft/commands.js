@@ -27,6 +27,9 @@ const NOUN_MAX = 36;
 export const operationOf = (moment, request) =>
   request ? pastOf(moment).requests.get(requestName(request)) : undefined;
 
+/** Whether a node has overwritten an entry with this request. @param {Moment} moment @param {RequestId} request */
+export const wasOverwritten = (moment, request) => pastOf(moment).overwritten.has(requestName(request));
+
 /** Whether a client has a card. @param {Moment} moment @param {number} client */
 export const hasCard = (moment, client) => Boolean(moment.clientStates()[client]?.is_own);
 

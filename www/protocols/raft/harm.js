@@ -83,7 +83,8 @@ export function drawHarm(drawing, { moment }, harm, beside = "") {
 }
 
 /** Shows where a node has just overwritten a request that the story follows. @param {Drawing} drawing @param {Scene} scene @param {string} [beside] as in `drawHarm` */
-export function drawLoss(drawing, { focus }, beside = "") {
+export function drawLoss(drawing, { moment }, beside = "") {
+  const { focus } = moment.mark;
   if (!focus?.lost) return;
   const { node, index, text } = focus.lost;
   const cell = drawing.parts.get(`node ${node} entry ${index}`);

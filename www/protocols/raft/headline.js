@@ -4,7 +4,7 @@ import { capital, counted, duration, listed, nodesListed } from "../../lib/forma
 import { statusWords, stretch, subject } from "../common/words.js";
 import { fallenLeader, latestFirst, nextElection, reachable } from "../common/telling.js";
 import { contentAt, entryFacts } from "./cluster.js";
-import { lacksQuorum, whyCannotWin, whyNoLeader } from "./reach.js";
+import { lacksQuorum, reachOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined } from "./step.js";
 import { changeOf } from "./stops-members.js";
 import { effectOf, keyOf, showsTerms } from "./values.js";
@@ -14,8 +14,11 @@ const withTerm = ({ moment }, words, term) => (showsTerms(moment) ? ` ${words} $
 
 /** @param {StageState} state @returns {Headline} */
 export function raftHeadline(state) {
-  // A headline that names no entry and no election ends the focus of the stop before it.
-  return { mark: { focus: {} }, ...standing(state) };
+  const words = standing(state);
+  // The headline's own subject replaces the band of the stop before it.
+  const none = { entry: undefined, votes: undefined, round: undefined };
+  const ended = words.mark ? { ...none, at: undefined, lost: undefined } : none;
+  return { ...words, mark: { focus: { ...ended, ...words.mark?.focus, told: true } } };
 }
 
 /** @param {StageState} state @returns {Headline} */
@@ -200,10 +203,13 @@ function leading(state, leader) {
   }
   const done =
     commit === 0 ? "It has committed nothing yet." : `It has committed everything up to entry ${commit}.`;
+  const { among, members } = reachOf(state.moment, id).voters;
   const rest =
     state.nodes.length === 1
       ? "It is the only node, so its own copy is a majority."
-      : "Followers that hear its heartbeats start no election.";
+      : among.length < members.length
+        ? `It reaches ${among.length} of ${members.length} nodes, which is enough.`
+        : "Followers that hear its heartbeats start no election.";
   return {
     node: id,
     headline: `Node ${id} leads${withTerm(state, "term", epoch)}`,

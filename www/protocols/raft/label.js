@@ -4,6 +4,7 @@ import { capital, shortened } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { hasCard, operationOf } from "./commands.js";
 import {
+  NO_OP,
   contentOf,
   effectOf,
   isFreePlay,
@@ -106,11 +107,19 @@ function clientLabel({ reply, body, request }, moment) {
   return { text: body?.refused === undefined ? text : "Refused", colour: "soft", subject: "The response" };
 }
 
+/** Whether a heartbeat confirms the leader for a read of the user. @param {MessageDetail} heartbeat @param {Moment} moment */
+function checksLeader(heartbeat, moment) {
+  const { rules, message } = inputOf(heartbeat, moment) ?? {};
+  if (!rules?.includes("begin_read_round") || message == null) return false;
+  const { request } = moment.message(message);
+  return request ? hasCard(moment, request.client) : !moment.scenario.clients?.count;
+}
+
 /** In free play, a heartbeat that matters says why. @param {MessageDetail} message @param {Body} body @param {Moment} moment @returns {MessageLabel} */
 function heartbeatLabel(message, { commit }, moment) {
   const routine = { text: "Heartbeat", routine: true };
   if (!isFreePlay(moment)) return routine;
-  if (isSentBy(message, moment, "begin_read_round")) return { text: "Do I still lead?" };
+  if (checksLeader(message, moment)) return { text: "Am I still the leader?" };
   const arrival = moment.recent().findLast((event) => event.message === message.id);
   const isNews = arrival?.rules?.includes("learn_commit");
   return isNews ? { text: `Committed up to ${commit}` } : routine;
@@ -124,12 +133,14 @@ function entriesLabel({ copy }, body, moment) {
   const [first, last] = [body.prev.index + 1, body.prev.index + entries.length];
   const hasValues = isFree || first === last;
   const name = first === last ? `entry ${first}:` : `entries ${first}–${last}${hasValues ? ":" : ", terms"}`;
+  const textOf = (/** @type {Entry} */ entry) =>
+    !hasValues ? String(entry.term) : isFree && entry.kind === "noop" ? NO_OP : contentOf(entry, entry.op);
   const own = entries.findLast(
     ({ op, request }) => isFree && op && request && hasCard(moment, request.client),
   );
   return {
     text: capital(`${copy ? "duplicate " : ""}${name}`),
-    cargo: appendLabel({ ...body, entries }, copy, hasValues).cargo,
+    cargo: entries.map((entry) => ({ text: textOf(entry), colour: colourOf(entry.term) })),
     subject: own?.op && shortened(effectOf(own.op), QUOTED_MAX),
   };
 }
@@ -163,8 +174,8 @@ function confirmationLabel(message, matched, isNews, moment) {
   const id = inputOf(message, moment)?.message;
   const append = id == null ? undefined : moment.message(id);
   const last = /** @type {Entry[] | undefined} */ (append?.body?.entries)?.at(-1);
-  if (append && !last && isSentBy(append, moment, "begin_read_round")) return { text: "You still lead" };
+  if (append && !last && checksLeader(append, moment)) return { text: "Yes, still the leader" };
   const op = operationOf(moment, last?.request);
   const text = `Stored ${op?.put ? shortened(effectOf(op), QUOTED_MAX) : `entry ${matched}`}`;
-  return { text, routine: !isNews && !last };
+  return { text, routine: !isNews };
 }

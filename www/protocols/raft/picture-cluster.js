@@ -52,7 +52,7 @@ const FREE_SIZES = [
   { width: 108, height: 100 },
 ];
 /** The room for the legend below a few cards with values. */
-const LEGEND = 20;
+const LEGEND = 26;
 /** A larger cluster shows no links. */
 const LINKED_MAX = 7;
 
@@ -78,7 +78,7 @@ export const clusterPicture = {
       });
     }
     drawClients(drawing, moment);
-    if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene);
+    if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene, quorums.length > 0);
     drawHarm(drawing, scene, harm);
     drawLoss(drawing, scene);
     quorums.forEach((quorum, k) => drawQuorum(drawing, quorum, BAND_PAD - (quorum.among ? 4 * k : 0)));
@@ -105,7 +105,8 @@ export function drawQuorum(drawing, { nodes, colour, label }, pad) {
 function sizesFor({ isNarrow }, { nodes, isLarge, isFree, moment }, area) {
   if (isLarge) return [];
   if (nodes.length === 1 && showsValues(moment)) return VALUE_SIZES.slice(isNarrow ? 1 : 0);
-  const [across, down] = nodes.length > 4 ? [3.6, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [2.7, 2.7];
+  const wide = isFree && nodes.length > 5 ? 3.9 : 3.6;
+  const [across, down] = nodes.length > 4 ? [wide, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [2.7, 2.7];
   const sizes = isFree ? FREE_SIZES : showsValues(moment) ? VALUE_SIZES : SIZES;
   const fitting = sizes.filter(
     ({ width, height }) =>
@@ -116,11 +117,12 @@ function sizesFor({ isNarrow }, { nodes, isLarge, isFree, moment }, area) {
     : [...new Set([...fitting, ...sizes.slice(-1)])];
 }
 
-/** Draws faint lines from each leader to its followers. If single links are cut, it draws all that still work. @param {Drawing} drawing @param {Scene} scene */
-function drawLinks(drawing, { moment, nodes }) {
+/** Draws faint lines from each leader to its followers. If single links are cut, it draws all that still work. @param {Drawing} drawing @param {Scene} scene @param {boolean} hasBand */
+function drawLinks(drawing, { moment, nodes, isFree }, hasBand) {
   const { cuts, mark, isStep, isStill } = moment;
   const showsAll = cuts.length > 0 && sidesOf(moment).groups.length === 1;
   if (isStep && (mark.messages || mark.focus?.entry || mark.focus?.votes) && !showsAll) return;
+  if (isFree && hasBand && !showsAll) return;
   const follows = (/** @type {NodeSummary} */ node, /** @type {NodeSummary} */ leader) =>
     node.glance.leader === leader.id && leader.role === "leader" && leader.status === "up";
   for (const a of nodes)

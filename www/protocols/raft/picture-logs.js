@@ -53,7 +53,7 @@ export const logsPicture = {
     drawHarm(drawing, scene, harm, " log");
     drawLoss(drawing, scene, " log");
     drawCommitMarks(drawing, scene, table);
-    if (scene.focus?.conflicts ?? (scene.isFree || !scene.focus)) drawConflicts(drawing, scene, table);
+    if (scene.focus?.conflicts ?? (!scene.focus || scene.focus.told)) drawConflicts(drawing, scene, table);
     if (check) drawCheck(drawing, scene, table, check);
     drawQuorums(drawing, table, quorums);
   },
@@ -104,7 +104,9 @@ function drawTable(drawing, scene, ids, room, stressed) {
   );
   const low = Math.min(...[...stripes.values()].map((stripe) => stripe.height));
   const card = isTight
-    ? 134
+    ? scene.isFree
+      ? 148
+      : 134
     : room.width >= 1000
       ? 236
       : room.width >= 700
@@ -148,10 +150,11 @@ function drawTable(drawing, scene, ids, room, stressed) {
     if (key && value && node.status !== "crashed")
       drawValue(drawing, scene, id, key, { ...inner, x: end + 8, width: value - 12 });
     if (key && isTight && node.status !== "crashed") {
+      const named = 14 + textWidth(`Node ${id}`, 15, true) + (node.role === "leader" ? 20 : 0);
       const line = {
-        x: box.x,
+        x: box.x + named,
         y: centreOf(box).y - (box.height < HEAD_TALL ? 7 : 15),
-        width: card - 8,
+        width: card - 8 - named,
         height: 14,
       };
       drawValue(drawing, scene, id, key, line, node.role === "leader" ? "on" : "ink");
@@ -201,7 +204,10 @@ function columnsFor(scene, ids, stressed, { x: left, width: room }, widest) {
   const gap = room / count >= 60 ? 10 : 5;
   const width = Math.min(room, count * (widest + gap));
   const boxes = columnsOf({ x: left, y: 0, width, height: 0 }, count, gap);
-  return indicesFor(count, last, shortest, stressed).map((index, k) => ({ ...boxes[k], index }));
+  return indicesFor(count, Math.max(count, scene.last), shortest, stressed).map((index, k) => ({
+    ...boxes[k],
+    index,
+  }));
 }
 
 /**

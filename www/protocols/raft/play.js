@@ -1,6 +1,8 @@
 // Free play with Raft: the user's own cluster, its verbs and its story.
 
+import { viewOf } from "./cluster.js";
 import { code } from "./code.js";
+import { leadersOf } from "./reach.js";
 import { leftOutStops } from "./stops-left-out.js";
 import { electionStops } from "./stops-election.js";
 import { decisiveStops, logStops } from "./stops-log.js";
@@ -13,13 +15,14 @@ import { card } from "./clients.js";
 export const play = {
   cluster: {
     nodes: 3,
-    seed: 1,
+    // With this seed, node 0 wins the first election.
+    seed: 4,
     // A node that the user sends into an election must get answers.
     options: { protect_leader: false },
     network: { latency_ms: [10, 10] },
     // The run rests long before a client repeats its request, so a repetition does not hide a lost write.
     clients: { latency_ms: [10, 10], timeout_ms: 6000 },
-    open_ms: 400,
+    open_ms: 300,
   },
   focus: { values: "x", free: true },
   traffic: (random, { client, turn }) => [
@@ -35,7 +38,7 @@ export const play = {
       ...memberStops,
       ...requestStops,
       ...logStops,
-    ],
+    ].map(withLastingFocus),
     code,
     stuck,
     waitsFor,
@@ -44,14 +47,38 @@ export const play = {
 
 /** @param {NodeSummary} node @param {Moment} moment @returns {import("../../run/controls/types").Verb[]} */
 function nodeVerbs({ id, status, role }, moment) {
-  if (status !== "up" || role === "leader" || role === "learner") return [];
-  /** @type {Action} */
-  const stand = { do: "timeout", node: id, timer: "election" };
-  /** @type {Action} */
-  const handOver = { do: "request", op: { transfer: id } };
-  const hasTimer = moment.detail(id).timers.length > 0;
-  return [
-    ...(hasTimer ? [{ id: "timeout", label: "Stand for election", intent: stand }] : []),
-    { id: "transfer", label: "Make it the leader", isRare: true, intent: handOver },
+  const { timers } = moment.detail(id);
+  const { voters, learners } = viewOf(moment, leadersOf(moment)[0]?.id ?? id).config;
+  const isMember = voters.includes(id) || learners.includes(id);
+  const mayLead = status === "up" && role !== "leader";
+  /** @type {[applies: boolean, verb: import("../../run/controls/types").Verb][]} */
+  const verbs = [
+    [
+      mayLead && timers.length > 0,
+      { id: "timeout", label: "Stand for election", intent: { do: "timeout", node: id, timer: "election" } },
+    ],
+    [isMember, { id: "leave", label: "Remove from the cluster", intent: { do: "leave", node: id } }],
+    [!isMember, { id: "promote", label: "Add to the cluster", intent: { do: "request", op: { add: id } } }],
+    [
+      mayLead && role === "follower",
+      {
+        id: "transfer",
+        label: "Make it the leader",
+        isRare: true,
+        intent: { do: "request", op: { transfer: id } },
+      },
+    ],
   ];
+  return verbs.flatMap(([applies, verb]) => (applies ? [verb] : []));
+}
+
+/** Lets the picture keep a stop's subject until the next stop. @param {import("./step.js").Decision} decision @returns {import("./step.js").Decision} */
+function withLastingFocus({ when, tell }) {
+  return {
+    when,
+    tell(...step) {
+      const told = tell(...step);
+      return told && { ...told, mark: { ...told.mark, focus: { ...told.mark?.focus, told: true } } };
+    },
+  };
 }

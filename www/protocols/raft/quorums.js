@@ -33,7 +33,7 @@ export function quorumsOf(scene) {
   const owners = of?.flatMap((id) => scene.nodes[id] ?? []);
   const standing = [...candidates, ...leaders];
   // A stop's focus outlasts its election.
-  if (focus.votes && scene.isFree)
+  if (focus.votes && focus.told)
     return votes(standing.filter((node) => owners?.includes(node))).slice(0, QUORUMS_MAX);
   if (focus.votes) return votes(owners ?? standing).slice(0, QUORUMS_MAX);
   if (focus.round && owners?.length) return roundOf(scene, owners[0], focus.round);
@@ -77,7 +77,7 @@ function holdersOf(scene, owner, index) {
   const colour = colourOf(entry.term);
   if (outgoing)
     return [outgoing, voters].map(({ members: among, stored: nodes }, k) => {
-      const label = `${["Old", "New"][k]} members\n${nodes.length} of ${among.length} store entry ${index}.`;
+      const label = `${["Old", "New"][k]} members\n${nodes.length} of ${among.length} ${nodes.length === 1 ? "stores" : "store"} entry ${index}.`;
       return { nodes, among, index, colour: k === 0 ? "soft" : colour, label };
     });
   const nodes = voters.stored;

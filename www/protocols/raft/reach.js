@@ -1,18 +1,16 @@
 // Whom a node reaches, and whether that is enough to commit or to win an election.
 
 import { nodesListed } from "../../lib/format.js";
-import { latestFirst, reachable, reachWords } from "../common/telling.js";
+import { reachedBy } from "../../run/reach.js";
+import { latestFirst, reachWords } from "../common/telling.js";
 import { supportOf } from "./cluster.js";
 
 /** The nodes that run and think that they lead, the newest first. @param {Moment} moment */
 export const leadersOf = ({ nodes }) =>
   latestFirst(nodes.filter(({ status, role }) => status === "up" && role === "leader"));
 
-/** The running nodes that a node can talk with, itself included. @param {Moment} moment @param {number} id */
-export const reachedBy = (moment, id) => reachable(moment, id).map((node) => node.id);
-
 /** What the nodes that a node reaches can do for it. @param {Moment} moment @param {number} id */
-export const reachOf = (moment, id) => supportOf(moment, id, reachedBy(moment, id));
+export const reachOf = (moment, id) => supportOf(moment, id, reachedBy(moment, { node: id }));
 
 /** "Node 0 reaches 2 of 5 nodes. It needs 3." Returns "" if the node reaches a quorum. @param {Moment} moment @param {number} id */
 export function lacksQuorum(moment, id) {

@@ -18,7 +18,8 @@ import { isFreePlay } from "./values.js";
  * @property {number} [columns] how many entries of each log to show, so that their commands have room
  * @property {string} [key] the key whose value each node shows
  * @property {string} [values] as `key`, and entries, messages and clients show their values too
- * @property {boolean} [free] with `values`: the picture follows the user's requests, and a stop's focus lasts
+ * @property {boolean} [free] with `values`: the picture follows the user's requests
+ * @property {boolean} [told] whether generated words have set the focus. It then holds without a step
  * @property {number} [at] in free play: an index that must be in sight
  * @property {number[]} [round] in free play: the nodes that have confirmed the leader `of` for a read
  * @property {{ node: number, index: number, text: string }} [lost] in free play: an entry that has just been overwritten
@@ -38,7 +39,7 @@ export class Scene {
     this.nodes = moment.nodes;
     const { focus = {} } = moment.mark;
     this.isFree = isFreePlay(moment);
-    const isNamed = this.isFree ? focus.entry || focus.votes || focus.round : moment.isStep;
+    const isNamed = focus.told ? focus.entry || focus.votes || focus.round : moment.isStep;
     /** Null if the picture chooses what to show. @type {Focus | null} */
     this.focus = isNamed ? focus : null;
     const running = moment.nodes.filter(({ status }) => status !== "crashed");
@@ -86,7 +87,7 @@ export class Scene {
   /** The indices that must be in sight: those of the given things, and those that a step marks as wrong. @param {({ index?: number } | null)[]} things */
   stressed(things) {
     const wrong = (this.moment.mark.wrong ?? []).flatMap((name) => / entry (\d+)$/.exec(name)?.[1] ?? []);
-    const { at, entry, lost } = this.isFree ? (this.moment.mark.focus ?? {}) : {};
+    const { at, entry, lost } = this.moment.mark.focus?.told ? this.moment.mark.focus : {};
     // The index that the headline names is in sight, even if a band is about another one.
     const named = lost?.index ?? at ?? entry;
     return named > 0 ? [named] : [...things.flatMap((thing) => thing?.index ?? []), ...wrong.map(Number)];

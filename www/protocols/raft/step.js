@@ -30,8 +30,13 @@
 export const stopAt = (when, tell) => ({
   when,
   tell(event, moment, context) {
-    const telling = event.node !== null && tell(stepOf(event, event.node, moment, context));
-    return telling && telling.headline !== context.previous?.headline && telling;
+    const step = event.node === null ? null : stepOf(event, event.node, moment, context);
+    const telling = step && tell(step);
+    if (!telling || telling.headline === context.previous?.headline) return null;
+    // A single reply says what the node has decided, so it gets its label first.
+    const sent = step.sent();
+    const messages = sent.length === 1 ? [{ id: sent[0].id }] : undefined;
+    return { ...telling, mark: { ...(messages && { messages }), ...telling.mark } };
   },
 });
 

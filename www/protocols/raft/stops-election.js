@@ -40,7 +40,7 @@ function elected({ moment, id, fact: { term, votes }, view }) {
   const next =
     moment.options.no_op === false
       ? view.commit < view.log.last && "It commits nothing until it gets a new write."
-      : "It adds an empty entry, which commits all before it.";
+      : "It begins its term with a no-op: an entry that changes nothing.";
   return {
     name: `Node ${id} is elected`,
     headline: `Node ${id} is elected leader of term ${term}`,
@@ -59,7 +59,7 @@ function steppedDown(step) {
   const later = fact.reason.later_term;
   const isStranger = from >= 0 && !view.config.voters.includes(from) && !view.config.outgoing.includes(from);
   const vote = uses("refuse_vote")
-    ? `It still refuses its vote. ${refusalOf(step).why}`
+    ? `But it refuses its vote. ${refusalOf(step).why}`
     : uses("grant_vote") && `It votes for node ${from}.`;
   const why =
     later !== undefined
@@ -123,7 +123,7 @@ function refused(step) {
   }[kind];
   return {
     name: `Node ${id} says no`,
-    headline: `Node ${id} refuses node ${from} its ${message?.kind === "PreVote" ? "pre-vote" : "vote"}: ${reason}`,
+    headline: `Node ${id} ${message?.kind === "PreVote" ? "would not" : "refuses to"} vote for node ${from}: ${reason}`,
     why: joined(why, purpose),
     mark: {
       outline: [`node ${id}`],
@@ -218,13 +218,41 @@ function campaigned(step) {
   const isYours = isForced && context.isByUser;
   const hopeless = !supportOf(moment, id, [id]).is_quorum && whyCannotWin(moment, id);
   return {
-    name: isYours ? `Node ${id} stands` : from >= 0 ? `Node ${id} campaigns` : `Node ${id} times out`,
+    name: isForced ? `Node ${id} stands` : from >= 0 ? `Node ${id} campaigns` : `Node ${id} times out`,
     headline: isYours
       ? `You made node ${id} stand for election`
       : `Node ${id} ${from < 0 ? "times out and " : ""}${asks}`,
     why: joined(cause, does, hopeless),
     mark: votesFor([id]),
     claims: isAsking ? {} : { stands: { node: id, term: fact.term } },
+  };
+}
+
+const CAMPAIGNS = ["campaigned", "pre_campaigned"];
+const campaign = stopAt(
+  CAMPAIGNS.map((name) => ({ kind: "milestone", name })),
+  campaigned,
+);
+
+/** Gives the action that starts an election the words of that election. @type {import("./step.js").Decision} */
+const forcedCampaign = {
+  when: { kind: "action", name: "timeout" },
+  tell(_, moment, context) {
+    const event = context.events.findLast(({ name }) => CAMPAIGNS.includes(name));
+    return event && campaign.tell(event, moment, context);
+  },
+};
+
+/** A refusal is news only while its receiver still leads. @param {Step} step */
+function outdated({ moment, id, from, body, view }) {
+  const { role, status, epoch } = moment.nodes[from];
+  if (role !== "leader" || status === "crashed" || epoch !== body.term) return null;
+  return {
+    name: `Node ${id} refuses`,
+    headline: `Node ${id} refuses node ${from}, the leader of an older term`,
+    why: `The message is from term ${body.term}, and node ${id} is in term ${view.term}. Its reply tells node ${from} of the later term.`,
+    mark: { focus: {} },
+    repeats: `refuses leader ${from}`,
   };
 }
 
@@ -236,10 +264,8 @@ export const electionStops = [
     REFUSALS.map((rule) => ({ kind: "deliver", rule })),
     refused,
   ),
-  stopAt(
-    ["campaigned", "pre_campaigned"].map((name) => ({ kind: "milestone", name })),
-    campaigned,
-  ),
+  forcedCampaign,
+  campaign,
   stopAt({ kind: "milestone", name: "voted" }, voted),
   stopAt({ kind: "deliver", rule: "count_vote" }, undecided),
   stopAt({ kind: "deliver", rule: "protect_leader" }, ({ id, from, view }) => ({
@@ -254,12 +280,7 @@ export const electionStops = [
     why: "It remembers who has answered, and not only how many. So a duplicate elects nobody.",
     mark: votesFor([id]),
   })),
-  stopAt({ kind: "deliver", rule: "refuse_append_older_term" }, ({ id, from, body, view }) => ({
-    name: `Node ${id} refuses`,
-    headline: `Node ${id} refuses node ${from}, the leader of an older term`,
-    why: `The message is from term ${body.term}, and node ${id} is in term ${view.term}. Its reply tells node ${from} of the later term.`,
-    repeats: `refuses leader ${from}`,
-  })),
+  stopAt({ kind: "deliver", rule: "refuse_append_older_term" }, outdated),
   stopAt({ kind: "milestone", name: "transfer_started" }, ({ id, fact: { to } }) => ({
     name: `Handover to node ${to}`,
     headline: `Node ${id} hands its leadership over to node ${to}`,

@@ -1,11 +1,12 @@
 // The stops on an entry's way: it is appended, stored, refused, committed, applied or overwritten.
 
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
+import { reachedBy } from "../../run/reach.js";
 import { who } from "../common/telling.js";
 import { statusWords, stretch } from "../common/words.js";
 import { clusterOf, contentAt, copiesOf, entryFacts, supportOf } from "./cluster.js";
-import { followed, followedAmong, followedAt, followedIn, isOpen } from "./commands.js";
-import { lacksQuorum, reachedBy } from "./reach.js";
+import { followed, followedAmong, followedAt, followedIn, isOpen, wasOverwritten } from "./commands.js";
+import { lacksQuorum } from "./reach.js";
 import { joined, stopAt } from "./step.js";
 import { effectOf, valueAt, valueWords } from "./values.js";
 
@@ -37,7 +38,9 @@ function appended(step) {
   const command = followed(step, message?.request);
   const facts = entryFacts(moment, id, index);
   if (!command || !facts) return null;
-  const isAgain = copiesOf(moment, command.request).some((copy) => copy.node === id && copy.index < index);
+  const isAgain =
+    wasOverwritten(moment, command.request) ||
+    copiesOf(moment, command.request).some((copy) => copy.node === id && copy.index < index);
   const needs = facts.outgoing
     ? "a majority of the old and of the new members"
     : counted(facts.voters.needed, "copy", "copies");
@@ -154,7 +157,7 @@ function committedEmpty(step) {
   if (!empty) return null;
   return {
     name: "The leader commits",
-    headline: `Node ${id} commits entry ${empty.index}, the empty entry of term ${view.term}`,
+    headline: `Node ${id} commits entry ${empty.index}, its no-op of term ${view.term}`,
     why: joined(quorumWords(step), "Now it knows how far the log is committed, and can answer reads."),
     mark: copiesMark(fact.index, id),
     claims: { commits: { node: id, index: fact.index } },
@@ -167,8 +170,9 @@ function learnt(step) {
   const index = view.commit;
   const { op } = contentAt(moment, id, index);
   const command = followedAt(step, index);
-  if ((op && !command) || moment.nodes[from].glance.commit > index) return null;
-  const followers = reachedBy(moment, from).filter(
+  const isFinal = view.log.last === index && moment.nodes[from].glance.last === index;
+  if (command ? moment.nodes[from].glance.commit > index : op || !isFinal) return null;
+  const followers = reachedBy(moment, { node: from }).filter(
     (node) => moment.nodes[node].glance.leader === from && node !== from,
   );
   if (followers.some((node) => moment.nodes[node].glance.commit < index) || !entryFacts(moment, id, index))
@@ -181,10 +185,10 @@ function learnt(step) {
     headline: `${capital(nodesListed(nodes))} now ${know} that ${command?.owned ?? `entry ${index}`} is committed`,
     why: joined(
       "The leader’s messages say how far the log is committed, and a follower applies it that far.",
-      key !== undefined && `So ${valueWords(key, valueAt(view, key))} on node ${id} too.`,
+      key !== undefined && `So ${valueWords(key, valueAt(view, key))} on ${nodesListed(nodes)} too.`,
     ),
     request: command?.request,
-    mark: { ...copiesMark(index, id, command), outline: nodes.map((node) => `node ${node}`) },
+    mark: { ...copiesMark(index, id, command), outline: nodes.map((node) => `node ${node}`), messages: [] },
     repeats: `learns ${index}`,
     claims: {
       know: { nodes, index },
@@ -212,18 +216,18 @@ function fateOf(step, { request }) {
       isLost: false,
       why: `${capital(nodesListed(holders))} still ${holders.length === 1 ? "has" : "have"} a copy, which is not committed.`,
     };
-  return { isLost: true, why: `It was never committed, and ${client} never got “ok” for it.` };
+  return { isLost: true, why: `It was never committed, and ${client} never got “ok”.` };
 }
 
 /** @param {Step} step @returns {Telling} */
 function overwritten(step) {
-  const { moment, event, id, from, body, fact, view, reports } = step;
+  const { moment, event, id, from, body, fact, reports } = step;
   const commands = followedAmong(step, event.notes?.truncated ?? []);
   const [command] = commands;
   const removed = stretch(["entry", "entries"], fact.from, fact.to);
-  const leads = `Node ${from} leads term ${body?.term}, and has another entry ${fact.from}.`;
-  const replaces = reports("stepped_down") ? `${leads} Node ${id} steps down and takes that one.` : leads;
-  const focus = { entry: Math.min(fact.from, view.log.last), of: [id], key: command?.key };
+  const takes = reports("stepped_down") ? "steps down and takes" : "takes";
+  const replaces = `Node ${from}, leader of term ${body?.term}, has another entry ${fact.from}. So node ${id} ${takes} that one.`;
+  const focus = { at: fact.from, key: command?.key };
   const claims = { removes: { node: id, from: fact.from } };
   if (!command)
     return {
@@ -246,8 +250,8 @@ function overwritten(step) {
       ? `${capital(command.owned)} is lost: node ${id} has overwritten it`
       : `Node ${id} overwrites its copy of ${command.owned}`,
     why: joined(
-      replaces,
       why,
+      replaces,
       commands.length > 1 &&
         `${counted(commands.length - 1, "later request goes", "later requests go")} with it.`,
     ),
@@ -316,8 +320,9 @@ function undelivered(step) {
   if (context.isByUser || context.previous?.event.kind === "lose" || facts?.status !== "too_few_copies")
     return null;
   const node = moment.nodes[id];
-  const cause =
-    node.status === "crashed" ? `Node ${id} ${statusWords(node)}.` : "The message is lost on its way.";
+  const isCut = moment.cuts.some((link) => link[0] === from && link[1] === id);
+  const loss = isCut ? "The link is cut." : "The network has lost the message.";
+  const cause = node.status === "crashed" ? `Node ${id} ${statusWords(node)}.` : loss;
   return {
     name: `Node ${id} misses it`,
     headline: `${capital(command.owned)} does not reach node ${id}`,

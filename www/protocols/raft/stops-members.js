@@ -54,10 +54,10 @@ function proposed({ moment, id, view, context }) {
     return {
       ...about,
       name: "A learner first",
-      headline: `Node ${id} sends its log to ${nodesListed(learners)}, without a vote${joining.length > 0 ? " for now" : ""}`,
+      headline: `Node ${id} lists ${nodesListed(learners)} as ${learners.length === 1 ? "a learner" : "learners"}`,
       why: joined(
-        `Entry ${index} names the learners. A learner copies the log, but does not count for a majority.`,
-        stuck,
+        "A learner copies the log, but does not count for a majority.",
+        stuck || (joining.length > 0 && "A new node gets its vote once it has caught up."),
       ),
     };
   return {
@@ -66,7 +66,7 @@ function proposed({ moment, id, view, context }) {
     headline: `Node ${id} writes the new list of members`,
     why: joined(
       followsJoint && "Enough members have the previous entry.",
-      `From entry ${index} on, a decision needs ${voters.needed} of ${nodesListed(config.voters)}.`,
+      `From entry ${index} on, a decision needs ${voters.needed} of ${counted(voters.members.length, "member")}.`,
       stuck,
     ),
   };
@@ -74,16 +74,13 @@ function proposed({ moment, id, view, context }) {
 
 /** @param {Step} step */
 function done({ moment, id, view, fact: { index, config } }) {
-  if (config.outgoing.length > 0 || view.commit < index) return null;
+  const isJoining = without(config.learners, config.permanent_learners ?? []).length > 0;
+  if (config.outgoing.length > 0 || isJoining) return null;
   const { needed } = supportOf(moment, id, []).voters;
   const voters = `${capital(nodesListed(config.voters))} ${config.voters.length === 1 ? "has a vote" : "have votes"}`;
-  const joining = without(config.learners, config.permanent_learners ?? []);
   return {
-    name: joining.length > 0 ? "Learner is known" : "Members changed",
-    headline:
-      joining.length > 0
-        ? `${capital(nodesListed(joining))} must catch up to get a vote`
-        : `The cluster now has ${counted(config.voters.length, "voting member")}`,
+    name: "Members changed",
+    headline: `The cluster now has ${counted(config.voters.length, "voting member")}`,
     why: `Entry ${index} is committed. ${voters}, and a decision needs ${needed}.`,
     mark: copiesMark(index, id),
     claims: { members: { node: id, config }, commits: { node: id, index: view.commit } },

@@ -1,13 +1,13 @@
 // The stops of a request that adds no entry: redirections, repetitions and reads. And the response to any request.
 
 import { capital, nodesListed } from "../../lib/format.js";
-import { clientDoes } from "../../run/story/requests.js";
+import { clientDoes, targetWords } from "../../run/story/requests.js";
 import { who } from "../common/telling.js";
 import { clusterOf, viewOf } from "./cluster.js";
-import { commandOf, followed } from "./commands.js";
+import { commandOf, followed, isOpen, wasOverwritten } from "./commands.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "./reach.js";
 import { joined, stopAt } from "./step.js";
-import { keyOf, valueAt, valueWords } from "./values.js";
+import { changeWords, keyOf, valueAt, valueWords } from "./values.js";
 
 /** @typedef {import("./step.js").Step} Step */
 /** @typedef {import("./step.js").Telling} Telling */
@@ -73,7 +73,9 @@ function served(step) {
   const { moment, event, id, fact } = step;
   const [found] = step.sent().flatMap((reply) => {
     const command = followed(step, reply.request);
-    return command?.op.get === undefined ? [] : { ...command, key: command.op.get, value: reply.body };
+    return command?.op.get === undefined || !isOpen(step, command.request)
+      ? []
+      : { ...command, key: command.op.get, value: reply.body };
   });
   if (!found) return null;
   const { key, value, request } = found;
@@ -128,10 +130,39 @@ const answered = {
 /** A new request turns the picture to its key. @type {import("./step.js").Decision} */
 const asked = {
   when: { kind: "request" },
-  tell({ data }, _, { common }) {
-    const words = common();
-    const key = keyOf(/** @type {{ op: import("./values.js").Op }} */ (data).op);
-    return words && { ...words, mark: { ...words.mark, focus: { key } } };
+  tell({ id }, moment, { common, requests }) {
+    const [words, request] = [common(), requests.find(({ event }) => event === id)];
+    if (!words || !request) return null;
+    const mark = { ...words.mark, focus: { key: keyOf(request.op) } };
+    if (!changeWords(request.op)) return { ...words, mark };
+    const { owned } = commandOf(moment, request, request.op);
+    return {
+      ...words,
+      mark,
+      why: `Only the leader can do that. ${capital(owned)} is on its way to ${targetWords(moment, request)}.`,
+    };
+  },
+};
+
+/** A write that was lost must not come back without a word. @type {import("./step.js").Decision} */
+const repeated = {
+  when: { kind: "retry" },
+  tell(event, moment, { requests }) {
+    const request = requests.find(({ client }) => client === event.client);
+    const leader = leadersOf(moment).find(({ id }) => !lacksQuorum(moment, id));
+    if (!request || !leader || keyOf(request.op) === undefined) return null;
+    const { client, op } = request;
+    const { noun, key } = commandOf(moment, request, op);
+    const cause = wasOverwritten(moment, request)
+      ? "The first attempt was overwritten."
+      : "No response has come.";
+    return {
+      name: `${clientDoes(moment, client, "try", "tries")} again`,
+      headline: `${capital(client === moment.you ? "your client" : who(moment, client))} sends the ${op.put ? "write " : ""}${noun} again`,
+      why: `${cause} After a timeout, a client repeats its request by itself. It goes to ${targetWords(moment, request)}.`,
+      request,
+      mark: { outline: [`client ${client}`], focus: { key } },
+    };
   },
 };
 
@@ -169,4 +200,5 @@ export const requestStops = [
   })),
   answered,
   asked,
+  repeated,
 ];

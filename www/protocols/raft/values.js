@@ -4,10 +4,13 @@ import { opNoun, opWords, resultWords } from "../common/operations.js";
 
 /** @typedef {import("../common/operations.js").RegisterOp & Partial<Record<"transfer" | "add" | "remove" | "add_learner", number>>} Op */
 
+/** In free play a card may say "x is empty", so an entry without content has another name there. */
+export const NO_OP = "no-op";
+
 /** The focus `{ "values": "x" }` asks for values in cells and messages. @param {Moment} moment */
 export const showsValues = ({ mark }) => mark.focus?.values !== undefined;
 
-/** In free play the picture follows the user's requests, and the story's latest stop. @param {Moment} moment */
+/** In free play the picture follows the user's requests. @param {Moment} moment */
 export const isFreePlay = ({ mark }) => mark.focus?.free === true;
 
 /** A reader who does not know elections yet sees neither terms nor timers. @param {Moment} moment */

@@ -1,13 +1,13 @@
 // Says why a request cannot finish, and what a node waits for.
 
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
+import { reachedBy } from "../../run/reach.js";
+import { who } from "../common/telling.js";
 import { statusWords } from "../common/words.js";
 import { membership } from "./card.js";
 import { contentAt, copiesOf, entryFacts, viewOf } from "./cluster.js";
-import { commandOf } from "./commands.js";
-import { lacksQuorum, leadersOf, reachedBy, whyCannotWin, whyNoLeader } from "./reach.js";
-import { pastOf } from "./record.js";
-import { requestName } from "../common/operations.js";
+import { commandOf, wasOverwritten } from "./commands.js";
+import { lacksQuorum, leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined } from "./step.js";
 import { changeWords, contentOf } from "./values.js";
 
@@ -33,7 +33,7 @@ export function stuck(request, moment) {
 
 /** @param {Moment} moment @param {number} leader @param {number} [node] the one that is to get a vote */
 function whyNotJoined(moment, leader, node) {
-  if (node === undefined || reachedBy(moment, leader).includes(node)) return "";
+  if (node === undefined || reachedBy(moment, { node: leader }).includes(node)) return "";
   const isLearning = viewOf(moment, leader).config.learners.includes(node);
   return isLearning
     ? `Node ${node} gets its vote once it has the log, but node ${leader} does not reach it.`
@@ -51,9 +51,9 @@ function whyNoRead(moment, leader) {
 /** A request that an earlier leader took. @param {Moment} moment @param {OpenRequest} request @param {import("./cluster.js").Copy[]} copies @param {number} leader */
 function whyForgotten(moment, request, copies, leader) {
   const { owned } = commandOf(moment, request, request.op);
-  const again = "It takes effect only if it is sent again.";
+  const again = `It takes effect only if ${who(moment, request.client)} ${request.client === moment.you ? "send" : "sends"} it again.`;
   if (copies.length > 0) return `The leader, node ${leader}, does not have ${owned}. ${again}`;
-  const isLost = pastOf(moment).overwritten.has(requestName(request));
+  const isLost = wasOverwritten(moment, request);
   const isRedirected = moment.flights.some(({ to }) => to === -request.client - 1);
   return isLost && !isRedirected ? `${capital(owned)} is in no log any more. ${again}` : "";
 }
