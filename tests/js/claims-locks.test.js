@@ -49,23 +49,6 @@ function comesNext({ state, run }, client) {
 }
 
 holdClaims("locks", [
-  {
-    says: /^Lock (\w+) is granted to client (\d+)/,
-    holds: ({ state }, name, client) => holds(lockOf(state, name), client),
-  },
-  {
-    says: /^Its fencing token is (\d+), greater than every earlier token\./,
-    holds: ({ run }, token) => {
-      const tokens = facts(run, "granted").map(({ text }) => Number(/token (\d+)/.exec(text)?.[1]));
-      const at = tokens.indexOf(token);
-      return at >= 0 && tokens.slice(0, at).every((before) => before < token);
-    },
-  },
-  {
-    says: /^Client (\d+) waits for lock (\w+)$/,
-    holds: ({ state }, client, name) =>
-      lockOf(state, name)?.queue.some((/** @type {any} */ each) => each.client === client),
-  },
   { says: /^Client (\d+) is first in the queue\./, holds: (moment, client) => comesNext(moment, client) },
   {
     says: /, and client (\d+) is first in the queue\./,
@@ -74,59 +57,6 @@ holdClaims("locks", [
   {
     says: /^Client (\d+) holds lock (\w+)(?:, and|$)/,
     holds: ({ state }, client, name) => holds(lockOf(state, name), client),
-  },
-  {
-    says: /^The session of client (\d+) has expired$/,
-    holds: ({ state, run }, client) =>
-      facts(run, "expired", new RegExp(`client ${client} has`)).some(({ at_ms: at }) => at <= state.now),
-  },
-  {
-    says: /Client (\d+) still holds its locks\./,
-    holds: ({ state }, client) =>
-      tableOf(state)?.locks.some((/** @type {any} */ each) => holds(each, client)),
-  },
-  {
-    says: /^Deadlock: the service refuses client (\d+)$/,
-    holds: ({ state, run }, client) =>
-      facts(run, "wait_ended", new RegExp(`^Client ${client} .*deadlock`)).some(
-        ({ at_ms: at }) => at <= state.now,
-      ),
-  },
-  {
-    says: /The others can continue once it releases them\./,
-    holds: ({ run }) => !broken(run, "deadlocks are real"),
-  },
-  {
-    says: /^Fencing is off, so the storage accepts any token\./,
-    holds: ({ run }) => facts(run, "write_refused").length === 0,
-  },
-  {
-    // No smaller token is taken after a greater one, before or later in the run.
-    says: /^The storage remembers the greatest token that it has seen, and rejects smaller ones\./,
-    holds: ({ run }) => {
-      /** @type {Map<string, number>} */
-      const seen = new Map();
-      return facts(run, "written").every(({ text }) => {
-        const [, resource = "", token = ""] = /to (\w+) under token (\d+)/.exec(text) ?? [];
-        const newest = seen.get(resource) ?? 0;
-        seen.set(resource, Math.max(newest, Number(token)));
-        return Number(token) >= newest;
-      });
-    },
-  },
-  {
-    says: /The storage has already seen token (\d+)\. Client (\d+) no longer holds the lock under this token\./,
-    holds: ({ state, run }, newest, client) => {
-      const refused = facts(run, "write_refused", new RegExp(`client ${client}: .* older than ${newest}$`));
-      const last = refused.findLast(({ at_ms: at }) => at <= state.now);
-      const token = Number(/token (\d+)/.exec(last?.text)?.[1]);
-      return (
-        token < newest &&
-        !tableOf(state)?.locks.some((/** @type {any} */ lock) =>
-          lock.holders.some((/** @type {any} */ each) => each.token === token),
-        )
-      );
-    },
   },
   // What the scenarios tell of their own runs.
   {

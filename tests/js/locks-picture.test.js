@@ -84,8 +84,8 @@ test("a renewal lengthens the drawn lease before the leader's next tick", async 
     { run: "new-leader", picture: "locks", stops },
     [],
   );
-  // The lease lasts 1,000 ms, and the renewal took 30 ms.
-  assert.ok(paintFigure(tour, SIZES.laptop).texts.some(({ text }) => text === "Lease: 970 ms left"));
+  // The lease lasts 1,000 ms from that tick.
+  assert.ok(paintFigure(tour, SIZES.laptop).texts.some(({ text }) => text === "Lease: 1000 ms left"));
 });
 
 test("the picture of leases can be drawn in a box without room for its axis", async () => {

@@ -132,7 +132,7 @@ test("who stands still is read from the script", () => {
 test("an election or a lost majority is reported before what happens to locks", () => {
   const sim = new Simulation(lesson("deadlock.json"));
   const reported = () => headline(sim);
-  sim.seek_ms(88);
+  sim.seek_ms(62);
   assert.match(reported().headline, /^Node 0 /);
   sim.seek_ms(640);
   assert.equal(reported().headline, "Client 1 holds lock b, and client 0 waits");
@@ -147,59 +147,14 @@ test("a holder that stands still is reported, and one that has lost its lock in 
   assert.equal(reported(600).headline, "Client 0 holds lock a, and is paused");
   assert.match(reported(600).watch, /Client 1 waits for it/);
   assert.equal(reported(1200).headline, "Client 1 holds lock a");
-  assert.match(reported(1200).watch, /Client 0 is paused, and its session has expired/);
+  assert.match(reported(1200).watch, /Client 0’s lease has expired, and it has not been told/);
 });
 
-test("a late write is reported as what the storage knows: it may have seen no newer token, or look at none", () => {
-  const reported = (/** @type {object} */ machine) => {
-    const sleeper = lesson("sleeper.json");
-    // Without the next holder's write.
-    const script = sleeper.script.filter((/** @type {any} */ { op, client }) => !(op?.write && client === 1));
-    const options = { machine: { ...sleeper.options?.machine, ...machine } };
-    const sim = new Simulation({ ...sleeper, script, options });
-    sim.seek_ms(1380);
-    return headline(sim).watch;
-  };
-  assert.match(reported({}), /^The storage has not seen token 2 yet, so it still accepts token 1\./);
-  assert.match(
-    reported({ fencing: false }),
-    /^Fencing is off, so the storage accepts any token\. Client 1 holds/,
-  );
-});
-
-test("the headline of a deadlock names its cycle and its victim", () => {
-  const broken = headline(at("deadlock", 760).sim);
-  assert.equal(broken.headline, "Deadlock: the service refuses client 1");
-  assert.match(broken.watch, /^Client 1 waits for client 0, and client 0 for client 1\./);
+test("a deadlock that lasts is the headline", () => {
   assert.equal(
     headline(at("detector-off", 1100).sim).headline,
     "Deadlock: none of these clients can continue",
   );
-});
-
-test("what a leader applies again after a restart is no headline", () => {
-  const all = (/** @type {number} */ at_ms, /** @type {"crash" | "restart"} */ what) =>
-    [0, 1, 2].map((node) => ({ at_ms, do: what, node }));
-  const sim = new Simulation({
-    protocol: "locks",
-    nodes: 3,
-    script: [
-      { at_ms: 600, do: "request", client: 0, op: { acquire: ["a"] } },
-      ...all(900, "crash"),
-      ...all(1000, "restart"),
-      { at_ms: 2000, do: "request", client: 1, op: { acquire: ["b"] } },
-    ],
-  });
-  /** @type {string[]} */
-  const headlines = [];
-  for (let at = 0; at < 2500; at += 10) {
-    sim.seek_ms(at);
-    const reported = headline(sim).headline;
-    if (headlines.at(-1) !== reported) headlines.push(reported);
-  }
-  sim.free();
-  const granted = headlines.filter((reported) => reported.includes("is granted"));
-  assert.deepEqual(granted, ["Lock a is granted to client 0", "Lock b is granted to client 1"]);
 });
 
 test("a violation blames the clients that it names", () => {

@@ -1,7 +1,7 @@
 // The lock manager's page, used as a person would: make a deadlock and see its victim, crash the leader
 // while a hundred wait, put a holder to sleep.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { failOnErrors, openLesson, openOwn, seek } from "./runs.js";
 
 failOnErrors();
 
@@ -22,22 +22,32 @@ const table = (page) =>
     return leader ? simulation.node(leader.id).view.machine : null;
   });
 
+/** Presses Next until the headline has a text. */
+async function nextUntil(page, text) {
+  const headline = page.locator("#headline");
+  await expect(async () => {
+    if ((await headline.textContent()) !== text) await page.locator("#transport .next").click();
+    await expect(headline).toHaveText(text, { timeout: 200 });
+  }).toPass({ intervals: [0] });
+}
+
+const press = (page, client, name) =>
+  page.getByRole("form", { name: client }).getByRole("button", { name, exact: true }).click();
+
 test("a deadlock that one makes is drawn, and its victim named @journey", async ({ page }) => {
-  await open(page, "deadlock", 560);
-  const [waits, stage] = [page.locator(".locks-waits"), page.locator("#stage")];
-  await expect(waits).toContainText("Client 0 waits for client 1, which holds lock b");
-  await expect(stage).toContainText("No cycle");
-  // Client 1 asks for a before the script lets it.
-  await page.getByLabel("Client that asks").fill("1");
-  await page.getByLabel("Lock", { exact: true }).fill("a");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  await seek(page, 620);
-  await expect(page.locator("#headline")).toHaveText("Deadlock: the service refuses client 1");
-  await expect(stage).toContainText("Cycle broken");
-  await expect(stage).toContainText("Victim");
-  await expect(waits).toContainText(
-    "Last victim: client 1. Client 1 waits for client 0, and client 0 for client 1.",
-  );
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openOwn(page, "locks");
+  await press(page, "You", "Acquire a");
+  await nextUntil(page, "You hold lock a with token 1");
+  await page.getByRole("button", { name: "Lock b" }).click();
+  await page.getByRole("menuitem", { name: "Acquire as client 1" }).click();
+  await nextUntil(page, "Client 1 holds lock b with token 2");
+  await press(page, "You", "Acquire b");
+  await nextUntil(page, "You wait for lock b");
+  await page.getByRole("button", { name: "Ask as client 1" }).click();
+  await press(page, "Client 1", "Acquire a");
+  await nextUntil(page, "Deadlock: the service refuses client 1");
+  await expect(page.locator("#stage")).toContainText("Cycle broken");
 });
 
 test("a hundred wait, the leader crashes, and they keep their order", async ({ page }) => {
@@ -89,47 +99,18 @@ test("a scenario that is opened by its address is in sight among the others", as
   await expect(page.locator("#gallery [aria-current]").first()).toBeInViewport({ ratio: 1 });
 });
 
-test("the page warns that a lease is too short to wait with", async ({ page }) => {
-  await open(page, "sleeper", 100);
-  const ask = async (/** @type {string} */ lease) => {
-    await page.getByLabel(/^Time to live/).fill(lease);
-    await page.getByRole("button", { name: "Ask", exact: true }).click();
-  };
-  await ask("600");
-  await ask("200");
-  const cautions = page.locator(".notice").filter({ hasText: "repeats its request every 500 ms" });
-  await expect(cautions).toHaveCount(1);
-  await expect(cautions).toContainText("With a lease of 200 ms");
-});
-
-test("a lock is asked for in the bar", async ({ page }) => {
-  await open(page, "reentrancy", 100);
-  await page.getByLabel("Kind of request").selectOption("share");
-  await page.getByLabel("Lock", { exact: true }).fill("mine");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  await seek(page, 140);
-  const held = (await table(page))?.locks.find((/** @type {any} */ lock) => lock.name === "mine");
-  expect(held.holders[0].mode).toBe("shared");
-  await expect(page.locator("#diagram")).toContainText("mine");
-});
-
-test("the bar says how long a request waits, and what clients can hold", async ({ page }) => {
-  await open(page, "sleeper", 300);
+test("a client's menu asks for any lock, on any terms", async ({ page }) => {
+  await openOwn(page, "locks");
+  await page.locator('#stage [data-client="0"]').press("Enter");
+  await page.getByRole("menuitem", { name: "Another request…" }).click();
   await page.getByLabel("Kind of request").selectOption("try to share");
   await page.getByLabel("Lock", { exact: true }).fill("mine");
   await page.getByLabel(/^Time to live/).fill("5000");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  await page.getByLabel("Kind of request").selectOption("acquire");
-  await page.getByLabel("Client that asks").fill("2");
-  await page.getByLabel("Lock", { exact: true }).fill("mine");
-  await page.getByLabel(/^Longest wait/).fill("100");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
-  await seek(page, 380);
-  const mine = (await table(page))?.locks.find((/** @type {any} */ lock) => lock.name === "mine");
-  expect([mine.holders[0].mode, mine.queue[0].client]).toEqual(["shared", 2]);
-  await seek(page, 640);
-  const then = (await table(page))?.locks.find((/** @type {any} */ lock) => lock.name === "mine");
-  expect(then.queue).toEqual([]);
+  await page.getByRole("button", { name: "Send" }).click();
+  await seek(page, 300);
+  const { locks, sessions } = await table(page);
+  expect([locks[0].name, locks[0].holders[0].mode, sessions[0].ttl_ms]).toEqual(["mine", "shared", 5000]);
+  await expect(page.getByRole("button", { name: "Release mine" })).toBeVisible();
 });
 
 test("a client that waits is put to sleep from the queue, and from the stage its clock is set", async ({
@@ -137,7 +118,7 @@ test("a client that waits is put to sleep from the queue, and from the stage its
 }) => {
   await open(page, "client-failure", 390);
   await page.locator(".queue").getByRole("button", { name: "Client 1" }).click();
-  await page.getByRole("menuitem", { name: "Pause" }).click();
+  await page.getByRole("menuitem", { name: "Freeze it" }).click();
   await expect(page.locator(".queue")).toContainText("paused");
   const card = page.locator('#stage [data-client="1"]');
   await expect(card).toHaveAttribute("aria-label", "Client 1, paused");

@@ -1,5 +1,6 @@
 //! Tests of the lock manager.
 
+mod designs;
 mod detector;
 mod fixture;
 mod robust;

@@ -3,7 +3,7 @@
 import { capital } from "../../lib/format.js";
 import { drawCard, drawClient, CLIENT_SIZE } from "../../run/picture/cards.js";
 import { lineLayout } from "../../run/picture/layout.js";
-import { ordinal } from "../locks/locks-picture.js";
+import { ordinal } from "../locks/client-cards.js";
 import { drawGraph } from "../locks/waits-picture.js";
 import { ROLES, raft } from "./raft.js";
 import { messagesOf, requestsOf } from "./traffic.js";

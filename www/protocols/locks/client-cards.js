@@ -17,6 +17,10 @@ const GAP = 12;
 /** Among more cards than this, the cards do not shrink to fit. */
 const SHRINK_UP_TO = 12;
 
+/** @param {number} number */
+export const ordinal = (number) =>
+  `${number}${(Math.floor(number / 10) % 10 !== 1 && ["", "st", "nd", "rd"][number % 10]) || "th"}`;
+
 /** @param {Box} box @param {Size} size */
 const gridOf = (box, size) => ({
   columns: Math.floor((box.width + GAP) / (size.width + GAP)),

@@ -28,5 +28,9 @@ export function drawLocks(host, moment, controls) {
     host,
   );
   const logs = /** @type {HTMLElement} */ (host.querySelector(".locks-log"));
-  if (!logs.hidden) drawLogs(logs, moment, controls);
+  if (!logs.hidden)
+    drawLogs(logs, moment, {
+      ...controls,
+      nodes: controls.nodes.filter(({ id }) => id !== scene.storage?.id),
+    });
 }

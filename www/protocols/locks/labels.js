@@ -2,6 +2,7 @@
 
 import { capital, counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
+import { opWords, refusalWords } from "./words.js";
 
 /** @typedef {import("./history.js").Operation} Operation */
 /** @typedef {import("./history.js").Result} Result */
@@ -10,19 +11,39 @@ import { colourOf } from "../../run/picture/drawing.js";
 const RAFT = {
   AppendEntries: "Append",
   AppendEntriesReply: "Append reply",
+  PreVote: "Could I win?",
+  PreVoteReply: "Pre-vote reply",
   RequestVote: "Vote for me",
   RequestVoteReply: "Vote reply",
 };
 
-/** @param {MessageDetail} message @returns {MessageLabel} */
-export function label({ kind, from, to, body, request }) {
+/** Keep-alive requests have the serial numbers above this one: see `RequestId::is_background`. */
+const BACKGROUND = 2 ** 52;
+
+/** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel} */
+export function label({ kind, from, to, body, request }, moment) {
   if (from.node != null && to.node != null)
     return { text: RAFT[kind] ?? kind, colour: "soft", routine: !kind.startsWith("RequestVote") };
-  const content = /** @type {Operation & Result} */ (from.client == null ? body : request?.op) ?? {};
-  const { write, granted } = content;
-  if (write) return withToken(`Write ${write[2]}`, write[1]);
-  if (granted) return withToken(`Granted lock ${granted.lock}`, granted.token);
-  return { text: lockWords(content) ?? capital(request?.words ?? kind), colour: "soft" };
+  const isRequest = from.client != null;
+  const content =
+    /** @type {Operation & Result & { not_leader?: number | null }} */ (isRequest ? request?.op : body) ?? {};
+  const { write, granted, refused, not_leader: leader } = content;
+  if (request && request.serial > BACKGROUND)
+    return { text: isRequest ? "Renew" : refused ? "Expired" : "Renewed", colour: "soft", routine: !refused };
+  const isOwn = request && leader === undefined && moment.clientStates()[request.client]?.is_own;
+  const subject = isOwn
+    ? isRequest
+      ? capital(opWords(content).at(-1) ?? "The request")
+      : "The answer"
+    : undefined;
+  if (write) return { ...withToken(`Write ${write[2]}`, write[1]), subject };
+  if (granted) return { ...withToken(`Granted lock ${granted.lock}`, granted.token), subject };
+  const refusal = refused && `Refused: ${refusalWords(refused) ?? "invalid"}`;
+  return {
+    text: refusal || (lockWords(content) ?? capital(request?.words ?? kind)),
+    colour: "soft",
+    subject,
+  };
 }
 
 /** Words for the messages that ask for a lock or give it back. @param {Operation & Result} content */

@@ -33,7 +33,7 @@ export function trustOf({ points }, lock, id) {
     if (client !== id) continue;
     if (kind === "asked") asked = at;
     if (!lease) continue;
-    const { granted, renewed, released } = /** @type {import("./history.js").Result} */ (fact);
+    const { granted, renewed, released } = /** @type {import("./history.js").Result} */ (Object(fact));
     const last = spans.at(-1);
     if (last && isOpen && !lease.tokens.includes(last.token)) {
       // A client that gives up a lock stops using it when it sends its request.
@@ -92,7 +92,9 @@ export function waitsOf({ points }, lock, id) {
 /** The times at which a client heard that its lease was renewed. @param {Scene} scene @param {number} id */
 export const renewalsOf = ({ points }, id) =>
   points
-    .filter(({ client, kind, fact }) => client === id && kind === "heard" && Object(fact).renewed)
+    .filter(
+      ({ client, kind, fact }) => client === id && ["heard", "kept"].includes(kind) && Object(fact).renewed,
+    )
     .map(({ at }) => at);
 
 /** The writes that clients have sent to a storage. Each lasts until the storage sees it, or its client gives up. @param {Scene} scene @param {string} lock @param {number} since */

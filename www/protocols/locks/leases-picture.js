@@ -17,6 +17,8 @@ import { TimeAxis } from "./time-axis.js";
 
 /** The time that the axis shows, in virtual milliseconds. It is shorter where the lock changes its holder often. */
 const SPAN = { calm: 1750, busy: 600 };
+/** Where clients renew their leases by themselves, the axis has room for this many whole leases. */
+const LEASES_SHOWN = 2;
 /** The present moves right until this share of the axis. Then the axis scrolls. */
 const NOW_AT = 0.85;
 /** The room above the lock's lane for its labels, and below the lanes for the scale. */
@@ -32,7 +34,9 @@ export const leasesPicture = {
     const [name = ""] = lockNames(scene, 1);
     const all = holdsOf(scene, name);
     const isBusy = all.length > 2 && all[all.length - 1].from - all[all.length - 3].from < SPAN.busy * 0.6;
-    const span = isBusy ? SPAN.busy : SPAN.calm;
+    const { keep_alive: isRenewed, machine } = moment.options;
+    const calm = isRenewed ? Math.max(SPAN.calm, LEASES_SHOWN * (machine?.ttl_ms ?? 0)) : SPAN.calm;
+    const span = isBusy && moment.scenario.clients?.count ? SPAN.busy : calm;
     const start = Math.max(0, (all[0]?.from ?? 0) - 60, moment.now - span * NOW_AT);
     const holds = all.filter(({ to }) => to > start);
     const indent = drawing.isNarrow ? 82 : 124;

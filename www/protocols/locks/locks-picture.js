@@ -4,10 +4,11 @@ import { Database, Lock, LockOpen } from "lucide";
 import { counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { boxAround, centreOf, clamp, grown, rowsOf } from "../../run/picture/geometry.js";
-import { drawClientCards } from "./client-cards.js";
+import { drawBoard } from "./board.js";
+import { drawClientCards, ordinal } from "./client-cards.js";
 import {
   believedToken,
-  factsOf,
+  harmOf,
   isReleasing,
   leaseLeft,
   lockNames,
@@ -16,6 +17,7 @@ import {
   showsLeases,
 } from "./scene.js";
 import { drawService, serviceSize } from "./service.js";
+import { drawLockControl } from "./verbs.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./client-cards.js").ClientCard} ClientCard */
@@ -31,14 +33,13 @@ const HEAD = 38;
 const QUEUE_HEIGHT = 216;
 /** The room for an arrow between two boxes. */
 const LINK = 40;
-/** How long the storage shows a rejected write, in virtual milliseconds. */
-const REJECTED_MS = 400;
 
 /** @type {Picture<import("./scene.js").LocksView>} */
 export const locksPicture = {
   title: "Locks",
   draw(drawing, moment) {
     const scene = sceneOf(moment);
+    if (scene.storage) return drawBoard(drawing, scene, scene.storage);
     const { area } = drawing;
     const size = serviceSize(drawing, scene, true);
     const bottom = area.y + area.height;
@@ -139,7 +140,7 @@ function columnsOfRow(drawing, row, hasStorage) {
 
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} row */
 function drawRow(drawing, scene, lock, row) {
-  const boxes = columnsOfRow(drawing, row, scene.table.resources.length > 0 || drawing.width >= 760);
+  const boxes = columnsOfRow(drawing, row, scene.resources.length > 0 || row.width >= 748);
   const believers = believersOf(drawing, scene, lock);
   drawLock(drawing, scene, lock, boxes.lock);
   if (boxes.storage) {
@@ -177,6 +178,7 @@ function drawLock(drawing, scene, { name, holders }, box) {
   if (isTall)
     drawing.text(mode, { x: box.x + box.width - 12, y }, { size: 15, colour: "soft", align: "end" });
   else drawing.text(mode, { x, y: y + 18 }, { size: 13, colour: "soft" });
+  drawLockControl(drawing, scene, name, isTall ? { ...box, height: HEAD - 4 } : { ...box, width: 78 });
   const inside = isTall
     ? grown({ ...box, y: box.y + HEAD - 4, height: box.height - HEAD }, -8, -3)
     : grown({ ...box, x: box.x + 78, width: box.width - 78 }, -4, -3);
@@ -237,10 +239,6 @@ function believersOf(drawing, scene, { name, holders }) {
   });
 }
 
-/** @param {number} number */
-export const ordinal = (number) =>
-  `${number}${(Math.floor(number / 10) % 10 !== 1 && ["", "st", "nd", "rd"][number % 10]) || "th"}`;
-
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} space @param {Box | null} target the box that the queue points at */
 function drawQueue(drawing, scene, { name, queue, waiting, holders }, space, target) {
   if (space.width < 70 || (waiting === 0 && !target)) return;
@@ -253,7 +251,11 @@ function drawQueue(drawing, scene, { name, queue, waiting, holders }, space, tar
   const cards = queue.map(({ client, mode }, k) => ({
     client,
     part: `waiter ${name} ${k + 1}`,
-    colour: queue.some((other, place) => other.client === client && place !== k) ? "bad" : undefined,
+    colour:
+      scene.table.deadlock?.includes(client) ||
+      queue.some((other, place) => other.client === client && place !== k)
+        ? "bad"
+        : undefined,
     role: showsModes
       ? [`${ordinal(k + 1)} · ${mode}`, mode]
       : [`${ordinal(k + 1)} in the queue`, ordinal(k + 1)],
@@ -289,15 +291,8 @@ function drawStorage(drawing, scene, name, room) {
     width: room.width,
     height: Math.min(room.height, room.width > 200 ? QUEUE_HEIGHT : 140),
   });
-  const { value = null, token = 0 } = scene.table.resources.find((each) => each.name === name) ?? {};
-  const { now, violations } = scene.moment;
-  const written = factsOf(scene, "written").findLast(({ fact }) => fact.resource === name);
-  const isSpoilt = violations.some(
-    ({ at_ms, subject }) => subject.case === "late_write" && subject.key === name && at_ms === written?.at,
-  );
-  const rejected = factsOf(scene, "write_refused").findLast(
-    ({ fact, at }) => fact.resource === name && now - at < REJECTED_MS,
-  );
+  const { value = null, token = 0 } = scene.resources.find((each) => each.name === name) ?? {};
+  const { harm, isSpoilt } = harmOf(scene, name);
   drawing.rect(drawing.take(drawing.part(`storage ${name}`, box)), {
     fill: "panel",
     stroke: isSpoilt ? "bad" : "mark",
@@ -317,7 +312,6 @@ function drawStorage(drawing, scene, name, room) {
     colour: isSpoilt ? "bad" : "ink",
   });
   if (!isTall || !showsToken) return;
-  const harm = isSpoilt ? "Overwritten late" : rejected && `Rejects token ${rejected.fact.token}`;
   drawing.text(harm || ["Newest token seen", "Newest seen"], lines[2], {
     ...style,
     size: isLarge ? 16 : 13,

@@ -23,11 +23,17 @@ import { HISTORY } from "./history.js";
 /**
  * The answer of `LockWatch::cluster_facts`. `committed` is null if the node that was named has the newest table, or if
  * the replicas disagree.
- * @typedef {{ committed: Table | null, beliefs: Belief[], is_fenced: boolean }} ServiceFacts
+ * @typedef {object} ServiceFacts
+ * @property {Table | null} committed
+ * @property {Belief[]} beliefs
+ * @property {boolean} is_fenced
+ * @property {{ client: number, left_ms: number, whole_ms: number }[]} leases as the newest leader counts them, in true time
  */
 
 /** How long the clients of a violation stay red, in virtual milliseconds. */
 const BLAMED_MS = 400;
+/** How long the storage shows a rejected write, in virtual milliseconds. */
+const REJECTED_MS = 400;
 /** @type {Table} */
 const NO_TABLE = {
   deadlock: null,
@@ -43,13 +49,25 @@ const NO_TABLE = {
 function speakerOf({ nodes, detail }) {
   const rank = (/** @type {NodeSummary} */ { role, epoch }) => (role === "leader" ? epoch : 0);
   const [best] = nodes
-    .filter(({ status }) => status !== "crashed")
+    .filter(({ status, role }) => status !== "crashed" && role !== "storage")
     .sort((a, b) => rank(b) - rank(a) || b.glance.commit - a.glance.commit);
   return best ? detail(best.id) : null;
 }
 
 /** @param {LocksMoment} moment @param {number} applied @returns {{ committed: number[], machine: ServiceFacts }} */
 const clusterAfter = (moment, applied) => moment.cluster({ applied });
+
+/** @type {WeakMap<ScriptEntry[], number>} */
+const scriptedCounts = new WeakMap();
+
+/** How many clients a script names. They count from the start, so that the picture does not move when one appears. @param {ScriptEntry[]} script */
+function scriptedClients(script) {
+  const count =
+    scriptedCounts.get(script) ??
+    script.reduce((most, entry) => Math.max(most, (("client" in entry ? entry.client : null) ?? -1) + 1), 0);
+  scriptedCounts.set(script, count);
+  return count;
+}
 
 /** @param {LocksMoment} moment */
 function readScene(moment) {
@@ -58,16 +76,20 @@ function readScene(moment) {
   // A table that is newer than every log was lost with the disks.
   const isKept = service.committed && !clusterAfter(moment, Math.max(...committed)).machine.committed;
   const violation = moment.violations.findLast(({ at_ms }) => moment.now - at_ms < BLAMED_MS);
-  // The script's clients count from the start, so that the picture does not move when one appears.
-  const scripted = (moment.scenario.script ?? []).flatMap((entry) =>
-    "client" in entry ? (entry.client ?? []) : [],
-  );
-  const count = Math.max(moment.clients, ...scripted.map((id) => id + 1));
+  const count = Math.max(moment.clients, scriptedClients(moment.scenario.script ?? []));
+  const table = (isKept ? service.committed : null) ?? node?.view.machine ?? NO_TABLE;
+  const storage = moment.nodes.find(({ role }) => role === "storage");
   return {
     ...moment.fold(HISTORY),
     moment,
     node,
-    table: (isKept ? service.committed : null) ?? node?.view.machine ?? NO_TABLE,
+    table,
+    /** The storage, if it is a node of its own. */
+    storage,
+    /** The nodes of the lock service. */
+    service: moment.nodes.filter((each) => each !== storage),
+    resources: (storage ? moment.detail(storage.id).view.machine : table).resources,
+    leases: service.leases,
     beliefs: new Map(service.beliefs.map((belief) => [belief.client, belief])),
     isFenced: service.is_fenced,
     /** @type {Set<number>} */
@@ -90,27 +112,61 @@ export const factsOf = ({ points }, name) =>
     points.filter((point) => point.kind === "fact" && point.name === name)
   );
 
-/** The names of the locks in use, and of the latest free ones. @param {Scene} scene @param {number} max */
-export function lockNames(scene, max) {
-  const held = [...scene.table.locks].sort((a, b) => b.waiting - a.waiting).map(({ name }) => name);
-  const earlier = factsOf(scene, "granted").map(({ fact }) => fact.lock);
-  return [...new Set([...held, ...earlier.reverse()])].slice(0, max).sort();
+/**
+ * Chooses the locks to draw, and sorts them. The lock of `focus.lock` is always among them.
+ * @param {Scene} scene
+ * @param {number} max
+ * @param {string[]} [wanted] the most wanted first; the default is the busiest locks, and then the latest free ones
+ */
+export function lockNames({ table, used, moment }, max, wanted) {
+  const held = table.locks.toSorted((a, b) => b.waiting - a.waiting).map(({ name }) => name);
+  const named = [moment.mark.focus?.lock ?? []].flat();
+  return [...new Set([...named, ...(wanted ?? [...held, ...(used ?? [])])])].slice(0, max).sort();
+}
+
+/** @param {Scene} scene @param {string | undefined} name */
+export const lockOf = ({ table }, name) => table.locks.find((lock) => lock.name === name);
+
+/** The names of the locks that the service counts as a client's. @param {Scene} scene @param {number} client */
+export const heldBy = ({ table }, client) =>
+  table.locks.flatMap(({ name, holders }) => (holders.some((each) => each.client === client) ? name : []));
+
+/** The lock in whose queue a client waits. @param {Scene} scene @param {number} client */
+export const awaitedLock = ({ table }, client) =>
+  table.locks.find(({ queue }) => queue.some((each) => each.client === client));
+
+/** The running nodes of the lock service that a client reaches. @param {Scene} scene @param {number} client */
+export function reachedService({ moment, service }, client) {
+  const cut = moment.clientCuts.get(client) ?? [];
+  return service.flatMap(({ id, status }) => (status === "up" && !cut.includes(id) ? id : []));
+}
+
+/** Whether an operation is a write or a read. @param {any} op */
+export const isForStorage = (op) => op?.write !== undefined || op?.read !== undefined;
+
+/** What has gone wrong at a storage, the longest words first. @param {Scene} scene @param {string} name */
+export function harmOf(scene, name) {
+  const { now, violations } = scene.moment;
+  const written = factsOf(scene, "written").findLast(({ fact }) => fact.resource === name);
+  const isSpoilt = violations.some(
+    ({ at_ms, subject }) => subject.case === "late_write" && subject.key === name && at_ms === written?.at,
+  );
+  const rejected = factsOf(scene, "write_refused").findLast(
+    ({ fact, at }) => fact.resource === name && now - at < REJECTED_MS,
+  );
+  const harm = isSpoilt
+    ? ["Overwritten late"]
+    : rejected && [`Rejects token ${rejected.fact.token}`, "Rejects"];
+  return { harm, isSpoilt };
 }
 
 /** A chapter hides leases and fencing with `focus.leases`, until it has explained them. @param {Scene} scene */
 export const showsLeases = ({ moment }) => moment.mark.focus?.leases !== false;
 
 /** What is left of a lease as the leader counts it, in true time, or null without a leader. @param {Scene} scene @param {number} client */
-export function leaseLeft({ node, table, moment, renewals }, client) {
-  if (!node?.view.dials) return null;
-  const pace = 1 + node.drift_ppm / 1_000_000;
-  const session = table.sessions.find((each) => each.client === client);
-  const whole = (session?.ttl_ms ?? moment.options.machine?.ttl_ms ?? 0) / pace;
-  const timer = node.view.dials.leases.find((each) => each.client === client);
-  // The leader's timer shows a new or renewed lease only from its next tick on.
-  const counted = timer ? Math.max(0, timer.until_ms - node.clock_ms) / pace : whole;
-  const renewed = (renewals.get(client) ?? -Infinity) + whole - moment.now;
-  return { left: Math.max(counted, renewed), whole };
+export function leaseLeft({ leases }, client) {
+  const lease = leases.find((each) => each.client === client);
+  return lease ? { left: lease.left_ms, whole: lease.whole_ms } : null;
 }
 
 /** The operation for whose response a client waits, if it waits. @param {Scene} scene @param {number} client */

@@ -37,7 +37,7 @@ export function serviceSize(drawing, scene, withCopies) {
 /** @param {Drawing} drawing @param {Scene} scene @param {Box & { card: Size }} strip */
 export function drawService(drawing, scene, { card, ...box }) {
   const { moment } = scene;
-  const indent = drawing.width < NARROW ? 0 : TITLE_WIDTH;
+  const indent = drawing.area.width < NARROW - 12 ? 0 : TITLE_WIDTH;
   if (indent > 0)
     drawing.text("Lock service", { x: box.x, y: box.y + box.height / 2 }, { size: 13, colour: "soft" });
   const area = { ...box, x: box.x + indent, width: box.width - indent };
@@ -46,6 +46,10 @@ export function drawService(drawing, scene, { card, ...box }) {
     const node = moment.nodes[id];
     const name = node.role.replace(/^./, (letter) => letter.toUpperCase());
     const isWrong = Boolean(conflict && (conflict.nodes.includes(id) || id === scene.node?.id));
+    if (node === scene.storage) {
+      drawCard(drawing, node, seat, { title: "Storage", colour: "soft" });
+      continue;
+    }
     const role = card === FOLDED ? "" : [`${name} · term ${node.epoch}`, name];
     const look = { role, leads: node.role === "leader", colour: isWrong ? "bad" : "soft", active: isWrong };
     drawCard(drawing, node, seat, look, (body) => drawCopy(drawing, scene, id, body));

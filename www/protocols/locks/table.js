@@ -166,7 +166,7 @@ function queueRow({ scene, controls }, lock) {
 
 /** @param {Scene} scene */
 function storage(scene) {
-  const { resources: all } = scene.table;
+  const { resources: all } = scene;
   if (all.length === 0) return nothing;
   const refusals = factsOf(scene, "write_refused");
   return html`<h2 class="locks-head">Storage</h2>

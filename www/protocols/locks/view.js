@@ -6,7 +6,10 @@ import { locksHeadline } from "./headline.js";
 import { label } from "./labels.js";
 import { leasesPicture } from "./leases-picture.js";
 import { locksPicture } from "./locks-picture.js";
+import { play } from "./play.js";
+import { timeline } from "./timeline.js";
 import { waitsPicture } from "./waits-picture.js";
+import { downWords, factsOf, nodeLook } from "../common/words.js";
 import { raft } from "../raft/view.js";
 
 /** @typedef {NodeDetail<import("./scene.js").LocksView>} LocksNode */
@@ -14,6 +17,9 @@ import { raft } from "../raft/view.js";
 /** @type {OwnView} */
 export const locks = {
   ...raft,
+  play,
+  timeline,
+  node: look,
   headline: locksHeadline,
   explain,
   facts,
@@ -21,7 +27,7 @@ export const locks = {
     [
       "Locks",
       [
-        "Acquire and share wait in the lock's queue: first come, first served. Try does not wait. Click a client to pause it or to set its clock.",
+        "Acquire and share wait in the lock's queue: first come, first served. Try does not wait. Click a lock to use it as any client. Click a client to freeze it, to cut it off or to set its clock.",
         "Each grant has a fencing token, greater than every earlier one. Each lock protects the storage of the same name. A write to it carries a token.",
         "The leader counts a lease from the last time that it heard from the client. The client counts it from when it asked. Where the two disagree, a line with ≠ in the tables explains how.",
       ],
@@ -41,12 +47,10 @@ export const locks = {
         : null,
   },
   asks,
-  caution,
   marks: { leadership: "an election is won", decision: "a lock is granted, or an entry is committed" },
 };
 
 const name = { name: "lock", label: "Lock", hint: "lock a" };
-const client = { name: "client", label: "Client that asks (empty: any free client)", hint: "client" };
 const token = { name: "token", label: "Fencing token", hint: "token", number: true };
 const wait = {
   name: "timeout",
@@ -80,42 +84,41 @@ function terms(of, shared = false) {
 /** What clients can ask for. @returns {RequestKind[]} */
 export function asks() {
   return [
-    { verb: "acquire", fields: [client, name, wait, lease], op: (of) => ({ acquire: terms(of) }) },
-    { verb: "share", fields: [client, name, wait, lease], op: (of) => ({ acquire: terms(of, true) }) },
-    { verb: "try", fields: [client, name, lease], op: (of) => ({ try_acquire: terms(of) }) },
-    { verb: "try to share", fields: [client, name, lease], op: (of) => ({ try_acquire: terms(of, true) }) },
+    { verb: "acquire", fields: [name, wait, lease], op: (of) => ({ acquire: terms(of) }) },
+    { verb: "share", fields: [name, wait, lease], op: (of) => ({ acquire: terms(of, true) }) },
+    { verb: "try", fields: [name, lease], op: (of) => ({ try_acquire: terms(of) }) },
+    { verb: "try to share", fields: [name, lease], op: (of) => ({ try_acquire: terms(of, true) }) },
     {
       verb: "release",
-      fields: [client, name, { ...token, hint: "any token" }],
+      fields: [name, { ...token, hint: "any token" }],
       op: (of) => ({ release: of.token ? [named(of), Number(of.token)] : [named(of)] }),
     },
-    { verb: "renew", fields: [client], op: () => "renew" },
+    { verb: "renew", fields: [], op: () => "renew" },
     {
       verb: "write",
-      fields: [client, name, token, value],
+      fields: [name, token, value],
       op: (of) => ({ write: [named(of), Number(of.token || 1), Number(of.value || 1)] }),
     },
-    { verb: "read", fields: [client, name], op: (of) => ({ read: named(of) }) },
-    { verb: "inspect", fields: [client, name], op: (of) => ({ inspect: named(of) }) },
+    { verb: "read", fields: [name], op: (of) => ({ read: named(of) }) },
+    { verb: "inspect", fields: [name], op: (of) => ({ inspect: named(of) }) },
   ];
 }
 
-/**
- * A session that ends before its client, which waits, is heard from again.
- * @param {{ acquire?: (string | Record<string, number>)[] }} op
- * @param {{ options?: ProtocolOptions, clients?: Scenario["clients"] }} scenario
- */
-function caution({ acquire }, { options, clients }) {
-  if (!acquire) return "";
-  const { timeout_ms: wait = Infinity, ttl_ms: lease = Number(options?.machine?.ttl_ms) } =
-    typeof acquire[1] === "object" ? acquire[1] : {};
-  const again = Number(clients?.timeout_ms);
-  if (lease === 0 || lease > again || wait <= lease) return "";
-  return `A waiting client repeats its request every ${again} ms. With a lease of ${lease} ms, its session ends before that, and it loses its place in the queue.`;
+/** @param {NodeSummary} node @param {NodeDetail<any> | null} [detail] */
+function look(node, detail) {
+  return node.role === "storage"
+    ? nodeLook(node, { label: "storage", spoken: "the storage" })
+    : raft.node(node, detail);
 }
 
 /** @param {LocksNode} detail @param {number} [now] @param {ProtocolOptions} [options] @param {Details} [details] @param {Moment} [moment] */
 function explain(detail, now, options = {}, details, moment) {
+  if (detail.view.role === "storage")
+    return detail.status === "crashed"
+      ? [downWords(detail.id, ["its values", "its tokens"])]
+      : [
+          `Node ${detail.id} is the storage. It knows no locks and no leases, only the newest token of each value.`,
+        ];
   const lines = raft.explain(detail, now, options, details, moment);
   const { view, status } = detail;
   const { lock_count: held, locks, sessions } = view.machine;
@@ -136,6 +139,12 @@ function explain(detail, now, options = {}, details, moment) {
 /** @param {LocksNode} detail */
 function facts(detail) {
   const { machine } = detail.view;
+  if (detail.view.role === "storage") {
+    const values = machine.resources
+      .slice(0, 8)
+      .map(({ name, value, token }) => `${name} = ${value}, token ${token}`);
+    return factsOf(detail, "storage", [["Values", values.join("; ") || "none"]]);
+  }
   const rows = raft.facts(detail).filter(([name]) => name !== "Values");
   const shown = machine.locks.slice(0, 8).map(({ name, holders, waiting }) => {
     const who = holders.slice(0, 4).map((holder) => holder.client);

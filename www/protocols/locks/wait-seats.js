@@ -23,7 +23,7 @@ const CARDS = {
 export function seatsOf(scene, { edges, cycle }, area, vertical) {
   const capacity = Math.max(1, Math.floor(vertical ? area.height / 62 : area.width / 112));
   const inCycle = edges.filter((edge) => edge.inCycle).map(({ lock }) => lock);
-  const locks = [...new Set([...inCycle, ...lockNames(scene, capacity)])].slice(0, capacity).sort();
+  const locks = lockNames(scene, capacity, [...inCycle, ...lockNames(scene, capacity)]);
   const shown = edges.filter(({ lock }) => locks.includes(lock));
   const all = [...new Set([...cycle, ...shown.map(({ client }) => client), ...scene.clients])];
   const clients = all.slice(0, 2 * capacity).sort((a, b) => a - b);

@@ -18,6 +18,7 @@ import { findPlace, isFree } from "../../run/picture/places.js";
 import { drawClientCard } from "./client-cards.js";
 import { sceneOf } from "./scene.js";
 import { drawServiceOnTop } from "./service.js";
+import { drawLockControl } from "./verbs.js";
 import { graphOf } from "./wait-graph.js";
 import { seatsOf } from "./wait-seats.js";
 
@@ -55,9 +56,11 @@ function roleOf({ edges, victim }, client) {
 export function drawGraph(drawing, scene, graph, below, cardOf) {
   const area = { ...below, y: below.y + 4, height: below.height - FOOT - 12 };
   const { seats, hidden } = seatsOf(scene, graph, area, drawing.isNarrow && area.width < 2 * area.height);
-  for (const [name, seat] of seats) drawVertex(drawing, scene, graph, name, seat, cardOf);
+  const boxes = new Map(
+    [...seats].map(([name, seat]) => [name, drawVertex(drawing, scene, graph, name, seat, cardOf)]),
+  );
   const drawn = graph.edges.flatMap((edge) => {
-    const curve = curveOf(drawing, graph, edge);
+    const curve = curveOf(boxes, graph, edge);
     return curve ? [{ edge, curve }] : [];
   });
   for (const { edge, curve } of drawn) drawEdge(drawing, edge, curve, graph.cycle.length > 0);
@@ -69,11 +72,11 @@ export function drawGraph(drawing, scene, graph, below, cardOf) {
       drawEdgeLabel(drawing, edge, curve, graph.cycle.length > 0);
 }
 
-/** @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {string} name @param {Box} seat @param {CardOf} cardOf */
+/** Returns the box of the vertex. @param {Drawing} drawing @param {Scene} scene @param {Graph} graph @param {string} name @param {Box} seat @param {CardOf} cardOf */
 function drawVertex(drawing, scene, { cycle }, name, seat, cardOf) {
   if (name.startsWith("client ")) {
     const client = Number(name.slice("client ".length));
-    return void drawClientCard(
+    return drawClientCard(
       drawing,
       scene,
       { client, ...cardOf(client), colour: cycle.includes(client) ? "bad" : undefined },
@@ -93,11 +96,13 @@ function drawVertex(drawing, scene, { cycle }, name, seat, cardOf) {
   );
   drawing.icon(mode ? Lock : LockOpen, { x: title.x - 11, y: y - 9 }, 15, colour);
   drawing.text(mode ?? "free", { x, y: y + 11 }, { ...style, size: 13 });
+  drawLockControl(drawing, scene, name.slice("lock ".length), box);
+  return box;
 }
 
-/** @param {Drawing} drawing @param {Graph} graph @param {Edge} edge @returns {Curve | null} */
-function curveOf(drawing, { edges }, { client, lock, kind }) {
-  const ends = [drawing.parts.get(`client ${client}`), drawing.parts.get(`lock ${lock}`)];
+/** @param {Map<string, Box>} boxes @param {Graph} graph @param {Edge} edge @returns {Curve | null} */
+function curveOf(boxes, { edges }, { client, lock, kind }) {
+  const ends = [boxes.get(`client ${client}`), boxes.get(`lock ${lock}`)];
   const [from, to] = kind === "holds" ? ends.reverse() : ends;
   if (!from || !to) return null;
   const [a, b] = [centreOf(from), centreOf(to)];

@@ -2,19 +2,21 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
-import { circleWords } from "./headline.js";
 import { factsOf } from "./scene.js";
+import { circleWords } from "./words.js";
 import { more } from "../common/parts.js";
 
 const WAITS_MAX = 12;
+/** The tables call every client by its number. */
+const NUMBERED = { you: -1 };
 
 /** @param {import("./scene.js").Scene} scene */
 export function drawWaits(scene) {
   const { waits, deadlock } = scene.table;
   const last = factsOf(scene, "deadlock").at(-1)?.fact;
   const verdict = deadlock
-    ? `Deadlock: ${circleWords(deadlock)}.`
-    : last && `Last victim: client ${last.victim}. ${capital(circleWords(last.cycle))}.`;
+    ? `Deadlock: ${circleWords(NUMBERED, deadlock)}.`
+    : last && `Last victim: client ${last.victim}. ${capital(circleWords(NUMBERED, last.cycle))}.`;
   const items = waits.slice(0, WAITS_MAX).map(({ from, to, lock, holds }) => {
     const why = holds ? "holds" : "is ahead in the queue for";
     return html`<li>Client ${from} waits for client ${to}, which ${why} lock ${lock}</li>`;

@@ -1,0 +1,210 @@
+// The board's locks, one below the other: each with its holder and its queue. Arrows show which holder waits for which lock.
+
+import { ChevronDown, Lock, LockOpen, Pause } from "lucide";
+import { duration } from "../../lib/format.js";
+import { clientTitle } from "../../run/controls/client-card.js";
+import { colourOf, xy } from "../../run/picture/drawing.js";
+import { boxAround, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
+import { drawClientCards, ordinal } from "./client-cards.js";
+import { leaseLeft, lockNames, lockOf } from "./scene.js";
+import { drawLockControl, offeredLocks } from "./verbs.js";
+import { graphOf } from "./wait-graph.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+/** @typedef {ReturnType<typeof graphOf>} Graph */
+/** @typedef {import("../../pkg/types.js").LockView} LockView */
+
+const ROW = { min: 36, max: 104, gap: 20, wideGap: 40 };
+/** The width of a lock's name. */
+const NAME = 74;
+const WAITER_SIZES = [
+  { width: 116, height: 46 },
+  { width: 84, height: 28 },
+  { width: 40, height: 24 },
+];
+
+/**
+ * Draws as many locks as fit, and returns their names.
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ * @param {Box} area
+ * @param {Point} corner where the words end that name a deadlock or count the other locks
+ */
+export function drawLockRows(drawing, scene, area, corner) {
+  const graph = graphOf(scene);
+  const fitting = Math.max(1, Math.floor((area.height + ROW.gap) / (ROW.min + ROW.gap)));
+  const inCycle = graph.edges.filter((edge) => edge.inCycle).map(({ lock }) => lock);
+  const offered = drawing.hasCards ? offeredLocks(scene.moment) : scene.used.length > 0 ? [] : ["a"];
+  const known = [...inCycle, ...lockNames(scene, fitting), ...offered];
+  const names = lockNames(scene, fitting, known);
+  const gap = clamp((area.height - names.length * 64) / names.length, ROW.gap, ROW.wideGap);
+  const height = Math.min(ROW.max, (area.height + gap) / names.length - gap);
+  const top = centreOf(area).y - (names.length * (height + gap) - gap) / 2;
+  names.forEach((name, k) => {
+    const lock = lockOf(scene, name) ?? { name, holders: [], queue: [], waiting: 0 };
+    const row = { ...area, y: top + k * (height + gap), height };
+    const box = { ...row, width: Math.min(row.width - 104, Math.max(236, row.width * 0.58)) };
+    drawLock(drawing, scene, lock, box, graph);
+    drawQueue(
+      drawing,
+      scene,
+      lock,
+      { ...row, x: box.x + box.width + 20, width: row.width - box.width - 20 },
+      graph,
+    );
+  });
+  drawWaits(drawing, graph, names);
+  const hidden = scene.table.locks.filter(({ name }) => !names.includes(name)).length;
+  const verdict = graph.victim === null ? "Deadlock" : "Cycle broken";
+  const style = { size: 15, bold: true, align: /** @type {const} */ ("end") };
+  if (graph.cycle.length > 0)
+    drawing.part("verdict", drawing.text(verdict, corner, { ...style, colour: "bad" }));
+  else if (hidden > 0) drawing.text(`${hidden} more held`, corner, { ...style, size: 13, colour: "soft" });
+  return names;
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Graph} graph */
+function drawLock(drawing, scene, { name, holders }, box, graph) {
+  const isFree = holders.length === 0;
+  drawing.rect(drawing.take(drawing.part(`lock ${name}`, box)), {
+    ...{ fill: "grid", stroke: isFree ? "mark" : "ink" },
+    ...{ width: isFree ? 1.5 : 2, radius: 12 },
+  });
+  const isTall = box.height >= 56;
+  const { x, y } = centreOf({ ...box, width: NAME });
+  const hasMenu = drawLockControl(drawing, scene, name, { ...box, width: isFree ? box.width : NAME });
+  const shift = hasMenu ? 6 : 0;
+  const style = { size: 15, bold: true, align: /** @type {const} */ ("middle"), room: NAME - 6 - 2 * shift };
+  const title = drawing.text([`Lock ${name}`, name], { x: x - shift + 2, y: isTall ? y + 12 : y }, style);
+  if (hasMenu)
+    drawing.icon(ChevronDown, { x: title.x + title.width + 8, y: centreOf(title).y + 1 }, 12, "soft");
+  if (isTall) drawing.icon(isFree ? LockOpen : Lock, { x, y: y - 12 }, 20, isFree ? "soft" : "ink");
+  const inside = grown({ ...box, x: box.x + NAME - 2, width: box.width - NAME + 2 }, -5, isTall ? -7 : -4);
+  const soft = { size: 15, colour: "soft", align: /** @type {const} */ ("middle"), room: inside.width };
+  if (isFree) drawing.text("free", centreOf(inside), soft);
+  else if (holders.length > Math.floor(inside.width / 50))
+    drawing.text(`${holders.length} share it`, centreOf(inside), soft);
+  else
+    columnsOf(inside, holders.length, 4).forEach((place, k) => {
+      const { client } = holders[k];
+      const isStuck = graph.edges.some(
+        (edge) => edge.inCycle && edge.client === client && edge.lock === name,
+      );
+      drawHolder(drawing, scene, holders[k], drawing.part(`holder ${name} ${client}`, place), isStuck);
+      const press = () => ({ show: /** @type {const} */ ("client"), id: client });
+      const label = `${clientTitle(drawing, scene.moment, client)}, holder of lock ${name}`;
+      drawing.control(place, { name: `holder ${name} ${client}`, buttons: [{ label, look: "area", press }] });
+    });
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView["holders"][number]} holder @param {Box} box @param {boolean} isStuck */
+function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck) {
+  const colour = colourOf(token);
+  const isPaused = scene.moment.pausedClients.has(client);
+  const stroke = isStuck ? "bad" : isPaused ? "warn" : colour;
+  drawing.rect(box, { fill: "panel", stroke, width: 2, radius: 9, dash: isPaused ? "6 4" : undefined });
+  const inner = grown(box, box.width < 100 ? -4 : -8, 0);
+  const hasLine = box.height >= 50;
+  const middle = centreOf(box).y;
+  const y = middle - (hasLine ? Math.min(18, box.height * 0.24) : 2);
+  const cell = { x: inner.x + inner.width - 62, y: y - 9, width: 62, height: 18 };
+  const hasCell = inner.width >= 124;
+  const title = clientTitle(drawing, scene.moment, client);
+  const room = hasCell ? inner.width - cell.width - 4 : inner.width;
+  drawing.text([title, `C${client}`], { x: inner.x, y }, { size: 15, bold: true, room });
+  if (hasCell) drawing.cell(cell, `Token ${token}`, { colour, size: 13 });
+  const lease = leaseLeft(scene, client);
+  const bar = {
+    ...inner,
+    y: hasLine ? middle + Math.min(24, box.height / 2 - 9) : box.y + box.height - 7,
+    height: hasLine ? 5 : 3,
+  };
+  drawing.rect(bar, { fill: "grid", radius: 2 });
+  drawing.on("live", () => {
+    if (lease)
+      drawing.rect({ ...bar, width: bar.width * (lease.left / lease.whole) }, { fill: colour, radius: 2 });
+    if (!hasLine) return;
+    const left = lease ? `${duration(lease.left)} left` : "no leader";
+    const kind = count > 1 ? `${count} times` : mode === "shared" ? "Shared" : "Lease";
+    const indent = isPaused ? 15 : 0;
+    const texts = hasCell
+      ? [`${isPaused ? "Paused" : kind}: ${left}`, left]
+      : [`Token ${token}`, String(token)];
+    const style = { size: 13, colour: isPaused ? "warn" : "soft", room: inner.width - indent };
+    drawing.text(texts, { x: inner.x + indent, y: bar.y - 11 }, style);
+    if (isPaused) drawing.icon(Pause, { x: inner.x + 6, y: bar.y - 11 }, 12, "warn");
+  });
+}
+
+/** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Graph} graph */
+function drawQueue(drawing, scene, { name, queue, waiting }, box, { cycle }) {
+  const { y } = centreOf(box);
+  drawing.part(`queue ${name}`, box);
+  if (waiting === 0) return;
+  const cards = queue.map(({ client, mode }, k) => ({
+    client,
+    part: `waiter ${name} ${k + 1}`,
+    colour: cycle.includes(client) ? "bad" : undefined,
+    role: mode === "shared" ? "waits to share" : waiting === 1 ? "waits" : `waits ${ordinal(k + 1)}`,
+  }));
+  drawClientCards(drawing, scene, cards, box, { sizes: WAITER_SIZES, total: waiting });
+  drawing.line({ x: box.x - 2, y }, { x: box.x - 18, y }, { stroke: "soft", width: 2, arrow: true });
+}
+
+/** Draws an arrow from each holder that waits to the lock that it waits for. @param {Drawing} drawing @param {Graph} graph @param {string[]} names from top to bottom */
+function drawWaits(drawing, { edges }, names) {
+  /** The gaps between two locks that have an arrow, with its direction. @type {Set<string>} */
+  const taken = new Set();
+  const waits = edges.filter(({ kind, lock }) => kind !== "holds" && names.includes(lock));
+  for (const { client, lock, kind, inCycle } of waits.sort((a, b) => Number(b.inCycle) - Number(a.inCycle))) {
+    const holds = edges.filter(
+      (edge) => edge.kind === "holds" && edge.client === client && edge.lock !== lock,
+    );
+    const held = holds.find((edge) => edge.inCycle) ?? holds[0];
+    const [from, to] = [
+      drawing.parts.get(`holder ${held?.lock} ${client}`),
+      drawing.parts.get(`lock ${lock}`),
+    ];
+    if (!from || !to) continue;
+    const step = names.indexOf(lock) - names.indexOf(held.lock);
+    const style = {
+      stroke: inCycle ? "bad" : "accent",
+      width: 2.5,
+      dash: kind === "refused" ? "2 4" : undefined,
+    };
+    if (taken.has(`${lock} ${step}`)) continue;
+    taken.add(`${lock} ${step}`);
+    if (Math.abs(step) === 1) drawStraightWait(drawing, from, to, style, kind === "refused" ? "" : lock);
+    else drawWaitAround(drawing, from, to, style, kind === "refused");
+  }
+}
+
+/** An arrow to the next lock. @param {Drawing} drawing @param {Box} from @param {Box} to @param {import("../../run/picture/drawing.js").Style} style @param {string} lock "" if the wait is refused */
+function drawStraightWait(drawing, from, to, style, lock) {
+  const isDown = to.y > from.y;
+  const x = isDown ? from.x + 12 : from.x + from.width - 12;
+  const [start, end] = isDown ? [from.y + from.height, to.y - 1] : [from.y, to.y + to.height + 1];
+  drawing.line({ x, y: start }, { x, y: end }, { ...style, arrow: true });
+  const y = (start + end) / 2 + (isDown ? 3 : -3);
+  drawing.take(boxAround({ x, y }, { width: 10, height: Math.abs(end - start) }));
+  if (!lock) drawing.cross({ x, y: y + (isDown ? -4 : 4) }, 6);
+  const texts = lock ? [`waits for ${lock}`, "waits"] : "refused";
+  const at = { x: isDown ? x - 11 : x + 11, y };
+  drawing.text(texts, at, {
+    size: 13,
+    bold: true,
+    colour: style.stroke,
+    align: isDown ? "end" : "start",
+    room: 76,
+  });
+}
+
+/** An arrow that passes other locks on their left. @param {Drawing} drawing @param {Box} from @param {Box} to @param {import("../../run/picture/drawing.js").Style} style @param {boolean} isRefused */
+function drawWaitAround(drawing, from, to, style, isRefused) {
+  const isDown = to.y > from.y;
+  const x = to.x - (isDown ? 11 : 15);
+  const [start, end] = [centreOf(from).y + (isDown ? 8 : -8), centreOf(to).y + (isDown ? -8 : 8)];
+  drawing.path(`M${xy({ x: to.x, y: start })}L${xy({ x, y: start })}L${xy({ x, y: end })}`, style);
+  drawing.line({ x, y: end }, { x: to.x, y: end }, { ...style, arrow: true });
+  if (isRefused) drawing.cross({ x, y: (start + end) / 2 }, 6);
+}

@@ -1,0 +1,46 @@
+// Free play with the lock manager: one's own cluster, its controls and its story.
+
+import { code } from "./code.js";
+import { clientStops } from "./stops-clients.js";
+import { serviceStops } from "./stops-service.js";
+import { tableStops } from "./stops-table.js";
+import { card, clientVerbs, nodeVerbs } from "./verbs.js";
+import { stuck, waitsFor } from "./waiting.js";
+
+const LEASE_MS = 3000;
+
+/** @type {import("../../run/play/types").Play} */
+export const play = {
+  // Three nodes are the lock service, and the fourth is the storage.
+  cluster: {
+    nodes: 4,
+    seed: 1,
+    options: {
+      design: "separate_storage",
+      keep_alive: true,
+      pre_vote: true,
+      check_quorum: true,
+      machine: { ttl_ms: LEASE_MS },
+    },
+    network: { latency_ms: [4, 8] },
+    clients: { timeout_ms: 1000 },
+    script: [{ at_ms: 60, do: "timeout", node: 0, timer: "election" }],
+    open_ms: 200,
+  },
+  clients: 2,
+  picture: "locks",
+  traffic(_, { turn, client }) {
+    const lock = turn % 4 < 2 ? "a" : "b";
+    return [{ do: "request", client, op: turn % 2 === 0 ? { acquire: [lock] } : { release: [lock] } }];
+  },
+  card: () => card,
+  clientVerbs,
+  nodeVerbs,
+  story: {
+    decisions: [...tableStops, ...clientStops, ...serviceStops],
+    code,
+    stuck,
+    waitsFor,
+    horizon_ms: LEASE_MS + 2000,
+  },
+};

@@ -1,0 +1,74 @@
+// Why a request to the lock manager cannot finish, and what a node waits for.
+
+import { capital, counted, nodesListed } from "../../lib/format.js";
+import { statusWords } from "../common/words.js";
+import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
+import { awaitedLock, isForStorage, reachedService, sceneOf } from "./scene.js";
+import { circleWords, clientsWords, holdersWords, personOf, placeWords, sentences } from "./words.js";
+
+/** @typedef {import("./scene.js").Scene} Scene */
+
+/** Why the service can decide nothing, or "". @param {Moment} moment */
+export function whyServiceStands(moment) {
+  const leaders = leadersOf(moment);
+  if (leaders.some(({ id }) => !lacksQuorum(moment, id))) return "";
+  const reason = whyNoLeader(moment);
+  return reason && leaders.length > 0 ? lacksQuorum(moment, leaders[0].id) : reason;
+}
+
+/** Why a client and the service's leader do not hear each other, or "". @param {Scene} scene @param {number} client */
+export function whyOutOfReach(scene, client) {
+  const { moment } = scene;
+  const reached = reachedService(scene, client);
+  const { does } = personOf(moment, client);
+  if (reached.length === 0) return `${does("reach")} no running node of the lock service.`;
+  const leader = leadersOf(moment).find(({ id }) => !lacksQuorum(moment, id));
+  return leader && !reached.includes(leader.id)
+    ? `${does("reach")} only ${nodesListed(reached)} of the lock service, and node ${leader.id} leads it.`
+    : "";
+}
+
+/** Why a client in a queue does not get its lock, or "". @param {Scene} scene @param {number} client */
+function whyQueued(scene, client) {
+  const { moment, table } = scene;
+  const lock = awaitedLock(scene, client);
+  if (!lock?.holders.length) return "";
+  if (table.deadlock?.includes(client))
+    return `${capital(circleWords(moment, table.deadlock))}. Nothing breaks this deadlock.`;
+  return `${holdersWords(moment, lock)} lock ${lock.name}. ${placeWords(moment, lock, client)}`;
+}
+
+/** @param {import("../../run/story/types").OpenRequest} request @param {Moment} moment */
+export function stuck({ client, op }, moment) {
+  const scene = sceneOf(moment);
+  const { storage } = scene;
+  if (!storage || !isForStorage(op))
+    return whyServiceStands(moment) || whyOutOfReach(scene, client) || whyQueued(scene, client);
+  if (storage.status !== "up") return `The storage ${statusWords(storage)}, so it does not answer.`;
+  const isCut = moment.clientCuts.get(client)?.includes(storage.id);
+  return isCut ? `${personOf(moment, client).does("are")} cut off from the storage.` : "";
+}
+
+/** @param {NodeSummary} node @param {Moment} moment */
+export function waitsFor({ id, role, glance }, moment) {
+  if (role === "storage") return "It waits for writes and reads. It never talks to the lock service.";
+  const lacking = role === "learner" ? "" : lacksQuorum(moment, id);
+  if (role === "candidate" || role === "pre-candidate")
+    return sentences(
+      `It waits for ${counted(Math.max(1, glance.needed - glance.votes), "more vote")}.`,
+      lacking,
+    );
+  if (role !== "leader")
+    return glance.leader < 0
+      ? sentences("It waits to hear from a leader.", lacking)
+      : `It waits for log entries from node ${glance.leader}, and sends clients there.`;
+  if (lacking) return `It can grant and end nothing without a majority. ${lacking}`;
+  const live = sceneOf(moment).table.sessions.filter(({ holds, waits_for }) => holds.length > 0 || waits_for);
+  const ids = live.map(({ client }) => client);
+  return sentences(
+    glance.commit < glance.last
+      ? "It waits for a majority to store its newest entry."
+      : "It waits for requests.",
+    ids.length > 0 && `It expects ${clientsWords(moment, ids)} to renew in time, or it ends the lease.`,
+  );
+}
