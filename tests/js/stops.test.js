@@ -36,6 +36,7 @@ test("a write is followed from the action to the response, and then the cluster 
   const { now } = run.player;
   run.next();
   assert.equal(Math.round(run.player.now - now), 1000);
+  assert.match(run.story().watch, /Nothing has been decided for 1\.0 s\.$/);
 });
 
 test("Back goes through the stops of Next, and finding them records no future", async () => {
@@ -84,13 +85,6 @@ for (const [what, fault, words] of [
     () => ({ do: "cut_client", client: 0, nodes: [0, 1, 2] }),
     /^You reach no node\./,
   ],
-  ["a crashed target", (node) => ({ do: "crash", node }), /^Node \d has crashed, so it does not answer\./],
-  ["a paused target", (node) => ({ do: "pause", node }), /^Node \d is paused, so it does not answer\./],
-  [
-    "a target that is cut off",
-    (node) => ({ do: "cut_client", client: 0, nodes: [node] }),
-    /^You are cut off from/,
-  ],
   ["a leader without a majority", (node) => ({ do: "isolate", node }), /reaches 1 of 3 nodes\. It needs 2\./],
 ])
   test(`a request says why it cannot finish: ${what}`, async () => {
@@ -101,6 +95,22 @@ for (const [what, fault, words] of [
     run.director.free.follow(0);
     assert.equal(run.stop.headline, "Your request to write x = 42 cannot finish yet");
     assert.match(run.stop.why, words);
+    // Another action does not make the same reason news again.
+    run.act({ do: "skew", node: leader, ahead_ms: 1 });
+    assert.ok(run.stops().every(({ kind, why }) => kind !== "stuck" || !words.test(why)));
+  });
+
+for (const [fault, words] of [
+  [(node) => ({ do: "crash", node }), /^Node \d has crashed, so it does not answer\./],
+  [(node) => ({ do: "pause", node }), /^Node \d is paused, so it does not answer\./],
+  [(node) => ({ do: "cut_client", client: 0, nodes: [node] }), /^You are cut off from node \d\./],
+])
+  test(`a request says at once that its node will not answer: ${fault(0).do}`, async () => {
+    const run = await freePlay("raft");
+    const follower = (leaderOf(run) + 1) % 3;
+    run.act(fault(follower));
+    assert.match(run.act(write(run, 42, follower)).watch, words);
+    assert.match(stuckWords(run.view, momentIn(run), 0), words);
   });
 
 test("a held request says so, and so does the node that waits for it", async () => {

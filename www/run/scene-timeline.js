@@ -1,7 +1,7 @@
 // Shows a scene's run as a space-time diagram.
 
 import { Store } from "../lib/store.js";
-import { Spacetime } from "./stage/spacetime.js";
+import { RunDiagram } from "./stage/spacetime-run.js";
 
 export class SceneTimeline {
   /** @param {import("./scene.js").Scene} scene */
@@ -12,7 +12,7 @@ export class SceneTimeline {
     const state = new Store({ marked: -1, message: -1, cursor: -1, follows: true, quiet: false }, () =>
       scene.redraw(),
     );
-    this.diagram = new Spacetime(host, state, {
+    this.diagram = new RunDiagram(host, state, {
       go: (id) => scene.player?.seekEvent(id),
       seek: (ms) => {
         scene.player?.pause();
@@ -23,16 +23,7 @@ export class SceneTimeline {
   }
 
   draw() {
-    const { player, view } = this.scene;
-    if (!player || !view) return;
-    const { nodes, clients } = player.frameReader;
-    this.diagram.draw({
-      // A getter, because the player frees a simulation when it replaces it.
-      get sim() {
-        return player.simulation;
-      },
-      ...{ nodes, clients, histories: player.histories, kinds: player.info.kinds, playing: player.playing },
-      look: (kind) => view.message(kind),
-    });
+    const { director } = this.scene;
+    if (director) this.diagram.drawRun(director);
   }
 }

@@ -310,7 +310,7 @@ export class Scene {
 
   /**
    * Opens a menu, and pauses playback until it closes.
-   * @param {{ x: number, y: number, title: string, text: string }} note
+   * @param {Parameters<typeof showMenu>[0]} note
    * @param {import("../lib/menu.js").MenuItem[]} [items]
    */
   openNote(note, items = []) {

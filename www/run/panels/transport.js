@@ -5,10 +5,9 @@ import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { firstWhere } from "../../lib/search.js";
 
-/** The timeline names at most this many steps at a time. */
-const NAMES_MAX = 7;
-/** Of a free run's stops, it shows this many at a time. */
-const STOPS_MAX = 13;
+/** How many steps the timeline shows at a time, and how many of them it names. A free run's stops have longer names. */
+const STEPS = { shown: Infinity, named: 7 };
+const STOPS = { shown: 9, named: 5 };
 
 /** @typedef {Pick<Director, "reached" | "index" | "isGuided" | "isRecap"> & { steps: { name: string, mark?: Mark }[] }} Stepper */
 /** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean }} Move */
@@ -58,7 +57,7 @@ export function stepCount({ steps, reached, isRecap }) {
  * @param {(index: number) => void} goTo
  */
 export function drawSteps(director, goTo) {
-  return director.isGuided ? drawSlider(director, goTo, Infinity) : nothing;
+  return director.isGuided ? drawSlider(director, goTo, STEPS) : nothing;
 }
 
 /** The stops that a free run has shown so far, as the same slider. @param {Director} director */
@@ -74,15 +73,15 @@ export function drawStops({ free, player, hasStops }) {
       ? html`<p class="steps-to-come">Each action and each decision becomes a stop here.</p>`
       : nothing;
   const stepper = { steps, reached: reached - first, index: index - first, isGuided: false, isRecap: false };
-  return drawSlider(stepper, (k) => free.goTo(first + Math.min(k, steps.length - 1)), STOPS_MAX);
+  return drawSlider(stepper, (k) => free.goTo(first + Math.min(k, steps.length - 1)), STOPS);
 }
 
-/** @param {Stepper} stepper @param {(index: number) => void} goTo @param {number} shownMax how many steps it shows at a time */
-function drawSlider(stepper, goTo, shownMax) {
+/** @param {Stepper} stepper @param {(index: number) => void} goTo @param {typeof STEPS} room */
+function drawSlider(stepper, goTo, { shown, named }) {
   const { steps, reached, index } = stepper;
   const at = Math.max(0, Math.min(reached, steps.length - 1));
-  const firstNamed = Math.max(0, Math.min(at - 2, steps.length - NAMES_MAX));
-  const first = Math.max(0, Math.min(firstNamed - (shownMax - NAMES_MAX) / 2, steps.length - shownMax));
+  const firstNamed = Math.max(0, Math.min(at - 2, steps.length - named));
+  const first = Math.max(0, Math.min(firstNamed - (shown - named) / 2, steps.length - shown));
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const to = {
       ArrowRight: at + 1,
@@ -107,9 +106,9 @@ function drawSlider(stepper, goTo, shownMax) {
       aria-valuetext=${`${stepCount(stepper)}: ${steps[at].name}`}
       @keydown=${onKey}
     >
-      ${steps.slice(first, first + shownMax).map(({ name, mark }, offset) => {
+      ${steps.slice(first, first + shown).map(({ name, mark }, offset) => {
         const k = first + offset;
-        const isNamed = k >= firstNamed && k < firstNamed + NAMES_MAX;
+        const isNamed = k >= firstNamed && k < firstNamed + named;
         const kind = [
           k <= reached && "passed",
           k === index && "current",

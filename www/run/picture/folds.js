@@ -33,10 +33,17 @@ export class Folds {
     this.simulation = simulation;
   }
 
-  /** Takes over the facts of another run that begins with the same events. @param {Folds} other @param {number} shared how many */
+  /** Takes over the events and folds of another run that begins with the same events. @param {Folds} other @param {number} shared how many */
   inherit(other, shared) {
     this.fetchedTo = Math.min(shared, other.fetchedTo);
     this.facts = other.facts.slice(0, countBefore(other.facts, this.fetchedTo));
+    for (const [reader, { from, events }] of other.windows)
+      if (from < shared) this.windows.set(reader, { from, events: events.slice(0, shared - from) });
+    // A fold stays valid unless it has taken an event that was replaced.
+    for (const [reader, fold] of other.folds) {
+      const events = reader.lookBack === undefined ? this.facts : this.windows.get(reader)?.events;
+      if (shared > 0 && events && fold.count <= events.length) this.folds.set(reader, fold);
+    }
   }
 
   /** Returns the events before a position, without traffic. @param {number} position */

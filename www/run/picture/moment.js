@@ -13,7 +13,7 @@ const RECENT = 160;
 
 /** The cached values of one player. */
 class Cache {
-  /** @param {Source} player @param {Cache} [old] the cache from before its recorded events were replaced */
+  /** @param {Source} player @param {{ histories: number, folds: Folds }} [old] the cache from before its recorded events were replaced */
   constructor(player, old) {
     this.histories = player.histories;
     /** Identifies the moment that `details` and `messages` belong to. */

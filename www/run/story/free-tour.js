@@ -15,8 +15,8 @@ const FAR_MS = 25_000;
 const PASSING_MS = 1000;
 /** The messages that follow the last stop get this long to arrive. */
 const SETTLE_MS = 150;
-/** How many events a search for the next stop reads: for Next, for a decision on rest, and in one frame of playback. */
-const EVENTS = { press: 20_000, rest: 3000, frame: 300 };
+/** How many events a search for the next stop reads: for Next, in a run that may be at rest, and in one frame of playback. */
+const EVENTS = { press: 20_000, rest: 4000, frame: 300 };
 /** How long Next glides, and how long playback waits at the user's own action, in real milliseconds. */
 const GLIDE_MS = 450;
 const ACTION_MS = 1200;
@@ -102,7 +102,7 @@ export class FreeTour extends Tour {
   get isResting() {
     const { now } = this.player;
     if (!this.canRest || now < this.settles - SAME_MS) return false;
-    return this.finder.next(now + this.horizon_ms, EVENTS.rest) === null;
+    return this.finder.next(now + this.horizon_ms, this.player.position + EVENTS.rest) === null;
   }
 
   /** Whether playback is too fast for stops. */
@@ -117,10 +117,12 @@ export class FreeTour extends Tour {
     const { now } = player;
     const isSettling = this.canRest && now < settles - SAME_MS;
     const until = Math.min(end, end < Infinity ? end : now + (isSettling ? this.horizon_ms : FAR_MS));
-    const stop = finder.next(until, EVENTS.press);
+    const stop = finder.next(until, player.position + (end < Infinity ? EVENTS.press : EVENTS.rest));
     if (stop) return { now: stop.place.now, stop };
     if (isSettling) return { now: settles };
-    return { now: end === Infinity ? now + PASSING_MS : stop === null ? end : finder.reached_ms };
+    return {
+      now: Math.min(end < Infinity ? end : now + PASSING_MS, stop === null ? Infinity : finder.reached_ms),
+    };
   }
 
   /** Pauses at a stop of the list. @param {number} index */
@@ -237,7 +239,7 @@ export class FreeTour extends Tour {
   playOnwards(realNow) {
     const { player, finder, settles } = this;
     const since = this.latest?.place.now ?? 0;
-    const next = finder.next(Math.min(this.end, player.now + this.horizon_ms), EVENTS.frame);
+    const next = finder.next(Math.min(this.end, player.now + this.horizon_ms), finder.to + EVENTS.frame);
     if (next) {
       const gap = next.place.now - since;
       const slow = Math.max(player.speed / SLOWING, gap / Number(this.style.stretch_ms));

@@ -1,9 +1,11 @@
 // Chooses the words of a moment that is no named step: those of a stop, or else the view's words for how things stand.
 
+import { duration } from "../../lib/format.js";
 import { partsAtFault } from "../broken.js";
 import { headlineOf } from "../page/data.js";
 import { momentOf, recentEvents } from "../picture/moment.js";
 import { followedRequests } from "./requests.js";
+import { focusOf } from "./teller.js";
 import { whyStuck } from "./waiting.js";
 
 /** @typedef {Omit<Headline, "mark"> & { broken?: boolean }} Words `broken`: whether they describe a violation */
@@ -12,6 +14,8 @@ import { whyStuck } from "./waiting.js";
 const LEAD_IN = { min_ms: 10, max_ms: 500 };
 /** Playback keeps a stop's headline at most this long, in virtual milliseconds. */
 const KEPT_MS = 100;
+/** From this long on, the sentence says how long a run has rested, in virtual milliseconds. */
+const QUIET_MS = 900;
 
 /** Where a scenario opens, in virtual milliseconds. @param {Scenario} scenario */
 export const openingOf = (scenario) => scenario.open_ms ?? 0;
@@ -37,7 +41,7 @@ export class Narrator {
   tell(hasStops = true) {
     const { player, tour } = this;
     const latest = hasStops ? tour.latest : undefined;
-    const focus = { ...(player.isOwn && this.view.play?.focus), ...latest?.mark.focus };
+    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus };
     const isAtStop = latest && tour.isAtStop;
     if (!latest || !(isAtStop || this.keeps(latest)))
       return this.withLeadIn(this.standing(focus, hasStops), latest);
@@ -87,8 +91,10 @@ export class Narrator {
     );
     const reason = stuck.find(Boolean);
     if (reason) return `${stuck.length > 1 ? "Requests still wait." : "The request still waits."} ${reason}`;
-    if (!latest || !player.touched) return watch;
-    return `${watch} ${latest.outdatedAt < Infinity ? "This repeats until you change something." : "The cluster is at rest."}`.trim();
+    if (latest && latest.outdatedAt < Infinity) return `${watch} This repeats until you change something.`;
+    const quiet_ms = player.now - Math.max(openingOf(player.scenario), this.tour.settles);
+    if (quiet_ms >= QUIET_MS) return `${watch} Nothing has been decided for ${duration(quiet_ms)}.`;
+    return latest && player.touched ? `${watch} The cluster is at rest.` : watch;
   }
 
   /** Shows the scenario's own sentence from its opening until something happens. @param {Story} story @param {import("./types").FreeStop} [latest] @returns {Story} */

@@ -71,6 +71,13 @@ export function followedRequests(view, moment, isOwn, events = []) {
 export const sentBy = ({ flights, now }, client) =>
   flights.filter(({ from, sent }) => from === -client - 1 && sent === now);
 
+/** Whether a client has sent a message to several nodes at once. Such messages have consecutive ids. @param {Moment} moment @param {MessageDetail} message */
+export const isOneOfSeveral = (moment, { id, from, sent_by }) =>
+  [id - 1, id + 1].some((other) => {
+    const beside = other >= 0 ? moment.message(other) : undefined;
+    return beside?.sent_by === sent_by && from.client !== undefined && beside.from.client === from.client;
+  });
+
 /** "node 0", "all nodes". @param {Moment} moment @param {OpenRequest} request that has just been sent */
 export function targetWords(moment, { client, node }) {
   const nodes = [...new Set(sentBy(moment, client).map(({ to }) => to))];
@@ -90,7 +97,7 @@ export function tellRequest(view, moment, event, requests) {
   const message = event.kind === "lose" && event.message !== null ? moment.message(event.message) : null;
   const id = message?.request ?? event.request;
   const request = requests.find(({ client, serial }) => client === id?.client && serial === id.serial);
-  if (!request) return undefined;
+  if (!request || (message && isOneOfSeveral(moment, message))) return undefined;
   const { client } = request;
   const does = clientDoes.bind(null, moment, client);
   const what = requestWords(view, moment, request);
@@ -143,10 +150,8 @@ export function tellRequest(view, moment, event, requests) {
 }
 
 /** A result in the words of the client's card. @param {View} view @param {Moment} moment @param {TraceEvent} answer @param {OpenRequest} request */
-function resultOf(view, moment, { id, data, response = "", notes }, request) {
+function resultOf(view, moment, { id, data, response = "" }, request) {
   const ended = { id: request, began: request.event, event: id, op: request.op, result: data?.result };
-  const result = view.play
-    ?.card?.(moment.options)
-    ?.result?.({ ...ended, status: "answered", response, notes });
+  const result = view.play?.card?.(moment.options)?.result?.({ ...ended, status: "answered", response });
   return longest(result?.text ?? response);
 }

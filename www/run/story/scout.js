@@ -34,8 +34,10 @@ export class Scout {
   get scenario() {
     return this.player.scenario;
   }
+  /** Before the user acts, the number that they would get may belong to a client of the script later. */
   get you() {
-    return this.player.you;
+    const { isOwn, touched, you } = this.player;
+    return isOwn || touched ? you : -1;
   }
   get position() {
     return this.simulation.position;

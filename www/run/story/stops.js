@@ -10,7 +10,7 @@ import { Teller, partsOf, tellViolation } from "./teller.js";
 
 /** How many stops with the same key are told after an action. */
 const TOLD_MAX = 2;
-/** A request is examined whenever this much time has passed without a stop, in virtual milliseconds. */
+/** A request is examined after this long without a stop, and again whenever that time has doubled, in virtual milliseconds. */
 const STUCK_MS = 100;
 /** After a jump to a distant moment, the list begins this many events before it. */
 const LOOK_BACK = 2000;
@@ -98,14 +98,13 @@ export class Stops {
 
   /**
    * Looks for the first stop after the player's moment. Returns null if there is none up to a time, and undefined if
-   * it has read `events` events without an answer.
+   * it has reached a position without an answer.
    * @param {number} until_ms
-   * @param {number} events
+   * @param {number} last that position
    */
-  next(until_ms, events) {
+  next(until_ms, last) {
     this.cover();
     const index = this.countUpTo(this.player.position);
-    const last = this.to + events;
     while (!this.list[index] && this.reached_ms <= until_ms && this.to < last && this.advance());
     const stop = this.list.at(index);
     if (stop) return stop.place.now <= until_ms ? stop : null;
@@ -120,11 +119,12 @@ export class Stops {
     if (this.isExhausted) return false;
     const [previous, before_ms] = [this.list.at(-1), this.reached_ms];
     [this.to, this.reached_ms] = [scout.position, scout.now];
-    const teller = new Teller(scout, this.view, events, previous);
+    const teller = new Teller(scout, this.view, events, this.list);
     const found = teller.tell();
     if (found && this.isNews(found)) return this.add(found, events[0].id);
     if (previous && found?.kind === "decision") previous.outdatedAt = Math.min(previous.outdatedAt, this.to);
-    const periods = (/** @type {number} */ ms) => Math.floor((ms - (previous?.place.now ?? 0)) / STUCK_MS);
+    const periods = (/** @type {number} */ ms) =>
+      Math.floor(Math.log2(Math.max(0.5, (ms - (previous?.place.now ?? 0)) / STUCK_MS)));
     if (periods(this.reached_ms) === periods(before_ms) || !this.hasRequests()) return true;
     const stuck = teller.stuck().find((each) => this.isNews(each));
     return stuck ? this.add(stuck, this.to) : true;
@@ -133,21 +133,18 @@ export class Stops {
   /** Whether a client waits that does not act on its own. */
   hasRequests() {
     return Boolean(
-      this.scout?.simulation.clients().some(({ waiting, is_automatic }) => waiting && !is_automatic),
+      this.scout?.simulation
+        .clients()
+        .some(({ waiting, is_automatic }) => waiting && !waiting.is_keep_alive && !is_automatic),
     );
   }
 
   /** Whether a stop has been told too seldom since the last action to count as a repetition. @param {Found} found */
-  isNews({ kind, repeats, request, event }) {
+  isNews({ kind, repeats }) {
     if (kind === "action" || kind === "violation") return true;
-    const isAttempt = kind === "request" && ["retry", "lose"].includes(event.kind);
     let left = kind === "stuck" ? 1 : TOLD_MAX;
-    for (let k = this.list.length - 1; k >= 0 && this.list[k].kind !== "action"; k--) {
-      const told = this.list[k];
-      if (told.repeats === repeats && --left === 0) return false;
-      // Further attempts add nothing to the reason why a request is stuck.
-      if (isAttempt && told.kind === "stuck" && told.request?.client === request?.client) return false;
-    }
+    for (let k = this.list.length - 1; k >= 0 && this.list[k].kind !== "action"; k--)
+      if (this.list[k].repeats === repeats && --left === 0) return false;
     return true;
   }
 

@@ -16,10 +16,14 @@ import {
   whose,
 } from "./requests.js";
 import { isEvent } from "./selector.js";
-import { whyStuck, whyUnheard } from "./waiting.js";
+import { whyStuck, whyTargetFails, whyUnheard } from "./waiting.js";
 
+/** @import { RequestId } from "../../types.js" */
 /** @import { FreeStop, OpenRequest, StepContext, Telling } from "./types" */
-/** @typedef {Telling & Pick<FreeStop, "kind" | "event">} Found */
+/** @typedef {Telling & Pick<FreeStop, "kind" | "event" | "reason">} Found */
+
+/** @param {RequestId} a @param {RequestId} [b] */
+const isSameRequest = (a, b) => a.client === b?.client && a.serial === b.serial;
 
 /** What an action does, where the picture does not show it. @type {Record<string, string>} */
 const EFFECTS = {
@@ -36,6 +40,9 @@ export const partsOf = ({ node, client }) => [
   ...(node === null ? [] : [`node ${node}`]),
   ...(client === null ? [] : [`client ${client}`]),
 ];
+
+/** The focus of free play. It holds in the user's own cluster, and in any run that they have changed. @param {Player} player @param {View} view */
+export const focusOf = ({ isOwn, touched }, view) => (isOwn || touched ? view.play?.focus : undefined);
 
 /** The stop of a violation. @param {Violation} violation @param {Mark} [mark] @returns {Telling} */
 export const tellViolation = (violation, mark) => ({
@@ -58,22 +65,26 @@ export class Teller {
    * @param {import("./scout.js").Scout} scout it stands just after the step
    * @param {View} view
    * @param {TraceEvent[]} events
-   * @param {FreeStop | undefined} previous
+   * @param {FreeStop[]} stops those before the step
    */
-  constructor(scout, view, events, previous) {
+  constructor(scout, view, events, stops) {
     this.scout = scout;
     this.view = view;
     this.events = events;
-    this.previous = previous;
+    this.stops = stops;
+    this.previous = stops.at(-1);
     const actions = events.filter(({ kind }) => kind === "action");
     /** The action that names the step. A gesture may connect a client first. */
     this.action = actions.find((event) => !actionOf(event).is_new) ?? actions.at(0);
-    this.origin = this.action ? scout.player.originOf(this.action) : null;
+    // Of a run that has come from elsewhere, the player knows only the user's last action.
+    const { acted } = scout.player;
+    const isLast = acted && this.action && this.action.id >= acted.before && this.action.id < acted.position;
+    this.origin = isLast ? "user" : this.action ? scout.player.originOf(this.action) : null;
   }
 
   get moment() {
     const { scout, view } = this;
-    return (this.#moment ??= scout.moment({ focus: scout.player.isOwn ? view.play?.focus : undefined }));
+    return (this.#moment ??= scout.moment({ focus: focusOf(scout.player, view) }));
   }
 
   get requests() {
@@ -125,7 +136,8 @@ export class Teller {
         const told = tell(event, this.moment, context);
         if (!told) continue;
         const repeats = [index, event.node, event.client, told.request?.client, told.request?.serial].join();
-        return { repeats, ...told, kind: "decision", event };
+        const reason = told.isStuck ? this.reasonOf(told.request) : undefined;
+        return { repeats, ...told, reason, kind: "decision", event };
       }
     return undefined;
   }
@@ -151,15 +163,20 @@ export class Teller {
       const words = isByUser && !isOthers ? userActionWords(action, names) : scriptActionWords(event, names);
       const way = `${capital(whose(moment, request.client))} request is on its way to ${targetWords(moment, request)}.`;
       const mark = { outline: [`client ${request.client}`] };
-      return { ...words, why: whyUnheard(moment, request) || way, mark, request, kind: "action", event };
+      const unheard = whyUnheard(moment, request);
+      const reason = unheard ? undefined : whyTargetFails(moment, request);
+      return { ...words, why: unheard || reason || way, reason, mark, request, kind: "action", event };
     }
     const words = isByUser ? userActionWords(action, names) : scriptActionWords(event, names);
     const standing = this.standing();
     const effect = action.no_effect ? "That changes nothing." : EFFECTS[action.do];
+    // The view's headline may only name the action again.
+    const isSaid = [words.headline, event.text].includes(standing.headline);
     const state = `${standing.headline}. ${standing.watch}`.trim();
-    const why =
-      effect && (standing.calm || standing.headline === words.headline)
-        ? `${effect} ${standing.calm ? `${standing.headline}.` : standing.watch}`
+    const why = isSaid
+      ? standing.watch || state
+      : effect && standing.calm
+        ? `${effect} ${standing.headline}.`
         : state;
     const outline =
       "client" in action && action.client != null ? [`client ${action.client}`] : partsOf(event);
@@ -179,11 +196,17 @@ export class Teller {
     for (const event of this.events) {
       const isLoss = event.kind === "lose" && ["Request", "Reply"].includes(event.name);
       if (!isLoss && event.kind !== "retry" && !ENDS.includes(event.kind)) continue;
+      if (event.rules?.includes("keep_alive")) continue;
       if (event.client !== null && event.client < (this.scout.scenario.clients?.count ?? 0)) continue;
       const told = tellRequest(this.view, this.moment, event, this.requests);
       if (!told?.request) continue;
       const repeats = `${event.kind} ${told.request.client} ${told.request.serial}`;
-      return { ...told, repeats, kind: "request", event };
+      const isRepeated =
+        !ENDS.includes(event.kind) && !(isLoss && this.requests.some((open) => open.event === event.cause));
+      const reason = isRepeated ? this.reasonOf(told.request) : "";
+      const isExplained = reason && this.lastReason(told.request);
+      // Further attempts add nothing to the reason why a request is stuck.
+      if (!isExplained) return { ...told, repeats, kind: "request", event };
     }
     return undefined;
   }
@@ -205,16 +228,32 @@ export class Teller {
     };
   }
 
-  /** A stop for each request that cannot finish. @returns {Found[]} */
+  /** Why a request cannot finish now, or "". @param {RequestId} [id] */
+  reasonOf(id) {
+    const request = this.requests.find((each) => isSameRequest(each, id));
+    return request ? whyStuck(this.view, this.moment, request) : "";
+  }
+
+  /** The last reason that a stop has given for a request. @param {RequestId} id */
+  lastReason(id) {
+    const { event = 0 } = this.requests.find((each) => isSameRequest(each, id)) ?? {};
+    const { stops } = this;
+    for (let k = stops.length - 1; k >= 0 && stops[k].place.position > event; k--)
+      if (stops[k].reason && isSameRequest(id, stops[k].request)) return stops[k].reason;
+    return "";
+  }
+
+  /** A stop for each request that cannot finish for a new reason. @returns {Found[]} */
   stuck() {
     const { view, moment } = this;
     return this.requests.flatMap((request) => {
       const why = moment.clientStates()[request.client]?.waiting && whyStuck(view, moment, request);
-      if (!why) return [];
+      if (!why || why === this.lastReason(request)) return [];
       return {
         name: "Request is stuck",
         headline: `${capital(requestWords(view, moment, request))} cannot finish yet`,
         why,
+        reason: why,
         mark: { outline: [`client ${request.client}`] },
         request,
         repeats: `stuck ${request.client} ${request.serial} ${why}`,

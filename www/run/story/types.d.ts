@@ -70,6 +70,8 @@ export interface Telling {
    * decision, the node and the request.
    */
   repeats?: string;
+  /** Whether the words already say why `request` waits. No further stop then gives the same reason. */
+  isStuck?: boolean;
   /** Whether the words describe a violation. */
   broken?: boolean;
   /** Texts that both the words and the picture must contain, such as "x = 42". Tests check them. */
@@ -86,6 +88,8 @@ export interface FreeStop extends Telling {
   event: TraceEvent;
   /** The first event of its step. The events from there to `place` light the pseudocode. */
   from: number;
+  /** Why its request cannot finish, if the stop says so. */
+  reason?: string;
   /** The position at which a decision that is passed over outdates the headline. */
   outdatedAt: number;
 }

@@ -2,7 +2,7 @@
 
 import { capital, counted } from "../../lib/format.js";
 import { FLAG } from "../stage/frame.js";
-import { clientDoes, followedRequests, who, whose } from "./requests.js";
+import { clientDoes, followedRequests, isOneOfSeveral, who, whose } from "./requests.js";
 
 /** @import { OpenRequest } from "./types" */
 
@@ -29,12 +29,13 @@ export function whyStuck(view, moment, request) {
   return (
     whyUnheard(moment, request) ||
     view.play?.story?.stuck?.(request, moment) ||
+    whyTargetFails(moment, request) ||
     (held.length > 0 ? "Messages are held on their way. Click one to deliver it." : "")
   );
 }
 
 /** Why a client and the nodes do not hear each other, or "". @param {Moment} moment @param {OpenRequest} request */
-export function whyUnheard(moment, { client, node }) {
+export function whyUnheard(moment, { client }) {
   const { nodes, pausedClients, clientCuts } = moment;
   const does = clientDoes.bind(null, moment, client);
   if (pausedClients.has(client))
@@ -49,15 +50,32 @@ export function whyUnheard(moment, { client, node }) {
     return `A response to ${who(moment, client)} is held. Click it to deliver it.`;
   if (held.some(({ from }) => from === -client - 1))
     return `${capital(whose(moment, client))} request is held. Click it to deliver it.`;
-  // A client that asks several nodes at once does not depend on one of them.
-  const asked = new Set(moment.flights.filter(({ from }) => from === -client - 1).map(({ to }) => to));
-  const target = node === null || asked.size > 1 ? undefined : nodes[node];
+  return "";
+}
+
+/** Why the node that a client has asked does not answer, or "". @param {Moment} moment @param {OpenRequest} request */
+export function whyTargetFails(moment, { client, node }) {
+  const { nodes, clientCuts } = moment;
+  const does = clientDoes.bind(null, moment, client);
+  const cut = clientCuts.get(client) ?? [];
+  const target = node === null ? undefined : nodes[node];
+  if (target?.status === "up" && !cut.includes(target.id)) return "";
   const isAnswered = moment.flights.some(({ to, flags }) => to === -client - 1 && !(flags & FLAG.lost));
-  if (!target || (isAnswered && !cut.includes(target.id))) return "";
+  if (!target || (isAnswered && !cut.includes(target.id)) || asksSeveral(moment, client)) return "";
   const retry = `${does("ask")} again after a timeout.`;
   if (target.status !== "up")
     return `Node ${target.id} ${statusWords(target)}, so it does not answer. ${retry}`;
-  return cut.includes(target.id) ? `${does("are", "is")} cut off from node ${target.id}. ${retry}` : "";
+  return `${does("are", "is")} cut off from node ${target.id}. ${retry}`;
+}
+
+/** Whether a client's last attempt went to several nodes, so that it depends on none of them. @param {Moment} moment @param {number} client */
+function asksSeveral(moment, client) {
+  const ended = moment.recent().flatMap(({ name, message }) => (name === "Request" ? (message ?? []) : []));
+  const flying = moment.flights.filter(({ from }) => from < 0).map(({ id }) => id);
+  const last = [...ended, ...flying]
+    .sort((a, b) => a - b)
+    .findLast((id) => moment.message(id).from.client === client);
+  return last !== undefined && isOneOfSeveral(moment, moment.message(last));
 }
 
 /** A node's answer to "What are you waiting for?". @param {View} view @param {Moment} moment @param {number} id */
