@@ -64,12 +64,13 @@ test("one click writes a fresh value at the chosen node, and the card shows the 
   assert.match(pressed("Write").refuse, /^You are paused/);
 });
 
-test("a protocol without a card of its own asks through its kinds of requests, one at a time", async () => {
+test("a protocol without a card of its own asks through its kinds of requests; a busy client says so", async () => {
   const { player, desk, pressed } = await open({ protocol: "commit", clients: { count: 1 } });
   desk.type(`client ${player.you}`, "book", "3");
   assert.deepEqual(pressed("Send"), { do: "request", client: 1, node: undefined, op: { book: 3 } });
-  player.act(pressed("Send"));
-  assert.match(pressed("Send").refuse, /still waiting/);
+  desk.open(0);
+  while (!player.clients[0].waiting) player.step();
+  assert.match(pressed("Send", 0).refuse, /^Client 0 is still waiting/);
 });
 
 test("with any number of clients, each can be reached, and the cards cover nothing", async () => {

@@ -54,3 +54,71 @@ test("the keyboard adds a client, and asks through the dialog in its menu", asyn
   await expect(dialog).toBeHidden();
   expect(await requests(page)).toMatchObject([{ client: 1, op: { delete: "y" } }]);
 });
+
+/** Replaces the picture by a text field. `window.replica` has its letters, so that a test can edit them as another user. */
+async function openTextField(page) {
+  await openOwn(page, "raft");
+  await page.evaluate(() => {
+    const run = window.synod.page;
+    let count = 0;
+    const letters = [];
+    const edit = ({ at, remove = 0, insert }) => {
+      letters.splice(at, remove, ...[...insert].map((text) => ({ text, id: String(count++), colour: "t1" })));
+      run.redraw();
+      return [];
+    };
+    window.replica = { edit, text: () => letters.map(({ text }) => text).join("") };
+    run.view.pictures.cluster = {
+      title: "Cluster",
+      draw: (drawing) =>
+        drawing.editor(drawing.area, {
+          name: "text",
+          label: "Text",
+          letters: [...letters],
+          maxLength: 20,
+          edit,
+        }),
+    };
+    run.redraw();
+  });
+  const field = page.getByRole("textbox", { name: "Text" });
+  await field.click();
+  const expectText = async (text) => {
+    await expect(field).toHaveValue(text);
+    expect(await page.evaluate(() => window.replica.text())).toBe(text);
+  };
+  return {
+    expectText,
+    editElsewhere: (change) => page.evaluate((each) => window.replica.edit(each), change),
+  };
+}
+
+test("typing, deleting, pasting and composing edit a replica, and the caret stays at its letter", async ({
+  page,
+}) => {
+  const { expectText, editElsewhere } = await openTextField(page);
+  const { keyboard } = page;
+  await keyboard.type("help");
+  await keyboard.press("Backspace");
+  await keyboard.insertText("😀\no");
+  await keyboard.press("ArrowLeft");
+  await editElsewhere({ at: 0, insert: "😁 " });
+  await expectText("😁 hel😀\no");
+  await keyboard.type("w");
+  await expectText("😁 hel😀\nwo");
+
+  const session = await page.context().newCDPSession(page);
+  await session.send("Input.imeSetComposition", { text: "ni", selectionStart: 2, selectionEnd: 2 });
+  await editElsewhere({ at: 0, remove: 2, insert: "" });
+  await expect(page.locator(".replica-text")).toHaveClass(/is-composing/);
+  await session.send("Input.insertText", { text: "你" });
+  await keyboard.type("!");
+  await expectText("hel😀\nw你!o");
+
+  await keyboard.insertText("x".repeat(12));
+  await expect(page.locator("#stage").getByRole("alert")).toContainText(
+    "at most 20 letters. It would have 21",
+  );
+  await keyboard.type("?");
+  await expectText("hel😀\nw你!?o");
+});

@@ -31,7 +31,7 @@ test("a trip is asked for on the user’s card", async ({ page }) => {
   await page.getByLabel("Book", { exact: true }).fill("1");
   await page.getByRole("button", { name: "Send", exact: true }).click();
   await seek(page, 300);
-  await expect(rowOf(page, 0)).toContainText("c0#2 commit");
+  await expect(rowOf(page, 0)).toContainText("c1#1 commit");
 });
 
 test("an option is changed, and the run is another one", async ({ page }) => {

@@ -70,14 +70,14 @@ for (const [name, { drag, press }] of Object.entries(POINTERS)) {
     await drag(page, from, { x: from.x + 60, y: from.y });
     expect(await lastAction(page)).toBeUndefined();
     await drag(page, from, { x: 4, y: from.y });
-    await expect(page.locator("#headline")).toHaveText("You dropped a message");
+    await expect(page.locator("#headline")).toHaveText("You dropped “Yes” to node 0");
     expect(await lastAction(page)).toEqual({ do: "drop", message: id });
   });
 
   test(`a ${name} finds a message's actions on the message`, async ({ page }) => {
     await press(await openVotes(page));
     await page.getByRole("menuitem", { name: "Duplicate" }).click();
-    await expect(page.locator("#headline")).toHaveText("You duplicated a message");
+    await expect(page.locator("#headline")).toHaveText("You duplicated “Yes” to node 0");
   });
 }
 

@@ -25,12 +25,14 @@ const WIDTH = 232;
 /** A narrower picture has the cards in a row above it. */
 const COLUMN_FROM = 700;
 /** Between two cards, and between the cards and the picture. */
-const [GAP, COLUMN_GAP, ROW_GAP] = [6, 28, 12];
+const [GAP, COLUMN_GAP] = [6, 28];
+/** Below the row. A high picture has room for the label of a request there. */
+const ROW_GAP = { least: 12, label: 36, from: 440 };
 const CHIP = { width: 41, height: 26 };
 const ROW_CHIP = 30;
 const ROW_CHIPS_MAX = 3;
 const OPEN_MAX = 3;
-const MENU_MAX = 30;
+const MENU_MAX = 200;
 
 /** The cards of one drawing. */
 class Cards {
@@ -136,7 +138,7 @@ class Cards {
     const { drawing, moment, card } = this;
     const inner = grown(box, -CARD_PAD, 0);
     const width = asks && drawing.desk ? asks.width : 0;
-    drawFrame(drawing, moment, id, box, Boolean(drawing.desk));
+    drawFrame(drawing, moment, id, box, Boolean(drawing.desk) && id === this.wanted[0]);
     drawTitle(drawing, moment, id, {
       ...inner,
       y: box.y + 3,
@@ -247,21 +249,26 @@ class Cards {
     const head = { x: box.x + CARD_PAD, y: box.y + 4, width: 120, height: LINE };
     const x = drawTitle(drawing, moment, id, head) + CARD_PAD;
     this.drawLatest(id, { ...head, x, width: seat(0).x - GAP - x });
-    drawing.area = { ...area, y: area.y + box.height + ROW_GAP, height: area.height - box.height - ROW_GAP };
+    const taken = box.height + (area.height >= ROW_GAP.from ? ROW_GAP.label : ROW_GAP.least);
+    drawing.area = { ...area, y: area.y + taken, height: area.height - taken };
   }
 
-  /** Draws a dashed line from each open card to the node that it asks, unless one of its messages travels. */
-  drawLinks() {
+  /** Draws a dashed line from the card in use to the node that it asks, unless one of its messages is drawn there. */
+  drawLink() {
     const { drawing, moment } = this;
-    for (const { id, node } of drawing.desk ? this.open : []) {
-      const isBusy = moment.flights.some(({ from, to }) => from === -id - 1 || to === -id - 1);
-      if (node !== undefined && !isBusy) drawLink(drawing, moment, `client ${id}`, `node ${node}`);
-    }
+    const [{ id, node }] = this.open;
+    const last = moment.recent().findLast(({ message }) => message != null);
+    const arrived = last?.message != null && last.at_ms === moment.now ? moment.message(last.message) : null;
+    const isBusy =
+      moment.flights.some(({ from, to }) => from === -id - 1 || to === -id - 1) ||
+      [arrived?.from.client, arrived?.to.client].includes(id);
+    if (drawing.desk && node !== undefined && !isBusy)
+      drawLink(drawing, moment, `client ${id}`, `node ${node}`);
   }
 }
 
 /**
- * Draws the clients' cards, and the picture in the area that they leave. Returns a function that draws the lines
+ * Draws the clients' cards, and the picture in the area that they leave. Returns a function that draws the line
  * between them, once the walls stand.
  * @param {Drawing} drawing
  * @param {Moment} moment
@@ -290,5 +297,5 @@ export function drawWithCards(drawing, moment, view, desk, drawPicture) {
     drawing.part(`client ${id}`, box);
     drawing.cardTexts.set(id, spokenCard(drawing, moment, card, id));
   }
-  return () => cards.drawLinks();
+  return () => cards.drawLink();
 }

@@ -6,7 +6,6 @@ import { inMs } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
 import { refusalWords, notice } from "../../lib/notices.js";
 import { Desk } from "../controls/desk.js";
-import { actionsIn } from "../controls/forms.js";
 import {
   clientVerbs,
   conductDialog,
@@ -91,10 +90,6 @@ export class Callbacks {
     if (cut && !page.isOwn) notice("You changed the past. The old run is kept as a branch.");
     // The event under the cursor is gone.
     if (cut && page.shown.cursor >= player.position) page.state.set({ cursor: -1 });
-    for (const action of actions) {
-      const caution = action.do === "request" && page.view.caution?.(action.op, player.scenario);
-      if (caution) notice(caution);
-    }
   }
 
   /** @param {() => void} work @returns {boolean} whether it was done */
@@ -117,8 +112,7 @@ export class Callbacks {
 
   /** Does what a control asks for. Returns why that was refused, or "". @param {Intent} intent @param {Point} [at] where a menu opens @returns {string} */
   perform(intent, at = this.listPlace) {
-    const actions = actionsIn(intent);
-    if (actions) return this.refusalOf(() => this.apply(actions));
+    if (Array.isArray(intent) || "do" in intent) return this.refusalOf(() => this.apply([intent].flat()));
     if ("refuse" in intent) return intent.refuse;
     if ("options" in intent || "nodes" in intent) return this.refusalOf(() => this.replay(intent));
     if ("card" in intent) return this.refusalOf(() => this.openCard(intent.card));

@@ -6,7 +6,7 @@ import { headlineOf } from "../../../run/page/data.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { Player } from "../../../run/player.js";
-import { partsAtFault } from "../../../run/story/director.js";
+import { partsAtFault } from "../../../run/broken.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
 
 /** @typedef {import("./game.js").Game} Game */
