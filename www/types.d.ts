@@ -261,8 +261,6 @@ export interface OwnView {
   requests?: boolean;
   /** The requests that replace the default ones, for these options. */
   asks?: (options: ProtocolOptions) => RequestKind[] | undefined;
-  /** A warning for the user who makes this request, or "". */
-  caution?(op: unknown, scenario: Scenario): string;
   /** Lists the properties that these options guarantee, with their scope. The default is all monitored properties. */
   claims?: (names: string[], options: ProtocolOptions) => string[];
   /** Labels for these marks on the timeline, if they do not mean an election and a commit. */
