@@ -69,7 +69,8 @@ export const paxos = {
       if (card) drawOutline(drawing, card, "bad");
     }
     const { endsOf } = drawing;
-    drawing.endsOf = (from, to, _, id) => endsOf(from, to, REPLIES.includes(moment.message(id).kind), id);
+    drawing.endsOf = (from, to, _, id) =>
+      endsOf(from, to, id >= 0 && REPLIES.includes(moment.message(id).kind), id);
   },
   label(body) {
     const { type, value } = body;

@@ -1,6 +1,6 @@
 // Draws what a step points at: outlines, notes and the legend.
 
-import { boxAround, gapBetween, grown } from "./geometry.js";
+import { boxAround, contains, gapBetween, grown } from "./geometry.js";
 import { textWidth, wordsOf, wrapText } from "./measure.js";
 import { drawPointer } from "./pointers.js";
 import { findPlace } from "./places.js";
@@ -51,6 +51,8 @@ export function drawNotes(drawing, optional) {
     );
     if (!place && !optional) drawing.problems.push(`no room for the note “${text}”`);
     if (!place) continue;
+    // A quiet note does not hide the line of a message, unless it is about the user's own card.
+    if (isQuiet && !drawing.hasCards && drawing.linePoints.some((point) => contains(place, point))) continue;
     const pointer = gapBetween(place, near) > LINE_FROM ? drawPointer(drawing, place, near, colour) : [];
     drawing.on("notes", () => drawNote(drawing, place, near, colour));
     const box = { x: place.x, y: place.y, width: place.width, height: place.height };
