@@ -126,6 +126,23 @@ test("a switch that is on stands below the picture, and a broken rule keeps the 
   await expect(page.locator("#verdict")).not.toContainText("Deliberate bug");
 });
 
+test("near the simulator's limit the page says so, and offers a fresh start", async ({ page }) => {
+  await openOwn(page, "raft");
+  await chooseOnNode(page, 1, "Crash");
+  // Playing up to the real limit takes minutes.
+  await page.evaluate(() => {
+    const { sim } = window.synod.player;
+    const progress = sim.progress();
+    sim.progress = () => ({ ...progress, used: progress.budget * 0.9 });
+    window.synod.page.drawPanelsNow();
+  });
+  const notices = page.locator("#notices");
+  await expect(notices).toContainText("close to the simulator’s limit");
+  await notices.getByRole("button", { name: "Start again" }).click();
+  await expect(node(page, 1)).not.toHaveAttribute("aria-label", /crashed/);
+  await expect(notices).not.toContainText("limit");
+});
+
 test("each system opens with at most 30 controls besides nodes, clients and messages", async ({ page }) => {
   expect(SYSTEMS).toHaveLength(6);
   const CONTROL =

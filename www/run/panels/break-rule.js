@@ -33,8 +33,7 @@ export function openBreakRule(run) {
       </li>`;
     return html`<h1>Break a rule</h1>
       <p class="soft">
-        Choose a bug for all nodes. Synod replays your actions with it, and you can try to make the cluster
-        fail.
+        Choose a bug. Synod replays your actions with it, and you can try to make the cluster fail.
       </p>
       ${
         mutant

@@ -13,6 +13,8 @@ import { Search } from "./search.js";
 export function openGallery(run) {
   const { player, lessons, view, info, current } = run;
   player.pause();
+  // The focus in the field would open a keyboard over the gallery.
+  const isTouched = matchMedia("(pointer: coarse)").matches;
   /** @type {Search | undefined} */
   let search;
   openDialog("Scenarios", (close, redraw) => {
@@ -51,7 +53,7 @@ export function openGallery(run) {
     </p>`;
     const groups = search.isAsked ? [] : [...galleryGroups(lessons)];
     return html`<div id="gallery">
-      <h1>${view.title}: scenarios</h1>
+      <h1 tabindex="-1" ?autofocus=${isTouched}>${view.title}: scenarios</h1>
       ${search.draw(current.own ? elsewhere : nothing)}
       ${groups.map(
         ([title, group], k) =>

@@ -6,8 +6,8 @@ import { NONE, choiceWords } from "../options.js";
 
 /** A greater limit is that of the number's type, and says nothing to people. */
 const LIMIT_MAX = 1e6;
-/** The user's own cluster has no end, and its clients are the cards. */
-const NOT_IN_OWN = /^(until_ms|invariants|clients\.(?!timeout_ms))/;
+/** The user's own cluster has no end, its clients are the cards, and a switch holds its messages. */
+const NOT_IN_OWN = /^(until_ms|invariants|network\.manual|clients\.(?!timeout_ms))/;
 
 /**
  * @param {{ scenario: Scenario, view: View, error: string, isOwn: boolean,
