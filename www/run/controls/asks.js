@@ -45,9 +45,10 @@ export function requestForm(view, options, ask) {
     kind.fields
       .filter(({ name }) => name !== "client")
       .map(
-        ({ name, label, hint, number, most }) =>
+        ({ name, label, hint, number, most }, k) =>
           /** @type {Field} */ ({
             ...{ name, label, hint, maxLength: most, value: "", isOptional: true, width: 64 },
+            before: kinds.length === 1 && k === 0 ? spaced(kind.verb) : undefined,
             kind: number ? "number" : "text",
             when: (values) => kindOf(values).verb === kind.verb,
           }),

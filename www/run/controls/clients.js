@@ -62,10 +62,13 @@ class Cards {
     /** @type {Intent | null} */
     const join = desk.info.membership ? { do: "join" } : null;
     const node = view.play?.addNode ? view.play.addNode(moment) : join;
-    return [
-      { id: "Client", label: "Add a client", intent: /** @type {Intent} */ ({ card: "new" }) },
-      ...(node ? [{ id: "Node", label: "Add a node", intent: node }] : []),
-    ];
+    /** @type {import("./types").Verb[]} */
+    const verbs = [];
+    // In a ready scenario, the user's card is itself the new client until it has acted.
+    if (moment.you < moment.clients)
+      verbs.push({ id: "Client", label: "Add a client", intent: { card: "new" } });
+    if (node) verbs.push({ id: "Node", label: "Add a node", intent: node });
+    return verbs;
   }
 
   /** A menu that opens the forms of clients that have no room. @param {number[]} ids */
@@ -245,7 +248,8 @@ class Cards {
       title: "Clients and nodes",
       verbs: [...this.additions, ...this.verbsFor(others.slice(chips.length))],
     };
-    this.button(seat(chips.length), "add", { label: "+", spoken: menu.title, look: "quiet" }, { menu });
+    if (menu.verbs.length > 0)
+      this.button(seat(chips.length), "add", { label: "+", spoken: menu.title, look: "quiet" }, { menu });
     const head = { x: box.x + CARD_PAD, y: box.y + 4, width: 120, height: LINE };
     const x = drawTitle(drawing, moment, id, head) + CARD_PAD;
     this.drawLatest(id, { ...head, x, width: seat(0).x - GAP - x });

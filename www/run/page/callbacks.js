@@ -345,20 +345,12 @@ export class Callbacks {
   /** Shows the picture's controls, and opens the form of a client. @param {number | "new"} client */
   openCard(client) {
     if (!this.page.canAct) this.page.reveal("act");
-    this.desk?.open(client === "new" ? this.addClient() : client);
+    this.desk?.open(client === "new" ? this.player.addClient() : client);
     this.redraw();
     if (client !== "new") return;
     // A button gets the focus, because a field would open a phone's keyboard.
     this.showPicture();
     this.page.stage.controls.focus(`client ${this.desk?.opened[0]}`, "button");
-  }
-
-  /** Connects a new client, and returns its number. The user's own client may have a card and not exist yet. */
-  addClient() {
-    const { you, freeClient } = this.player;
-    const clients = you === freeClient ? [you, you + 1] : [freeClient];
-    this.apply(clients.map((client) => ({ do: "mend_client", client })));
-    return clients[clients.length - 1];
   }
 
   /** Focuses the user's form. @param {number} [node] the node that it asks from now on */
