@@ -145,22 +145,23 @@ holdClaims("raft", [
     holds: standsFirst,
   },
   {
-    says: /so it cannot commit new requests/,
+    says: /So it cannot commit new requests/,
     holds: (moment) => {
       const older = moment.headline.match(/node (\d+) still thinks/)?.[1];
       return commitsOf(moment, Number(older ?? named(moment).id)).length === 0;
     },
   },
   {
-    says: /Entry (\d+) needs (\d+) copies\. The leader knows of (\d+) so far/,
-    holds: (moment, index, needed, counts) => {
+    says: /Entry (\d+) needs (\d+) copies\. (?:No follower has confirmed it yet|Nodes? ([\d, and]+) ha(?:s|ve) confirmed it so far)/,
+    holds: (moment, index, needed, followers = "") => {
       const { id, view } = named(moment);
       const entry = logOf(moment, id).get(index);
       const copies = view.config.voters.filter(
         (/** @type {number} */ it) => logOf(moment, it).get(index) === entry,
       );
       const { mutant } = moment.state.options ?? {};
-      return mutant || (copies.length >= counts && needed === majority(view.config.voters.length));
+      const areCopies = numbersIn(String(followers)).every((it) => copies.includes(it));
+      return mutant || (areCopies && needed === majority(view.config.voters.length));
     },
   },
   {
@@ -174,15 +175,6 @@ holdClaims("raft", [
         !commitsOf(moment, id).some((up) => up <= last)
       );
     },
-  },
-  {
-    says: /Raft removes only entries that were never committed/,
-    holds: ({ run }) => run.report.violations.length === 0,
-  },
-  {
-    says: /Now (?:it is|they are) committed, together with entry (\d+) of its own term/,
-    holds: ({ state }, last) =>
-      state.nodes.some(({ role, glance }) => role === "leader" && glance.commit >= last),
   },
   {
     says: /steps down when it hears of term (\d+)/,

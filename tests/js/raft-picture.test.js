@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Scene } from "../../www/protocols/raft/scene.js";
+import { stageStateOf } from "../../www/run/page/data.js";
 import { centreOf, contains } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
@@ -69,7 +70,9 @@ test("an old entry on a majority is not committed, also without a step", async (
 
 test("an append shows the terms of its entries, and the check its two entries", async () => {
   const passing = painted(await atStep("log-repair", "Check passes"), SIZES.laptop);
-  assert.ok(passing.messages.some(({ label }) => label === "Append 7–10 3 3 3 4, from node 4 to node 2"));
+  assert.ok(
+    passing.messages.some(({ label }) => label === "Entries 7–10, terms 3 3 3 4, from node 4 to node 2"),
+  );
   assert.match(wordsOf(passing), /Entry 6 matches/);
   const failing = painted(await atTime("log-repair", 1002), SIZES.laptop, "logs");
   assert.match(wordsOf(failing), /Entry 9 does not match Term 2 here, term 3 at the leader/);
@@ -98,7 +101,7 @@ test("a violation marks its two sides in red without a step", async () => {
   );
   const stale = painted(await atTime("stale-read", 720), SIZES.laptop, "cluster");
   assert.ok(isRed(stale, "client 0 get x") && isRed(stale, "client 0 put x 2"));
-  assert.match(wordsOf(stale), /Client 0 read x = 1 But put x 2 had finished/);
+  assert.match(wordsOf(stale), /Client 0 read x = 1 But write x = 2 had finished/);
 });
 
 test("while the members change, the old and the new ones count separately", async () => {
@@ -169,12 +172,12 @@ test("with values, a write shows in the append, the entry, the state and the cli
     }
 });
 
-test("a sentence uses the words of a picture with values", async () => {
-  const { reword } = (await afterWrite(0)).view;
-  const focus = { values: "x", terms: false };
-  assert.equal(reword("Client 0 requests get x", focus), "Client 0 requests read x");
-  assert.equal(reword("Node 0 leads term 1", focus), "Node 0 leads");
-  assert.equal(reword("put x 2 in term 1"), "put x 2 in term 1");
+test("a reader who does not know terms yet gets a headline without them", async () => {
+  const { view, player } = await afterWrite(135);
+  const headlineWith = (focus) =>
+    view.headline(stageStateOf(player, momentOf(player, { mark: { focus } }))).headline;
+  assert.equal(headlineWith({ values: "x" }), "Node 0 leads term 1");
+  assert.equal(headlineWith({ values: "x", terms: false }), "Node 0 leads");
 });
 
 test("a crashed node says that its log stays only if its disk has it", async () => {

@@ -63,7 +63,7 @@ export function checkOf(scene, ids) {
   if (!leader) return null;
   const { focus, nodes, moment } = scene;
   const peer = scene.view(leader.id).peers?.find(({ node, mode, next }) => {
-    if (focus || !ids.includes(node)) return node === focus?.check;
+    if ((focus && !focus.told) || !ids.includes(node)) return node === focus?.check;
     const isCut = moment.cuts.some(([from, to]) => from === leader.id && to === node);
     if (mode !== "probe" || nodes[node].status !== "up" || isCut || !scene.entry(leader.id, next - 1))
       return false;

@@ -42,13 +42,15 @@ export const play = {
     code,
     stuck,
     waitsFor,
+    promise: () => "No confirmed write has been lost",
   },
 };
 
 /** @param {NodeSummary} node @param {Moment} moment @returns {import("../../run/controls/types").Verb[]} */
 function nodeVerbs({ id, status, role }, moment) {
   const { timers } = moment.detail(id);
-  const { voters, learners } = viewOf(moment, leadersOf(moment)[0]?.id ?? id).config;
+  const leader = leadersOf(moment).at(0)?.id;
+  const { voters, learners } = viewOf(moment, leader ?? id).config;
   const isMember = voters.includes(id) || learners.includes(id);
   const mayLead = status === "up" && role !== "leader";
   /** @type {[applies: boolean, verb: import("../../run/controls/types").Verb][]} */
@@ -58,14 +60,21 @@ function nodeVerbs({ id, status, role }, moment) {
       { id: "timeout", label: "Stand for election", intent: { do: "timeout", node: id, timer: "election" } },
     ],
     [isMember, { id: "leave", label: "Remove from the cluster", intent: { do: "leave", node: id } }],
-    [!isMember, { id: "promote", label: "Add to the cluster", intent: { do: "request", op: { add: id } } }],
+    [
+      !isMember,
+      {
+        id: "promote",
+        label: "Add to the cluster",
+        intent: { do: "request", node: leader, op: { add: id } },
+      },
+    ],
     [
       mayLead && role === "follower",
       {
         id: "transfer",
         label: "Make it the leader",
         isRare: true,
-        intent: { do: "request", op: { transfer: id } },
+        intent: { do: "request", node: leader, op: { transfer: id } },
       },
     ],
   ];

@@ -59,8 +59,8 @@ function steppedDown(step) {
   const later = fact.reason.later_term;
   const isStranger = from >= 0 && !view.config.voters.includes(from) && !view.config.outgoing.includes(from);
   const vote = uses("refuse_vote")
-    ? `But it refuses its vote. ${refusalOf(step).why}`
-    : uses("grant_vote") && `It votes for node ${from}.`;
+    ? `Node ${id} still refuses its vote. ${refusalOf(step).why}`
+    : uses("grant_vote") && `Node ${id} gives it its vote.`;
   const why =
     later !== undefined
       ? joined(
@@ -96,7 +96,7 @@ function refusalOf({ id, from, view, body, uses }) {
     return {
       kind: "leader",
       reason: view.role === "leader" ? "it still leads" : "it still hears a leader",
-      why: `So node ${from} does not raise its term, and disturbs nobody.`,
+      why: `Without a majority of pre-votes, node ${from} does not raise its term. So it disturbs nobody.`,
     };
   if (uses("refuse_vote_already_voted")) {
     const whom = view.voted_for === id || view.voted_for == null ? "itself" : `node ${view.voted_for}`;
@@ -213,7 +213,7 @@ function campaigned(step) {
       ? "Enough nodes would vote for it."
       : !isForced && silenceOf(step, fact.term - 1);
   const does = isAsking
-    ? "It keeps its term until it knows."
+    ? "It raises its term only if a majority would vote for it."
     : `It moves to term ${fact.term} and votes for itself.`;
   const isYours = isForced && context.isByUser;
   const hopeless = !supportOf(moment, id, [id]).is_quorum && whyCannotWin(moment, id);

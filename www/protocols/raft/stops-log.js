@@ -120,19 +120,23 @@ function quorumWords({ moment, event, id, fact }) {
 
 /** @param {Step} step */
 function committed(step) {
-  const { moment, id, view, fact, reports } = step;
+  const { moment, context, id, view, fact } = step;
   const commands = committedRequests(step);
   const command = commands.at(-1);
   if (!command) return null;
   const { index, term, key = "", request } = command;
   const isAnswered = step.sent().some((message) => message.to.client === request.client);
   const state = `${valueWords(key, valueAt(view, key))} on node ${id} now`;
-  const result = reports("duplicate_skipped")
-    ? "A request that has run before does not run again."
-    : `So ${state}${isAnswered && isOpen(step, request) ? `, and it answers ${who(moment, request.client)}` : ""}.`;
+  const answers =
+    isAnswered && isOpen(step, request) ? `, and it answers ${who(moment, request.client)}` : "";
+  const isSkipped = context.events.some((event) => Object(event.fact).duplicate_skipped?.index === index);
+  const isAgain = copiesOf(moment, request).some((copy) => copy.node === id && copy.index < index);
+  const result = isSkipped
+    ? "But the nodes remember each client’s latest request, so this one does not run."
+    : joined(isAgain && "Without client sessions, it runs again.", `So ${state}${answers}.`);
   return {
     name: "The leader commits",
-    headline: `Node ${id} commits ${allOwned(commands)}`,
+    headline: `Node ${id} commits ${allOwned(commands)}${isAgain && commands.length === 1 ? " a second time" : ""}`,
     why: joined(
       quorumWords(step),
       term < fact.term && `That also commits entry ${index} from term ${term}.`,
@@ -204,7 +208,7 @@ function fateOf(step, { request }) {
   const record = moment.requestsOf(request.client).find(({ serial }) => serial === request.serial);
   const client = who(moment, request.client);
   if (clusterOf(moment).risk && record?.status === "answered")
-    return { isLost: copies.length === 0, why: `But ${client} already had a response for it.` };
+    return { isLost: copies.length === 0, why: `It was confirmed to ${client}, so this must not happen.` };
   if (record?.status === "answered" || copies.some((copy) => copy.is_committed))
     return {
       isLost: false,
@@ -336,12 +340,12 @@ function undelivered(step) {
 }
 
 /** Figure 8 of the paper. @param {Step} step */
-function mustWait({ moment, id, view }) {
+function mustWait({ moment, context, id, view }) {
   const entry = view.log.entries.findLast(
     ({ index, term }) =>
       index > view.commit && term < view.term && entryFacts(moment, id, index)?.is_confirmed,
   );
-  if (!entry || view.log.last_term === view.term) return null;
+  if (!entry || view.log.last_term === view.term || context.previous?.kind === "stuck") return null;
   return {
     name: "Old entry waits",
     headline: `Node ${id} has entry ${entry.index} on a majority, yet cannot commit it`,

@@ -31,7 +31,7 @@ function redirected({ moment, id, sent }, { op, request }, client) {
   const leader = /** @type {number | null | undefined} */ (sent()[0]?.body?.not_leader);
   const rule =
     op.get === undefined
-      ? "Only the leader adds entries to the log."
+      ? `Only the leader ${changeWords(op) ? "changes the cluster" : "adds entries to the log"}.`
       : "A follower may be behind, so only the leader answers reads.";
   if (leader == null)
     return {
@@ -112,7 +112,7 @@ const answered = {
     const result = /** @type {{ result?: unknown }} */ (data).result;
     if (op.get !== undefined) {
       const headline = `${clientDoes(moment, open.client, "read")} that ${valueWords(op.get, result)}`;
-      return { ...words, headline, mark };
+      return { ...words, name: `Result: ${result ?? "empty"}`, headline, mark };
     }
     if (!op.put) return { ...words, mark };
     const safety = clusterOf(moment).risk

@@ -26,6 +26,9 @@ export function stuck(request, moment) {
   if (!isTaken) return "";
   const lacks = asked && lacksQuorum(moment, asked.id);
   if (lacks) return lacks;
+  const old = holder && viewOf(moment, holder.id);
+  if (old && old.log.last_term < old.term && !entryFacts(moment, holder.id, old.log.last)?.may_count)
+    return `Node ${holder.id} may commit it only together with an entry of term ${old.term}. That takes a new write.`;
   if (asked && changeWords(request.op)) return whyNotJoined(moment, asked.id, request.op.add);
   if (asked && viewOf(moment, asked.id).reads_waiting > 0) return whyNoRead(moment, asked.id);
   return holder || leaders.length === 0 ? "" : whyForgotten(moment, request, copies, leaders[0].id);
@@ -51,7 +54,7 @@ function whyNoRead(moment, leader) {
 /** A request that an earlier leader took. @param {Moment} moment @param {OpenRequest} request @param {import("./cluster.js").Copy[]} copies @param {number} leader */
 function whyForgotten(moment, request, copies, leader) {
   const { owned } = commandOf(moment, request, request.op);
-  const again = `It takes effect only if ${who(moment, request.client)} ${request.client === moment.you ? "send" : "sends"} it again.`;
+  const again = `It takes effect only if ${who(moment, request.client)} ${request.client === moment.you ? "ask" : "asks"} again, after a timeout.`;
   if (copies.length > 0) return `The leader, node ${leader}, does not have ${owned}. ${again}`;
   const isLost = wasOverwritten(moment, request);
   const isRedirected = moment.flights.some(({ to }) => to === -request.client - 1);
