@@ -66,6 +66,10 @@ test("a gesture of several actions is one stop", async () => {
   ];
   assert.equal(run.act(gesture).headline, "You cut off node 2 from nodes 0 and 1");
   assert.equal(run.director.free.stops.filter(({ kind }) => kind === "action").length, 1);
+  assert.equal(
+    branchName({ do: "partition", groups: [[1, 2]] }),
+    "You cut off nodes 1 and 2 from the others",
+  );
   assert.equal(branchName(gesture), "You cut off node 2 from nodes 0 and 1");
 });
 

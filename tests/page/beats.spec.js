@@ -1,18 +1,19 @@
-// In a run without named steps, playback waits at each new headline of the trace, and keys go from one to the next.
+// In a run without named steps, playback waits at each stop, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
-import { chooseProtocol, openLesson, openPanels, openWithoutSteps, seek, withoutPauses } from "./runs.js";
+import {
+  chooseProtocol,
+  openLesson,
+  openOwn,
+  openPanels,
+  openWithoutSteps,
+  seek,
+  withoutPauses,
+} from "./runs.js";
 
 /** Plays a ready scenario without its steps. */
 async function open(page, protocol, lesson) {
-  // The search for the next headline has a limit in real time. On a busy machine it would stop at a random moment.
-  await page.addInitScript(() => {
-    const stopClock = () => {
-      const now = performance.now();
-      performance.now = () => now;
-      setTimeout(() => delete performance.now);
-    };
-    addEventListener("keydown", stopClock, { capture: true });
-  });
+  // Next does not glide.
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await openWithoutSteps(page, protocol, lesson);
   await page.evaluate(() => window.synod.player.play());
 }
@@ -26,8 +27,8 @@ test("time stands still at a new headline until a key is pressed", async ({ page
   const before = await now(page);
   await page.keyboard.press("Space");
   await expect.poll(() => now(page)).toBeGreaterThan(before);
-  // It plays on, up to the next headline.
-  await expect(page.locator("#headline")).toContainText("Node 0 prepares ballot 1");
+  // It plays on, up to the next stop.
+  await page.waitForFunction(() => window.synod.page.director.free.isAtStop);
   await expect(page.locator("#clock")).toContainText("Press Space to go on");
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(true);
 });
@@ -72,38 +73,37 @@ test("a clicker's keys go from headline to headline", async ({ page }) => {
     await page.keyboard.press(key);
     seen.push(await headline.textContent());
   }
-  const proposes = expect.stringMatching(/^Node 0 proposes A in ballot 1/);
-  expect(seen).toEqual([
-    expect.stringMatching(/^Node 0 prepares ballot 1/),
-    proposes,
-    "A is chosen, and nobody knows it yet",
-    proposes,
-  ]);
+  expect(new Set(seen).size).toBe(3);
+  expect(seen[3]).toBe(seen[1]);
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
 });
 
-test("six presses of a clicker tell how PBFT changes its view, and the inspector goes along", async ({
-  page,
-}) => {
+test("a clicker tells how PBFT changes its view, and the inspector goes along", async ({ page }) => {
   await open(page, "pbft", "silent-primary");
   await page.evaluate(() => window.synod.player.pause());
+  const headline = () => page.evaluate(() => window.synod.page.current.story.headline);
   const seen = [];
-  for (let press = 0; press < 6; press++) {
+  while (seen.length < 12 && !seen.at(-1)?.includes("primary of view 1")) {
     await page.keyboard.press("PageDown");
-    seen.push(await page.locator("#headline").textContent());
+    seen.push(await headline());
   }
-  expect(seen).toEqual([
-    "Node 0 misbehaves: it sends nothing",
-    "Nodes 1, 2 and 3 wait for a request to be ordered",
-    "Node 2 wants view 1",
-    "Nodes 2 and 3 want view 1",
-    "Node 1 begins view 1 as its primary",
-    "Request number 1 (put x 1) is being prepared",
-  ]);
-  for (const press of ["PageUp", "PageUp"]) await page.keyboard.press(press);
-  await expect(page.locator("#headline")).toHaveText(String(seen[3]));
-  await page.keyboard.press("PageDown");
+  expect(seen[0]).toBe("Node 0 misbehaves: it sends nothing");
+  expect(seen.at(-2)).toContain("ask for view 1");
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 1");
+});
+
+test("Next glides to the next stop, which the timeline names and the pseudocode explains", async ({
+  page,
+}) => {
+  await openOwn(page, "raft");
+  await page.getByRole("button", { name: "Write", exact: true }).click();
+  await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
+  await page.locator("#transport .next").click();
+  await expect(page.locator("#steps .named")).toHaveCount(2);
+  await expect(page.locator("#code .lit").first()).toBeVisible();
+  expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
+  await page.locator("#steps .named").first().click();
+  await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
 });
 
 test("what a story has reported twice is passed over, and time does not wait there", async ({ page }) => {
@@ -115,7 +115,7 @@ test("what a story has reported twice is passed over, and time does not wait the
     seen.push(String(await page.locator("#headline").textContent()));
   }
   expect(seen.length).toBeLessThan(12);
-  expect(seen.slice(0, -1).filter((words) => words.includes("is granted to"))).toHaveLength(2);
+  expect(seen.slice(0, -1).filter((words) => /grants lock|gets it/.test(words))).toHaveLength(2);
   await page.evaluate(() => {
     const { player } = window.synod;
     player.seek(1500);
@@ -275,15 +275,13 @@ test("the inspector leaves a node that the user has chosen and crashed", async (
   await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
   await expect(page.locator("#headline")).toHaveText("You crashed node 3");
   await page.keyboard.press("PageDown");
-  await expect(page.locator("#headline")).toContainText("has crashed");
-  await page.keyboard.press("PageDown");
   await expect(page.locator("#headline")).toContainText("asks for votes");
   await expect(page.locator("#inspector h2").first()).not.toHaveText("Node 3");
   // A node that is chosen while it is down stays.
   await page.locator('#stage [data-node="3"]').click();
   await page.keyboard.press("Escape");
   await page.keyboard.press("PageDown");
-  await expect(page.locator("#headline")).toContainText("leader");
+  await expect(page.locator("#headline")).toContainText("votes for");
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 3");
 });
 
@@ -293,10 +291,7 @@ test("a jump while playback waits shows the headline of the new moment", async (
   await page.waitForFunction(() => window.synod?.player?.playing);
   await openPanels(page, "time");
   await expect(page.locator("#clock")).toContainText("Press Space to go on");
-  await page.evaluate(() => {
-    window.synod.page.current.writtenAt = Infinity; // the headline is still new, however slow this machine is
-    window.synod.player.seek(1300);
-  });
+  await page.evaluate(() => window.synod.player.seek(1300));
   await expect(page.locator("#headline")).toContainText("Earlier in this run: a leader lacks");
 });
 

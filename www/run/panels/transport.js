@@ -10,7 +10,7 @@ const STEPS = { shown: Infinity, named: 7 };
 const STOPS = { shown: 9, named: 5 };
 
 /** @typedef {Pick<Director, "reached" | "index" | "isGuided" | "isRecap"> & { steps: { name: string, mark?: Mark }[] }} Stepper */
-/** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean }} Move */
+/** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean, isPlain?: boolean }} Move */
 
 /** What Next does. In a free run it glides, unless the user prefers reduced motion. @param {Director} director @param {() => void} move goes to the next step at once @returns {Move} */
 export function nextMove(director, move) {
@@ -22,6 +22,7 @@ export function nextMove(director, move) {
     label: isFree && !isGliding && director.hasStops && free.isResting ? "Let time pass" : "Next step",
     isPossible: hasNext,
     isGliding,
+    isPlain: isFree && free.isUnused,
     run: () => (glides() ? director.glide() : move()),
   };
 }
@@ -43,7 +44,7 @@ export function drawTransport(player, back, next, isPrimary = true) {
     <button class="play" aria-label=${plays ? "Pause" : "Play"} @click=${() => player.toggle()}>
       ${icon(plays ? Pause : Play)} <span>${plays ? "Pause" : "Play"}</span>
     </button>
-    ${button(next, isPrimary ? "next primary" : "next")}`;
+    ${button(next, isPrimary && !next.isPlain ? "next primary" : "next")}`;
 }
 
 /** Returns "4 of 9", or "Recap". @param {Stepper} director */
@@ -121,7 +122,7 @@ function drawSlider(stepper, goTo, { shown, named }) {
           data-step=${k + 1}
           @click=${() => goTo(k)}
         >
-          ${isNamed ? html`<span>${name}</span>` : nothing}
+          ${isNamed ? html`<span>${name.replaceAll(" = ", "\u00a0=\u00a0")}</span>` : nothing}
         </div>`;
       })}
     </div>

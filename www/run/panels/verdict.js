@@ -32,7 +32,8 @@ export function drawVerdict(run) {
   }
   const watched = scenario.invariants !== false;
   const names = watched ? (view.claims?.(info.invariants, scenario.options ?? {}) ?? info.invariants) : [];
-  return html`${heldWords(player.linear ? [...names, "linearizability"] : names)}
+  const promise = watched ? view.play?.story?.promise?.(scenario.options ?? {}) : undefined;
+  return html`${heldWords(player.linear ? [...names, "linearizability"] : names, promise)}
   ${
     waits.ms >= LONG_WAIT_MS
       ? html`<b>Client ${waits.client} has had no answer for ${(waits.ms / 1000).toFixed(1)} s.</b>
@@ -68,12 +69,12 @@ const guaranteeWords = (held) =>
     ? `“${capital(held[0])}” holds`
     : `${held.length === 2 ? "Both" : `All ${held.length}`} guarantees hold`;
 
-/** @param {string[]} held the properties that hold so far, named when somebody asks */
-const heldWords = (held) =>
+/** @param {string[]} held the properties that hold so far, named when somebody asks @param {string} [promise] the main one in plain words */
+const heldWords = (held, promise) =>
   held.length === 0
     ? nothing
     : html`<details class="good">
-        <summary>● ${guaranteeWords(held)} so far</summary>
+        <summary>● ${promise ?? `${guaranteeWords(held)} so far`}</summary>
         ${capital(held.join(", "))}
       </details>`;
 

@@ -92,18 +92,20 @@ function deedToClient(action, { you }) {
   return [`${action.do === "pause_client" ? "paused" : "resumed"} ${client}`];
 }
 
+/** The smallest group of a partition, and the others in words. Nodes that no group lists form one more. @param {number[][]} groups @returns {[number[], string]} */
+function sidesOf(groups) {
+  const [few = [], ...others] = groups.toSorted((a, b) => a.length - b.length);
+  return [few, others.map((group) => nodesListed(group)).join(", and from ") || "the others"];
+}
+
 /** @param {Done} action */
 function deedToLinks(action) {
   switch (action.do) {
     case "isolate":
       return [`cut off node ${action.node}`];
     case "partition": {
-      if (action.groups.length !== 2)
-        return [`split the network into ${action.groups.length} parts`, "split the network"];
-      const [few, many] = action.groups
-        .toSorted((a, b) => a.length - b.length)
-        .map((group) => nodesListed(group));
-      return [`cut off ${few} from ${many}`, `cut off ${few}`];
+      const [few, rest] = sidesOf(action.groups);
+      return [`cut off ${nodesListed(few)} from ${rest}`, `cut off ${nodesListed(few)}`];
     }
     case "cut":
     case "mend": {
@@ -138,11 +140,13 @@ export function scriptActionWords(event, names) {
       return words(`${node} is paused`, `${node} pauses`);
     case "resume":
       return words(`${node} runs again`, `${node} resumes`);
-    case "partition":
+    case "partition": {
+      const [few, rest] = sidesOf(action.groups);
       return words(
-        `The network is split: ${action.groups.map((group) => nodesListed(group)).join(" | ")}`,
+        `${capital(nodesListed(few))} ${few.length === 1 ? "is" : "are"} cut off from ${rest}`,
         "Partition",
       );
+    }
     case "heal":
       return words("All links work again", "Links heal");
     case "request": {

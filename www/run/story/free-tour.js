@@ -105,6 +105,12 @@ export class FreeTour extends Tour {
     return this.finder.next(now + this.horizon_ms, this.player.position + EVENTS.rest) === null;
   }
 
+  /** Whether the user has done nothing yet in their own cluster, and has let no time pass. */
+  get isUnused() {
+    const { isOwn, acted, canUndo, now, scenario } = this.player;
+    return isOwn && !acted && !canUndo && now === (scenario.open_ms ?? 0) && this.latest?.kind !== "action";
+  }
+
   /** Whether playback is too fast for stops. */
   get isRacing() {
     const { player } = this;

@@ -16,6 +16,8 @@ const LEAD_IN = { min_ms: 10, max_ms: 500 };
 const KEPT_MS = 100;
 /** From this long on, the sentence says how long a run has rested, in virtual milliseconds. */
 const QUIET_MS = 900;
+const INVITATION =
+  "Nothing happens until you act. Send a request from your card, click a node, or draw a line between nodes.";
 
 /** Where a scenario opens, in virtual milliseconds. @param {Scenario} scenario */
 export const openingOf = (scenario) => scenario.open_ms ?? 0;
@@ -91,6 +93,7 @@ export class Narrator {
     );
     const reason = stuck.find(Boolean);
     if (reason) return `${stuck.length > 1 ? "Requests still wait." : "The request still waits."} ${reason}`;
+    if (this.tour.isUnused) return view.play?.story?.invitation ?? INVITATION;
     if (latest && latest.outdatedAt < Infinity) return `${watch} This repeats until you change something.`;
     const quiet_ms = player.now - Math.max(openingOf(player.scenario), this.tour.settles);
     if (quiet_ms >= QUIET_MS) return `${watch} Nothing has been decided for ${duration(quiet_ms)}.`;

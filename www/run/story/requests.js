@@ -106,7 +106,9 @@ export function tellRequest(view, moment, event, requests) {
     return {
       ...about,
       name: message.reply ? "Response lost" : "Request lost",
-      headline: message.reply ? `The response to ${who(moment, client)} is lost` : `${capital(what)} is lost`,
+      headline: message.reply
+        ? `${capital(whose(moment, client))} response is lost`
+        : `${capital(what)} is lost`,
       why: `${
         message.reply
           ? `Node ${message.from.node} has replied, but the reply does not arrive.`

@@ -18,6 +18,10 @@ export interface Storyline {
   stuck?: (request: OpenRequest, moment: Moment) => string;
   /** What a running node waits for, in a sentence or two. */
   waitsFor?: (node: NodeSummary, moment: Moment) => string;
+  /** The first sentence in one's own cluster: what to try. The default speaks of the client's card. */
+  invitation?: string;
+  /** The main guarantee in a few plain words, such as "No confirmed write has been lost". It shows while all hold. */
+  promise?: (options: ProtocolOptions) => string | undefined;
   /** Whether the story leaves out a request of the user, such as a keep-alive. */
   isSilent?: (op: any) => boolean;
   /** The run rests if no stop comes within this time, in virtual milliseconds. The default is 3,000. */

@@ -2,7 +2,7 @@
 
 import { capital, counted } from "../../lib/format.js";
 import { FLAG } from "../stage/frame.js";
-import { clientDoes, followedRequests, isOneOfSeveral, who, whose } from "./requests.js";
+import { clientDoes, followedRequests, isOneOfSeveral, whose } from "./requests.js";
 
 /** @import { OpenRequest } from "./types" */
 
@@ -47,7 +47,7 @@ export function whyUnheard(moment, { client }) {
     return `${does("reach", "reaches")} no ${running.length < nodes.length ? "running " : ""}node.`;
   const held = heldIn(moment);
   if (held.some(({ to }) => to === -client - 1))
-    return `A response to ${who(moment, client)} is held. Click it to deliver it.`;
+    return `${capital(whose(moment, client))} response is held. Click it to deliver it.`;
   if (held.some(({ from }) => from === -client - 1))
     return `${capital(whose(moment, client))} request is held. Click it to deliver it.`;
   return "";
