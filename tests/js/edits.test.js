@@ -63,7 +63,7 @@ for (const protocol of PROTOCOLS)
       const isKept = random(2) === 1;
       for (const player of [blind, seer]) {
         player.act(action);
-        if (isKept) player.keepScript(true);
+        player.keepScript(isKept);
         assert.equal(player.remainingScript.count, count, name);
         assert.equal(player.nextEntry !== undefined, isKept && count > 0, name);
       }
@@ -110,6 +110,26 @@ test("a script that is switched on later goes on from where it has stopped", asy
       [5400, "script"],
     ],
   );
+});
+
+test("the script goes on after a first fault only if it has nothing but requests left", async () => {
+  const [request, fault] = [put(1), crash(1)];
+  for (const [left, action, isOn] of [
+    [[request, request], crash(0), true],
+    [[request, fault], crash(0), false],
+    [[request], put(2), false],
+  ]) {
+    const player = await playerOf({ ...RAFT, script: left.map((it) => ({ at_ms: 900, ...it })) }, 600);
+    player.act(action);
+    assert.deepEqual([player.remainingScript.isOn, player.nextEntry !== undefined], [isOn, isOn]);
+  }
+});
+
+test("PBFT replaces a primary that the user has crashed in a ready scenario", async () => {
+  const player = await playerOf(lessonsOf("pbft").find(({ name }) => name === "three-phases").scenario, 1);
+  player.act(crash(0));
+  player.seek(20_000);
+  assert.ok(player.frame().node(1).epoch > 0);
 });
 
 test("a changed run has no end, and undo brings the end and the steps back", async () => {

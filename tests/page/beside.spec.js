@@ -36,7 +36,7 @@ test("two branches have one clock, and the picture marks what differs", async ({
   });
   await page.getByRole("button", { name: "Side by side" }).click();
   const compare = page.locator("#compare");
-  await expect(compare.locator("h2")).toHaveText(["The leader crashes", "crash node 1 at 600 ms"]);
+  await expect(compare.locator("h2")).toHaveText(["The leader crashes", "You crashed node 1"]);
   await compare.getByRole("button", { name: "Pause" }).click();
   const [left, right] = await times(page);
   expect(left).toBe(right);

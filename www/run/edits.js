@@ -31,6 +31,18 @@ const EDITS_MAX = 100;
 /** In a link or a file, a changed run lasts this long after its last entry, in virtual milliseconds. */
 const AFTERMATH_MS = 10_000;
 
+/**
+ * Whether the script goes on after the user's first gesture. It does if it has only requests left, because a fault often
+ * shows only in them. Scripted faults would look like consequences of the gesture, and scripted requests would hide the
+ * user's own.
+ * @param {Item[]} later
+ * @param {Action[]} actions
+ */
+const isOnlyWorkload = (later, actions) =>
+  later.length > 0 &&
+  later.every(({ entry }) => entry.do === "request") &&
+  actions.every((action) => action.do !== "request");
+
 export class Edits {
   /** @type {Edit[]} */
   done = [];
@@ -92,6 +104,7 @@ export class Edits {
     this.apply(actions);
     const from = player.simulation.progress().played;
     const later = itemsFrom(before, from - actions.length).filter((item) => !isByUser(item));
+    if (!before.touched && isOnlyWorkload(later, actions)) player.branch.keepsScript = true;
     this.setFuture(later, actions, "switches" in change ? change.switches : undefined);
     const action = actions.find((each) => each.do !== "mend_client") ?? actions[0];
     if (action)

@@ -348,8 +348,9 @@ export class Player extends LoadedRun {
   }
 
   /**
-   * Applies an action at the current time. The scenario's script stops, unless `keepScript` is on. If the user has seen
-   * later events, the old run remains as a branch. Throws if the action is invalid.
+   * Applies an action at the current time. The first one stops the scenario's script, unless it is a fault and the script
+   * has only requests left: see `keepScript`. If the user has seen later events, the old run remains as a branch. Throws
+   * if the action is invalid.
    * @param {Action} action
    * @returns {{ cut: boolean }} whether the old run remains as a branch
    */

@@ -71,7 +71,7 @@ export type Change =
 
 /** What a scenario's script would still do. */
 export interface RemainingScript {
-  /** Whether it will do that after an action of the user. */
+  /** Whether it goes on in a run that the user has changed. */
   isOn: boolean;
   count: number;
   /** The first entries. `in_ms` counts from now, and `text` follows "It would". */
