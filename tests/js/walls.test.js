@@ -199,3 +199,24 @@ test("a note's line goes around the cells between the note and its part", async 
   assert.ok(drawing.labels.some(({ pointer }) => pointer?.length > 1));
   assert.deepEqual(faultsOf(drawing), []);
 });
+
+test("the labels of competing proposers cover nothing, whether time runs or stands still", async () => {
+  const { player, view, moment } = await cluster({ protocol: "paxos", options: { mode: "single" }, ms: 1 });
+  for (const [node, propose] of [
+    [0, "A"],
+    [4, "B"],
+    [2, "C"],
+  ])
+    player.act({ do: "request", node, op: { propose } });
+  let most = 0;
+  for (let ms = 2; ms < 70; ms += isAll ? 1 : 4) {
+    player.seek(ms);
+    for (const size of [laptop, phone])
+      for (const isStill of [true, false]) {
+        const drawing = paint(view, "quorums", { ...moment(), isStill }, size);
+        assert.deepEqual(faultsOf(drawing), [], `${ms} ms`);
+        most = Math.max(most, drawing.labels.length);
+      }
+  }
+  assert.ok(most >= 6);
+});

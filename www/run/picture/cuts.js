@@ -106,7 +106,7 @@ function noteReach(drawing, moment) {
  * @param {string} to such as "node 2"
  */
 export function drawLink(drawing, moment, from, to) {
-  const route = routeOf(drawing, ...drawing.endsOf(from, to, false, -1));
+  const route = routeOf(drawing, ...drawing.endsOf(from, to, false, -1), 0);
   const [client, node] = [from, to].map((name) => Number(name.split(" ")[1]));
   const isCut = moment.clientCuts.get(client)?.includes(node);
   // A cut that no wall explains has a line of its own.

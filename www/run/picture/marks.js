@@ -51,8 +51,11 @@ export function drawNotes(drawing, optional) {
     );
     if (!place && !optional) drawing.problems.push(`no room for the note “${text}”`);
     if (!place) continue;
+    const isOnLine = drawing.linePoints.some((point) => contains(place, point));
     // A quiet note does not hide the line of a message, unless it is about the user's own card.
-    if (isQuiet && !drawing.hasCards && drawing.linePoints.some((point) => contains(place, point))) continue;
+    if (isOnLine && isQuiet && !drawing.hasCards) continue;
+    if (isOnLine)
+      drawing.on("notes", () => drawing.rect(grown(place, 2, 0), { fill: "paper", opacity: 0.85 }));
     const pointer = gapBetween(place, near) > LINE_FROM ? drawPointer(drawing, place, near, colour) : [];
     drawing.on("notes", () => drawNote(drawing, place, near, colour));
     const box = { x: place.x, y: place.y, width: place.width, height: place.height };

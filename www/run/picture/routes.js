@@ -30,17 +30,23 @@ const known = new WeakMap();
 /** The name of the part at one end of a flight. Clients have negative numbers. @param {number} end */
 export const endName = (end) => (end < 0 ? `client ${-end - 1}` : `node ${end}`);
 
-/** Returns the route between two parts, or null if one is not drawn. @param {Drawing} drawing @param {string} from @param {string} to */
-export function routeOf(drawing, from, to) {
+/**
+ * Returns the route between two parts, or null if one is not drawn.
+ * @param {Drawing} drawing
+ * @param {string} from
+ * @param {string} to
+ * @param {number} [shortest] a straight line must be this long
+ */
+export function routeOf(drawing, from, to, shortest = LENGTH_MIN) {
   const routes = known.get(drawing) ?? new Map();
   known.set(drawing, routes);
-  const key = `${from}>${to}`;
-  if (!routes.has(key)) routes.set(key, findRoute(drawing, from, to));
+  const key = `${from}>${to} ${shortest}`;
+  if (!routes.has(key)) routes.set(key, findRoute(drawing, from, to, shortest));
   return /** @type {Curve | null} */ (routes.get(key));
 }
 
-/** @param {Drawing} drawing @param {string} from @param {string} to @returns {Curve | null} */
-function findRoute(drawing, from, to) {
+/** @param {Drawing} drawing @param {string} from @param {string} to @param {number} shortest @returns {Curve | null} */
+function findRoute(drawing, from, to, shortest) {
   const [a, b] = [from, to].map((name) => drawing.ports.get(name) ?? drawing.parts.get(name));
   if (!a || !b || a === b) return null;
   const direct = line(a, b);
@@ -54,7 +60,7 @@ function findRoute(drawing, from, to) {
       (point) => !contains(drawing.area, point) || cards.some((card) => contains(card, point)),
     ).length +
     WALL_COST * (isThrough ? Number(walls(curve) === 0) : walls(curve));
-  if (distance(direct[0], direct[2]) >= LENGTH_MIN && costOf(direct) === 0) return direct;
+  if (distance(direct[0], direct[2]) >= shortest && costOf(direct) === 0) return direct;
   const curves = [...arcs(a, b), direct];
   const costs = curves.map(costOf);
   return curves[costs.indexOf(Math.min(...costs))];

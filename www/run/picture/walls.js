@@ -5,8 +5,10 @@ import {
   boundsOf,
   boxAround,
   centreOf,
+  crossingOf,
   crossingsOf,
   distance,
+  encloses,
   grown,
   piecesOutside,
   pointOn,
@@ -44,7 +46,9 @@ export function drawWalls(drawing, moment) {
   let members = [...nodes, ...clientsOf(drawing, moment)];
   // A client that stands among the cards of another side gets no wall. Its cut links are drawn instead.
   if (!planFor(drawing, members).isWhole) members = nodes;
-  const { lines } = planFor(drawing, members);
+  const plain = planFor(drawing, members);
+  const around = planFor(drawing, [...members, ...guestsOf(drawing, moment, members, plain.lines)]);
+  const { lines } = around.isWhole ? around : plain;
   if (lines.length === 0) return;
   for (const { part, side } of members) drawing.sides.set(part, side);
   for (const id of newcomers) drawing.sides.delete(`node ${id}`);
@@ -75,13 +79,41 @@ function nodesOf({ parts, ports }, moment) {
   });
 }
 
-/** The clients that belong to one side. @param {Drawing} drawing @param {Moment} moment @returns {Member[]} */
-function clientsOf({ parts, wallsClients }, moment) {
-  if (!wallsClients || moment.clientCuts.size === 0) return [];
-  return [...Array(moment.clients).keys()].flatMap((id) => {
-    const [box, side] = [parts.get(`client ${id}`), sideOfClient(moment, id)];
-    return box && side !== undefined ? [{ part: `client ${id}`, side, boxes: [box] }] : [];
+/** The clients that have a card of their own. On a phone, others are small cards inside it. @param {Drawing} drawing @param {Moment} moment */
+function standingClients({ parts, wallsClients }, { clients, you }) {
+  const all = [...Array(wallsClients ? Math.max(clients, (you ?? 0) + 1) : 0).keys()].flatMap((id) => {
+    const box = parts.get(`client ${id}`);
+    return box ? [{ id, box }] : [];
   });
+  return all.filter(({ box }) => !all.some((other) => other.box !== box && encloses(other.box, box)));
+}
+
+/** The clients that belong to one side. @param {Drawing} drawing @param {Moment} moment @returns {Member[]} */
+function clientsOf(drawing, moment) {
+  return (moment.clientCuts.size > 0 ? standingClients(drawing, moment) : []).flatMap(({ id, box }) => {
+    const side = sideOfClient(moment, id);
+    return side === undefined ? [] : [{ part: `client ${id}`, side, boxes: [box] }];
+  });
+}
+
+/**
+ * The user's cards that reach all sides, but that some walls would part from the largest group. They stand with that group.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Member[]} members
+ * @param {import("./geometry.js").Segment[]} lines
+ * @returns {Member[]}
+ */
+function guestsOf(drawing, moment, members, lines) {
+  const sizes = sidesOf(moment).groups.map(({ length }) => length);
+  const side = sizes.indexOf(Math.max(...sizes));
+  if (!drawing.hasCards || sizes.length < 2 || sizes.lastIndexOf(sizes[side]) !== side) return [];
+  const hosts = members.flatMap((member) => (member.side === side ? member.boxes.map(centreOf) : []));
+  const isBehind = (/** @type {Box} */ box) =>
+    hosts.every((host) => lines.some(([a, b]) => crossingOf(centreOf(box), host, a, b) > 0));
+  const free = standingClients(drawing, moment).filter(({ id }) => !moment.clientCuts.has(id));
+  if (!free.some(({ box }) => isBehind(box))) return [];
+  return free.map(({ id, box }) => ({ part: `client ${id}`, side, boxes: [box] }));
 }
 
 /** The cards of nodes and clients. @param {Drawing} drawing */
