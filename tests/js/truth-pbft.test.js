@@ -202,6 +202,8 @@ function checkStuck({ request, why }, { player, assert }) {
   assert.notEqual(end?.status, "answered", "The request finishes after all");
 }
 
+const lie = (node, ...ways) => ({ at_ms: 0, do: "conduct", node, ways });
+
 testTruth(
   "pbft",
   (seen) => {
@@ -214,6 +216,12 @@ testTruth(
   },
   {
     variants: [
+      { script: [lie(0, "equivocate", "to_node_2", "to_node_3")] },
+      {
+        script: [lie(0, "equivocate", "collude", "to_node_2"), lie(3, "equivocate", "collude", "to_node_2")],
+      },
+      { script: [lie(0, "forge", "to_node_1", "to_node_2"), lie(1, "lie_view_change")] },
+      { script: [lie(0, "equivocate"), lie(2, "wrong_reply")] },
       { nodes: 7, options: { auth: "macs" } },
       { options: { mutant: "no_commit_phase" } },
       { options: { checkpoint_interval: 1, window: 2 } },

@@ -84,16 +84,18 @@ function working(state, up) {
   const here = up.filter((node) => node.role !== "changing view");
   const honest = here.filter((node) => !node.glance.faulty);
   const some = honest.length > 0 ? honest : here;
-  const open = some.flatMap((node) => {
+  const voting = some.flatMap((node) => {
     const { wait } = cluster.nodes[node.id];
-    if (wait?.for !== "prepares" && wait?.for !== "commits") return [];
-    // A liar's second number for an executed request leads nowhere.
-    const done = record.executed.get(record.digests.get(wait.digest)?.id ?? "");
-    return done && done.seq !== wait.seq && node.glance.waiting === 0 ? [] : { node, ...wait };
+    return wait?.for === "prepares" || wait?.for === "commits" ? { node, ...wait } : [];
+  });
+  // A liar's second number for an executed request leads nowhere.
+  const open = voting.filter(({ node, seq, digest }) => {
+    const done = record.executed.get(record.digests.get(digest)?.id ?? "");
+    return !done || done.seq === seq || node.glance.waiting > 0;
   });
   if (open.length === 0) return unordered(state, up, some);
   const number = Math.min(...open.map(({ seq }) => seq));
-  const at = open.filter(({ seq }) => seq === number);
+  const at = voting.filter(({ seq }) => seq === number);
   const { digest, node } = at.find((wait) => wait.for === "commits") ?? at[0];
   const same = at.filter((wait) => wait.digest === digest);
   const rest =
@@ -238,12 +240,12 @@ function resting(state, up, details) {
   const who = primary
     ? `node ${primary.id} is the primary`
     : `its primary, node ${absent.id}, ${absent.status === "up" ? "is in another view" : statusWords(absent)}`;
-  const { replicas, tolerated, faulty } = clusterOf(state.moment);
+  const { replicas } = clusterOf(state.moment);
   const done = replicasOf(nodes.filter((node) => executedBy(state, node) === executed));
   const which = done === replicas ? `All ${replicas}` : `${done} of ${replicas}`;
   const log =
     executed === 0
-      ? `Nothing is executed yet.${tolerated > 0 && faulty === 0 && !state.options?.mutant ? ` These ${replicas} replicas tolerate ${counted(tolerated, "liar")}.` : ""}`
+      ? "Nothing is executed yet."
       : `${which} replicas ${done === 1 && replicas > 1 ? "has" : "have"} executed everything up to number ${executed}.`;
   const lone = alone(state, up);
   if (liars.length === 0 && behind.length > 0)
@@ -256,7 +258,11 @@ function resting(state, up, details) {
   return {
     node: primary?.id ?? primaryOf(state.moment, view),
     headline: `View ${view}: ${who}`,
-    watch: log + lies + lone + (primary ? "" : " The backups suspect it only when a request waits."),
+    watch:
+      log +
+      lies +
+      lone +
+      (primary ? "" : " The backups replace it once a request waits too long. Send one to see that."),
     calm: Boolean(primary),
   };
 }

@@ -34,9 +34,14 @@ const SIZES = [
 const SIZES_BESIDE_CLIENTS = [
   { width: 236, height: 124 },
   { width: 210, height: 112 },
-  { width: 164, height: 124 },
-  { width: 164, height: 104 },
+  { width: 152, height: 126 },
+  { width: 152, height: 104 },
   ...SIZES.slice(-2),
+];
+/** More than four replicas keep their ring there, or stand in two columns on a phone. */
+const SIZES_OF_MANY = [
+  { width: 172, height: 86 },
+  { width: 170, height: 60 },
 ];
 
 /** @type {Picture<PbftView>} */
@@ -52,15 +57,11 @@ export const cluster = {
     const room = grown({ ...area, height: area.height - LEGEND }, -margin, -8);
     drawing.colourOfEpoch = () => "soft";
     const left = drawing.isNarrow ? 0 : CLIENT_GAP;
+    const sizes = !drawing.hasCards ? SIZES : isSmall ? SIZES_BESIDE_CLIENTS : SIZES_OF_MANY;
     const how = drawing.hasCards
       ? { area: { ...room, x: room.x + left, width: room.width - left }, gap: 24 }
       : { area: room };
-    for (const [id, box] of ringLayout(
-      drawing,
-      moment,
-      drawing.hasCards ? SIZES_BESIDE_CLIENTS : SIZES,
-      how,
-    )) {
+    for (const [id, box] of ringLayout(drawing, moment, sizes, how)) {
       drawReplica(drawing, moment, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
       const bar = { x: box.x + 10, y: box.y + box.height - 4, width: box.width - 20, height: 2 };
       if (round.views.length > 0) drawViewTimer(drawing, moment, moment.nodes[id], bar);

@@ -93,7 +93,10 @@ function drawRows(drawing, round, area, width) {
       height: Math.min(30, pitch - 5),
     };
     rows.set(-1 - id, box);
+    // A client that has a card beside the picture stays there for walls and marks.
+    const card = drawing.parts.get(`client ${id}`);
     drawClient(drawing, moment, id, box);
+    if (card) drawing.part(`client ${id}`, card);
   });
   const top = clients.length * pitch;
   const how = {

@@ -75,7 +75,7 @@ export function drawCertificate(
     ? [
         `${request.name ?? request.letter}: ${count}`,
         `${request.letter}: ${count}`,
-        `${request.letter} ${voters.length}/${needed}`,
+        ...(request.name ? [] : [`${request.letter} ${voters.length}/${needed}`]),
         count,
       ]
     : [`${isFull ? done : ""}${count}`, count];

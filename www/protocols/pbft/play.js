@@ -79,5 +79,7 @@ export const play = {
     stuck,
     waitsFor,
     horizon_ms: 6000,
+    promise: () => "Honest replicas agree on every number",
+    invitation: "Send a request from your card, or click a replica to make it lie.",
   },
 };

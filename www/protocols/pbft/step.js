@@ -118,7 +118,9 @@ export const followed = ({ context }, request) =>
  * @returns {Pick<Telling, "request" | "mark" | "shows">}
  */
 export function aboutNumber(step, { view, seq, digest }, phase, ids, sent) {
-  const messages = sent ? [{ kind: sent, from: step.id, body: { seq } }] : undefined;
+  const isSmall = step.moment.nodes.length <= NAMED_MAX;
+  const to = isSmall ? undefined : (step.id + 1) % step.moment.nodes.length;
+  const messages = sent ? [{ kind: sent, from: step.id, to, body: { seq } }] : undefined;
   const request = step.record.digests.get(digest);
   return {
     request: followed(step, request),

@@ -150,6 +150,23 @@ function deceived({ moment, event }) {
   };
 }
 
+/** @param {Step} step @returns {Telling | null} */
+function committedEarly({ moment, event, id }) {
+  const violation = moment.violations.find(({ invariant }) => invariant === "certificate validity");
+  if (violation?.event !== event.id || violation.subject.case !== "committed_early") return null;
+  const { slot: number, epoch: view } = violation.subject;
+  const digest = viewOf(moment, id).log.find(({ seq }) => seq === number)?.digest ?? undefined;
+  return {
+    name: "Unsafe commit",
+    headline: `Node ${id} commits number ${number}, which too few honest replicas have prepared`,
+    why: joined(
+      "A view change could miss them all, and give the number to another request.",
+      moment.options.mutant ? "One of PBFT’s rules is left out." : toleranceWords(moment),
+    ),
+    mark: { outline: [], wrong: [`node ${id}`], focus: { number, view, digest, phase: "commit" } },
+  };
+}
+
 /** The message of this step, unless the same lie is about to reach another honest replica. @param {Step} step */
 function lastOfItsKind({ moment, context, id }) {
   const input = context.events.find(({ kind }) => kind === "deliver")?.message;
@@ -227,6 +244,7 @@ function conflicted(step) {
 export const faultStops = [
   stopAt({ kind: "violation", name: "agreement" }, diverged),
   stopAt({ kind: "violation", name: "reply correctness" }, deceived),
+  stopAt({ kind: "violation", name: "certificate validity" }, committedEarly),
   stopAt({ kind: "action", name: "conduct" }, madeLiar),
   stopAt(
     ["crash", "pause", "isolate"].map((name) => ({ kind: "action", name })),

@@ -3,7 +3,7 @@
 import { capital, counted } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { whose } from "../common/telling.js";
-import { viewOf } from "./cluster.js";
+import { primaryOf, viewOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
 import {
   GROUP_MS,
@@ -135,6 +135,10 @@ function accepted(step) {
   /** @type {Place | undefined} */
   const place = event.notes?.accepted;
   if (!place || !followed(step, record.digests.get(place.digest))) return null;
+  // Another backup has passed the pre-prepare on, for a number that this one cannot execute yet.
+  const isPassedOn =
+    event.message !== null && moment.message(event.message).from.node !== primaryOf(moment, place.view);
+  if (isPassedOn && moment.nodes[step.id].glance.executed + 1 < place.seq) return null;
   const { view, digest } = place;
   const isNext = (/** @type {ReturnType<typeof arriving>[number]} */ message) => {
     const own = viewOf(moment, message.to.node);
@@ -249,7 +253,7 @@ function committed(step) {
 /** Why replicas have executed a number. @param {Step} step @param {number[]} ids */
 function groundsOf({ cluster, moment }, ids) {
   if (!cluster.has_commit_phase)
-    return `There is no commit phase, so ${ids.length === 1 ? "it does not know" : "none knows"} who else has prepared it. A new primary that hears from no such replica can give the number to another request.`;
+    return `Without a commit phase, ${ids.length === 1 ? "it does not know" : "none knows"} who else has prepared it. If too few have, a view change can give the number to another request.`;
   const isSafe = !cluster.too_many_faults && !moment.options.mutant;
   return joined(
     `${each(ids)} has ${counted(cluster.needed.commits, "commit")}${isSafe ? ", so every later view will keep this number" : ""}.`,
@@ -287,7 +291,7 @@ function executed(step) {
       ...shared,
       name: `Node ${id} skips it`,
       headline: `Node ${id} skips number ${place.seq}: it has executed ${noun} before`,
-      why: "A replica remembers each client’s latest request. So a request with two numbers still takes effect only once.",
+      why: "It has that request under a lower number too. A replica remembers each client’s latest request, so that it takes effect only once.",
       repeats: `skipped ${place.seq}`,
     };
   if (isLate(request))

@@ -1,5 +1,7 @@
 // The roles and quorums of the Timeline view.
 
+import { counted } from "../../lib/format.js";
+
 /** @param {string} role @param {number} view */
 function roleIn(role, view) {
   if (role === "changing view") return { text: [`Wants view ${view}`, `To ${view}`], epoch: view + 1 };
@@ -28,7 +30,7 @@ export const timeline = {
     if (name === "stable") return { text: `${nodes.length} confirm checkpoint ${seq}`, nodes };
     const kinds = name === "prepared" ? ["PrePrepare", "Prepare"] : ["Commit"];
     return {
-      text: `${nodes.length} ${name === "prepared" ? "prepare" : "commit"} no. ${seq}`,
+      text: `No. ${seq}: ${counted(nodes.length, name === "prepared" ? "vote" : "commit")}`,
       nodes,
       counts: (/** @type {MessageDetail} */ message) =>
         kinds.includes(message.kind) && message.body?.seq === seq,

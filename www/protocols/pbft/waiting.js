@@ -1,6 +1,6 @@
 // Says what a replica waits for, and why the replicas cannot finish a request.
 
-import { counted, duration, listed } from "../../lib/format.js";
+import { capital, counted, duration, listed } from "../../lib/format.js";
 import { clientDoes } from "../../run/story/requests.js";
 import { requestName } from "../common/operations.js";
 import { reachable } from "../common/telling.js";
@@ -96,11 +96,15 @@ function whyNoQuorum(moment) {
     (node) => isServed(node) && !running.every(({ id }) => id === node.id || spoils(moment, node, id)),
   );
   if (liars.length === 0 || served.length >= needed.commits || !needed.commits) return "";
-  const faults = [
-    ...down,
-    `${some(liars)} ${liars.length === 1 ? "withholds its" : "withhold their"} true votes`,
-  ];
-  return `Too few replicas vote honestly: ${listed([...faults, ...(moment.cuts.length > 0 ? ["links are cut"] : [])])}. ${need}`;
+  // A liar that is honest to some may help again: as a primary, whose pre-prepares others pass on.
+  const isPartial = liars.some((id) => clusterOf(moment).nodes[id].audience);
+  if (isPartial && (moment.cuts.length > 0 || liars.some((id) => moment.nodes[id].role !== "backup")))
+    return "";
+  const lies = `${some(liars)} ${liars.length === 1 ? "withholds its" : "withhold their"} true votes`;
+  const faults = listed([...down, lies, ...(moment.cuts.length > 0 ? ["links are cut"] : [])]);
+  return isPartial
+    ? `${capital(faults)} from some replicas. So too few can commit in this view.`
+    : `Too few replicas vote honestly: ${faults}. ${need}`;
 }
 
 /** @param {import("../../run/story/types").OpenRequest} request @param {Moment} moment */
