@@ -29,9 +29,9 @@ export function drawCrumbs(run) {
         run: () => void (location.hash = (run.isOwn && hasOwnCluster(name) ? ownHash : routeHash)(name)),
       }));
   const about = html`${icon(Info)}<span>About this run</span>`;
-  const title = run.isOwn
-    ? OWN_TITLE
-    : (lessons.find(({ name }) => name === lesson)?.scenario.title ?? (player.scenario.title || "Scenarios"));
+  const named = lessons.find(({ name }) => name === lesson)?.scenario.title ?? player.scenario.title;
+  // A link or a file from an own cluster opens as a copy.
+  const title = run.isOwn ? OWN_TITLE : named === OWN_TITLE ? "A shared cluster" : named || "Scenarios";
   return html`${menuButton(view.title, protocols, { kind: "quiet", title: "Protocols", id: "protocols" })}
     <button id="scenarios" class="quiet" aria-haspopup="dialog" @click=${() => openGallery(run)}>
       <span>${title}</span> ${icon(ChevronDown)}
