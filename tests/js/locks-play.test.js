@@ -70,6 +70,13 @@ test("a holder keeps its lease while its write waits for a crashed storage", asy
   assert.deepEqual(expiries(run), []);
 });
 
+test("a holder keeps its lease after it has released a lock that is not its own", async () => {
+  const run = await withWaiter();
+  run.act({ do: "request", client: 0, op: { release: ["b"] } });
+  run.player.seek(run.player.now + 5000);
+  assert.deepEqual(expiries(run), []);
+});
+
 test("Next leads from a frozen holder to the end of its lease", async () => {
   const run = await withWaiter();
   choose(run, 0, "pause");

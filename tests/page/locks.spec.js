@@ -123,6 +123,7 @@ test("a client that waits is put to sleep from the queue, and from the stage its
   const card = page.locator('#stage [data-client="1"]');
   await expect(card).toHaveAttribute("aria-label", "Client 1, paused");
   await page.locator('#stage [data-client="2"]').click();
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menuitem", { name: "Run its clock 50% slower" }).click();
   // The same by keys.
   await page.locator("#headline").click();

@@ -31,6 +31,8 @@ pub struct Memory {
     renewal: Option<(u64, Micros)>,
     /// Until when keep-alive requests have renewed the session.
     kept_until: Micros,
+    /// Whether a refused release has left the client unsure which of its locks it still holds.
+    is_unsure: bool,
 }
 
 /// A lock that the service has granted to the client.
@@ -87,7 +89,8 @@ impl Memory {
 
     /// The keep-alive request of a client that holds a lock, or whose `open` operation waits for one.
     pub(super) fn keep_alive(&mut self, id: RequestId, open: Option<&LockOp>) -> Option<LockOp> {
-        let is_needed = !self.holds.is_empty() || matches!(open, Some(LockOp::Acquire(..)));
+        let may_hold = self.is_unsure || !self.holds.is_empty();
+        let is_needed = may_hold || matches!(open, Some(LockOp::Acquire(..)));
         self.renewal = is_needed.then_some((id.serial, self.now));
         is_needed.then_some(LockOp::Renew)
     }
@@ -97,6 +100,7 @@ impl Memory {
         let Some((_, sent)) = self.renewal.take_if(|(serial, _)| *serial == id.serial) else {
             return;
         };
+        self.is_unsure &= matches!(output, LockOutput::Renewed { .. });
         match output {
             LockOutput::Renewed { ttl, session } => {
                 self.enter(*session);
@@ -164,10 +168,11 @@ impl Memory {
                             held.is_outdated = true;
                         }
                     }
-                    Error::Expired
-                    | Error::NoSession
-                    | Error::NotHeld
-                    | Error::NotHolder { .. } => self.holds.clear(),
+                    Error::Expired | Error::NoSession => self.holds.clear(),
+                    Error::NotHeld | Error::NotHolder { .. } => {
+                        self.is_unsure |= !self.holds.is_empty();
+                        self.holds.clear();
+                    }
                     _ => {}
                 }
                 self.refused = Some(error.clone());

@@ -6,7 +6,7 @@ import { clientTitle } from "../../run/controls/client-card.js";
 import { colourOf, xy } from "../../run/picture/drawing.js";
 import { boxAround, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { drawClientCards, ordinal } from "./client-cards.js";
-import { leaseLeft, lockNames, lockOf } from "./scene.js";
+import { leaseLeft, lockNames, lockOf, whyUncounted } from "./scene.js";
 import { drawLockControl, offeredLocks } from "./verbs.js";
 import { graphOf } from "./wait-graph.js";
 
@@ -124,7 +124,7 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
     if (lease)
       drawing.rect({ ...bar, width: bar.width * (lease.left / lease.whole) }, { fill: colour, radius: 2 });
     if (!hasLine) return;
-    const left = lease ? `${duration(lease.left)} left` : "no leader";
+    const left = lease ? `${duration(lease.left)} left` : whyUncounted(scene);
     const kind = count > 1 ? `${count} times` : mode === "shared" ? "Shared" : "Lease";
     const indent = isPaused ? 15 : 0;
     const texts = hasCell

@@ -2,11 +2,13 @@
 
 import { capital } from "../../lib/format.js";
 import { drawCard, drawClient } from "../../run/picture/cards.js";
+import { drawLink } from "../../run/picture/cuts.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { boxAround, centreOf, clamp, columnsOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
+import { drawWalls } from "../../run/picture/walls.js";
 import { drawLockRows } from "./board-locks.js";
-import { harmOf, lockNames } from "./scene.js";
+import { harmOf, isCutFromService, lockNames } from "./scene.js";
 import { status } from "./verbs.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -16,13 +18,19 @@ const WIDE_FROM = 560;
 const NODE = { width: 124, height: 46 };
 const CLIENT = { width: 156, height: 52 };
 const CHIP = { width: 72, height: 26 };
-const PANEL_MAX = 760;
+/** The greatest widths of the service's frame, and of a value of the storage. */
+const [PANEL_MAX, VALUE_MAX] = [760, 240];
 const [PAD, TITLE, LINE] = [10, 28, 18];
 
 /** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} storage */
 export function drawBoard(drawing, scene, storage) {
   const needs = WIDE_FROM + (drawing.hasCards ? 0 : CLIENT.width);
   (drawing.area.width >= needs ? drawWide : drawNarrow)(drawing, scene, storage);
+  drawWalls(drawing, scene.moment);
+  // A client that has lost the lock service may still reach the storage.
+  for (const client of scene.moment.clientCuts.keys())
+    if (isCutFromService(scene, client) && !scene.moment.clientCuts.get(client)?.includes(storage.id))
+      drawLink(drawing, scene.moment, `client ${client}`, `node ${storage.id}`);
 }
 
 /** The clients that the kit has not drawn. @param {Drawing} drawing @param {Scene} scene */
@@ -73,7 +81,9 @@ function drawWide(drawing, scene, storage) {
   const cells = grown({ ...store, x: table.x - 16, width: table.width + 16 }, 0, -8);
   const shown = lockNames(scene, Math.min(names.length, Math.floor(cells.width / 96)), names);
   const draw = () =>
-    columnsOf(cells, shown.length, 8).forEach((box, k) => drawValue(drawing, scene, shown[k], box));
+    columnsOf({ ...cells, width: Math.min(cells.width, shown.length * VALUE_MAX) }, shown.length, 8).forEach(
+      (box, k) => drawValue(drawing, scene, shown[k], box),
+    );
   if (storage.status === "crashed") drawing.faded(0.55, draw);
   else draw();
 }

@@ -2,6 +2,7 @@
 
 import { capital, counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
+import { awaitedLock, sceneOf } from "./scene.js";
 import { opWords, refusalWords } from "./words.js";
 
 /** @typedef {import("./history.js").Operation} Operation */
@@ -21,7 +22,7 @@ const RAFT = {
 const BACKGROUND = 2 ** 52;
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel} */
-export function label({ kind, from, to, body, request }, moment) {
+export function label({ kind, from, to, body, request, fate }, moment) {
   if (from.node != null && to.node != null)
     return { text: RAFT[kind] ?? kind, colour: "soft", routine: !kind.startsWith("RequestVote") };
   const isRequest = from.client != null;
@@ -30,12 +31,13 @@ export function label({ kind, from, to, body, request }, moment) {
   const { write, granted, refused, not_leader: leader } = content;
   if (request && request.serial > BACKGROUND)
     return { text: isRequest ? "Renew" : refused ? "Expired" : "Renewed", colour: "soft", routine: !refused };
+  // A client in a queue repeats its request at each node in turn.
+  const isRepeat = fate === "flying" && (content.acquire || leader !== undefined);
+  if (isRepeat && request && awaitedLock(sceneOf(moment), request.client))
+    return { text: lockWords(content) ?? capital(request.words), colour: "soft", routine: true };
   const isOwn = request && leader === undefined && moment.clientStates()[request.client]?.is_own;
-  const subject = isOwn
-    ? isRequest
-      ? capital(opWords(content).at(-1) ?? "The request")
-      : "The answer"
-    : undefined;
+  const asked = write ? `Write ${write[2]}` : capital(opWords(content).at(-1) ?? "The request");
+  const subject = isOwn ? (isRequest ? asked : "The answer") : undefined;
   if (write) return { ...withToken(`Write ${write[2]}`, write[1]), subject };
   if (granted) return { ...withToken(`Granted lock ${granted.lock}`, granted.token), subject };
   const refusal = refused && `Refused: ${refusalWords(refused) ?? "invalid"}`;

@@ -1,6 +1,7 @@
 // The picture "Leases": one lock, its clients and its storage on one time axis. A colour is a fencing token.
 
 import { Database, Lock } from "lucide";
+import { clientTitle } from "../../run/controls/client-card.js";
 import { drawCuts } from "../../run/picture/cuts.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { centreOf, clamp } from "../../run/picture/geometry.js";
@@ -119,9 +120,10 @@ function drawHolds(chart) {
   for (const hold of holds) {
     const { client, token, from } = hold;
     const colour = colourOf(token);
+    const title = clientTitle(drawing, scene.moment, client);
     const texts = hold.shared
       ? ["Shared"]
-      : [`Held by client ${client} · token ${token}`, `Client ${client} · token ${token}`, `Token ${token}`];
+      : [`Held by ${title.toLowerCase()} · token ${token}`, `${title} · token ${token}`, `Token ${token}`];
     const past = axis.bar(hold, lanes.lock, { fill: colour }, texts, "on");
     if (past) drawing.part(`lease ${token}`, past);
     if (hold === holds.findLast(({ to }) => to === Infinity)) drawLeaseLeft(chart, hold, past);
@@ -155,14 +157,10 @@ function drawLeaseLeft({ drawing, scene, axis, lanes }, { client, token }, past)
   if (!left) return;
   const colour = colourOf(token);
   const ms = `${Math.round(left)} ms left`;
+  const whose = drawing.hasCards && client === scene.moment.you ? "Your lease" : `Lease of client ${client}`;
   const named =
     (past?.width ?? 0) < 64
-      ? [
-          `Lease of client ${client} · token ${token} · ${ms}`,
-          `Lease of client ${client} · ${ms}`,
-          `Lease: ${ms}`,
-          `Token ${token}`,
-        ]
+      ? [`${whose} · token ${token} · ${ms}`, `${whose} · ${ms}`, `Lease: ${ms}`, `Token ${token}`]
       : [`Lease: ${ms}`, ms, "Lease"];
   const style = { fill: "panel", stroke: colour, dash: "5 4" };
   const box = axis.bar({ from: now, to: now + left }, lanes.lock, style, named, colour);
@@ -173,8 +171,11 @@ function drawLeaseLeft({ drawing, scene, axis, lanes }, { client, token }, past)
 function drawClientLane(chart, client, lane) {
   const { drawing, scene, axis, name, holds } = chart;
   const pauses = pausesOf(scene, client);
-  for (const wait of waitsOf(scene, name, client))
-    axis.bar(wait, lane, { fill: "grid" }, [`Waits for lock ${name}`, "Waits"], "soft");
+  for (const wait of waitsOf(scene, name, client)) {
+    // A pause covers the wait, and its label would stand beside the bar.
+    const isCovered = pauses.some(({ from, to }) => from < wait.to && to >= wait.to);
+    axis.bar(wait, lane, { fill: "grid" }, isCovered ? [] : [`Waits for lock ${name}`, "Waits"], "soft");
+  }
   for (const at of renewalsOf(scene, client).filter((each) => each >= axis.start))
     drawRenewal(chart, at, lane, holds.findLast((hold) => hold.client === client)?.token ?? 0);
   for (const trust of trustOf(scene, name, client)) {

@@ -15,6 +15,7 @@ import {
   pendingOf,
   sceneOf,
   showsLeases,
+  whyUncounted,
 } from "./scene.js";
 import { drawService, serviceSize } from "./service.js";
 import { drawLockControl } from "./verbs.js";
@@ -201,7 +202,7 @@ function drawLock(drawing, scene, { name, holders }, box) {
 function serviceLease(scene, client) {
   if (!showsLeases(scene)) return null;
   const lease = leaseLeft(scene, client);
-  if (!lease) return { share: 0, texts: ["Lease: no leader"] };
+  if (!lease) return { share: 0, texts: [`Lease: ${whyUncounted(scene)}`] };
   const left = `${Math.round(lease.left)} ms`;
   return { share: Math.min(1, lease.left / lease.whole), texts: [`Lease: ${left} left`, `Lease: ${left}`] };
 }

@@ -41,6 +41,8 @@ export const play = {
     code,
     stuck,
     waitsFor,
+    promise: () => "No lock has had conflicting holders",
+    invitation: "Acquire a lock from your card, or click a lock to use it as any client.",
     horizon_ms: LEASE_MS + 2000,
   },
 };

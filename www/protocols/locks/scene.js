@@ -141,6 +141,10 @@ export function reachedService({ moment, service }, client) {
   return service.flatMap(({ id, status }) => (status === "up" && !cut.includes(id) ? id : []));
 }
 
+/** Whether a client's links to all nodes of the lock service are cut. @param {Scene} scene @param {number} client */
+export const isCutFromService = ({ moment, service }, client) =>
+  service.every(({ id }) => moment.clientCuts.get(client)?.includes(id));
+
 /** Whether an operation is a write or a read. @param {any} op */
 export const isForStorage = (op) => op?.write !== undefined || op?.read !== undefined;
 
@@ -168,6 +172,9 @@ export function leaseLeft({ leases }, client) {
   const lease = leases.find((each) => each.client === client);
   return lease ? { left: lease.left_ms, whole: lease.whole_ms } : null;
 }
+
+/** Why no lease is counted: there is no leader, or a new one has not applied the grant yet. @param {Scene} scene */
+export const whyUncounted = ({ node }) => (node?.view.role === "leader" ? "starts anew" : "no leader");
 
 /** The operation for whose response a client waits, if it waits. @param {Scene} scene @param {number} client */
 export const pendingOf = ({ pending }, client) =>

@@ -1,7 +1,7 @@
 // The stops at the lock manager's clients: their requests and responses, their renewals, and their faults.
 
-import { capital, duration } from "../../lib/format.js";
-import { heldBy, isForStorage, lockOf, reachedService, sceneOf } from "./scene.js";
+import { capital, duration, listed } from "../../lib/format.js";
+import { awaitedLock, heldBy, isCutFromService, isForStorage, lockOf, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyOutOfReach } from "./waiting.js";
 import { lockOfOp, locksWords, personOf, sentences } from "./words.js";
@@ -14,7 +14,7 @@ import { lockOfOp, locksWords, personOf, sentences } from "./words.js";
 const markAt = (client, lock) => ({ outline: [`client ${client}`], focus: { lock } });
 
 /** @param {Scene} scene @param {number} client @param {NonNullable<import("./history.js").Result["granted"]>} grant @returns {Words} */
-function grantHeard(scene, client, { lock, token, ttl_ms }) {
+function grantHeard(scene, client, { lock, token, ttl_ms, mode }) {
   const { moment } = scene;
   const { does, its, isYou } = personOf(moment, client);
   if (!lockOf(scene, lock)?.holders.some((each) => each.client === client && each.token === token))
@@ -25,7 +25,7 @@ function grantHeard(scene, client, { lock, token, ttl_ms }) {
     };
   return {
     name: `Token ${token} arrives`,
-    headline: `${does("hold")} lock ${lock} with token ${token}`,
+    headline: `${does(mode === "shared" ? "share" : "hold")} lock ${lock} with token ${token}`,
     why: sentences(
       `Each write carries the token. The lease lasts ${duration(ttl_ms)}.`,
       moment.options.keep_alive
@@ -126,7 +126,7 @@ function responseHeard(scene, client, op, { granted, released, renewed, written,
 /** Where a request goes, and what is special about it. @param {Scene} scene @param {number} client @param {any} op */
 function whyAsked(scene, client, op) {
   const { moment, storage, beliefs } = scene;
-  if (!isForStorage(op)) return undefined;
+  if (!isForStorage(op) || moment.clientCuts.get(client)?.includes(storage?.id ?? -1)) return undefined;
   const [lock, token] = op.write ?? [];
   const belief = beliefs.get(client);
   const isLate = belief?.holds.some((each) => each.lock === lock) && !belief.trusts;
@@ -135,6 +135,25 @@ function whyAsked(scene, client, op) {
     isLate &&
       `By ${personOf(moment, client).its} own clock the lease has ended. But a check cannot prevent this write: a pause or a delay can follow it.`,
   );
+}
+
+/** @type {Decision["tell"]} */
+function asked(_, moment, { common }) {
+  const [scene, told] = [sceneOf(moment), common()];
+  const request = /** @type {import("../../run/story/types").OpenRequest | undefined} */ (told?.request);
+  if (!told || !request) return undefined;
+  const { client, op } = request;
+  const awaited = op === "renew" ? awaitedLock(scene, client)?.name : undefined;
+  if (awaited === undefined)
+    return { ...told, why: whyAsked(scene, client, op) ?? told.why, mark: markAt(client, lockOfOp(op)) };
+  const { does, itDoes } = personOf(moment, client);
+  return {
+    ...told,
+    name: `${does("give")} up`,
+    headline: `${does("give")} up waiting for lock ${awaited}`,
+    why: `${itDoes("send")} a renewal. Any new request of a client ends its wait at the service.`,
+    mark: markAt(client, awaited),
+  };
 }
 
 /** What a fault means for a client's lease. @param {Scene} scene @param {number} client @param {string} cause */
@@ -165,23 +184,30 @@ const FAULTS = {
   },
   cut_client(scene, client) {
     const { moment, storage } = scene;
-    if (reachedService(scene, client).length > 0) return undefined;
-    const { does, verb, its } = personOf(moment, client);
+    if (!isCutFromService(scene, client)) return undefined;
+    const { name, verb, its } = personOf(moment, client);
     const reachesStorage = storage && !moment.clientCuts.get(client)?.includes(storage.id);
     const writes = reachesStorage ? `, but still ${verb("reach")} the storage` : "";
-    return leaseAtRisk(scene, client, `${does("are")} unable to renew ${its} lease${writes}.`);
+    return leaseAtRisk(scene, client, `${capital(name)} cannot renew ${its} lease${writes}.`);
   },
 };
 
 /** @type {Decision["tell"]} */
-function clientFault({ client, name }, moment, { common, isByUser }) {
+function clientFault({ client, name }, moment, { common, events, isByUser }) {
   const [scene, told] = [sceneOf(moment), common()];
   const why = client === null ? undefined : FAULTS[name](scene, client);
   if (!told || !why || client === null) return undefined;
   const lock = heldBy(scene, client)[0] ?? scene.beliefs.get(client)?.holds[0]?.lock;
-  const target = client === moment.you ? "your client" : `client ${client}`;
-  const headline = isByUser && name === "cut_client" && `You cut off ${target} from the lock service`;
-  return { ...told, why, headline: headline || told.headline, mark: markAt(client, lock) };
+  // One wall can cut off several clients.
+  const ids = new Set(events.flatMap((event) => (event.name === "cut_client" ? (event.client ?? []) : [])));
+  const cutOff = [...ids].filter((id) => isCutFromService(scene, id));
+  const whom = listed(cutOff.map((id) => (id === moment.you ? "your client" : `client ${id}`)));
+  const from =
+    scene.storage && moment.clientCuts.get(client)?.includes(scene.storage.id)
+      ? "all nodes"
+      : "the lock service";
+  const headline = isByUser && whom ? `You cut off ${whom} from ${from}` : told.headline;
+  return { ...told, why, headline, mark: markAt(client, lock) };
 }
 
 /** @type {Record<string, [deed: string, why: string]>} */
@@ -212,15 +238,7 @@ function nodeFault({ node, name }, moment, { common, isByUser }) {
 export const clientStops = [
   { when: Object.keys(FAULTS).map((name) => ({ kind: "action", name })), tell: clientFault },
   { when: Object.keys(STORAGE_FAULTS).map((name) => ({ kind: "action", name })), tell: nodeFault },
-  {
-    when: { kind: "request" },
-    tell({ client, data }, moment, { common, requests }) {
-      const told = common();
-      if (!told || client === null || !requests.some((each) => each.client === client)) return undefined;
-      const why = whyAsked(sceneOf(moment), client, data?.op) ?? told.why;
-      return { ...told, why, mark: { ...told.mark, focus: { lock: lockOfOp(data?.op) } } };
-    },
-  },
+  { when: { kind: "action", name: "request" }, tell: asked },
   {
     when: { kind: "answer" },
     tell({ client, data }, moment, { requests }) {

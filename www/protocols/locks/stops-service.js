@@ -5,7 +5,7 @@ import { statusWords } from "../common/words.js";
 import { lacksQuorum, leadersOf, whyCannotWin } from "../raft/reach.js";
 import { awaitedLock, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
-import { whyOutOfReach } from "./waiting.js";
+import { whyOutOfReach, whyServiceStands } from "./waiting.js";
 import { lockOfOp, opWords, personOf, sentences } from "./words.js";
 
 /** @import { Decision, StepContext } from "../../run/story/types" */
@@ -45,7 +45,7 @@ function appended(event, moment, context) {
 function redirected(event, moment, context) {
   const request = deliveredRequest(event, moment, context);
   // A waiting client repeats its request at each node in turn.
-  if (!request || awaitedLock(sceneOf(moment), request.client)) return undefined;
+  if (!request || awaitedLock(sceneOf(moment), request.client) || whyServiceStands(moment)) return undefined;
   const { name, does } = personOf(moment, request.client);
   const replies = moment.flights.filter(({ to, sent }) => to === -request.client - 1 && sent === moment.now);
   const leader = replies.map(({ id }) => moment.message(id).body?.not_leader).find((id) => id != null);

@@ -1,7 +1,7 @@
 // The stops at which the lock table or the storage has decided something.
 
 import { capital, counted } from "../../lib/format.js";
-import { awaitedLock, lockOf, pendingOf, sceneOf } from "./scene.js";
+import { awaitedLock, isCutFromService, lockOf, pendingOf, sceneOf } from "./scene.js";
 import {
   circleWords,
   clientsWords,
@@ -200,9 +200,7 @@ function whyAccepted({ resource, client, token }, { scene, moment }) {
   if (!scene.isFenced) return sentences(stranger, "Fencing is off, so the storage accepts any token.");
   if (newer) return sentences(stranger, `But the storage has not seen token ${newer.token} yet.`);
   if (stranger) return `${stranger} But the storage knows no locks, and it has seen no newer token.`;
-  const isCutOff =
-    scene.storage && scene.service.every(({ id }) => moment.clientCuts.get(client)?.includes(id));
-  return isCutOff
+  return isCutFromService(scene, client) && scene.storage
     ? `The storage does not ask the lock service. Token ${token} is the newest that it has seen.`
     : `Token ${token} is the newest that it has seen. From now on, it rejects every older one.`;
 }

@@ -3,7 +3,7 @@
 import { html, nothing } from "../../lib/dom.js";
 import { duration } from "../../lib/format.js";
 import { byName } from "../kv/events.js";
-import { believedToken, factsOf, isReleasing, leaseLeft } from "./scene.js";
+import { believedToken, factsOf, isReleasing, leaseLeft, whyUncounted } from "./scene.js";
 import { more } from "../common/parts.js";
 
 /** How many locks, holders of one, and clients of a queue are shown. */
@@ -122,7 +122,7 @@ function bars(scene, client, belief) {
       <span class="figures">${ms === null ? none : ms > 0 ? duration(ms) : "over"}</span>
     </span>`;
   return html`<span class="leases">
-    ${bar("service", "truth", lease?.left ?? null, "no leader")}
+    ${bar("service", "truth", lease?.left ?? null, whyUncounted(scene))}
     ${bar("client", "belief", belief?.left_ms ?? null, "no response yet")}
   </span>`;
 }

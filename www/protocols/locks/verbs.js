@@ -57,17 +57,20 @@ function moveAt(scene, client, lock) {
   return isHeld ? { verb: "Release", op: { release: [lock] } } : { verb: "Acquire", op: { acquire: [lock] } };
 }
 
-/** Why a new request would leave the client with a lock that it does not know of. @param {Scene} scene @param {number} client @param {any} op */
+/** Why a new request would make the client lose track of a lock. @param {Scene} scene @param {number} client @param {any} op */
 function whyNotNow(scene, client, op) {
   const { moment } = scene;
-  const name = pendingOf(scene, client)?.acquire?.[0];
-  const { does } = personOf(moment, client);
+  const { acquire, release } = Object(pendingOf(scene, client));
+  const name = (acquire ?? release)?.[0];
   if (name === undefined) return undefined;
-  if (awaitedLock(scene, client))
-    return scene.storage && op.write ? `${does("wait")} for lock ${name}. Give that up first.` : undefined;
-  const isUnderWay =
-    moment.now - (scene.pending.get(client)?.at ?? 0) < (moment.scenario.clients?.timeout_ms ?? 0);
-  return isUnderWay && leaderFor(scene, client) !== undefined
+  if (acquire && awaitedLock(scene, client)) {
+    const { does } = personOf(moment, client);
+    return scene.storage && isForStorage(op)
+      ? `${does("wait")} for lock ${name}. Give that up first.`
+      : undefined;
+  }
+  const age = moment.now - (scene.pending.get(client)?.at ?? 0);
+  return age < (moment.scenario.clients?.timeout_ms ?? 0) && leaderFor(scene, client) !== undefined
     ? `The request for lock ${name} is under way. Press Next first.`
     : undefined;
 }
