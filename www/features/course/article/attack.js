@@ -1,8 +1,11 @@
 // An attack: the reader makes moves until the run reaches a goal. After each move, the run plays for one turn.
 
+import { peerName } from "../../../lib/format.js";
 import { messageVerbs } from "../../../run/controls/verbs.js";
+import { isHold } from "../../../run/stage/frame.js";
 import { actionsOf, entriesOf, resolveNode } from "../../../run/press.js";
 import { Mistake } from "../../../lib/data/shapes.js";
+import { actionOf } from "../../../run/story/actions.js";
 import { isReached } from "../../../run/story/goal.js";
 import { isMessage } from "../../../run/story/selector.js";
 import { placesOf } from "./events.js";
@@ -213,6 +216,15 @@ export class Attack extends Playback {
     const isOver = player.playTo({ now: turn.end }, realNow, Math.max(SPEED_MIN, turn_ms / STRETCH_MS));
     if (player.position !== position) this.from = position;
     if (isOver) this.finishTurn();
+  }
+
+  /** Names a message that the reader has held, delayed, dropped or duplicated. @param {TraceEvent} event */
+  wordsOf(event) {
+    const action = event.kind === "action" && /** @type {Action} */ (actionOf(event));
+    const id = action && action.do !== "deliver" && "message" in action ? action.message : null;
+    if (!action || id == null) return super.wordsOf(event);
+    const message = this.player.simulation.message(id);
+    return `You ${isHold(action) ? "hold" : action.do} “${this.labelOf(message)}” to ${peerName(message.to)}`;
   }
 
   /** @returns {import("./playback.js").Caption} */
