@@ -70,6 +70,8 @@ test("a gesture of several actions is one stop", async () => {
     branchName({ do: "partition", groups: [[1, 2]] }),
     "You cut off nodes 1 and 2 from the others",
   );
+  assert.equal(branchName([0, 1].map((node) => ({ do: "crash", node }))), "You crashed nodes 0 and 1");
+  assert.equal(branchName([1, 2].map((to) => ({ do: "mend", from: 0, to }))), "You reconnected node 0");
   assert.equal(branchName(gesture), "You cut off node 2 from nodes 0 and 1");
 });
 
@@ -197,6 +199,15 @@ test("Back reaches stops that are older than the list of a long run", async () =
   assert.equal(fresh.director.free.latest, undefined);
   fresh.back();
   assert.ok(fresh.stop && fresh.player.now < 2000);
+});
+
+test("a link to a run still speaks of you", async () => {
+  const run = await freePlay("raft");
+  run.act(write(run, 42));
+  const { headline, mark } = run.next();
+  const shared = new FreeRun(await directorOf(run.player.scenario));
+  shared.player.seekPlace(run.player.place);
+  assert.deepEqual([shared.story().headline, shared.story().mark], [headline, mark]);
 });
 
 test("a decision lights its line of the pseudocode", async () => {

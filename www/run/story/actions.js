@@ -10,6 +10,7 @@ import { who } from "./requests.js";
  * @property {import("./requests.js").OpWords} [op]
  * @property {string} [message] the message that it is done to
  * @property {Record<string, string>} [conducts] the label of each way to misbehave
+ * @property {Action[]} [gesture] all actions that were done together with it
  * @property {number} [you] the user's client
  */
 /** An action as its event has it. @typedef {Action & { is_new?: boolean, no_effect?: boolean }} Done */
@@ -20,7 +21,7 @@ export const actionOf = ({ name, data }) => /** @type {Done} */ ({ do: name, ...
 /** Names the branch that a gesture begins: "You crashed node 0". @param {Action | Action[]} actions @param {Names["op"]} [op] */
 export function branchName(actions, op) {
   const all = [actions].flat();
-  return `You ${deedOf(all.find((action) => action.do !== "mend_client") ?? all[0], { op })[0]}`;
+  return `You ${deedOf(all.find((action) => action.do !== "mend_client") ?? all[0], { op, gesture: all })[0]}`;
 }
 
 /** The headline and the name of an action of the user. @param {Done} action @param {Names} names */
@@ -29,10 +30,16 @@ export function userActionWords(action, names) {
   return { headline: `You ${long}`, name: `You ${short}` };
 }
 
+/** The actions of a gesture that do the same as one of them. @param {Action} action @param {Names} names @returns {Record<string, any>[]} */
+const alikeIn = (action, { gesture = [action] }) => gesture.filter((each) => each.do === action.do);
+
 /** What the user has done, in the past tense: in full, and briefly if that differs. @param {Done} action @param {Names} names @returns {string[]} */
 function deedOf(action, names) {
   if ("client" in action && action.do !== "request") return deedToClient(action, names);
-  const node = `node ${"node" in action ? action.node : ""}`;
+  const alike = alikeIn(action, names);
+  if (action.do === "mend" && alike.length > 1 && alike.every((each) => each.from === action.from))
+    return [`reconnected node ${action.from}`];
+  const node = nodesListed([...new Set(alike.map((each) => each.node))]);
   const { message = "a message" } = names;
   switch (action.do) {
     case "crash":
@@ -83,8 +90,11 @@ function deedOf(action, names) {
 }
 
 /** @param {Done & { client: number }} action @param {Names} names */
-function deedToClient(action, { you }) {
-  const client = action.client === you ? "your client" : `client ${action.client}`;
+function deedToClient(action, names) {
+  const ids = [...new Set(alikeIn(action, names).map((each) => each.client))];
+  const several = ids.length > 4 ? `${ids.length} clients` : `clients ${listed(ids)}`;
+  const client =
+    ids.length > 1 ? several : action.client === names.you ? "your client" : `client ${action.client}`;
   if (action.do === "cut_client")
     return [`cut off ${client} from ${nodesListed(action.nodes)}`, `cut off ${client}`];
   if (action.do === "mend_client") return [`${action.is_new ? "added" : "reconnected"} ${client}`];

@@ -15,6 +15,8 @@ export class Scout {
   histories = --histories;
   /** How many events the copy has kept since its last moment was made. */
   shared = 0;
+  /** Whether the sandbox has computed the states of a user's code since. The events so far may have been guesses. */
+  isOutdated = false;
   /** @type {Violation[] | null} */
   knownViolations = null;
 
@@ -34,10 +36,9 @@ export class Scout {
   get scenario() {
     return this.player.scenario;
   }
-  /** Before the user acts, the number that they would get may belong to a client of the script later. */
+  /** The first client that has a card, or -1. */
   get you() {
-    const { isOwn, touched, you } = this.player;
-    return isOwn || touched ? you : -1;
+    return this.simulation.clients().find(({ is_own }) => is_own)?.id ?? -1;
   }
   get position() {
     return this.simulation.position;
@@ -55,8 +56,13 @@ export class Scout {
 
   /** Follows the player's changes. Returns how many of the events so far are still valid, or Infinity if nothing has changed. */
   sync() {
-    const valid = this.copy.sync();
+    const valid = Math.min(this.copy.sync(), this.isOutdated ? 0 : Infinity);
     if (valid === Infinity) return valid;
+    this.isOutdated = false;
+    this.simulation.onUpdate?.(() => {
+      this.isOutdated = true;
+      this.player.changed();
+    });
     this.histories = --histories;
     this.shared = Math.min(this.shared, valid);
     this.knownViolations = null;

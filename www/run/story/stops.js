@@ -133,9 +133,7 @@ export class Stops {
   /** Whether a client waits that does not act on its own. */
   hasRequests() {
     return Boolean(
-      this.scout?.simulation
-        .clients()
-        .some(({ waiting, is_automatic }) => waiting && !waiting.is_keep_alive && !is_automatic),
+      this.scout?.simulation.clients().some(({ waiting, is_automatic }) => waiting && !is_automatic),
     );
   }
 

@@ -41,8 +41,11 @@ export const partsOf = ({ node, client }) => [
   ...(client === null ? [] : [`client ${client}`]),
 ];
 
-/** The focus of free play. It holds in the user's own cluster, and in any run that they have changed. @param {Player} player @param {View} view */
-export const focusOf = ({ isOwn, touched }, view) => (isOwn || touched ? view.play?.focus : undefined);
+/** The focus of free play. It holds in a run that the user has changed, or in which a client has a card. @param {Player} player @param {View} view */
+export const focusOf = (player, view) =>
+  player.isOwn || player.touched || player.clients.some(({ is_own }) => is_own)
+    ? view.play?.focus
+    : undefined;
 
 /** The stop of a violation. @param {Violation} violation @param {Mark} [mark] @returns {Telling} */
 export const tellViolation = (violation, mark) => ({
@@ -156,11 +159,12 @@ export class Teller {
       op: opWordsOf(view, moment.options),
       conducts: view.conductLabels,
       you: moment.you,
+      gesture: this.events.filter(({ kind }) => kind === "action").map(actionOf),
       message: id == null ? undefined : this.messageName(moment.message(id)),
     };
     if (action.do === "request" && request) {
       const isOthers = request.client !== moment.you;
-      const words = isByUser && !isOthers ? userActionWords(action, names) : scriptActionWords(event, names);
+      const words = isOthers ? scriptActionWords(event, names) : userActionWords(action, names);
       const way = `${capital(whose(moment, request.client))} request is on its way to ${targetWords(moment, request)}.`;
       const mark = { outline: [`client ${request.client}`] };
       const unheard = whyUnheard(moment, request);
@@ -196,7 +200,6 @@ export class Teller {
     for (const event of this.events) {
       const isLoss = event.kind === "lose" && ["Request", "Reply"].includes(event.name);
       if (!isLoss && event.kind !== "retry" && !ENDS.includes(event.kind)) continue;
-      if (event.rules?.includes("keep_alive")) continue;
       if (event.client !== null && event.client < (this.scout.scenario.clients?.count ?? 0)) continue;
       const told = tellRequest(this.view, this.moment, event, this.requests);
       if (!told?.request) continue;
@@ -216,7 +219,7 @@ export class Teller {
     const event = this.events.findLast(({ kind }) => kind === "milestone");
     if (!event) return undefined;
     const { headline, watch, calm, step, node, mark } = this.standing();
-    if (calm || headline === this.previous?.headline) return undefined;
+    if (calm || [this.previous?.headline, this.previous?.event.text].includes(headline)) return undefined;
     return {
       name: `Node ${event.node}: ${spaced(event.name)}`,
       headline,
