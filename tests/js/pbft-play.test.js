@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
-import { FREE_SIZES, freePlay } from "./free-play.js";
+import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
+import { guided, lessonsOf } from "./lessons.js";
 
 const write = (value) => ({ do: "request", client: 0, op: { put: ["x", value] } });
 const headlinesOf = (run) => run.stops().map(({ headline }) => headline);
@@ -82,6 +83,14 @@ test("a crashed primary is replaced once a request waits", async () => {
   const headlines = headlinesOf(run);
   assert.ok(headlines.includes("Nodes 1, 2 and 3 time out and ask for view 1"), headlines.join("\n"));
   assert.match(headlines.at(-1), /^You accept the result “ok”/);
+});
+
+test("in the first ready scenario, a crash of the primary leads to a view change", async () => {
+  const director = await guided(lessonsOf("pbft")[0]);
+  director.goTo(0);
+  const run = new FreeRun(director);
+  run.act({ do: "crash", node: 0 });
+  assert.ok(headlinesOf(run).includes("Node 1 becomes the primary of view 1"));
 });
 
 test("a request that cannot finish says why, and so does each replica", async () => {

@@ -1,6 +1,7 @@
 // The roles and quorums of the Timeline view.
 
 import { counted } from "../../lib/format.js";
+import { primaryOf } from "./cluster.js";
 
 /** @param {string} role @param {number} view */
 function roleIn(role, view) {
@@ -11,8 +12,14 @@ function roleIn(role, view) {
 
 /** @type {import("../../run/stage/spacetime-story.js").TimelineView} */
 export const timeline = {
-  role({ kind, name, notes, fact }) {
+  role({ kind, name, node, notes, fact }, moment) {
     if (notes?.started) return roleIn(notes.started.role, notes.started.view);
+    // The first start comes before a run records notes.
+    if (kind === "boot")
+      return roleIn(
+        primaryOf(moment, 0) === moment.nodes[node ?? 0].glance.replica ? "primary" : "backup",
+        0,
+      );
     if (kind !== "milestone") return undefined;
     const { view, primary } = /** @type {any} */ (fact)[name] ?? {};
     if (name === "view_change_started") return roleIn("changing view", view);
