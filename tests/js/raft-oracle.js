@@ -266,7 +266,7 @@ function checkCards(truth, drawing) {
 function checkBands(truth, { quorums }) {
   for (const { label, nodes } of quorums) {
     const [, count, key, value, index] =
-      /^(\d+) of \d+ stores? (?:(\w+) = (-?\d+)$|entry (\d+))/m.exec(label) ?? [];
+      /^(\d+) of \d+ (?:stores?|confirmed) (?:(\w+) = (-?\d+)$|entry (\d+))/m.exec(label) ?? [];
     if (count) assert.equal(nodes.length, Number(count), `The band “${label}” holds ${nodes}`);
     for (const id of key ? nodes : [])
       assert.ok(truth.has(id, key, value), `Node ${id} is in the band “${label}”`);
@@ -304,7 +304,7 @@ function checkSubject(truth, { headline }, stop, drawing) {
   const last = truth.entry(node, stop?.claims?.commits?.index ?? index);
   const names = [`entry ${last?.index}`, last?.text.replace(/^put (\S+) /, "$1 = ")];
   for (const { label } of drawing.quorums.filter(
-    (each) => / stores? /.test(each.label) && !each.label.includes("…"),
+    (each) => / (stores?|confirmed(?! that)) /.test(each.label) && !each.label.includes("…"),
   ))
     assert.ok(
       names.some((name) => label.includes(name)),

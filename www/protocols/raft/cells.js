@@ -124,8 +124,9 @@ function drawContent(drawing, box, entry, texts, look, term) {
     colour: look === "solid" ? "on" : colour,
     room: box.width - 1,
   };
+  const isEmpty = entry.kind === "noop";
   const at = { x, y: hasTerm ? y - size / 2 : y };
-  drawing.text(texts, at, { ...style, size, bold: entry.kind !== "noop" });
+  drawing.text(texts, at, { ...style, size: isEmpty ? Math.min(size, 15) : size, bold: !isEmpty });
   if (hasTerm) drawing.text(term, { x, y: y + size * 0.6 }, { ...style, size: size * 0.72 });
 }
 

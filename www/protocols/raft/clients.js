@@ -28,8 +28,14 @@ export const card = {
     changeWords(request.op)
       ? { text: "ok", colour: "good" }
       : { text: "", ...registerCard.result?.(request) },
-  node: ({ nodes }) =>
-    latestFirst(nodes.filter(({ role, status }) => role === "leader" && status !== "crashed"))[0]?.id,
+  node({ nodes, clientStates }, client) {
+    const leaders = latestFirst(
+      nodes.filter(({ role, status }) => role === "leader" && status !== "crashed"),
+    );
+    // A client that waits for an old leader still points at it.
+    const asked = clientStates()[client]?.waiting?.target;
+    return (leaders.find(({ id, status }) => id === asked && status === "up") ?? leaders.at(0))?.id;
+  },
   partName,
 };
 

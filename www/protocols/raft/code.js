@@ -6,7 +6,7 @@
 const LEFT_OUT = { rule: "left_out" };
 
 /** A line that rules light. @param {string} code @param {string[]} rules @returns {Line} */
-const by = (code, ...rules) => ({ code, when: rules.map((rule) => ({ rule })) });
+const by = (code, ...rules) => ({ code, when: rules.map((rule) => ({ kind: "deliver", rule })) });
 
 /** A line that milestones light. @param {string} code @param {string[]} names @returns {Line} */
 const at = (code, ...names) => ({ code, when: names.map((name) => ({ kind: "milestone", name })) });
@@ -66,18 +66,19 @@ function logCode(options) {
 export function electionCode(options) {
   const or = unlessLeftOut.bind(null, options);
   const candidate = [
-    or({ code: "after a random time of silence:" }, { no_random_timeout: "after a fixed time of silence:" }),
-    at(
-      options.pre_vote ? "  ask first whether I could win" : "  if not a member: ask first",
-      "pre_campaigned",
-    ),
+    or(at("after a random time of silence:", ...(options.pre_vote ? [] : ["pre_campaigned"])), {
+      no_random_timeout: "after a fixed time of silence:",
+    }),
+    ...(options.pre_vote ? [at("  ask first whether I could win", "pre_campaigned")] : []),
     at("  raise my term, ask for votes", "campaigned"),
     or(by("count each node’s answer once", "count_vote", "ignore_counted_vote"), {
       votes_not_voters: "count every answer",
     }),
     or(at("with a majority of votes: lead", "elected"), { half_quorum: "with half of the votes: lead" }),
   ];
-  const protects = options.protect_leader !== false || options.check_quorum || options.reads === "lease";
+  const hasLeader = ["protect_leader", "refuse_pre_vote_has_leader"];
+  const protects =
+    options.pre_vote || options.protect_leader !== false || options.check_quorum || options.reads === "lease";
   const any = [
     or(
       { code: "on a later term: step down", when: { fact: { stepped_down: { reason: {} } } } },
@@ -97,12 +98,9 @@ export function electionCode(options) {
         no_term_check: "on an older term: obey",
       },
     ),
-    { code: "on “Vote for me”:" },
-    by(
-      `  if I hear a leader: ${protects ? "ignore" : "no pre-vote"}`,
-      "protect_leader",
-      "refuse_pre_vote_has_leader",
-    ),
+    // A node that is being removed asks for pre-votes also without that option.
+    by("on “Vote for me”:", ...(protects ? [] : hasLeader)),
+    ...(protects ? [by("  if I hear a leader: no vote", ...hasLeader)] : []),
     by("  if I have voted: say no", "refuse_vote_already_voted"),
     or(
       by(

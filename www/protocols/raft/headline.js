@@ -16,7 +16,7 @@ const withTerm = ({ moment }, words, term) => (showsTerms(moment) ? ` ${words} $
 export function raftHeadline(state) {
   const words = standing(state);
   // The headline's own subject replaces the band of the stop before it.
-  const none = { entry: undefined, votes: undefined, round: undefined };
+  const none = { entry: undefined, counted: undefined, votes: undefined, round: undefined };
   const ended = words.mark ? { ...none, at: undefined, lost: undefined } : none;
   return { ...words, mark: { focus: { ...ended, ...words.mark?.focus, told: true } } };
 }

@@ -53,6 +53,8 @@ const FREE_SIZES = [
 ];
 /** The room for the legend below a few cards with values. */
 const LEGEND = 26;
+/** The room for a note and the clients below the cards of a large cluster, which leave no gaps. */
+const NOTE = 84;
 /** A larger cluster shows no links. */
 const LINKED_MAX = 7;
 
@@ -66,7 +68,8 @@ export const clusterPicture = {
     const stressed = scene.stressed([harm, ...quorums]);
     const whole = grown(drawing.area, drawing.isNarrow ? 0 : -BAND_PAD / 2, -BAND_PAD / 2);
     const column = clientColumn(drawing, moment);
-    const foot = showsValues(moment) && moment.nodes.length <= 3 && !drawing.isNarrow ? LEGEND : 0;
+    const hasLegend = showsValues(moment) && moment.nodes.length <= 3 && !drawing.isNarrow;
+    const foot = scene.isLarge ? NOTE : hasLegend ? LEGEND : 0;
     const area = { ...whole, x: whole.x + column, width: whole.width - column, height: whole.height - foot };
     for (const [id, box] of ringLayout(drawing, moment, sizesFor(drawing, scene, area), {
       area,

@@ -149,7 +149,8 @@ function drawTable(drawing, scene, ids, room, stressed) {
     drawing.faded(node.status === "crashed" ? 0.7 : 1, () => drawLog(drawing, scene, id, slots));
     if (key && value && node.status !== "crashed")
       drawValue(drawing, scene, id, key, { ...inner, x: end + 8, width: value - 12 });
-    if (key && isTight && node.status !== "crashed") {
+    // In a low card, “Paused” has the place of the value.
+    if (key && isTight && (node.status === "up" || (node.status === "paused" && box.height >= HEAD_TALL))) {
       const named = 14 + textWidth(`Node ${id}`, 15, true) + (node.role === "leader" ? 20 : 0);
       const line = {
         x: box.x + named,

@@ -83,6 +83,11 @@ function holdersOf(scene, owner, index) {
   const nodes = voters.stored;
   const { op } = scene.isFree ? scene.content(owner.id, entry) : {};
   const name = op?.put ? shortened(effectOf(op), NAME_MAX) : `entry ${index}`;
+  const counted = scene.focus?.counted;
+  if (counted && facts.status === "committed") {
+    const label = `${counted.length} of ${voters.members.length} confirmed ${name}\n${verdictOn(facts)}`;
+    return [{ nodes: counted, index, colour, label }];
+  }
   const count = `${nodes.length} of ${voters.members.length} ${nodes.length === 1 ? "stores" : "store"} ${name}`;
   return [{ nodes, index, colour, label: `${count}\n${verdictOn(facts)}` }];
 }

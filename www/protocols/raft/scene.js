@@ -21,6 +21,7 @@ import { isFreePlay } from "./values.js";
  * @property {boolean} [free] with `values`: the picture follows the user's requests
  * @property {boolean} [told] whether generated words have set the focus. It then holds without a step
  * @property {number} [at] in free play: an index that must be in sight
+ * @property {number[]} [counted] with `entry`: the nodes whose confirmations have committed it
  * @property {number[]} [round] in free play: the nodes that have confirmed the leader `of` for a read
  * @property {{ node: number, index: number, text: string }} [lost] in free play: an entry that has just been overwritten
  * @property {boolean} [terms] with `values`: false leaves out terms and timers

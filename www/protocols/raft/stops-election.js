@@ -60,7 +60,7 @@ function steppedDown(step) {
   const isStranger = from >= 0 && !view.config.voters.includes(from) && !view.config.outgoing.includes(from);
   const vote = uses("refuse_vote")
     ? `Node ${id} still refuses its vote. ${refusalOf(step).why}`
-    : uses("grant_vote") && `Node ${id} gives it its vote.`;
+    : uses("grant_vote") && `Node ${id} votes for node ${from}.`;
   const why =
     later !== undefined
       ? joined(

@@ -107,6 +107,11 @@ function stored(step) {
 /** The followed requests of a commit. @param {Step} step */
 const committedRequests = (step) => followedAmong(step, step.event.notes?.committed?.[1] ?? []);
 
+/** Puts the band around the nodes that the leader has counted. @param {Step} step @param {Command} [command] @returns {Mark} */
+const commitMark = ({ event, id, fact }, command) => ({
+  focus: { ...copiesMark(fact.index, id, command).focus, counted: event.notes?.committed?.[0] },
+});
+
 /** Why a leader may commit. @param {Step} step */
 function quorumWords({ moment, event, id, fact }) {
   const counts = /** @type {number[]} */ (event.notes?.committed?.[0] ?? []);
@@ -143,7 +148,7 @@ function committed(step) {
       result,
     ),
     request,
-    mark: copiesMark(fact.index, id, command),
+    mark: commitMark(step, command),
     claims: {
       entry: { node: id, index, op: command.op, isCommitted: true },
       commits: { node: id, index: fact.index },
@@ -163,7 +168,7 @@ function committedEmpty(step) {
     name: "The leader commits",
     headline: `Node ${id} commits entry ${empty.index}, its no-op of term ${view.term}`,
     why: joined(quorumWords(step), "Now it knows how far the log is committed, and can answer reads."),
-    mark: copiesMark(fact.index, id),
+    mark: commitMark(step),
     claims: { commits: { node: id, index: fact.index } },
   };
 }
