@@ -1,10 +1,17 @@
 // The time of an action, of Next and of undo in one's own cluster after an hour of traffic, with story and picture but
 // without a browser. Needs built wasm modules. Arguments: the systems; the default is all.
-import { FREE_SIZES, freePlay } from "../tests/js/free-play.js";
-import { PROTOCOLS, painted } from "../tests/js/lessons.js";
-import { viewFor } from "../tests/js/modules.js";
+import { readFileSync } from "node:fs";
+import { loadView, viewOf } from "../www/protocols/index.js";
+import { momentOf } from "../www/run/picture/moment.js";
+import { paint } from "../www/run/picture/paint.js";
+import { OwnCluster } from "../www/run/play/own-cluster.js";
 import { randomOf } from "../www/run/play/planner.js";
+import { Player } from "../www/run/player.js";
+import { Director } from "../www/run/story/director.js";
+import { protocolInfo, startRuns } from "../www/wasm/simulator.js";
 
+const SYSTEMS = ["raft", "paxos", "pbft", "kv", "locks", "sequence"];
+const SIZE = { width: 970, height: 465 };
 /** An hour of playback at ten times the usual speed, in virtual milliseconds. */
 const LENGTH_MS = 1_200_000;
 const ROUNDS = 10;
@@ -19,12 +26,33 @@ function timed(work) {
 }
 
 /** @param {string} protocol */
+async function playerOf(protocol) {
+  const runs = await import(`../www/pkg/${protocol}.js`);
+  runs.initSync({ module: readFileSync(`www/pkg/${protocol}_bg.wasm`) });
+  await startRuns(protocol);
+  await loadView(protocolInfo(protocol));
+  const ignore = () => {};
+  return new Player(protocolInfo(protocol), {
+    ...{ onChange: ignore, onJump: ignore, onForgotten: ignore },
+    onTrouble(_, error) {
+      throw error;
+    },
+  });
+}
+
+/** @param {string} protocol */
 async function measure(protocol) {
-  const run = await freePlay(protocol);
-  const { player, director, own, view } = run;
-  const show = () => {
-    run.story();
-    painted(director, FREE_SIZES.laptop, view.play.picture);
+  const player = await playerOf(protocol);
+  const view = viewOf(player.info);
+  const { traffic, picture } = view.play ?? {};
+  if (!traffic) return console.log(`${protocol} has no traffic`);
+  const [own, director] = [new OwnCluster(player, view), new Director(player, view)];
+  own.startFresh();
+  director.begin(null);
+  /** Draws the moment after a change. @param {unknown} [_] the result of that change */
+  const show = (_) => {
+    player.judgeNow();
+    paint(view, picture, momentOf(player, director.story()), SIZE);
   };
   own.setSwitch("traffic", true);
   const opening = timed(() => {
@@ -35,13 +63,8 @@ async function measure(protocol) {
   /** @type {Record<string, number[]>} */
   const times = { action: [], Next: [], undo: [], save: [] };
   for (let turn = 0; turn < ROUNDS; turn++) {
-    const { scenario, you: client } = player;
-    const actions = view.play.traffic(randomOf([turn]), {
-      turn,
-      client,
-      nodes: scenario.nodes,
-      options: scenario.options,
-    });
+    const { nodes = 1, options = {} } = player.scenario;
+    const actions = traffic(randomOf([turn]), { turn, client: player.you, nodes, options });
     for (const isKept of [false, true]) {
       times.action.push(timed(() => show(player.act(actions))));
       for (let k = 0; k < 5; k++) times.Next.push(timed(() => show(director.move(1))));
@@ -53,11 +76,10 @@ async function measure(protocol) {
     all.sort((a, b) => a - b);
     return `${name} ${all[all.length >> 1].toFixed(0)} (${all[all.length - 1].toFixed(0)})`;
   });
-  const size = `${player.length} events, ${player.scenario.script.length} entries, built in ${opening.toFixed(0)}`;
+  const size = `${player.length} events, ${player.scenario.script?.length} entries, built in ${opening.toFixed(0)}`;
   console.log(`${protocol.padEnd(9)} ${figures.join(", ")}; ${size}`);
   player.close();
 }
 
 console.log(`Median and maximum, in ms. The budget of an action is ${BUDGET_MS}.`);
-for (const protocol of process.argv.length > 2 ? process.argv.slice(2) : PROTOCOLS)
-  if ((await viewFor(protocol)).play?.traffic) await measure(protocol);
+for (const protocol of process.argv.length > 2 ? process.argv.slice(2) : SYSTEMS) await measure(protocol);
