@@ -87,7 +87,7 @@ function checkClaims({ claims = {}, event }, { views, has, sent, events }, { sim
   for (const id of claims.refuses?.nodes ?? [])
     assert.ok(
       events.some(
-        ({ kind, node, rules }) => kind === "ignore" && node === id && rules.includes(claims.refuses.rule),
+        ({ kind, node, rules }) => kind === "ignore" && node === id && rules?.includes(claims.refuses.rule),
       ),
     );
   if (claims.differ)
@@ -155,7 +155,7 @@ function checkPicture({ headline }, { views }, { picture, size, drawing }, { mom
   if (size !== "laptop" || views.length > 7) return;
   const named = /number (\d+)/.exec(headline)?.[1];
   const isCheckpoint = /checkpoint|state after/.test(headline);
-  const labels = picture === "phases" ? /^(Number|No\.) \d/ : /^(prepare |commit )?no\. \d/;
+  const labels = picture === "phases" ? /^(Number|No\.) \d/ : /^((prepare |commit )?no\.|commit) \d/;
   const shown = texts
     .filter((text) => labels.test(text))
     .flatMap((text) => numbersIn(text.split(/,| in /)[0]));

@@ -260,9 +260,8 @@ function resting(state, up, details) {
     headline: `View ${view}: ${who}`,
     watch:
       log +
-      lies +
       lone +
-      (primary ? "" : " The backups replace it once a request waits too long. Send one to see that."),
+      (primary ? lies : " The backups replace it once a request waits too long. Send one to see that."),
     calm: Boolean(primary),
   };
 }

@@ -36,11 +36,12 @@ export function label(message, moment) {
 }
 
 /** A message about a request of the user shows its value. @param {import("./messages.js").Line} said @param {import("./record.js").Request} request @returns {MessageLabel} */
-function ownLabel({ phase, seq, lie, result, from, by }, request) {
+function ownLabel({ phase, seq, lie, result, from, by, words }, request) {
   const { name = request.op, op } = request;
   if (phase === "request") return { text: capital(op), subject: name };
   if (phase === "reply")
     return { text: `${lie ? "Lie" : "Reply"}: ${resultText(request, result)}`, subject: "the reply" };
+  if (lie === "forged_request") return { text: `Forged: ${words}`, subject: "the forgery" };
   if (phase === "pre-prepare" && by !== from && !lie) return { text: `No. ${seq} is ${name}`, routine: true };
   if (phase === "pre-prepare")
     return { text: `${lie ? "Lie: no." : "No."} ${seq} is ${name}`, subject: name };

@@ -14,6 +14,7 @@ import {
   drawReplica,
   drawViewTimer,
 } from "./pieces.js";
+import { FORGED } from "./record.js";
 import { certificatesAt, roundOf, slotAt, viewChangesAt } from "./round.js";
 
 /** @typedef {import("./round.js").Round} Round */
@@ -59,7 +60,7 @@ export const cluster = {
     const left = drawing.isNarrow ? 0 : CLIENT_GAP;
     const sizes = !drawing.hasCards ? SIZES : isSmall ? SIZES_BESIDE_CLIENTS : SIZES_OF_MANY;
     const how = drawing.hasCards
-      ? { area: { ...room, x: room.x + left, width: room.width - left }, gap: 24 }
+      ? { area: { ...room, x: room.x + left, width: room.width - left }, gap: isSmall ? 24 : 16 }
       : { area: room };
     for (const [id, box] of ringLayout(drawing, moment, sizes, how)) {
       drawReplica(drawing, moment, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
@@ -144,7 +145,7 @@ function voteLines(drawing, round, id) {
     return [
       [
         `${name} no. ${certificate.seq}`,
-        ...(k === 0 && round.record.key ? [`no. ${certificate.seq}`] : []),
+        ...(drawing.hasCards ? [`${k === 0 ? "no." : name} ${certificate.seq}`] : []),
         name,
       ],
       (box) => drawCertificate(drawing, certificate, drawing.part(`${name}s ${id}`, box)),
@@ -161,7 +162,12 @@ function waitingLines(drawing, { said, cluster, record, named }, id) {
   /** @param {string[]} names @param {import("./record.js").Request} request @param {Colour} colour @returns {Line} */
   const line = (names, { op, name, letter }, colour) => [
     names,
-    (box) => drawing.cell(box, [name ?? op, letter], { colour, look: "dashed", size: 13 }),
+    (box) =>
+      drawing.cell(box, [name ?? op, letter === FORGED ? "a forgery" : letter, letter], {
+        colour,
+        look: "dashed",
+        size: 13,
+      }),
   ];
   return [
     ...(refused ? [line(["refused"], named(refused.digest), "bad")] : []),

@@ -68,6 +68,10 @@ export const nounOfDigest = (moment, digest) =>
 export const some = (ids) =>
   ids.length > NAMED_MAX ? counted(ids.length, "replica") : nodesListed(ids.toSorted((a, b) => a - b));
 
+/** The receivers of a lie: "nodes 1 and 2", "all the others". @param {Moment} moment @param {number[]} ids */
+export const audienceOf = ({ nodes }, ids) =>
+  ids.length > 1 && ids.length === nodes.length - 1 ? "all the others" : some(ids);
+
 /** "Node 1 has", "Nodes 1 and 2 have", "All 4 replicas have". @param {Moment} moment @param {number[]} ids @param {string} one the verb for one @param {string} many */
 export function theyDo({ nodes }, ids, one, many) {
   const isAll = ids.length === nodes.length && ids.length > 2;
@@ -134,14 +138,14 @@ export const digestOf = ({ record }, request) =>
   [...record.digests].findLast(([, known]) => known === request)?.[0] ?? "";
 
 /** What the liars have done instead of an honest vote for a number, in one sentence. @param {Step} step @param {string} message its kind @param {{ view: number, seq: number }} place */
-export function liesAbout({ record }, message, { view, seq }) {
+export function liesAbout({ record, moment }, message, { view, seq }) {
   const told = record.lies.filter(
     (lie) => lie.message === message && lie.place?.[0] === view && lie.place[1] === seq,
   );
   const last = told.at(-1);
   if (!last) return "";
   const same = told.filter(({ node, kind }) => node === last.node && kind === last.kind);
-  const to = some([...new Set(same.flatMap((lie) => lie.to ?? []))]);
+  const to = audienceOf(moment, [...new Set(same.flatMap((lie) => lie.to ?? []))]);
   const vote = message.toLowerCase();
   /** @type {Record<string, string>} */
   const deeds = {

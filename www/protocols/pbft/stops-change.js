@@ -190,6 +190,8 @@ function entered(step) {
 function refused(step) {
   const { moment, fact } = step;
   const ids = alike(step, 2 * GROUP_MS);
+  const repeats = `refuses view ${fact.view}`;
+  if (step.context.previous?.repeats === repeats) return null;
   if (
     arriving(moment, "NewView").some(
       ({ body, to }) => body.view === fact.view && !ids.includes(to.node) && to.node !== fact.by,
@@ -201,7 +203,7 @@ function refused(step) {
     headline: `${theyDo(moment, ids, "refuses", "refuse")} node ${fact.by}’s new view`,
     why: `It does not follow from the view changes that it contains. If view ${fact.view} does not begin in time, the replicas ask for view ${fact.view + 1}.`,
     ...aboutChange(step, "new view", ids),
-    repeats: "refuses a new view",
+    repeats,
   };
 }
 

@@ -193,6 +193,8 @@ function refused(step) {
   const rule = event.rules?.find((name) => name in REFUSALS);
   const message = rule && lastOfItsKind(step);
   if (!message) return null;
+  // An honest replica that sends a new view's empty number again does no wrong.
+  if (rule === "refuse_null_request" && !lieOf(message)) return null;
   const [what, why] = REFUSALS[rule];
   const ids = alike(step);
   if (step.context.previous?.claims?.refuses?.rule === rule) return null;

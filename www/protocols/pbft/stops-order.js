@@ -97,7 +97,7 @@ function falseOrder({ moment, id, fact: { view, seq }, lies, record }, request) 
           rest.length > 0
             ? `Node ${id} proposes ${noun} only to ${some(rest)}`
             : `Node ${id}, the primary, keeps ${noun} to itself`,
-        why: `It writes it into its log as number ${seq}, but sends no pre-prepare to ${some(deceived)}.`,
+        why: `It writes it into its log as number ${seq}, but sends no pre-prepare${rest.length > 0 ? ` to ${some(deceived)}` : ""}.`,
       };
     default:
       return {

@@ -73,9 +73,11 @@ function askedAgain({ moment, id, cluster, context }) {
   const isBehind = moment.nodes.some(
     (node) => node.status === "up" && node.glance.executed > glance.executed,
   );
-  const isLost = (/** @type {TraceEvent} */ { kind, name }) =>
-    kind === "lose" && ["PrePrepare", "Prepare", "Commit"].includes(name);
-  const hasLoss = context.requests.length > 0 && moment.recent().some(isLost);
+  const isLost = (/** @type {TraceEvent} */ { kind, name, node }) =>
+    kind === "lose" &&
+    moment.nodes[node ?? -1]?.status === "up" &&
+    ["PrePrepare", "Prepare", "Commit"].includes(name);
+  const hasLoss = context.requests.length > 0 && moment.cuts.length === 0 && moment.recent().some(isLost);
   const isDue = (/** @type {NodeSummary} */ node) =>
     node.status === "up" &&
     node.role !== "changing view" &&
