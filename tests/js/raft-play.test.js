@@ -129,3 +129,18 @@ test("in a ready scenario, the user's value lands on the cards too", async () =>
   const texts = run.paint("cluster", FREE_SIZES.laptop).texts.map(({ text }) => text);
   assert.ok(texts.includes("x is 42") && texts.filter((text) => text === "x = 42").length >= 3, `${texts}`);
 });
+
+test("a committed write is not called lost at a wall, nor committed anew after a restart", async () => {
+  const run = await freePlay("raft");
+  run.act({ do: "isolate", node: 2 });
+  run.act(write(42));
+  until(run, /is confirmed/);
+  const opens = run.player.now + 100;
+  for (let ms = opens; ms < opens + 50; ms += 5) {
+    run.player.seek(ms);
+    const { texts } = run.paint("cluster", FREE_SIZES.laptop);
+    assert.ok(!texts.some(({ text }) => text.includes("42 is lost")), `at ${ms} ms`);
+  }
+  for (const name of ["crash", "restart"]) run.act([0, 1].map((node) => ({ do: name, node })));
+  assert.match(until(run, /^Node \d commits/).headline, /its no-op/);
+});

@@ -2,6 +2,7 @@
 
 import { capital, shortened } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
+import { reachedBy } from "../../run/reach.js";
 import { hasCard, operationOf } from "./commands.js";
 import {
   NO_OP,
@@ -126,7 +127,7 @@ function heartbeatLabel(message, { commit }, moment) {
 }
 
 /** The course and its puzzles call the message an append. Elsewhere it says what it carries. @param {MessageDetail} message @param {Body} body @param {Moment} moment @returns {MessageLabel} */
-function entriesLabel({ copy }, body, moment) {
+function entriesLabel({ copy, from, to }, body, moment) {
   const entries = body.entries.map((entry) => ({ ...entry, op: operationOf(moment, entry.request) }));
   const isFree = isFreePlay(moment);
   if (showsValues(moment) && !isFree) return appendLabel({ ...body, entries }, copy, true);
@@ -135,13 +136,17 @@ function entriesLabel({ copy }, body, moment) {
   const name = first === last ? `entry ${first}:` : `entries ${first}–${last}${hasValues ? ":" : ", terms"}`;
   const textOf = (/** @type {Entry} */ entry) =>
     !hasValues ? String(entry.term) : isFree && entry.kind === "noop" ? NO_OP : contentOf(entry, entry.op);
+  const commit = Math.max(body.commit, moment.nodes[from.node ?? 0]?.glance.commit ?? 0);
   const own = entries.findLast(
     ({ op, request }) => isFree && op && request && hasCard(moment, request.client),
   );
   return {
     text: capital(`${copy ? "duplicate " : ""}${name}`),
     cargo: entries.map((entry) => ({ text: textOf(entry), colour: colourOf(entry.term) })),
-    subject: own?.op && shortened(effectOf(own.op), QUOTED_MAX),
+    // A message that is lost must not read as the loss of a committed write.
+    subject:
+      own?.op && first + entries.indexOf(own) > commit ? shortened(effectOf(own.op), QUOTED_MAX) : undefined,
+    routine: isFree && last <= commit && !reachedBy(moment, { node: from.node ?? 0 }).includes(to.node ?? 0),
   };
 }
 

@@ -10,6 +10,8 @@ import { keyOf } from "./values.js";
 class Past {
   /** The highest index that any leader has committed. */
   highest = 0;
+  /** What `highest` was before the latest commit. */
+  earlier = 0;
   /** The highest committed index at each node's last crash. @type {Map<number, number>} */
   atCrash = new Map();
   /** The voters of each node's last victory. @type {Map<number, number[]>} */
@@ -35,7 +37,8 @@ class Past {
     if (name === "truncated")
       for (const [, , client, serial] of event.notes?.truncated ?? [])
         this.overwritten.add(requestName({ client, serial }));
-    if (name === "committed") this.highest = Math.max(this.highest, fact.committed.index);
+    if (name === "committed")
+      [this.earlier, this.highest] = [this.highest, Math.max(this.highest, fact.committed.index)];
   }
 
   /** @param {{ client: number, serial: number }} request @param {TraceEvent} event */

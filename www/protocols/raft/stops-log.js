@@ -7,6 +7,7 @@ import { statusWords, stretch } from "../common/words.js";
 import { clusterOf, contentAt, copiesOf, entryFacts, supportOf } from "./cluster.js";
 import { followed, followedAmong, followedAt, followedIn, isOpen, wasOverwritten } from "./commands.js";
 import { lacksQuorum } from "./reach.js";
+import { pastOf } from "./record.js";
 import { joined, stopAt } from "./step.js";
 import { effectOf, valueAt, valueWords } from "./values.js";
 
@@ -104,8 +105,11 @@ function stored(step) {
   };
 }
 
-/** The followed requests of a commit. @param {Step} step */
-const committedRequests = (step) => followedAmong(step, step.event.notes?.committed?.[1] ?? []);
+/** The followed requests of a commit. After a restart, a leader commits again what was committed before. @param {Step} step */
+function committedRequests(step) {
+  const known = clusterOf(step.moment).risk ? 0 : pastOf(step.moment).earlier;
+  return followedAmong(step, step.event.notes?.committed?.[1] ?? []).filter(({ index }) => index > known);
+}
 
 /** Puts the band around the nodes that the leader has counted. @param {Step} step @param {Command} [command] @returns {Mark} */
 const commitMark = ({ event, id, fact }, command) => ({

@@ -115,9 +115,11 @@ const answered = {
       return { ...words, name: `Result: ${result ?? "empty"}`, headline, mark };
     }
     if (!op.put) return { ...words, mark };
-    const safety = clusterOf(moment).risk
-      ? "Correct Raft would never lose it now, but this run breaks one of its rules."
-      : "A majority has it on disk, so every later leader will have it too.";
+    const safety = {
+      mutant: "Correct Raft would never lose it now, but here a rule is left out.",
+      lost_disk: "A majority has stored it. That keeps it safe only while nodes keep their disks.",
+      none: "A majority has it on disk, so every later leader will have it too.",
+    }[clusterOf(moment).risk ?? "none"];
     return {
       ...words,
       headline: `${capital(owned)} is confirmed`,

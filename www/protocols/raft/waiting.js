@@ -2,6 +2,7 @@
 
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { reachedBy } from "../../run/reach.js";
+import { clientDoes } from "../../run/story/requests.js";
 import { who } from "../common/telling.js";
 import { statusWords } from "../common/words.js";
 import { membership } from "./card.js";
@@ -9,9 +10,12 @@ import { contentAt, copiesOf, entryFacts, viewOf } from "./cluster.js";
 import { commandOf, wasOverwritten } from "./commands.js";
 import { lacksQuorum, leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined } from "./step.js";
-import { changeWords, contentOf } from "./values.js";
+import { changeWords, contentOf, keyOf } from "./values.js";
 
 /** @typedef {import("../../run/story/types").OpenRequest} OpenRequest */
+
+/** A younger request may just pause between two redirections, in virtual milliseconds. */
+const OVERDUE_MS = 500;
 
 /** Returns "" if the request only takes its time. @param {OpenRequest} request @param {Moment} moment */
 export function stuck(request, moment) {
@@ -19,7 +23,7 @@ export function stuck(request, moment) {
   const noLeader = leaders.length === 0 && whyNoLeader(moment);
   if (noLeader) return `No leader can be elected. ${noLeader}`;
   const copies = copiesOf(moment, request);
-  if (copies.some((copy) => copy.is_committed)) return "";
+  if (copies.some((copy) => copy.is_committed)) return whyUnanswered(moment, request, true);
   const holder = leaders.find(({ id }) => copies.some(({ node }) => node === id));
   const asked = holder ?? leaders.find(({ id }) => id === request.node);
   const isTaken = !moment.flights.some(({ from }) => from === -request.client - 1);
@@ -58,7 +62,21 @@ function whyForgotten(moment, request, copies, leader) {
   if (copies.length > 0) return `The leader, node ${leader}, does not have ${owned}. ${again}`;
   const isLost = wasOverwritten(moment, request);
   const isRedirected = moment.flights.some(({ to }) => to === -request.client - 1);
-  return isLost && !isRedirected ? `${capital(owned)} is in no log any more. ${again}` : "";
+  return isLost && !isRedirected
+    ? `${capital(owned)} is in no log any more. ${again}`
+    : whyUnanswered(moment, request, false);
+}
+
+/** A request that no node works on, and whose client only waits for its timeout. @param {Moment} moment @param {OpenRequest} request @param {boolean} isCommitted */
+function whyUnanswered(moment, request, isCommitted) {
+  const { client, op, at_ms } = request;
+  const isQuiet = !moment.flights.some(({ from, to }) => from === -client - 1 || to === -client - 1);
+  if (keyOf(op) === undefined || !isQuiet || moment.now - at_ms < OVERDUE_MS) return "";
+  const { owned } = commandOf(moment, request, op);
+  const state = isCommitted
+    ? `${capital(owned)} is committed, but no response has reached ${who(moment, client)}.`
+    : `No leader is working on ${owned}.`;
+  return `${state} ${clientDoes(moment, client, "ask")} again after a timeout.`;
 }
 
 /** @param {NodeSummary} node a running one @param {Moment} moment */
