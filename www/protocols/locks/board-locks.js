@@ -123,6 +123,7 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
   drawing.on("live", () => {
     if (lease)
       drawing.rect({ ...bar, width: bar.width * (lease.left / lease.whole) }, { fill: colour, radius: 2 });
+    else drawing.rect(bar, { fill: colour, radius: 2, opacity: 0.35 });
     if (!hasLine) return;
     const left = lease ? `${duration(lease.left)} left` : whyUncounted(scene);
     const kind = count > 1 ? `${count} times` : mode === "shared" ? "Shared" : "Lease";

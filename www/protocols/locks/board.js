@@ -94,7 +94,8 @@ function drawNarrow(drawing, scene, storage) {
   const ids = undrawn(drawing, scene).slice(0, hasCards ? 2 : Math.floor(area.width / (CHIP.width + 8)));
   const row = { ...area, height: CHIP.height, width: hasCards ? ids.length * CHIP.width : area.width };
   drawClients(drawing, scene, ids, columnsOf(row, ids.length), CHIP);
-  const top = area.y + (hasCards ? 0 : CHIP.height) + clamp(area.height * 0.12, CHIP.height + 4, 48);
+  const gap = hasCards ? clamp(area.height * 0.12, CHIP.height + 4, 48) : CHIP.height + area.height * 0.2;
+  const top = area.y + gap;
   const card = { width: Math.min(168, area.width * 0.38), height: NODE.height + 2 * LINE + 8 };
   const seat = { ...card, x: area.x + area.width - card.width, y: top };
   const nodes = { x: area.x, y: top, width: area.width - card.width - 14, height: NODE.height };

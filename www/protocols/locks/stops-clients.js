@@ -115,7 +115,7 @@ function responseHeard(scene, client, op, { granted, released, renewed, written,
     };
   return (
     value && {
-      name: value.value === null ? `${lock} is empty` : `Read ${lock} = ${value.value}`,
+      name: value.value === null ? `Read ${lock}: empty` : `Read ${lock} = ${value.value}`,
       headline:
         value.value === null ? `${does("find")} ${lock} empty` : `${does("read")} ${lock} = ${value.value}`,
       why: "A read needs no token.",
@@ -207,7 +207,15 @@ function clientFault({ client, name }, moment, { common, events, isByUser }) {
       ? "all nodes"
       : "the lock service";
   const headline = isByUser && whom ? `You cut off ${whom} from ${from}` : told.headline;
-  return { ...told, why, headline, mark: markAt(client, lock) };
+  // A wall begins with its partition of the nodes, which would name the stop.
+  const isWall = isByUser && whom && events[0].name === "partition";
+  return {
+    ...told,
+    name: isWall ? "You cut off the service" : told.name,
+    why,
+    headline,
+    mark: markAt(client, lock),
+  };
 }
 
 /** @type {Record<string, [deed: string, why: string]>} */

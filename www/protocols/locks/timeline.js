@@ -7,6 +7,8 @@ import { timeline as raft } from "../raft/timeline.js";
 export const timeline = {
   ...raft,
   role(event, moment) {
+    if (event.node !== null && moment.nodes[event.node]?.role === "storage")
+      return event.kind === "boot" ? { text: ["Storage"], epoch: 0 } : undefined;
     /** @type {number[] | undefined} */
     const tokens = event.notes?.lease?.tokens;
     if (!tokens) return raft.role(event, moment);
