@@ -421,7 +421,7 @@ for (const protocol of ["raft", "locks"])
   test(`on a narrow screen neither the diagram of ${protocol} nor the clock is covered`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await openRun(page, `${protocol}?at=1000`);
-    await page.getByRole("button", { name: "Timeline" }).click();
+    await page.keyboard.press("t");
     await page.getByRole("button", { name: "Legend" }).click();
     await expect(page.locator("#spacetime-legend")).toBeVisible();
     const clock = () => page.locator(".run-foot").boundingBox();
