@@ -319,7 +319,8 @@ function checkSubject(truth, { headline }, stop, drawing) {
   )
     assert.match(
       textsIn(drawing, `node ${node} value`).join(),
-      new RegExp(`\\b${key}\\b|…`),
+      // A narrow card has room only for the value.
+      new RegExp(`\\b${key}\\b|…|^${truth.view(node).machine[key] ?? "–"}$`),
       "The card shows another key",
     );
 }

@@ -24,14 +24,6 @@ export const raft = {
   play,
   timeline,
   tables: drawLogs,
-  actions: [
-    {
-      id: "transfer",
-      label: "Make it the leader",
-      when: (node) => node.status === "up" && node.role === "follower",
-      action: (node) => ({ do: "request", op: { transfer: node.id } }),
-    },
-  ],
 };
 
 /** @param {NodeSummary} node @param {NodeDetail<RaftView> | null} [detail] @returns {NodeLook} */
