@@ -39,6 +39,7 @@ type RunPage = import("./run/page/page.js").RunPage;
 type Panel = import("./run/page/page.js").Panel;
 type Player = import("./run/player.js").Player;
 type Play = import("./run/play/types").Play;
+type SharedPlay = import("./run/play/shared.js").SharedPlay;
 type Branch = import("./run/branches.js").Branch;
 type Route = import("./run/links/route.js").Route;
 type Pen = import("./lib/svg-pen.js").Pen;

@@ -21,6 +21,8 @@
  * @property {boolean} [keepsScript] whether the scenario's script goes on after an action of the user
  * @property {import("./script.js").Stopped} [stopped] what that script had left when an action stopped it
  * @property {boolean} [isOwn] whether it is the user's own cluster
+ * @property {Pick<SharedPlay, "cluster" | "cards">} [shared] set if it has come from somebody's free play
+ * @property {unknown} [draft] the user's words for a lesson about it; lesson/draft.js reads them
  * @property {import("./play/types").Plan} [plan] its traffic and random faults
  */
 

@@ -1,28 +1,38 @@
 // The script of a branch, and who has made each of its entries.
 
 /**
- * Who has made an entry. A gesture of the user begins with "user", and its further entries are "gesture".
+ * Who has made an entry. A gesture of the user begins with "user", and its further entries are "gesture". In a run that
+ * somebody has shared, they are "author" and "author gesture". The story tells those as the user's, but they are part of the script.
  * @typedef {typeof ORIGINS[number]} Origin
  */
 /** @typedef {{ entry: ScriptEntry, origin: Origin }} Item */
+/** @typedef {Pick<Branch, "scenario" | "origins">} Scripted */
 /**
  * The entries that a scenario's script had left when it was stopped, and the time of that.
  * @typedef {{ entries: ScriptEntry[], since_ms: number }} Stopped
  */
 
-export const ORIGINS = /** @type {const} */ (["script", "user", "gesture", "traffic", "faults"]);
+export const ORIGINS = /** @type {const} */ ([
+  "script",
+  "user",
+  "gesture",
+  "author",
+  "author gesture",
+  "traffic",
+  "faults",
+]);
 /** The most entries that a script may have: `SCRIPT_MAX` in src/scenario/format.rs. */
 export const SCRIPT_MAX = 100_000;
 /** The shortest time in a run, in milliseconds. */
 const TICK_MS = 0.001;
 
-/** @param {Branch} branch */
+/** @param {Scripted} branch */
 export const scriptOf = ({ scenario }) => scenario.script ?? [];
 
 /** @param {Branch} branch @returns {Origin[]} */
 export const originsOf = (branch) => branch.origins ?? scriptOf(branch).map(() => "script");
 
-/** @param {Branch} branch @param {number} from @returns {Item[]} */
+/** @param {Scripted} branch @param {number} from @returns {Item[]} */
 export const itemsFrom = (branch, from) =>
   scriptOf(branch)
     .slice(from)
@@ -49,16 +59,21 @@ export function withItems(branch, from, items) {
 export const isByUser = ({ origin }) => origin === "user" || origin === "gesture";
 
 /** @param {Item} item */
-export const isScripted = ({ origin }) => origin === "script";
+export const isScripted = ({ origin }) => ["script", "author", "author gesture"].includes(origin);
+
+/** Who the story says has made an entry. @param {Origin} origin */
+export const actorOf = (origin) =>
+  origin === "script" || origin === "traffic" || origin === "faults" ? origin : "user";
 
 /** @param {ScriptEntry} entry */
 export const actionIn = ({ at_ms: _, after: __, ...action }) => /** @type {Action} */ (action);
 
 /** The actions of the user's gesture that begins with an entry; none if none does. @param {Branch} branch @param {number} first */
 export function gestureAt(branch, first) {
-  if (branch.origins?.[first] !== "user") return [];
+  const { origins = [] } = branch;
+  if (origins[first] !== "user" && origins[first] !== "author") return [];
   let end = first + 1;
-  while (branch.origins[end] === "gesture") end++;
+  while (origins[end] === (origins[first] === "user" ? "gesture" : "author gesture")) end++;
   return scriptOf(branch).slice(first, end).map(actionIn);
 }
 

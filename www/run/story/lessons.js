@@ -14,6 +14,8 @@ import { TITLES } from "../titles.js";
  * @property {import("./rules.js").Rule[]} rules
  * @property {string[]} [keywords] other words and questions by which the search finds it; only the build reads them
  * @property {import("../picture/types").Guide} [guide]
+ * @property {SharedPlay} [play] set if the lesson was made from free play. Its steps then have the marks of its stops
+ * @property {{ packed: string, file: object }} [source] the link and the file of such a lesson. It has no name
  */
 
 /** @type {Map<string, () => Promise<Lesson[]>>} */
