@@ -273,7 +273,7 @@ test("PBFT: a certificate names the request that was ordered, and is full when i
             seen.add(have === needed);
           }
         }
-        const [, number, state] = /^Request number (\d+).* is (prepared|executed)$/m.exec(said) ?? [];
+        const [, state, number] = / is (prepared|executed) as number (\d+)$/m.exec(said) ?? [];
         if (state === "prepared") assert.ok(prepared.has(Number(number)), where);
         if (state === "executed")
           assert.ok(

@@ -150,7 +150,9 @@ const textsIn = ({ texts, parts }, part) =>
     .map(({ text }) => text);
 
 /** The picture shows the number and the view that the headline names, and crowns only a primary. */
-function checkPicture({ headline }, { views }, { picture, size, drawing }, { moment, assert }) {
+function checkPicture(story, { views }, { picture, size, drawing }, { moment, assert }) {
+  // The quoted label of a message claims nothing.
+  const headline = story.headline.replaceAll(/“[^”]*”/g, "");
   const texts = drawing.texts.map(({ text }) => text);
   if (size !== "laptop" || views.length > 7) return;
   const named = /number (\d+)/.exec(headline)?.[1];

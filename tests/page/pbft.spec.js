@@ -19,7 +19,7 @@ test("make the primary lie, and see it replaced @journey", async ({ page }) => {
   await expect(node(0)).toHaveAttribute("aria-label", /liar: two versions/);
   await expect(page.locator("#watch")).toContainText("It will tell nodes 1 and 3 a false number");
   await page.getByRole("button", { name: "Write", exact: true }).click();
-  await page.getByRole("button", { name: /waiting/ }).click();
+  await page.getByRole("button", { name: /^Go to the end/ }).click();
   await expect(page.locator("#headline")).toContainText("You accept the result “ok”");
   await expect(node(1)).toHaveAttribute("aria-label", /primary, view 1/);
   expect(await page.evaluate(() => window.synod.simulation.report().violations)).toEqual([]);
