@@ -141,10 +141,7 @@ impl<C: Core> World<C> {
             Skew { .. } | PauseClient { .. } | ResumeClient { .. } | SkewClient { .. } => {
                 self.perform_on_time(action);
             }
-            MendClient { client } if self.client_count() <= *client as usize => {
-                self.connect_client(*client);
-                trace.note_connection(self.mark.actions - 1);
-            }
+            CutClient { client, nodes } if nodes.is_empty() => self.connect_client(*client),
             Cut { .. }
             | Mend { .. }
             | Isolate { .. }

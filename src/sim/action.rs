@@ -215,10 +215,10 @@ pub enum Action {
     CutClient {
         /// Which client.
         client: ClientId,
-        /// The nodes that it can no longer reach; at least one.
+        /// The nodes that it can no longer reach. With none, the client only connects.
         nodes: Vec<NodeId>,
     },
-    /// Mends all links of a client. A client that does not exist yet connects, and sends nothing on its own.
+    /// Mends all links of a client.
     MendClient {
         /// Which client.
         client: ClientId,
@@ -498,6 +498,7 @@ impl Action {
             Timeout { node, .. } => format!("A timer of node {node} runs out early"),
             Join {} => "A new node starts and asks to join".into(),
             JoinLearner => "A new node starts and asks to join as a learner".into(),
+            CutClient { client, nodes } if nodes.is_empty() => format!("Client {client} connects"),
             CutClient { client, nodes } => {
                 let noun = if nodes.len() == 1 { "node" } else { "nodes" };
                 format!("Client {client} is cut off from {noun} {}", listed(nodes))

@@ -504,10 +504,8 @@ impl<C: Core> Run<C> {
             EventKind::Action(number, done) => {
                 let mut action = to_value(&self.trace.actions[number as usize]);
                 let fields = action.as_object_mut().and_then(|it| it.values_mut().next());
-                let is_new = self.trace.is_connection(number);
-                let flag = if done { is_new.then_some("is_new") } else { Some("no_effect") };
-                if let (Some(Value::Object(fields)), Some(flag)) = (fields, flag) {
-                    fields.insert(flag.to_owned(), Value::Bool(true));
+                if let (Some(Value::Object(fields)), false) = (fields, done) {
+                    fields.insert("no_effect".to_owned(), Value::Bool(true));
                 }
                 action
             }

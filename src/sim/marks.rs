@@ -15,7 +15,6 @@ impl<C: Core> Run<C> {
                 Class::Change => Some(MarkCode::Change),
                 Class::Quiet | Class::Step => None,
             },
-            EventKind::Action(number, _) if self.trace.is_connection(number) => None,
             EventKind::Action(number, true) => mark_of_action(&self.trace.actions[number as usize]),
             EventKind::Violation(_) => Some(MarkCode::Violation),
             _ => None,
@@ -28,6 +27,7 @@ fn mark_of_action(action: &Action) -> Option<MarkCode> {
     match action {
         Crash { .. } | DiskLoss { .. } => Some(MarkCode::Crash),
         Restart { .. } => Some(MarkCode::Restart),
+        CutClient { nodes, .. } if nodes.is_empty() => None,
         Pause { .. }
         | PauseClient { .. }
         | Skew { .. }

@@ -106,9 +106,6 @@ fn check_fields<C: Core>(action: &Action) -> Result<(), InvalidValue> {
         }
         Deliver(pick) | Drop(pick) | Duplicate(pick) => check_kind::<C>(pick),
         Request { client, .. } => client.map_or(Ok(()), check_client),
-        CutClient { nodes, .. } if nodes.is_empty() => {
-            Err(InvalidValue::new("nodes", "an empty list", "at least one node"))
-        }
         JoinLearner if C::learner(NodeId(0)).is_none() => {
             Err(InvalidValue::new("learner", "true", "a protocol that has learners"))
         }

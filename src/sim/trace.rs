@@ -238,8 +238,6 @@ pub struct Trace<C: Core> {
     pub(super) no_effect: Vec<(u32, String)>,
     /// The event of each action.
     pub(super) action_events: Vec<u32>,
-    /// The numbers of the actions that have connected a new client, in order.
-    connections: Vec<u32>,
     /// What the protocol has explained, if the run records that.
     pub(super) explanations: Option<Box<Explanations>>,
 }
@@ -257,7 +255,6 @@ impl<C: Core> Default for Trace<C> {
             reasons: Vec::new(),
             no_effect: Vec::new(),
             action_events: Vec::new(),
-            connections: Vec::new(),
             explanations: None,
         }
     }
@@ -324,18 +321,6 @@ impl<C: Core> Trace<C> {
         record(&mut self.action_events, &mut action, || event);
     }
 
-    /// Records that an action has connected a new client, unless a replay finds it recorded.
-    pub(super) fn note_connection(&mut self, action: u32) {
-        if self.connections.last().is_none_or(|last| *last < action) {
-            self.connections.push(action);
-        }
-    }
-
-    /// Whether an action has connected a new client.
-    pub(super) fn is_connection(&self, action: u32) -> bool {
-        self.connections.binary_search(&action).is_ok()
-    }
-
     /// Attaches all pending rules and notes to `event`, if the run records explanations.
     #[inline]
     pub(super) fn explain(&mut self, event: u32) {
@@ -375,7 +360,6 @@ impl<C: Core> Trace<C> {
         self.violations.truncate(mark.violations as usize);
         self.actions.truncate(mark.actions as usize);
         self.action_events.truncate(mark.actions as usize);
-        self.connections.retain(|action| *action < mark.actions);
         self.no_effect.retain(|(action, _)| *action < mark.actions);
         if let Some(explanations) = &mut self.explanations {
             explanations.cut(mark.events);

@@ -90,9 +90,6 @@ impl<C: Core> Run<C> {
     /// The action of a script entry as a sentence. Actions have the same numbers in trace and script.
     pub(super) fn entry_words(&self, number: u32) -> String {
         let action = &self.script.entries()[number as usize].action;
-        if let (true, Some(client)) = (self.trace.is_connection(number), action.client()) {
-            return format!("Client {client} connects");
-        }
         action.sentence(self.world.nodes.len(), &|op| self.op_words(number, op))
     }
 

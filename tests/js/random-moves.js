@@ -1,5 +1,6 @@
 // A user who presses at random. Each move is one that the picture or a menu offers.
 
+import { connection } from "../../www/run/clients.js";
 import { actionsIn, isTyped, press, shownFields } from "../../www/run/controls/forms.js";
 import { clientVerbs, linkVerbs, messageVerbs, nodeVerbs } from "../../www/run/controls/verbs.js";
 import { cutAlong } from "../../www/run/picture/drawn-line.js";
@@ -66,7 +67,7 @@ export function randomMove({ player, view, desk, drawing }, random) {
     if (intent.card === undefined) return null;
     const client = intent.card === "new" ? player.freeClient : intent.card;
     desk.open(client);
-    return intent.card === "new" ? { label, actions: [{ do: "mend_client", client }] } : null;
+    return intent.card === "new" ? { label, actions: [connection(client)] } : null;
   }
 
   function edit({ label, letters, blocked, maxLength, edit }) {

@@ -3,6 +3,16 @@
 /** The page names a client that has waited this long for a response, in virtual milliseconds. */
 export const LONG_WAIT_MS = 2000;
 
+/** The action that connects a client before its first request: it cuts no link. @param {number} client @returns {Action} */
+export const connection = (client) => ({ do: "cut_client", client, nodes: [] });
+
+/** @param {Action} action */
+export const isConnection = (action) => action.do === "cut_client" && action.nodes.length === 0;
+
+/** The action that names a gesture. A gesture may first connect a client, or mend the links that it cuts again. @param {Action[]} gesture */
+export const mainAction = (gesture) =>
+  gesture.find((action) => action.do !== "mend_client" && !isConnection(action)) ?? gesture[0];
+
 /** Each moment reads these entries, and a long script has few of them. @type {WeakMap<ScriptEntry[], ScriptEntry[]>} */
 const entriesAboutClients = new WeakMap();
 const ABOUT_CLIENTS = new Set([
@@ -51,7 +61,7 @@ export function clientCuts(script, now) {
     if (entry.at_ms > now) break;
     if (entry.do === "heal") cuts.clear();
     else if (entry.do === "mend_client") cuts.delete(entry.client);
-    else if (entry.do === "cut_client") {
+    else if (entry.do === "cut_client" && !isConnection(entry)) {
       const nodes = new Set([...(cuts.get(entry.client) ?? []), ...entry.nodes]);
       cuts.set(
         entry.client,

@@ -1,5 +1,6 @@
 // What a script would do, in the words that follow "It would": "crash node 3".
 
+import { isConnection } from "./clients.js";
 import { duration, nodesListed } from "../lib/format.js";
 import { isHold } from "./stage/frame.js";
 
@@ -40,7 +41,7 @@ export function plannedWords(action, opWords) {
     case "skew_client":
       return `change the clock of ${client}`;
     case "cut_client":
-      return `cut off ${client} from ${nodesListed(action.nodes)}`;
+      return isConnection(action) ? `add ${client}` : `cut off ${client} from ${nodesListed(action.nodes)}`;
     case "mend_client":
       return `connect ${client} to all nodes`;
     case "reseed":

@@ -17,7 +17,6 @@ fn notes(script: Value) -> Vec<String> {
 fn each_entry_without_an_effect_has_a_note_with_its_reason() {
     let get = json!({ "at_ms": 5, "do": "request", "client": 0, "op": { "get": "x" } });
     let crash = json!({ "at_ms": 5, "do": "crash", "node": 1 });
-    let connect = json!({ "at_ms": 5, "do": "mend_client", "client": 0 });
     let cut = json!({ "at_ms": 5, "do": "cut_client", "client": 0, "nodes": [1] });
     for (script, words) in [
         (
@@ -40,7 +39,7 @@ fn each_entry_without_an_effect_has_a_note_with_its_reason() {
             "is set (election)",
         ),
         (json!([{ "at_ms": 5, "do": "mend", "from": 0, "to": 1 }]), "it changes no link"),
-        (json!([connect, connect]), "it changes no link"),
+        (json!([{ "at_ms": 5, "do": "mend_client", "client": 0 }]), "it changes no link"),
         (json!([{ "at_ms": 5, "do": "cut", "from": 1, "to": 1 }]), "it changes no link"),
         (json!([{ "at_ms": 5, "do": "link", "from": 1, "to": 1, "loss": 1 }]), "no link to itself"),
     ] {

@@ -1,6 +1,7 @@
 // Plans traffic and random faults as entries of the script. Time is divided into periods. The entries of a period depend
 // on the seed, the period's number and the plan, but not on when they are made.
 
+import { isConnection } from "../clients.js";
 import { SCRIPT_MAX, scriptOf } from "../script.js";
 
 /** @import { Item } from "../script.js" */
@@ -128,7 +129,8 @@ function openRepair(later, actions, nodes) {
   const next = later.find(({ origin }) => origin === "faults");
   if (!next || !REPAIRS.includes(next.entry.do)) return undefined;
   const { entry } = next;
-  if (!("node" in entry)) return actions.some((action) => OF_LINKS.includes(action.do)) ? undefined : next;
+  if (!("node" in entry))
+    return actions.some((action) => OF_LINKS.includes(action.do) && !isConnection(action)) ? undefined : next;
   const isTaken = actions.some((it) => it.do !== "request" && "node" in it && it.node === entry.node);
   return isTaken || Number(entry.node) >= nodes ? undefined : next;
 }

@@ -1,5 +1,6 @@
 // The scenario with which "Your own cluster" begins.
 
+import { connection } from "../clients.js";
 import { SCENARIO_VERSION } from "../links/share.js";
 
 export const OWN_TITLE = "Your own cluster";
@@ -7,7 +8,7 @@ export const OWN_TITLE = "Your own cluster";
 /** @param {string} protocol @param {import("./types").ClusterPlay} play @returns {Scenario} */
 export function ownScenario(protocol, { cluster, clients = 1 }) {
   /** @type {ScriptEntry[]} */
-  const cards = Array.from({ length: clients }, (_, client) => ({ at_ms: 0, do: "mend_client", client }));
+  const cards = Array.from({ length: clients }, (_, client) => ({ at_ms: 0, ...connection(client) }));
   return {
     ...{ version: SCENARIO_VERSION, title: OWN_TITLE, ...cluster, protocol },
     // With 0 attempts, a client gives up only for its next request.

@@ -1,6 +1,7 @@
 // A player's current run as JSON, with all that a scenario does not say: who made each entry, the stopped script and the
 // switches.
 
+import { mainAction } from "../clients.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 import { errorKind } from "../../wasm/simulator.js";
 import { seekExactly, simulateAt } from "../places.js";
@@ -65,7 +66,7 @@ export function restoreSnapshot(player, snapshot, keep) {
 function lastActed({ branch, simulation: sim, now, position }) {
   const first = branch.origins?.lastIndexOf("user", sim.progress().played - 1) ?? -1;
   const actions = gestureAt(branch, first);
-  const action = actions.find((each) => each.do !== "mend_client") ?? actions[0];
+  const action = mainAction(actions);
   return action ? { action, actions, now, before: sim.event_of_entry(first) ?? 0, position } : null;
 }
 

@@ -1,5 +1,7 @@
 // When something was broken: the stretches between a fault and its mend, read from the script.
 
+import { isConnection } from "../clients.js";
+
 /** @typedef {[from: number, to: number]} Band */
 
 /**
@@ -47,7 +49,7 @@ function act(entry, broken, count) {
       break;
     case "cut_client":
     case "mend_client":
-      mark(`client ${entry.client}>`, entry.do === "cut_client");
+      if (!isConnection(entry)) mark(`client ${entry.client}>`, entry.do === "cut_client");
       break;
     case "conduct":
       mark(-1 - entry.node, entry.ways.length > 0);

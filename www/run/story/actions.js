@@ -1,5 +1,6 @@
 // The words for an action: its headline, its name on the timeline, and the name of the branch that it begins.
 
+import { isConnection, mainAction } from "../clients.js";
 import { capital, duration, listed, nodesListed, peerName, spaced } from "../../lib/format.js";
 import { isHold } from "../stage/frame.js";
 import { who } from "./requests.js";
@@ -13,15 +14,17 @@ import { who } from "./requests.js";
  * @property {Action[]} [gesture] all actions that were done together with it
  * @property {number} [you] the user's client
  */
-/** An action as its event has it. @typedef {Action & { is_new?: boolean, no_effect?: boolean }} Done */
+/** An action as its event has it. @typedef {Action & { no_effect?: boolean }} Done */
 
 /** The action of an event whose kind is "action". @param {TraceEvent} event */
 export const actionOf = ({ name, data }) => /** @type {Done} */ ({ do: name, ...Object(data?.[name]) });
 
-/** Names the branch that a gesture begins: "You crashed node 0". @param {Action | Action[]} actions @param {Names["op"]} [op] */
-export function branchName(actions, op) {
+/** Names the branch that a gesture begins: "You crashed node 0". @param {Action | Action[]} actions @param {Names["op"]} [op] @param {import("./types").Storyline["deed"]} [deed] */
+export function branchName(actions, op, deed) {
   const all = [actions].flat();
-  return `You ${deedOf(all.find((action) => action.do !== "mend_client") ?? all[0], { op, gesture: all })[0]}`;
+  const own = deed?.(all);
+  if (own) return `You ${own}`;
+  return `You ${deedOf(mainAction(all), { op, gesture: all })[0]}`;
 }
 
 /** The headline and the name of an action of the user. @param {Done} action @param {Names} names */
@@ -95,9 +98,10 @@ function deedToClient(action, names) {
   const several = ids.length > 4 ? `${ids.length} clients` : `clients ${listed(ids)}`;
   const client =
     ids.length > 1 ? several : action.client === names.you ? "your client" : `client ${action.client}`;
+  if (isConnection(action)) return [`added ${client}`];
   if (action.do === "cut_client")
     return [`cut off ${client} from ${nodesListed(action.nodes)}`, `cut off ${client}`];
-  if (action.do === "mend_client") return [`${action.is_new ? "added" : "reconnected"} ${client}`];
+  if (action.do === "mend_client") return [`reconnected ${client}`];
   if (action.do === "skew_client") return [`changed the clock of ${client}`, "changed a clock"];
   return [`${action.do === "pause_client" ? "paused" : "resumed"} ${client}`];
 }

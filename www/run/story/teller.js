@@ -1,6 +1,7 @@
 // Decides whether a step of a run is a stop, and finds its words. A violation comes first, then the system's decisions,
 // and then what all systems share.
 
+import { isConnection } from "../clients.js";
 import { capital, spaced } from "../../lib/format.js";
 import { brokenWords, partsAtFault, violationWords } from "../broken.js";
 import { stageStateOf } from "../page/data.js";
@@ -78,7 +79,7 @@ export class Teller {
     this.previous = stops.at(-1);
     const actions = events.filter(({ kind }) => kind === "action");
     /** The action that names the step. A gesture may connect a client first. */
-    this.action = actions.find((event) => !actionOf(event).is_new) ?? actions.at(0);
+    this.action = actions.find((event) => !isConnection(actionOf(event))) ?? actions.at(0);
     // Of a run that has come from elsewhere, the player knows only the user's last action.
     const { acted } = scout.player;
     const isLast = acted && this.action && this.action.id >= acted.before && this.action.id < acted.position;
@@ -151,7 +152,7 @@ export class Teller {
     if (!event || origin === "traffic") return undefined;
     const action = actionOf(event);
     const isByUser = origin === "user";
-    if (!isByUser && (action.no_effect || action.is_new)) return undefined;
+    if (!isByUser && (action.no_effect || isConnection(action))) return undefined;
     const { moment } = this;
     const request = this.requests.find((open) => this.events.some(({ id }) => id === open.event));
     const id = "message" in action ? action.message : null;
