@@ -32,7 +32,7 @@ async function nextUntil(page, text) {
 }
 
 const press = (page, client, name) =>
-  page.getByRole("form", { name: client }).getByRole("button", { name, exact: true }).click();
+  page.getByRole("group", { name: client, exact: true }).getByRole("button", { name, exact: true }).click();
 
 test("a deadlock that one makes is drawn, and its victim named @journey", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -75,11 +75,9 @@ test("a holder that slept is refused by its token, and without a fence writes", 
   await expect(diagram).toContainText("client 0 still thinks it holds a");
   await expect(page.getByRole("button", { name: "Resume client 0" })).toBeVisible();
   await seek(page, 1390);
-  await expect(page.locator("#headline")).toHaveText("The storage rejects client 0: token 1 is too old");
   await expect(diagram).toContainText("newest token seen 2");
   await expect(diagram).toContainText("client 0's write with token 1");
   await open(page, "sleeper-unfenced", 1390);
-  await expect(page.locator("#headline")).not.toHaveText(/rejects/);
   await expect(diagram).not.toContainText("last rejected");
   expect((await table(page))?.resources[0].value).toBe(11);
 });

@@ -2,6 +2,7 @@
 // what the clients believe.
 
 import { HISTORY } from "./history.js";
+import { lockOfOp } from "./words.js";
 
 /** @typedef {import("./history.js").LockPoint} LockPoint */
 /** @typedef {import("./history.js").Facts} Facts */
@@ -113,14 +114,16 @@ export const factsOf = ({ points }, name) =>
   );
 
 /**
- * Chooses the locks to draw, and sorts them. The lock of `focus.lock` is always among them.
+ * Chooses the locks to draw, and sorts them. First come the lock that an outlined client asks for, and that of `focus.lock`.
  * @param {Scene} scene
  * @param {number} max
  * @param {string[]} [wanted] the most wanted first; the default is the busiest locks, and then the latest free ones
  */
-export function lockNames({ table, used, moment }, max, wanted) {
+export function lockNames({ table, used, pending, moment }, max, wanted) {
   const held = table.locks.toSorted((a, b) => b.waiting - a.waiting).map(({ name }) => name);
-  const named = [moment.mark.focus?.lock ?? []].flat();
+  const [, client] = (!moment.isStep && moment.mark.outline?.[0]?.match(/^client (\d+)$/)) || [];
+  const asked = client === undefined ? undefined : lockOfOp(pending?.get(Number(client))?.fact);
+  const named = [asked ?? [], moment.mark.focus?.lock ?? []].flat();
   return [...new Set([...named, ...(wanted ?? [...held, ...(used ?? [])])])].slice(0, max).sort();
 }
 

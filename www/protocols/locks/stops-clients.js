@@ -279,7 +279,7 @@ export const clientStops = [
         name: "Lease is gone",
         headline: `${does("learn")} that ${it} ${verb("have")} lost ${locksWords(notes.lost)}`,
         why: `The service refuses ${its} renewal, because the lease has expired. To continue, ${it} must acquire the lock again.`,
-        mark: markAt(client, notes.lost[0]),
+        mark: { outline: [`lock ${notes.lost[0]}`, `client ${client}`], focus: { lock: notes.lost[0] } },
       };
     },
   },
