@@ -76,6 +76,7 @@ impl Kv {
             explain::rule("ignore_extra_response");
             return None;
         }
+        explain::rule("count_response");
         self.calls.remove(place)
     }
 

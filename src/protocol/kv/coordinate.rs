@@ -30,6 +30,7 @@ impl Kv {
         let Forward { id, op, context, hops } = request;
         let Some(key) = op.key() else { return out.ignore("a forwarded membership change") };
         if let Some(why) = Refusal::of(key, op.value(), context.as_deref()) {
+            explain::rule("refuse_request");
             return out.reply(*id, Reply::Refused(why));
         }
         let position = position_of(key);

@@ -6,8 +6,8 @@ use super::view::{self, Role, View};
 use super::{Context, Invariants, Message, Milestone, Op, Options, ReceiveReason, Reply};
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
-    ClientId, Context as NodeContext, Core, Details, Draws, Input, Judgement, Membership, NodeId,
-    RequestId,
+    ClientId, Cluster, Context as NodeContext, Core, Details, Draws, Input, Judgement, Membership,
+    NodeId, RequestId,
 };
 use std::sync::Arc;
 
@@ -75,6 +75,10 @@ impl Core for Kv {
             heartbeats: "Gossip and GossipReply",
             ..Details::of::<Options, Message, Role, Milestone>()
         }
+    }
+
+    fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
+        super::facts::answer(cluster, query).unwrap_or_default()
     }
 
     fn membership(change: Membership) -> Option<Op> {

@@ -36,6 +36,7 @@ mod call;
 mod client;
 mod coordinate;
 mod dvv;
+mod facts;
 mod garbage;
 mod gossip;
 mod handle;

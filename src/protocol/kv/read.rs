@@ -3,7 +3,7 @@
 
 use super::state::{Asked, Call, CallKind, Kv, Out};
 use super::{Item, Key, Message, Milestone, Parcel, ReceiveReason};
-use crate::base::{NodeId, RequestId};
+use crate::base::{NodeId, RequestId, explain};
 use std::sync::Arc;
 
 impl Kv {
@@ -18,6 +18,7 @@ impl Kv {
         if self.calls.iter().any(|call| call.id == id && !call.done) {
             return out.ignore("a request that is already being handled");
         }
+        explain::rule("start_read");
         out.milestone(Milestone::Asked { request: id, key: Arc::clone(key) });
         let mut digests = Vec::with_capacity(targets.len());
         digests.push(digest_of(own.as_ref()));
@@ -43,7 +44,7 @@ impl Kv {
     }
 
     /// Merges the versions that two replicas have of a key.
-    fn merged(&self, a: Option<Arc<Item>>, b: Option<Arc<Item>>) -> Option<Arc<Item>> {
+    pub(super) fn merged(&self, a: Option<Arc<Item>>, b: Option<Arc<Item>>) -> Option<Arc<Item>> {
         let (a, b) = match (a, b) {
             (Some(a), Some(b)) if a.digest() != b.digest() => (a, b),
             (a, b) => return a.or(b),

@@ -2,11 +2,28 @@
 
 use super::state::{Disk, Kv, Out};
 use super::{
-    Beat, Item, Key, Message, Milestone, Mutant, ReceiveReason, Resolver, Siblings, Store,
+    Beat, Item, Key, Message, Milestone, Mutant, ReceiveReason, Resolver, Siblings, Store, WriteId,
     position_of,
 };
 use crate::base::{Micros, NodeId, explain};
+use serde_json::json;
 use std::sync::Arc;
+
+/// The versions of `other` that `item` does not have.
+pub(super) fn missing_in(item: Option<&Item>, other: Option<&Item>) -> Vec<WriteId> {
+    let is_missing = |id: &WriteId| item.is_none_or(|item| item.heads().all(|head| head != *id));
+    other.into_iter().flat_map(Item::heads).filter(is_missing).collect()
+}
+
+/// Says whether a node has dropped versions of a key, and whether it keeps several.
+pub(super) fn explain_change(before: Option<&Item>, after: &Item) {
+    if explain::is_on() && !missing_in(Some(after), before).is_empty() {
+        explain::rule("drop_versions");
+    }
+    if after.siblings().len() > 1 {
+        explain::rule("keep_siblings");
+    }
+}
 
 impl Kv {
     /// Whether a message with versions of `key` may be from before this node removed a tombstone. The
@@ -52,6 +69,7 @@ impl Kv {
 
     pub(super) fn on_fetch(&mut self, from: NodeId, call: u64, key: &Key, out: &mut Out) {
         let item = self.item(key).map(Arc::clone);
+        explain::rule("report_versions");
         out.send(from, Message::Fetched { call, item });
     }
 
@@ -89,9 +107,15 @@ impl Kv {
         }
         let sent = Arc::clone(sent);
         if let Some(own) = own.as_ref().filter(|own| own.digest() == item.digest()) {
+            explain::rule("keep_own_versions");
             return out.milestone(Milestone::Knew { item: Arc::clone(own), sent });
         }
         self.put(Arc::clone(&item));
+        explain_change(own.as_deref(), &item);
+        explain::note("took", || {
+            let added = missing_in(own.as_deref(), Some(&item));
+            json!({ "added": added, "removed": missing_in(Some(&item), own.as_deref()) })
+        });
         out.milestone(Milestone::Took { from, way, item: Arc::clone(&item), sent });
         self.report_conflict(own.as_deref(), &item, out);
     }

@@ -10,7 +10,7 @@ use super::merkle::{DEPTH_MAX, FAN, Part};
 use super::message::{Bits, Branch, Branches, Entries, LIST_MAX, Leaf, Leaves, Message};
 use super::state::{Kv, Out, Timer};
 use super::{Item, Milestone, ReceiveReason};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use std::sync::Arc;
 
 /// In a part with no more items than this, nodes compare each item.
@@ -31,11 +31,15 @@ impl Kv {
         out.set_timer(Timer::AntiEntropy, self.options.anti_entropy);
     }
 
-    /// The other nodes that seem to be up, in turn.
-    fn next_peer(&mut self) -> Option<NodeId> {
+    /// The other members that seem to be up.
+    pub(super) fn peers(&self) -> Vec<NodeId> {
         let others = self.ring.members().iter().copied();
-        let up: Vec<NodeId> =
-            others.filter(|node| *node != self.id && !self.is_suspect(*node)).collect();
+        others.filter(|node| *node != self.id && !self.is_suspect(*node)).collect()
+    }
+
+    /// Takes the peers in turn.
+    fn next_peer(&mut self) -> Option<NodeId> {
+        let up = self.peers();
         let place = self.compared.checked_rem(up.len() as u64)?;
         self.compared += 1;
         Some(up[place as usize])
@@ -56,9 +60,11 @@ impl Kv {
 
     pub(super) fn on_compare(&self, from: NodeId, ring: Bits, sum: Bits, out: &mut Out) {
         let Some(ranges) = self.shared(from, ring, out) else { return };
-        if self.disk.store.sum(Part::WHOLE, &ranges).0 != sum.0 {
-            self.descend(from, &[Part::WHOLE], &ranges, out);
+        if self.disk.store.sum(Part::WHOLE, &ranges).0 == sum.0 {
+            return explain::rule("same_data");
         }
+        explain::rule("different_data");
+        self.descend(from, &[Part::WHOLE], &ranges, out);
     }
 
     /// Sends what is below each part: the items if there are only a few, otherwise sums.

@@ -1,6 +1,7 @@
 //! Writes: the coordinator makes a new version in place of those that the client has read, and sends
 //! it to the other replicas (Dynamo, sections 4.4 and 4.5).
 
+use super::replica::{explain_change, missing_in};
 use super::state::{Asked, CallKind, Kv, Out};
 use super::vector::{Actor, Dot, VersionVector};
 use super::{
@@ -25,6 +26,7 @@ impl Kv {
         if let Some(call) = self.calls.iter().find(|call| call.id == id) {
             // The client repeats its request. The response may have been lost.
             if let (CallKind::Write { context, .. }, true) = (&call.kind, call.done) {
+                explain::rule("repeat_result");
                 return out.reply(id, Reply::Stored(Arc::clone(context)));
             }
             return out.ignore("a request that is already being handled");
@@ -33,7 +35,10 @@ impl Kv {
         // Another coordinator may have made the write already.
         let known = own.as_ref().and_then(|item| item.heads().find(|write| write.request == id));
         let (item, write, context) = match (own, known) {
-            (Some(item), Some(write)) => (item, write, read),
+            (Some(item), Some(write)) => {
+                explain::rule("resend_write");
+                (item, write, read)
+            }
             (own, _) => match self.write(request, read, own, out) {
                 Ok(written) => written,
                 Err(why) => {
@@ -97,15 +102,17 @@ impl Kv {
         let item = Arc::new(Item::new(Arc::clone(&context.key), siblings));
         self.put(Arc::clone(&item));
         let read = request.context.clone();
-        self.explain_write(&version);
+        self.explain_write(&version, own.as_deref(), &item, &context);
         out.milestone(Milestone::Wrote { version, dot, context: read, item: Arc::clone(&item) });
         self.report_conflict(own.as_deref(), &item, out);
         Ok((item, write, context))
     }
 
     /// Notes which versions a write replaces: those that its client has read. If the last writer
-    /// wins, a version with a later timestamp stays.
-    fn explain_write(&self, version: &Version) {
+    /// wins, a version with a later timestamp stays. It also notes which versions this node has removed,
+    /// and whether the context in the response covers the write.
+    fn explain_write(&self, version: &Version, own: Option<&Item>, item: &Item, context: &Context) {
+        explain_change(own, item);
         if version.is_tombstone() {
             explain::rule("write_tombstone");
         }
@@ -113,7 +120,9 @@ impl Kv {
             let by_time = self.options.resolver == Resolver::Lww;
             let read = version.read().iter();
             let replaced: Vec<_> = read.filter(|old| !by_time || **old < version.id()).collect();
-            json!({ "replaces": replaced })
+            let (removed, is_covered) =
+                (missing_in(Some(item), own), context.read == [version.id()]);
+            json!({ "replaces": replaced, "removed": removed, "is_covered": is_covered })
         });
     }
 
