@@ -1,10 +1,9 @@
-// The vectors of versions: their columns, and how two versions compare.
+// The vectors of versions: their dots and columns.
 
-import { byName, compare } from "./events.js";
+import { byName } from "./events.js";
 
 /** A counter for each actor. An actor is a node ("0"), a node under a new name ("0@400.000") or a client ("c0"). @typedef {Record<string, number>} Vector */
 /** @typedef {{ actor: string, kind: "node" | "client", name: string }} Column */
-/** @typedef {import("./history.js").Write} Write */
 
 /** @param {string} dot such as "0:3" */
 export function parseDot(dot) {
@@ -23,18 +22,4 @@ export function vectorColumns(actors) {
     uses.set(node, primes + 1);
     return { actor, kind: "node", name: node + "′".repeat(primes) };
   });
-}
-
-/** Whether the writer of a version had read another version, or a successor of it. @param {Write} write @param {Write} other */
-const coversDot = ({ context }, { dot }) => (context[dot.actor] ?? 0) >= dot.counter;
-
-/**
- * Returns how the first version relates to the second.
- * @param {Write} a
- * @param {Write} b
- * @param {boolean} isDotted whether the dots decide, because a plain vector would cover writes that its writer had not read
- */
-export function compareVersions(a, b, isDotted) {
-  if (!isDotted) return compare(a.vector, b.vector);
-  return coversDot(b, a) ? "before" : coversDot(a, b) ? "after" : "concurrent";
 }

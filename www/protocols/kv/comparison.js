@@ -1,8 +1,8 @@
 // Chooses the versions that the picture "Vectors" compares, and says what each comparison shows.
 
 import { capital, listed, nodesListed } from "../../lib/format.js";
-import { compareVersions } from "./clocks.js";
-import { compare, originOf, quoted } from "./events.js";
+import { orderOfDots, orderOfVectors } from "./cluster.js";
+import { originOf, quoted } from "./events.js";
 import { colourOfWrite, isReplaced } from "./scene.js";
 import { cardText, cardsAt, textsOf } from "./version-cards.js";
 
@@ -87,9 +87,9 @@ export function rowsToCompare(scene) {
 /** @param {Write} write */
 const nameOf = ({ value }) => (value === null ? "the tombstone" : quoted(value));
 
-/** @param {Row} stored @param {Row} context @returns {Verdict} */
-function sharedVerdict(stored, context) {
-  if (["before", "equal"].includes(compare(stored.vector, context.vector)))
+/** @param {Moment} moment @param {Row} stored @param {Row} context @returns {Verdict} */
+function sharedVerdict(moment, stored, context) {
+  if (["before", "equal"].includes(orderOfVectors(moment, stored.vector, context.vector)))
     return { result: "The client had read everything", reasons: ["The write replaces all versions."] };
   return {
     result: "The client’s vector is behind",
@@ -98,10 +98,11 @@ function sharedVerdict(stored, context) {
 }
 
 /** @param {Scene} scene @param {Row} upper @param {Row} lower @returns {Verdict} */
-export function verdictOf({ isDotted, options }, upper, lower) {
+export function verdictOf({ moment, isDotted, options }, upper, lower) {
   const [a, b] = [upper.write, lower.write];
-  if (!a || !b) return sharedVerdict(upper, lower);
-  const order = compareVersions(a, b, isDotted);
+  if (!a || !b) return sharedVerdict(moment, upper, lower);
+  // A plain vector may cover writes that its writer had not read. Then the dots decide.
+  const order = isDotted ? orderOfDots(moment, [a, b]) : orderOfVectors(moment, a.vector, b.vector);
   const byTime = options.resolver === "lww" ? ["But the store compares only timestamps."] : [];
   if (order === "equal")
     return {

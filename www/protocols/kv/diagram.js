@@ -60,7 +60,7 @@ export function drawKv(host, moment, controls) {
   const keys = names.map((name) => [name, conflicts.has(name) ? `${name} (conflict)` : name]);
   const bar = html`<div class="kv-bar">
     <label> Key ${choice("Key to show", key, /** @type {[string, string][]} */ (keys), choose)} </label>
-    ${conflicts.has(key) ? html`<button @click=${resolve}>Resolve…</button>` : nothing}
+    ${conflicts.has(key) ? html`<button @click=${resolve}>Resolve with a function…</button>` : nothing}
   </div>`;
   render(
     html`${drawTabs(TABS, controls)} ${tab === "Counts" || names.length === 0 ? nothing : bar}

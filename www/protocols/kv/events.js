@@ -52,8 +52,8 @@ export function versionsAt(node, key) {
 
 /** Whose write made a version, by way of which node, and when: `c0#1@2/12.345`. @param {string} id */
 export function originOf(id) {
-  const [client, , node, at_ms] = id.slice(1).split(/[#@/]/).map(Number);
-  return { client, node, at_ms };
+  const [client, serial, node, at_ms] = id.slice(1).split(/[#@/]/).map(Number);
+  return { client, serial, node, at_ms };
 }
 
 /**
@@ -112,11 +112,3 @@ export const vectorWords = (clock) =>
   Object.entries(clock)
     .map(([actor, counter]) => `${actorWords(actor)}: ${counter}`)
     .join(", ") || "empty";
-
-/** How two vectors are related. @param {Record<string, number>} a @param {Record<string, number>} b */
-export function compare(a, b) {
-  const less = Object.keys(b).some((actor) => (a[actor] ?? 0) < b[actor]);
-  const more = Object.keys(a).some((actor) => a[actor] > (b[actor] ?? 0));
-  if (less && more) return "concurrent";
-  return less ? "before" : more ? "after" : "equal";
-}

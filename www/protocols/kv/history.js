@@ -2,8 +2,9 @@
 
 import { firstWhere } from "../../lib/search.js";
 import { parseDot } from "./clocks.js";
-import { operationOf } from "./events.js";
+import { operationOf, originOf } from "./events.js";
 
+/** @import { RequestId } from "../../types" */
 /** @typedef {import("./clocks.js").Vector} Vector */
 /** @typedef {import("./events.js").Item} Item */
 /** @typedef {import("./events.js").Facts} Facts */
@@ -15,6 +16,9 @@ import { operationOf } from "./events.js";
  * @property {number} at in virtual milliseconds
  * @property {string} id
  * @property {string} key
+ * @property {RequestId} request
+ * @property {number} node its coordinator
+ * @property {boolean} isCovered whether the context in its response covers it
  * @property {number} number counts the writes to its key from 1
  * @property {Value} value
  * @property {string[]} read the versions that its client had read
@@ -31,6 +35,7 @@ import { operationOf } from "./events.js";
  * @typedef {object} Call
  * @property {number} event
  * @property {number} coordinator
+ * @property {RequestId} request
  * @property {number} began the event of the client's request
  * @property {"read" | "write"} kind
  * @property {boolean} failed
@@ -54,7 +59,8 @@ import { operationOf } from "./events.js";
 /**
  * The notes that src/protocol/kv attaches to events.
  * @typedef {object} Notes
- * @property {{ replaces: string[] }} wrote
+ * @property {{ replaces: string[], removed: string[], is_covered: boolean }} wrote `removed`: the versions that its node has dropped
+ * @property {{ added: string[], removed: string[] }} took
  * @property {{ was_read: boolean }} overtaken whether the winner's client knew of the dropped write
  * @property {{ responders: number[] }} acknowledged
  * @property {{ responders: number[] }} answered
@@ -109,7 +115,7 @@ export class History {
   writes = new Map();
   /** By client. @type {Map<number, Request[]>} */
   requests = new Map();
-  /** The keys that the script or the user has asked for. @type {{ event: number, key: string }[]} */
+  /** The keys that the script or the user has asked for. @type {{ event: number, key: string, client?: number }[]} */
   scripted = [];
   /** A timestamp can drop a write before the write is reported. @type {TraceEvent[]} */
   overtaken = [];
@@ -141,8 +147,11 @@ export class History {
   takeRequest(event) {
     const { id, kind, name, data } = event;
     if (kind === "action" && name === "request") {
-      const key = keyOf(/** @type {{ op?: ReturnType<typeof operationOf> }} */ (data?.request)?.op);
-      if (key) this.scripted.push({ event: id, key });
+      const { op, client } = /** @type {{ op?: ReturnType<typeof operationOf>, client?: number }} */ (
+        data?.request ?? {}
+      );
+      const key = keyOf(op);
+      if (key) this.scripted.push({ event: id, key, client });
     }
     if (event.client == null) return;
     const requests = this.requests.get(event.client) ?? [];
@@ -158,8 +167,10 @@ export class History {
     const [dot, context] = [parseDot(fact.dot), fact.context?.clock ?? {}];
     const previous = writes.findLast((each) => each.dot.actor === dot.actor)?.dot.counter ?? 0;
     const skips = previous > (context[dot.actor] ?? 0) && previous < dot.counter;
+    const { client, serial, node } = originOf(id);
     /** @type {Write} */
     const write = {
+      ...{ node, request: { client, serial }, isCovered: notesOf(event).wrote?.is_covered ?? false },
       ...{ event: event.id, at: event.at_ms, id, key: item.key, number: writes.length + 1 },
       ...{ value, read, context, dot },
       replaces: notesOf(event).wrote?.replaces ?? [],
@@ -169,7 +180,7 @@ export class History {
     };
     writes.push(write);
     this.writes.set(id, write).set(id.split("@")[0], write);
-    const request = this.requests.get(Number.parseInt(id.slice(1), 10))?.at(-1);
+    const request = this.requests.get(client)?.at(-1);
     if (request && !request.end && keyOf(operationOf(request.request)) === item.key) request.write ??= write;
     this.takeChange(event, { item, way: "write", from: Number(event.node) });
   }
@@ -196,6 +207,7 @@ export class History {
     /** @type {Call} */
     const call = {
       ...{ event: end.id, coordinator: Number(end.node), failed, write: own, kind: own ? "write" : "read" },
+      request: fact.request,
       began: Math.min(request?.event ?? end.id, own?.event ?? end.id),
       responders: (acknowledged ?? answered ?? quorum_missed)?.responders ?? [],
     };

@@ -2,7 +2,7 @@
 
 import { centreOf } from "../../run/picture/geometry.js";
 import { byName } from "./events.js";
-import { latest } from "./history.js";
+import { historyOf, latest } from "./history.js";
 import { cardText, chipGrid, drawChips, widthFor } from "./version-cards.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
@@ -19,13 +19,16 @@ const LOOKS = /** @type {const} */ ({
   stays: { look: "open", colour: "soft", text: "stored" },
 });
 
-/** The keys that have been written. @param {Scene} scene */
+/** The keys that have been written. @param {Pick<Scene, "history" | "moment">} scene */
 export const writtenKeys = ({ history, moment }) =>
   [...history.keys].filter(([, { writes }]) => writes[0]?.event < moment.position);
 
+/** @param {Moment} moment */
+export const hasManyKeys = (moment) => writtenKeys({ history: historyOf(moment), moment }).length > FEW_KEYS;
+
 /** Whether the picture shows all keys. A key that is used again is shown alone. @param {Scene} scene */
 export const showsKeys = (scene) =>
-  scene.moment.mark.focus?.keys ?? (scene.calls.length < 2 && writtenKeys(scene).length > FEW_KEYS);
+  scene.moment.mark.focus?.keys ?? (scene.calls.length < 2 && hasManyKeys(scene.moment));
 
 /** The keys whose last copy is gone, each with the node that stored it last. @param {Scene} scene @param {number[]} ids the nodes that are drawn */
 function lostKeys(scene, ids) {

@@ -1,10 +1,12 @@
 // The labels of the store's messages. Gossip, comparisons and messages about other keys are routine.
 
 import { foundValues } from "./client-row.js";
+import { originOf } from "./events.js";
 import { keyOf } from "./history.js";
 import { showsKeys } from "./key-cards.js";
 import { READ_COLOUR, colourOfWrite, sceneOf } from "./scene.js";
 import { cardText } from "./version-cards.js";
+import { assignment, keyWords } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./events.js").Item} Item */
@@ -32,7 +34,30 @@ const CARRIERS = {
 };
 
 /** @param {MessageDetail} message @param {Moment<KvView>} moment @returns {MessageLabel | undefined} */
-export function label({ kind, body, from, to }, moment) {
+export function label(message, moment) {
+  const plain = plainLabel(message, moment);
+  const subject = plain && moment.mark.focus?.free ? subjectOf(message, moment) : undefined;
+  return plain && subject ? { ...plain, subject, routine: false } : plain;
+}
+
+/** What a message carries for a client that has a card. @param {MessageDetail} message @param {Moment<KvView>} moment */
+function subjectOf({ kind, body, request, reply }, moment) {
+  const hasCard = (/** @type {number} */ client) => moment.clientStates()[client]?.is_own;
+  if (kind === "Store") {
+    const { key, versions } = /** @type {Item} */ (body?.item);
+    const [newest] = versions.toSorted((a, b) => originOf(b.id).at_ms - originOf(a.id).at_ms);
+    if (!newest || !hasCard(originOf(newest.id).client)) return undefined;
+    return newest.value === null ? "The tombstone" : assignment(key, newest.value);
+  }
+  const { client, op } = kind === "Forward" ? { ...Object(body?.id), op: body?.op } : Object(request);
+  const key = keyOf(op);
+  if (key === undefined || !hasCard(client)) return undefined;
+  if (reply) return "The answer";
+  return op.put ? assignment(key, op.put[1]) : `${op.delete ? "Delete" : "Get"} ${keyWords(key)}`;
+}
+
+/** @param {MessageDetail} message @param {Moment<KvView>} moment @returns {MessageLabel | undefined} */
+function plainLabel({ kind, body, from, to }, moment) {
   const scene = sceneOf(moment);
   if (kind in ROUTINE) return { text: ROUTINE[kind], colour: "soft", routine: true };
   if (!body) return undefined;
@@ -52,9 +77,11 @@ function requestLabel(scene, op, prefix) {
   const key = keyOf(op);
   if (key === undefined) return undefined;
   const routine = key !== scene.key;
-  if (op.put) return { text: `${prefix}Write ${key} = ${cardText(op.put[1])}`, colour: "soft", routine };
+  // In free play, a request has the name of its button.
+  const [write, read] = scene.isFree ? ["Put", "Get"] : ["Write", "Read"];
+  if (op.put) return { text: `${prefix}${write} ${key} = ${cardText(op.put[1])}`, colour: "soft", routine };
   return {
-    text: `${prefix}${op.delete ? "Delete" : "Read"} “${key}”`,
+    text: `${prefix}${op.delete ? "Delete" : read} “${key}”`,
     colour: op.delete ? "soft" : READ_COLOUR,
     routine,
   };

@@ -34,7 +34,8 @@ function waitingCalls({ moment, history, key, replicas }) {
         const [request] = latest(history.requests.get(client) ?? [], moment.position, 1);
         /** @type {Quorum} */
         const quorum = { nodes: heard, coordinator: id, state: "waiting", write: request?.write };
-        return { kind, began: request?.event ?? 0, event: request?.event ?? 0, quorum };
+        const began = request?.event ?? 0;
+        return { kind, began, event: began, request: request?.request.request, quorum };
       }),
   );
 }
@@ -54,7 +55,7 @@ function rivalOf(scene, { write, nodes }) {
 }
 
 /**
- * The quorum of the latest request. A read comes with the quorum of the write that it has to find.
+ * The quorum of the request in focus, or else of the latest one. A read comes with the quorum of the write that it has to find.
  * @param {Scene} scene
  * @returns {{ write?: Quorum, read?: Quorum, rival?: Quorum }}
  */
@@ -62,7 +63,13 @@ export function quorumsOf(scene) {
   const { moment, calls } = scene;
   if (moment.mark.focus?.quorums === false) return {};
   const ended = calls.map((call) => ({ ...call, quorum: quorumOf(call) }));
-  const last = [...ended, ...waitingCalls(scene)].sort((a, b) => a.event - b.event).at(-1);
+  const wanted = moment.mark.focus?.request;
+  const last = [...ended, ...waitingCalls(scene)]
+    .filter(
+      ({ request }) => !wanted || (request?.client === wanted.client && request?.serial === wanted.serial),
+    )
+    .sort((a, b) => a.event - b.event)
+    .at(-1);
   if (!last) return {};
   if (last.kind === "write") return { write: last.quorum, rival: rivalOf(scene, last.quorum) };
   const read = last.quorum;

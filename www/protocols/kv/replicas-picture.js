@@ -1,6 +1,7 @@
 // The picture "Replicas": clients above, nodes with their versions below, and the quorums as bands.
 
 import { counted, nodesListed } from "../../lib/format.js";
+import { ROW, buttonWidth } from "../../run/controls/layout.js";
 import { BAND_LABEL, BAND_PAD, drawBand } from "../../run/picture/bands.js";
 import { NAMED, drawCard } from "../../run/picture/cards.js";
 import { boundsOf, clamp, grown } from "../../run/picture/geometry.js";
@@ -9,9 +10,13 @@ import { drawClients } from "./client-row.js";
 import { quoted } from "./events.js";
 import { keysPainter, showsKeys, writtenKeys } from "./key-cards.js";
 import { chooseNodes, drawOthers, heightOfOthers, seatNodes, standingOf } from "./node-row.js";
+import { KEY_ROW, drawOtherKeys, otherRows } from "./other-keys.js";
 import { quorumsOf } from "./quorums.js";
 import { READ_COLOUR, colourOfWrite, isReplaced, sceneOf } from "./scene.js";
+import { settingsDialog } from "./settings.js";
+import { offerSiblings } from "./siblings.js";
 import { drawVersions } from "./version-cards.js";
+import { keyWords } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./quorums.js").Quorum} Quorum */
@@ -19,6 +24,8 @@ import { drawVersions } from "./version-cards.js";
 /** @typedef {import("../../run/picture/cards.js").CardLook} CardLook */
 
 const CAPTION = 18;
+/** The room that other keys leave to the shown one. */
+const VERSIONS_MIN = 44;
 /** How long a card says how its versions arrived, in virtual milliseconds. */
 const ARRIVAL_MS = 120;
 
@@ -37,16 +44,25 @@ function draw(drawing, moment) {
     area.width,
     hasKeys ? moment.nodes.map(({ id }) => id) : members,
   );
-  const rows = rowsIn(area, hasKeys, heightOfOthers(others.length, area.width));
+  const keyRows = !hasKeys && (scene.isFree || drawing.hasCards) ? otherRows(scene, ids) : 0;
+  const rows = rowsIn(drawing, hasKeys, heightOfOthers(others.length, area.width), keyRows);
   drawing.colourOfEpoch = () => "soft";
-  drawClients(drawing, scene, rows.clients);
+  if (drawing.hasCards) raiseClientPorts(drawing, moment, rows.nodes.y);
+  else drawClients(drawing, scene, rows.clients);
   const drawKeys = hasKeys ? keysPainter(drawing, scene, ids) : null;
   for (const { node, box } of seatNodes(drawing, moment, ids, rows.nodes, rows.between * 0.8)) {
     const look = hasKeys ? keysLook(moment, node) : lookOf(scene, quorums, node);
     const drawBody = (/** @type {Box} */ body) => {
       const room = { ...grown(body, box.width < 170 ? 6 : 0, 0), y: body.y - 2 };
-      if (drawKeys) drawKeys(node.id, room);
-      else drawVersions(drawing, scene, node.id, room);
+      if (drawKeys) return drawKeys(node.id, room);
+      const fitting = Math.min(keyRows, Math.floor((room.height - VERSIONS_MIN) / KEY_ROW));
+      drawVersions(
+        drawing,
+        scene,
+        node.id,
+        fitting > 0 ? drawOtherKeys(drawing, scene, node.id, room, fitting) : room,
+      );
+      offerSiblings(drawing, scene, node.id);
     };
     drawCard(drawing, node, box, look, box.width >= NAMED ? drawBody : undefined);
     // Messages meet a card at its upper edge, so that their arcs stay above the row.
@@ -61,6 +77,7 @@ function draw(drawing, moment) {
   if (quorums.rival) drawQuorum(drawing, scene, quorums.rival, "write", ids);
   if (quorums.write) drawQuorum(drawing, scene, quorums.write, "write", ids);
   if (quorums.read) drawQuorum(drawing, scene, quorums.read, "read", ids);
+  if (drawing.desk) return drawSettings(drawing, scene, quorums, hasKeys);
   const at = { x: area.x, y: area.y + area.height - CAPTION / 2 + 3 };
   const room = drawing.key.length > 0 && !drawing.isNarrow ? area.width - 260 : area.width;
   drawing.part(
@@ -72,19 +89,59 @@ function draw(drawing, moment) {
 /** How far from a card's left edge its messages arrive. The read quorum's label stands to the right. @param {Box} card */
 const portOf = ({ width }) => clamp(width - 165, width * 0.22, width * 0.36);
 
-/** Divides the picture's height. @param {Box} area @param {boolean} hasKeys @param {number} others the height of the small boxes */
-function rowsIn(area, hasKeys, others) {
-  const clients = hasKeys ? 30 : area.height >= 400 && others === 0 ? 68 : 56;
-  const below = (hasKeys ? 8 : BAND_PAD + BAND_LABEL) + (others && others + 4) + CAPTION;
+/** Lets messages leave a low client's card at its head, so that they pass above the nodes. @param {Drawing} drawing @param {Moment} moment @param {number} top of the nodes */
+function raiseClientPorts({ parts, ports, area }, { clients }, top) {
+  for (let id = 0; id <= clients; id++) {
+    const box = parts.get(`client ${id}`);
+    if (box && box.x + box.width <= area.x && box.y + box.height > top)
+      ports.set(`client ${id}`, { x: box.x + box.width - 24, y: box.y + 8, width: 24, height: 12 });
+  }
+}
+
+/** Draws the caption with a button that changes N, R and W. @param {Drawing} drawing @param {Scene} scene @param {Quorums} quorums @param {boolean} hasKeys */
+function drawSettings(drawing, scene, quorums, hasKeys) {
+  const { area } = drawing;
+  const { n, r, w } = scene.options;
+  const label = `N = ${n}, W = ${w}, R = ${r} ▾`;
+  const [top, width] = [area.y + area.height - ROW, buttonWidth(label)];
+  const [y, style] = [top + ROW / 2, { size: 15, bold: true }];
+  const subject = hasKeys ? counted(writtenKeys(scene).length, "key") : keyCaption(scene);
+  const name = drawing.text(
+    subject,
+    { x: area.x, y },
+    { ...style, room: Math.min(260, area.width - width - 12) },
+  );
+  const box = { x: name.x + name.width + 12, y: top, width, height: ROW };
+  const press = () => ({ dialog: settingsDialog(scene.moment) });
+  const spoken = `Change N = ${n}, W = ${w}, R = ${r}`;
+  drawing.control(box, { name: "settings", buttons: [{ label, spoken, press }] });
+  const x = box.x + width + 12;
+  drawing.text([...overlapWords(scene, quorums), ""], { x, y }, { ...style, room: area.x + area.width - x });
+  drawing.part("caption", boundsOf([name, box]));
+}
+
+/**
+ * Divides the picture's height.
+ * @param {Drawing} drawing
+ * @param {boolean} hasKeys
+ * @param {number} others the height of the small boxes
+ * @param {number} keyRows how many other keys a card lists
+ */
+function rowsIn({ area, hasCards, desk }, hasKeys, others, keyRows) {
+  const clients = hasCards ? 0 : hasKeys ? 30 : area.height >= 400 && others === 0 ? 68 : 56;
+  const caption = desk ? ROW + 4 : CAPTION;
+  const below = (hasKeys ? 8 : BAND_PAD + BAND_LABEL) + (others && others + 4) + caption;
   const rest = area.height - clients - below;
-  const height = clamp(rest * (hasKeys ? 0.72 : 0.6), Math.min(rest - 40, 122), hasKeys ? 320 : 184);
+  const [share, most] = hasKeys ? [0.72, 320] : [0.6, hasCards ? 156 : 184];
+  const usual = clamp(rest * share, Math.min(rest - 40, 122), most);
+  const height = keyRows > 0 ? Math.max(usual, Math.min(rest - 56, usual + keyRows * KEY_ROW + 16)) : usual;
   const bottom = area.y + area.height;
   const row = grown(area, area.width < 520 ? 0 : -4, 0);
   return {
     clients: { ...area, height: clients },
     between: rest - height,
     nodes: { ...row, y: bottom - below - height, height },
-    others: { ...area, y: bottom - CAPTION - others - 2, height: others },
+    others: { ...area, y: bottom - caption - others - 2, height: others },
   };
 }
 
@@ -114,8 +171,10 @@ function lookOf(scene, { write, read }, node) {
   if (write?.nodes.includes(id) && read?.nodes.includes(id)) return strong(["In both quorums", "In both"]);
   if (versions.length > 0 && versions.every((version) => isReplaced(scene, version.id)))
     return { role: ["Outdated", "Old"] };
-  if ((read ?? write)?.coordinator === id) return { role: "Coordinator" };
-  if (versions.length > 1) return { role: [`${versions.length} siblings`] };
+  const isCoordinator = (read ?? write)?.coordinator === id;
+  if (versions.length > 1 && (scene.isFree || !isCoordinator))
+    return { role: [`${versions.length} siblings`] };
+  if (isCoordinator) return { role: "Coordinator" };
   if (scene.replicas.length === 0) return {};
   return { role: scene.replicas.includes(id) ? "Replica" : ["Not a replica", "No replica"] };
 }
@@ -167,15 +226,24 @@ function drawQuorum(drawing, { options }, quorum, kind, ids) {
 }
 
 /** Names the key and the sizes of its quorums, longest first. @param {Scene} scene @param {Quorums} quorums @param {boolean} hasKeys */
-function captionOf(scene, { write, read }, hasKeys) {
+function captionOf(scene, quorums, hasKeys) {
   const { n, r, w } = scene.options;
   if (hasKeys) return [`${counted(writtenKeys(scene).length, "key")}, each on N = ${counted(n, "node")}`];
-  const key = scene.key ? `Key “${scene.key}”` : "No key yet";
+  const key = keyCaption(scene);
   const sizes = `N = ${n}, W = ${w}, R = ${r}`;
-  const short = [`${key} · ${sizes}`, key];
-  if (!write || !read) return [`${key} · N = ${counted(n, "replica")}, W = ${w}, R = ${r}`, ...short];
-  const sum = `R + W ${r + w > n ? ">" : r + w < n ? "<" : "="} N`;
-  const full = `${key} · ${sizes} · ${sum}${scene.options.sloppy ? ", but sloppy" : ""}`;
+  const sums = overlapWords(scene, quorums).map((sum) => `${key} · ${sizes} · ${sum}`);
+  const long = sums.length > 0 ? sums : [`${key} · N = ${counted(n, "replica")}, W = ${w}, R = ${r}`];
+  return [...long, `${key} · ${sizes}`, key];
+}
+
+/** @param {Scene} scene */
+const keyCaption = ({ key }) => (key ? `Key ${keyWords(key)}` : "No key yet");
+
+/** Says whether the two drawn quorums must overlap, longest first. @param {Scene} scene @param {Quorums} quorums */
+function overlapWords({ options: { n, r, w, sloppy }, moment }, { write, read }) {
+  if (!write || !read) return [];
+  const isSloppy = sloppy && moment.nodes.length > n;
+  const sum = `R + W ${r + w > n ? ">" : r + w < n ? "<" : "="} N${isSloppy ? ", but sloppy" : ""}`;
   const isApart = read.state === "done" && !read.nodes.some((id) => write.nodes.includes(id));
-  return [isApart ? `${full}: no node is in both quorums` : full, full, ...short];
+  return isApart ? [`${sum}: no node is in both quorums`, `${sum}: no overlap`, sum] : [sum];
 }

@@ -1,6 +1,7 @@
 // What both pictures read from a moment: the key that is shown, its writes, and what went wrong with them.
 
 import { vectorColumns } from "./clocks.js";
+import { readingOf, replicasOf } from "./cluster.js";
 import { kvOptions } from "./counts.js";
 import { keptAt } from "./events.js";
 import { historyOf, keyOf, latest } from "./history.js";
@@ -33,14 +34,24 @@ function flawOf(history, { subject, nodes, at_ms: at }) {
   return kind && write ? [{ at, nodes, write, kind }] : [];
 }
 
-/** The key of a step, of a recent violation, of the latest scripted request, or else the first one. @param {Moment} moment @param {History} history @param {Flaw[]} flaws */
-function keyToShow({ mark, now, position, scenario }, history, flaws) {
+/** What a node has of a key. Its view lists only its first keys. @param {Moment<KvView>} moment @param {number} id @param {string} key */
+export function keptOf(moment, id, key) {
+  const node = moment.detail(id);
+  const listed = keptAt(node, key);
+  if (listed || node.view.key_count === node.view.keys.length) return listed;
+  const item = readingOf(moment, key, [id])?.item;
+  return item && { ...item, replicas: replicasOf(moment, key), owed: /** @type {number[]} */ ([]) };
+}
+
+/** The key of a step, of a recent violation, of the user's or the script's latest request, or else the first one. @param {Moment} moment @param {History} history @param {Flaw[]} flaws */
+function keyToShow({ mark, now, position, scenario, clientStates }, history, flaws) {
+  const scripted = latest(history.scripted, position, RECENT);
   const asked = scenario.script?.find((entry) => entry.do === "request");
   const [first, record] = history.keys.entries().next().value ?? [];
   return /** @type {string} */ (
     mark.focus?.key ??
       flaws.findLast(({ at }) => now - at < VIOLATION_MS)?.write.key ??
-      latest(history.scripted, position, 1)[0]?.key ??
+      (scripted.findLast(({ client = -1 }) => clientStates()[client]?.is_own) ?? scripted.at(-1))?.key ??
       keyOf(/** @type {Parameters<typeof keyOf>[0]} */ (asked?.op)) ??
       (record && (record.changes[0] ?? record.calls[0]).event < position ? first : "")
   );
@@ -57,9 +68,11 @@ function readScene(moment) {
   const writes = latest(record?.writes ?? [], position, RECENT);
   const changes = latest(record?.changes ?? [], position, RECENT);
   const holders = [...new Set(changes.map(({ node }) => node).reverse())];
-  const keptBy = (/** @type {number} */ id) => keptAt(moment.detail(id), key);
+  const keptBy = (/** @type {number} */ id) => keptOf(moment, id, key);
   const keeper = holders.find(keptBy);
-  const replicas = (keeper === undefined ? undefined : keptBy(keeper)?.replicas) ?? [];
+  const isFree = Boolean(moment.mark.focus?.free);
+  const known = isFree && key ? replicasOf(moment, key) : [];
+  const replicas = known.length > 0 || keeper === undefined ? known : (keptBy(keeper)?.replicas ?? []);
   /** @type {Flaw[]} */
   const drops = latest(record?.drops ?? [], position, RECENT).map(({ at, node, write }) => ({
     ...{ at, write, nodes: [node] },
@@ -69,7 +82,7 @@ function readScene(moment) {
   const hasReplicaColumns = options.clocks === "dvv" && !isDotted && replicas.length <= REPLICA_COLUMNS_MAX;
   const writers = writes.flatMap(({ vector }) => Object.keys(vector));
   return {
-    ...{ moment, options, history, key, writes, changes, holders, replicas, keptBy, isDotted },
+    ...{ moment, options, history, key, writes, changes, holders, replicas, keptBy, isDotted, isFree },
     calls: latest(record?.calls ?? [], position, RECENT),
     /** What went wrong since the key's latest write. */
     flaws: [...reported, ...drops].filter(

@@ -9,7 +9,9 @@ import { rowsToCompare, verdictOf } from "./comparison.js";
 import { originOf } from "./events.js";
 import { chooseNodes, drawOthers, heightOfOthers, seatNodes, standingOf } from "./node-row.js";
 import { hidesResults, sceneOf } from "./scene.js";
+import { offerSiblings } from "./siblings.js";
 import { cardText, cardsAt, drawChips, drawValue, timestampOf } from "./version-cards.js";
+import { keyWords } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./comparison.js").Row} Row */
@@ -33,11 +35,16 @@ function draw(drawing, moment) {
   const box = { ...drawing.area, height: drawCluster(drawing, scene) - drawing.area.y - 10 };
   const rows = rowsToCompare(scene).slice(0, box.height < (box.width < WIDE ? 250 : 200) ? 2 : 3);
   if (rows.length === 0)
-    return void drawing.text("Nothing has been written yet", centreOf(box), {
-      ...MIDDLE,
-      size: 17,
-      colour: "soft",
-    });
+    return void drawing.text(
+      scene.key ? `Nothing has been written to ${keyWords(scene.key)} yet` : "Nothing has been written yet",
+      centreOf(box),
+      {
+        ...MIDDLE,
+        room: box.width,
+        size: 17,
+        colour: "soft",
+      },
+    );
   const grid = gridOf(scene, box, rows);
   drawHeader(drawing, scene, grid);
   rows.forEach((row, k) => drawRow(drawing, scene, grid, row, grid.top + k * (grid.height + grid.between)));
@@ -51,10 +58,10 @@ function drawCluster(drawing, scene) {
   const { moment } = scene;
   const { ids, others } = chooseNodes(scene, area.width);
   const [bottom, small] = [area.y + area.height, heightOfOthers(others.length, area.width)];
-  const clients = { ...area, y: bottom - 22, height: 22 };
+  const clients = { ...area, y: bottom - (drawing.hasCards ? 0 : 22), height: 22 };
   const height = area.height < 360 || small > 0 ? 30 : area.width / ids.length < 200 ? 76 : 62;
   const row = { ...area, y: clients.y - 6 - (small && small + 4) - height, height };
-  drawClients(drawing, scene, clients);
+  if (!drawing.hasCards) drawClients(drawing, scene, clients);
   drawOthers(drawing, moment, others, { ...area, y: clients.y - 4 - small, height: small });
   for (const { node, box } of seatNodes(drawing, moment, ids, row)) {
     const cards = cardsAt(scene, node.id);
@@ -73,6 +80,7 @@ function drawCluster(drawing, scene) {
       { role: [...standingOf(moment, node), height < 40 && values ? `has ${values}` : ""] },
       cards.length > 0 && box.width >= NAMED ? drawBody : undefined,
     );
+    offerSiblings(drawing, scene, node.id);
   }
   return row.y;
 }

@@ -3,27 +3,33 @@
 import { toneOf } from "../../lib/color.js";
 import { html, svg } from "../../lib/dom.js";
 import { table } from "../../lib/table.js";
-import { byName, clockWords, compare, keptAt, shortName } from "./events.js";
+import { orderOfVectors } from "./cluster.js";
+import { byName, clockWords, keptAt, shortName } from "./events.js";
 import { region } from "../common/parts.js";
 
 /** How wide a bar is. */
 const BAR = 22;
 
 /** @param {import("./diagram.js").Of} of */
-export function drawVectors({ key, height, controls }) {
+export function drawVectors({ moment, key, height, controls }) {
   const rows = controls.nodes.flatMap((node) => {
     const { clock, versions = [] } = keptAt(node, key) ?? {};
     const note = versions.length > 1 ? `${versions.length} current versions` : "";
     return clock ? [{ id: node.id, clock, note }] : [];
   });
   if (rows.length === 0) return html`<p class="note">No node has this key.</p>`;
-  return drawVectorRows(rows, height);
+  return drawVectorRows(rows, height, (a, b) => orderOfVectors(moment, a, b));
 }
 
 /** @typedef {{ id: number, clock: Record<string, number>, note: string }} Row a node, with what else there is to say of it */
 
-/** Vectors as bars, a row a node. @param {Row[]} rows @param {number} height */
-export function drawVectorRows(rows, height) {
+/**
+ * Draws vectors as bars, with a row for each node.
+ * @param {Row[]} rows
+ * @param {number} height
+ * @param {(a: Row["clock"], b: Row["clock"]) => import("./cluster.js").Order} compare
+ */
+export function drawVectorRows(rows, height, compare) {
   const actors = [...new Set(rows.flatMap(({ clock }) => Object.keys(clock)))].sort(byName);
   const most = Math.max(1, ...rows.flatMap(({ clock }) => Object.values(clock)));
   const tall = Math.max(14, Math.min(64, (height - 28) / rows.length - 24));

@@ -23,10 +23,10 @@ const LOST_MAX = 2;
 /** The words on a version's card. @param {unknown} value */
 export const cardText = (value) => (value === null ? "tombstone" : valueWords(value));
 
-/** The text of a version's card. A number stands with its key if there is room. @param {Scene} scene @param {unknown} value */
-export const textsOf = ({ key }, value) => ({
+/** The text of a version's card. A number stands with its key if there is room. @param {Scene} scene @param {unknown} value @param {boolean} [hasKey] whether any value does */
+export const textsOf = ({ key }, value, hasKey = false) => ({
   text: cardText(value),
-  longer: typeof value === "number" ? `${key} = ${value}` : undefined,
+  longer: typeof value === "number" || (hasKey && value !== null) ? `${key} = ${cardText(value)}` : undefined,
 });
 
 /** Draws a value as large as fits, on several lines if necessary. @param {Drawing} drawing @param {Box} box @param {Card} card */
@@ -57,7 +57,11 @@ export function cardsAt(scene, id) {
   /** @type {Card[]} */
   const stored = versions.map(({ id: version, value }) => {
     const write = scene.history.writes.get(version);
-    const card = { write, ...textsOf(scene, value), colour: colourOfWrite(write) };
+    const card = {
+      write,
+      ...textsOf(scene, value, scene.isFree && versions.length === 1),
+      colour: colourOfWrite(write),
+    };
     if (versions.some(({ read }) => read.includes(version)))
       return {
         ...card,

@@ -6,10 +6,11 @@ import { drawKv } from "./diagram.js";
 import { actorWords, valueWords, vectorWords } from "./events.js";
 import { kvHeadline } from "./headline.js";
 import { label } from "./labels.js";
+import { play } from "./play.js";
 import { replicas } from "./replicas-picture.js";
 import { timeline } from "./timeline.js";
+import { valueOf } from "./values.js";
 import { vectors } from "./vectors-picture.js";
-import { COMPARE } from "../common/parts.js";
 import { factsOf, nodeLook, pausedWords, said } from "../common/words.js";
 
 /** @typedef {import("./events.js").KvNode} KvNode */
@@ -27,7 +28,7 @@ export const kv = {
   timeline,
   label,
   tables: drawKv,
-  actions: [COMPARE],
+  play,
   notes: [
     [
       "Requests",
@@ -75,42 +76,6 @@ function asks() {
     { verb: "delete", fields: [key], op: (of) => ({ delete: [named(of)] }) },
     { verb: "blind put", fields: [key, value], op: (of) => ({ put: [named(of), valueOf(of.value), null] }) },
   ];
-}
-
-/**
- * What somebody typed, as a value: `7`, `dark`, the set `[milk, eggs]`, the record `{"theme": "dark"}`.
- * @param {string} text
- * @returns {import("../../pkg/types.js").StoredValue}
- */
-export function valueOf(text = "") {
-  const trimmed = text.trim();
-  if (trimmed.startsWith("[") && trimmed.endsWith("]")) {
-    const items = trimmed.slice(1, -1).split(",");
-    return items
-      .map((item) => item.trim())
-      .filter(Boolean)
-      .map(plainOf);
-  }
-  if (trimmed.startsWith("{") && trimmed.endsWith("}")) return recordOf(trimmed) ?? trimmed;
-  return trimmed === "" ? 1 : plainOf(trimmed);
-}
-
-/** A number where one is written as such: `007` and `1e3` are texts, and stay what they are. @param {string} text */
-function plainOf(text) {
-  const number = Number(text);
-  return Number.isSafeInteger(number) && String(number) === text ? number : text;
-}
-
-/** The record that somebody typed: as JSON, or without its quotes, `{theme: dark}`. @param {string} text */
-function recordOf(text) {
-  try {
-    return JSON.parse(text);
-  } catch {
-    const parts = text.slice(1, -1).split(",");
-    const fields = parts.map((part) => part.split(":").map((side) => side.trim()));
-    const fits = fields.every((field) => field.length === 2 && /^\w+$/.test(field[0]) && field[1] !== "");
-    return fits ? Object.fromEntries(fields.map(([name, value]) => [name, plainOf(value)])) : null;
-  }
 }
 
 /** @param {NodeSummary} node @param {NodeDetail<KvView> | null} [detail] @returns {NodeLook} */

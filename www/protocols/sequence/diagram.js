@@ -37,7 +37,15 @@ function drawKnown({ nodes }, height) {
   }));
   if (nodes.every(({ view }) => view.version.length === 0))
     return html`<p class="note">Nobody has edited yet.</p>`;
-  return drawVectorRows(rows, height);
+  return drawVectorRows(rows, height, compare);
+}
+
+/** How the edits that one node knows relate to those of another. @param {Record<string, number>} a @param {Record<string, number>} b */
+function compare(a, b) {
+  const less = Object.keys(b).some((name) => (a[name] ?? 0) < b[name]);
+  const more = Object.keys(a).some((name) => a[name] > (b[name] ?? 0));
+  if (less && more) return "concurrent";
+  return less ? "before" : more ? "after" : "equal";
 }
 
 /** @param {TextNode[]} nodes @param {boolean} tombstones @param {number} height */

@@ -3,7 +3,6 @@
 import { brokenWords, violationWords } from "../broken.js";
 import { openDialog } from "../../lib/dialog.js";
 import { momentOf } from "../picture/moment.js";
-import { toResponse } from "../story/response.js";
 
 /** How long a violation is the headline, in virtual milliseconds. */
 const BROKEN_MS = 60;
@@ -67,7 +66,6 @@ export function tableControls(player, state, callbacks, isShown) {
     choices: state.now.diagram,
     choose: (change) => state.set({ diagram: { ...state.now.diagram, ...change } }),
     play: () => player.play(),
-    awaitResponse: () => toResponse(player),
     openDialog,
     ...callbacks,
   };

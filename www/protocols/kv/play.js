@@ -1,0 +1,59 @@
+// Free play with the store: the user's own cluster, its verbs and its story.
+
+import { FIRST_KEY, card } from "./card.js";
+import { code } from "./code.js";
+import { kvOptions } from "./counts.js";
+import { keyOf } from "./history.js";
+import { SETTINGS } from "./settings.js";
+import { focusOn } from "./step.js";
+import { repairStops } from "./stops-repair.js";
+import { handled, requestStops, violated } from "./stops-requests.js";
+import { ringStops } from "./stops-ring.js";
+import { writeStops } from "./stops-writes.js";
+import { nodeVerbs } from "./verbs.js";
+import { stuck, waitsFor } from "./waiting.js";
+
+/** @type {import("../../run/play/types").Play} */
+export const play = {
+  cluster: {
+    nodes: 3,
+    seed: 1,
+    options: {
+      // Replicas sync only when the user asks for it. With 0, they would have no timer that could run out.
+      anti_entropy_ms: 1e9,
+      patience_ms: 600,
+      // The run rests long before a node is suspected or a tombstone is removed.
+      suspect_ms: 6000,
+      grace_ms: 10_000,
+    },
+    network: { latency_ms: [10, 10] },
+    // A second attempt at another node would write again, without the user's doing.
+    clients: { latency_ms: [10, 10], timeout_ms: 800, attempts: 1 },
+  },
+  focus: { free: true },
+  settings: SETTINGS,
+  traffic: (random, { client, turn }) => [
+    {
+      do: "request",
+      client,
+      op: turn % 2 === 0 ? { get: FIRST_KEY } : { put: [FIRST_KEY, 100 + random(900)] },
+    },
+  ],
+  trafficEvery_ms: 900,
+  card: () => card,
+  nodeVerbs,
+  story: {
+    decisions: [violated, ...writeStops, ...requestStops, ...repairStops, ...ringStops, handled],
+    code,
+    stuck,
+    waitsFor,
+    focusOf(request) {
+      const key = keyOf(request.op);
+      return key === undefined ? undefined : focusOn(key, request);
+    },
+    invitation:
+      "Nothing happens until you act. Put a value from your card. For a conflict, add a client and let it put another.",
+    promise: (options) =>
+      kvOptions(options).resolver === "lww" ? undefined : "No confirmed write has been lost",
+  },
+};

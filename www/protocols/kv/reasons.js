@@ -1,0 +1,70 @@
+// Says why a node has dropped a version, or keeps several.
+
+import { capital } from "../../lib/format.js";
+import { who, whose } from "../common/telling.js";
+import { kvOptions } from "./counts.js";
+import { historyOf, latest } from "./history.js";
+import { byCount, values, withValue } from "./words.js";
+
+/** @typedef {import("./history.js").Write} Write */
+
+/** How many of a key's latest writes may have replaced a version. */
+const WRITES_MAX = 64;
+
+/** What becomes of versions without a rule, by its mutant. @type {Record<string, string | undefined>} */
+export const WRONG_MERGES = {
+  overwrite_on_merge: "Here a rule is left out, so a merge keeps only the versions that have just arrived.",
+  drop_concurrent: "Here a rule is left out, so a write drops even versions that its client has not seen.",
+  keep_dominated:
+    "Here a rule is left out, so a write does not replace the versions that its client has seen.",
+};
+
+/** @param {Moment} moment @param {Write[]} gone at least one @param {Write[]} kept what the node has now */
+export function whyGone(moment, gone, kept) {
+  const { resolver, mutant, clocks } = kvOptions(moment.options);
+  const writes = latest(historyOf(moment).keys.get(gone[0].key)?.writes ?? [], moment.position, WRITES_MAX);
+  const heirOf = (/** @type {Write} */ { id }) => writes.findLast(({ replaces }) => replaces.includes(id));
+  const unseen = gone.filter((write) => !heirOf(write));
+  const heir = heirOf(gone[0]);
+  if (heir && unseen.length === 0) {
+    const seen = gone.filter(({ id }) => heir.replaces.includes(id));
+    const deed = heir.value === null ? "the delete" : `writing ${values([heir])}`;
+    return `${capital(who(moment, heir.request.client))} had seen ${values(seen)} before ${deed}.`;
+  }
+  const what = capital(values(unseen));
+  if (resolver === "lww")
+    return `${what} ${byCount(unseen, "has an older timestamp", "have older timestamps")} than ${values(kept)}, and the last writer wins.`;
+  if (withValue(unseen).length === 0 && withValue(kept).length > 0 && clocks === "dvv")
+    return "The put and the delete had not seen each other. Then the value wins.";
+  return WRONG_MERGES[mutant ?? ""] ?? `The newer vector covers ${values(unseen)}.`;
+}
+
+/** Why a write has left older versions in place. @param {Moment} moment @param {Write} write @param {Write[]} others at least one */
+export function whyBeside(moment, write, others) {
+  const { clocks, mutant } = kvOptions(moment.options);
+  const { client, serial } = write.request;
+  const [they, their] = [who(moment, client), whose(moment, client)];
+  if (mutant === "keep_dominated") return WRONG_MERGES[mutant];
+  if (clocks === "server_vv")
+    return "One vector covers all versions, so the node cannot tell which were seen.";
+  const seen = others.filter(({ id }) => write.read.includes(id));
+  if (seen.length > 0) return `${capital(they)} had seen ${values(seen)}, but the vectors do not show that.`;
+  if (others.some(({ request }) => request.client === client && request.serial === serial))
+    return "Two coordinators have taken the same request, and each has made a version of it.";
+  const own = others.filter(({ request }) => request.client === client);
+  if (own.length === 0) return `${capital(they)} had not seen ${values(others)}.`;
+  const calls = historyOf(moment).keys.get(write.key)?.calls ?? [];
+  const isConfirmed = calls.some((call) => call.write === own[0] && !call.failed && call.event < write.event);
+  const cause = !isConfirmed
+    ? "it was not confirmed"
+    : own[0].isCovered
+      ? `${their} context does not cover it`
+      : "it had a sibling that no get had returned";
+  return `${capital(values([own[0]]))} is ${their} own write, but it counts as unseen: ${cause}.`;
+}
+
+/** Why a node keeps several versions. @param {Moment} moment @param {Write[]} kept at least two */
+export function whySiblings(moment, kept) {
+  const [last, ...others] = kept.toSorted((a, b) => b.number - a.number);
+  return whyBeside(moment, last, others.reverse());
+}
