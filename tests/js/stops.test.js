@@ -5,7 +5,6 @@ import { momentOf } from "../../www/run/picture/moment.js";
 import { holdMessage } from "../../www/run/stage/frame.js";
 import { branchName } from "../../www/run/story/actions.js";
 import { Caption } from "../../www/run/story/caption.js";
-import { placeSteps } from "../../www/run/story/steps.js";
 import { stuckWords, waitingWords } from "../../www/run/story/waiting.js";
 import { FreeRun, freePlay } from "./free-play.js";
 import { directorOf, guided, lessonsOf } from "./lessons.js";
@@ -174,20 +173,6 @@ test("during playback, the words on screen are those of the moment that is drawn
     if (watch) assert.equal(watch, run.director.story().watch);
   }
   assert.ok(sentences.size > 2);
-});
-
-test("the records of a run's stops find their places again, also with some left out", async () => {
-  const run = await freePlay("raft");
-  run.act(write(run, 42));
-  run.stops();
-  run.act([{ do: "isolate", node: leaderOf(run) }, write(run, 43)]);
-  run.stops();
-  const scenario = { ...run.player.scenario, until_ms: run.player.now + 1 };
-  for (const keep of [() => true, (_, k) => k % 3 === 2]) {
-    const records = run.director.free.records(keep);
-    assert.ok(records.length >= 3);
-    assert.deepEqual(summary(placeSteps(scenario, records)), summary(records));
-  }
 });
 
 test("Back reaches stops that are older than the list of a long run", async () => {

@@ -99,7 +99,7 @@ export const STATES = {
   "the tables of the store": [
     lesson("kv", "two-themes", 700),
     ...["Lines", "Hash ring", "Node vectors", "Counts"].map(tab),
-    (page) => tab("Versions")(page).then(() => press("Resolve…")(page)),
+    (page) => tab("Versions")(page).then(() => press("Resolve with a function…")(page)),
   ],
   "a deadlock": [lesson("locks", "deadlock", 725), tab("Log")],
   "a long queue": [lesson("locks", "herd", 900), tab("Log")],
@@ -134,6 +134,22 @@ export const STATES = {
     press("Present"),
     (page) => page.keyboard.press("Escape").then(() => press("Break a rule")(page)),
   ],
+  "a lesson from free play": [
+    async (page) => {
+      await openOwn(page, "raft");
+      await press("Write")(page);
+      await press("Make a lesson")(page);
+      await page.getByRole("checkbox", { name: "Keep Start" }).uncheck();
+    },
+    (page) => page.getByRole("radio", { name: "Recap" }).check(),
+    (page) => press("Save and open")(page).then(() => shown(page, "button:text('Edit the lesson')")),
+    (page) =>
+      page
+        .locator("#scenarios")
+        .click()
+        .then(() => shown(page, ".saved-lessons li")),
+  ],
+  "the example of a playlist": [(page) => visit(page, "playlist").then(() => press("open an example")(page))],
   "a changed scenario with its script": [
     async (page) => {
       await openRun(page, "raft?lesson=leader-crash");

@@ -1,8 +1,10 @@
 // The user's changes to a player's run, with undo and redo. Each change leaves a run that depends only on the past and
 // on the change, never on what was seen or simulated ahead.
 
+import { mainAction } from "./clients.js";
 import { without } from "./branches.js";
 import { seekExactly, simulateAt } from "./places.js";
+import { entriesOf, entryCount } from "./play/local-requests.js";
 import { replay } from "./play/replay.js";
 import {
   SCRIPT_MAX,
@@ -101,32 +103,38 @@ export class Edits {
   changeFuture({ change, before, place, shownTo }) {
     const { player } = this;
     const actions = "actions" in change ? change.actions : [];
-    this.apply(actions);
+    const count = this.apply(actions);
     const from = player.simulation.progress().played;
-    const later = itemsFrom(before, from - actions.length).filter((item) => !isByUser(item));
+    const later = itemsFrom(before, from - count).filter((item) => !isByUser(item));
     if (!before.touched && isOnlyWorkload(later, actions)) player.branch.keepsScript = true;
     this.setFuture(later, actions, "switches" in change ? change.switches : undefined);
-    const action = actions.find((each) => each.do !== "mend_client") ?? actions[0];
+    const action = mainAction(actions);
     if (action)
       player.acted = { action, actions, now: place.now, before: place.position, position: player.position };
     player.shownTo = 0;
     // Keep the old future only if the user has seen some of it.
     const isSeen = shownTo > player.position;
-    if (isSeen) this.fork(before, action ? branchName(actions, player.opWords) : "You changed the switches");
+    if (isSeen)
+      this.fork(
+        before,
+        action ? branchName(actions, player.opWords, player.deedOf) : "You changed the switches",
+      );
     return isSeen;
   }
 
-  /** Carries out the actions of a gesture. @param {Action[]} actions */
+  /** Carries out the actions of a gesture. Returns how many entries they add to the script. @param {Action[]} actions */
   apply(actions) {
     const { player } = this;
     const { simulation: sim, branch, position } = player;
-    if (scriptOf(branch).length + actions.length > SCRIPT_MAX)
+    if (scriptOf(branch).length + entryCount(actions) > SCRIPT_MAX)
       throw new Error(`A run can have at most ${SCRIPT_MAX.toLocaleString("en")} actions`);
     const from = sim.progress().played;
     let [count, isCut] = [0, false];
     try {
-      for (; count < actions.length; count++)
-        isCut = player.attempt(() => sim.apply(actions[count])) || isCut;
+      for (const action of entriesOf(actions, player)) {
+        isCut = player.attempt(() => sim.apply(action)) || isCut;
+        count++;
+      }
     } finally {
       if (count > 0 && !player.dead) {
         /** @type {Item[]} */
@@ -138,6 +146,7 @@ export class Edits {
         if (isCut) player.forgetFrom(position);
       }
     }
+    return count;
   }
 
   /**
@@ -228,6 +237,30 @@ export class Edits {
     this.install({ ...withItems(player.branch, from, items), plan: more.plan }, player.place);
   }
 
+  /** The last change, if it is a gesture and the user has seen nothing that follows it. Otherwise null. */
+  get open() {
+    const { acted, position, now, shownTo } = this.player;
+    const change = this.done.at(-1)?.change;
+    const isThere = acted?.position === position && acted.now === now && shownTo <= position;
+    return isThere && change && "actions" in change && change.actions === acted.actions ? change : null;
+  }
+
+  /** Takes back the open gesture, and does something in its place. If that throws, the gesture stays. @param {() => unknown} act */
+  amend(act) {
+    const { player } = this;
+    const edit = this.open && this.done.pop();
+    if (!edit) throw new Error("Your last action can no longer be changed");
+    player.attempt(() => this.revert(edit));
+    try {
+      act();
+    } catch (error) {
+      if (!player.dead) this.perform(edit.change);
+      throw error;
+    } finally {
+      player.changed();
+    }
+  }
+
   /** The change that `undo` would undo, or null. @returns {Change | null} */
   get last() {
     const { branch } = this.player;
@@ -261,6 +294,7 @@ export class Edits {
   revert({ change, before, place, acted, until, goesOn, shownTo }) {
     const { player } = this;
     const { current } = player;
+    const { draft } = player.branch;
     if ("settings" in change)
       player.put(simulateAt(player.info.name, before.scenario, place.now, place.position).sim);
     else this.install({ scenario: before.scenario }, place);
@@ -268,7 +302,9 @@ export class Edits {
     const id = player.branches.some((each) => each.id === before.id) ? before.id : current;
     if (id !== current) player.branches = without(player.branches, current);
     player.branches = player.branches.map((each) =>
-      each.id === id ? { ...before, id, name: each.name, parent: each.parent, fork_ms: each.fork_ms } : each,
+      each.id === id
+        ? { ...before, id, draft, name: each.name, parent: each.parent, fork_ms: each.fork_ms }
+        : each,
     );
     Object.assign(player, { current: id, acted, until, goesOn, shownTo });
   }

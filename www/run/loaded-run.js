@@ -4,7 +4,8 @@ import { memoizeLast } from "../lib/memo.js";
 import { errorKind, withSimulation } from "../wasm/simulator.js";
 import { freeName, isWorkedOn, without } from "./branches.js";
 import { Findings } from "./findings.js";
-import { actionIn, gestureAt, isScripted, itemsFrom, resumed, scriptOf } from "./script.js";
+import { playOf } from "./play/shared.js";
+import { actionIn, actorOf, gestureAt, isScripted, itemsFrom, resumed, scriptOf } from "./script.js";
 import { plannedWords } from "./script-words.js";
 import { Frame } from "./stage/frame.js";
 
@@ -47,6 +48,8 @@ export class LoadedRun {
     this.findings = new Findings();
     /** @type {(options: ProtocolOptions) => (op: unknown) => string} */
     this.wordsFor = () => () => "";
+    /** The system's own words for a gesture. @type {import("./story/types").Storyline["deed"]} */
+    this.deedOf = undefined;
     this.memos = { clients: memoizeLast(), namedClients: memoizeLast() };
   }
 
@@ -133,7 +136,8 @@ export class LoadedRun {
   /** The scenario and the current position, for a link. */
   get moment() {
     const { scenario, position, now: now_ms } = this;
-    return { scenario, position, now_ms };
+    const play = playOf(this.branch);
+    return { scenario, position, now_ms, ...(play && { play }) };
   }
 
   /** Whether the user has changed the current run. */
@@ -141,8 +145,9 @@ export class LoadedRun {
     return this.branch.touched;
   }
 
-  /** Sets the words for requests in the names of branches and in the remaining script. @param {LoadedRun["wordsFor"]} wordsFor */
-  nameRequests(wordsFor) {
+  /** Sets the words for requests in the names of branches and in the remaining script. @param {LoadedRun["wordsFor"]} wordsFor @param {LoadedRun["deedOf"]} [deedOf] */
+  nameRequests(wordsFor, deedOf) {
+    this.deedOf = deedOf;
     this.wordsFor = wordsFor;
   }
 
@@ -156,6 +161,16 @@ export class LoadedRun {
     return this.sim !== null && this.branch?.isOwn === true;
   }
 
+  /** Whether it is that, or somebody else's own cluster. */
+  get isCluster() {
+    return this.isOwn || this.branch?.shared?.cluster === true;
+  }
+
+  /** Whether its picture has the clients' cards, also where the user cannot act. */
+  get hasCards() {
+    return this.isOwn || this.branch?.shared?.cards === true;
+  }
+
   /** Whether traffic and random faults are on. @returns {import("./play/types").Switches} */
   get switches() {
     const { traffic = false, faults = false } = this.branch.plan ?? {};
@@ -165,8 +180,7 @@ export class LoadedRun {
   /** Who has made an action event; null for other events. @param {Pick<TraceEvent, "entry">} event */
   originOf({ entry }) {
     if (entry === undefined) return null;
-    const origin = this.branch.origins?.[entry] ?? "script";
-    return origin === "gesture" ? "user" : origin;
+    return actorOf(this.branch.origins?.[entry] ?? "script");
   }
 
   /** The actions of the user's gesture that begins with an event; none if none does. @param {Pick<TraceEvent, "entry">} event */
@@ -298,6 +312,12 @@ export class LoadedRun {
       branches.filter((other) => other !== branch),
       name,
     );
+  }
+
+  /** Keeps the user's words for a lesson with the current branch. @param {unknown} draft */
+  keepDraft(draft) {
+    this.branch.draft = draft;
+    this.changed();
   }
 
   /** Stops playback. A run without playback has nothing to stop. */

@@ -2,10 +2,11 @@
 // only through its methods.
 
 import { Ahead } from "./ahead.js";
-import { LONG_WAIT_MS } from "./clients.js";
+import { LONG_WAIT_MS, connection, isConnection } from "./clients.js";
 import { Edits } from "./edits.js";
 import { LoadedRun } from "./loaded-run.js";
 import { seekExactly, simulateAt } from "./places.js";
+import { receivedFields } from "./play/shared.js";
 import { restoreSnapshot, snapshotOf } from "./play/snapshot.js";
 import { simulate } from "../wasm/simulator.js";
 
@@ -17,6 +18,7 @@ import { simulate } from "../wasm/simulator.js";
  * @property {boolean} [keep] always keep the current run as a branch
  * @property {number} [ahead_ms] first simulate up to this time, to find future marks
  * @property {Partial<Branch>} [fields] of the new branch
+ * @property {SharedPlay} [play] set if the run has come from somebody's free play
  */
 
 export const SPEED_MIN = 1 / 1000;
@@ -96,9 +98,9 @@ export class Player extends LoadedRun {
   }
 
   /** Like `load`, for a simulation. @param {Simulation} next @param {Opening} how */
-  replace(next, { keep = false, ahead_ms = 0, fields }) {
+  replace(next, { keep = false, ahead_ms = 0, fields, play }) {
     if (this.sim) this.leave(keep);
-    this.open(next, ahead_ms, fields);
+    this.open(next, ahead_ms, { ...(play && receivedFields(play)), ...fields });
   }
 
   /** Makes a simulation the current run, as a new branch. @param {Simulation} next @param {number} [ahead_ms] @param {Partial<Branch>} [fields] as for `load` */
@@ -151,9 +153,9 @@ export class Player extends LoadedRun {
     this.setSimulation(null);
   }
 
-  /** Restores the user's changes in a run that has come from elsewhere. @param {boolean} touched @param {Player["acted"]} [acted] @param {Branch["origins"]} [origins] */
-  restoreChanges(touched, acted = null, origins = this.branch.origins) {
-    Object.assign(this.branch, { touched, origins });
+  /** Restores the user's changes in a run that has come from elsewhere. @param {boolean} touched @param {Player["acted"]} [acted] @param {SharedPlay} [play] */
+  restoreChanges(touched, acted = null, play = undefined) {
+    Object.assign(this.branch, { touched }, play && receivedFields(play));
     if (touched) this.endAt(Infinity);
     this.acted = acted;
   }
@@ -371,17 +373,20 @@ export class Player extends LoadedRun {
       const client = ("client" in action ? action.client : null) ?? -1;
       if (client < count) return [action];
       count = client + 1;
-      return action.do === "mend_client"
-        ? [action]
-        : [/** @type {Action} */ ({ do: "mend_client", client }), action];
+      return isConnection(action) ? [action] : [connection(client), action];
     });
     return { cut: this.edits.make({ actions: connected }).cut };
+  }
+
+  /** Replaces the gesture `edits.open` by another, or by none. So a typed word grows as one action. @param {Action[]} gesture */
+  amend(gesture) {
+    this.edits.amend(() => this.act(gesture));
   }
 
   /** Connects a new client, and returns its number. */
   addClient() {
     const client = this.freeClient;
-    this.act({ do: "mend_client", client });
+    this.act(connection(client));
     return client;
   }
 

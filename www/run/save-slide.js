@@ -1,6 +1,7 @@
 // Saves the current moment as a slide: its headline, its sentence and its picture.
 
 import { embeddedFonts } from "../lib/fonts.js";
+import { Desk } from "./controls/desk.js";
 import { momentOf } from "./picture/moment.js";
 import { paint } from "./picture/paint.js";
 import { SLIDE, SLIDE_PICTURE, slideOf } from "./picture/slide.js";
@@ -8,11 +9,13 @@ import { SLIDE, SLIDE_PICTURE, slideOf } from "./picture/slide.js";
 /** A PNG has this many pixels for each pixel of the slide. */
 const PNG_SCALE = 2;
 
-/** Returns an SVG document in the colours of the current theme. @param {Director} director @param {string} picture */
-export async function slideSvg(director, picture) {
+/** Returns an SVG document in the colours of the current theme. @param {Director} director @param {string} picture @param {boolean} [canAct] whether the page shows the picture with its controls */
+export async function slideSvg(director, picture, canAct = false) {
+  const { player } = director;
   const story = director.story();
-  const moment = momentOf(director.player, { ...story, hasDots: false });
-  const drawing = paint(director.view, picture, moment, SLIDE_PICTURE);
+  const moment = momentOf(player, { ...story, hasDots: false });
+  const desk = canAct || player.hasCards ? new Desk(player.info, { isStill: true }) : null;
+  const drawing = paint(director.view, picture, moment, SLIDE_PICTURE, { desk });
   const style = getComputedStyle(document.documentElement);
   return slideOf(
     drawing,

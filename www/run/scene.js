@@ -111,7 +111,7 @@ export class Scene {
   /**
    * Loads a scenario. Returns an error message, or "" on success.
    * @param {Scenario} scenario
-   * @param {{ at_ms?: number, position?: number, ahead_ms?: number }} [how]
+   * @param {{ at_ms?: number, position?: number, ahead_ms?: number, play?: SharedPlay }} [how]
    */
   async open(scenario, how) {
     const { protocol = "" } = scenario;
@@ -142,15 +142,20 @@ export class Scene {
     const lessons = Object.hasOwn(TITLES, protocol) ? await lessonsOf(protocol) : [];
     const lesson = lessons.find((each) => each.name === name);
     if (!lesson) return `There is no scenario “${name}” of ${protocol} here.`;
+    return this.showLesson(lesson, place);
+  }
+
+  /** The same for any lesson. @param {Lesson} lesson @param {Partial<Pick<Route, "rule" | "step" | "at">>} place */
+  async showLesson(lesson, place) {
     const rule = ruleIndex(lesson, place.rule ?? null);
     const scenario = scenarioOf(lesson, rule);
-    const wrong = await this.open(scenario, { at_ms: openingOf(scenario) });
+    const wrong = await this.open(scenario, { at_ms: openingOf(scenario), play: lesson.play });
     const { director } = this;
     if (wrong || !director) return wrong;
     director.begin(lesson, rule);
     director.player.pause();
     if (director.isGuided) director.goTo(0);
-    this.restart = () => this.openLesson(protocol, name, { rule: place.rule });
+    this.restart = () => this.showLesson(lesson, { rule: place.rule });
     const missing = goToPlace(director, place);
     if (missing) notice(missing, { bad: true });
     return "";
@@ -229,7 +234,7 @@ export class Scene {
     const story = (this.story = this.caption.story);
     const { violationNow: past } = director.player;
     // A scene has no line of properties, so its sentence names an earlier violation.
-    const isPast = past && !story.broken && !story.isStep;
+    const isPast = past && !story.broken && !story.isStep && director.index < 0;
     const watch = isPast
       ? `✕ Earlier, at ${inMs(past.at_ms)}, this run broke the property “${past.invariant}”.`
       : story.watch;

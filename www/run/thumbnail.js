@@ -9,6 +9,7 @@ import { momentOf } from "./picture/moment.js";
 import { paint } from "./picture/paint.js";
 import { markupOf } from "./picture/slide.js";
 import { ownScenario } from "./play/scenario.js";
+import { playOf } from "./play/shared.js";
 import { Player } from "./player.js";
 import { Director } from "./story/director.js";
 import { viewOf } from "./views.js";
@@ -26,24 +27,25 @@ const known = new WeakMap();
  * @param {Scenario} scenario
  * @param {(director: Director) => void} go moves to the moment
  * @param {string} [picture]
- * @param {boolean} [hasCards] whether it shows the clients' cards of free play
+ * @param {SharedPlay} [play]
  */
-export function sketch(scenario, go, picture, hasCards = false) {
+export function sketch(scenario, go, picture, play) {
   const draw = async () => {
     await new Promise((done) => setTimeout(done));
     const info = protocolInfo(scenario.protocol ?? "");
     const player = new Player(info, SILENT);
     const director = new Director(player, viewOf(info));
     try {
-      player.load(scenario);
+      player.load(scenario, { play });
       go(director);
       player.frame();
       return markupOf(
         paint(director.view, picture ?? director.picture, momentOf(player, director.story()), SIZE, {
-          desk: hasCards ? new Desk(info, { isStill: true }) : undefined,
+          desk: player.hasCards ? new Desk(info, { isStill: true }) : undefined,
         }),
       );
     } finally {
+      director.free.finder.free();
       player.close();
     }
   };
@@ -85,7 +87,8 @@ export function ownThumbnail(view) {
   if (!play) return nothing;
   const scenario = ownScenario(protocol, play);
   const go = (/** @type {Director} */ { player }) => player.seek(scenario.open_ms ?? 0);
-  const content = known.get(view) ?? contentOf(sketch(scenario, go, play.picture, true));
+  const content =
+    known.get(view) ?? contentOf(sketch(scenario, go, play.picture, playOf({ scenario, isOwn: true })));
   known.set(view, content);
   return frameOf(content);
 }

@@ -12,7 +12,7 @@ import { protocolInfo } from "../../wasm/simulator.js";
 
 /** @typedef {import("./pair.js").Pair} Pair */
 
-/** Throws if the link is damaged. @param {Route} route @returns {Promise<{ scenarios: Scenario[], now_ms: number }>} */
+/** Throws if the link is damaged. @param {Route} route @returns {Promise<{ scenarios: Scenario[], now_ms: number, plays?: (SharedPlay | undefined)[] }>} */
 export async function readRuns({ query, protocol, lesson, rule, mutant }) {
   const fields = new URLSearchParams(query);
   const [left, right] = [fields.get("left"), fields.get("right")];
@@ -20,7 +20,11 @@ export async function readRuns({ query, protocol, lesson, rule, mutant }) {
     const runs = await Promise.all([unpackRun(left), unpackRun(right)]);
     if (runs[0].scenario.protocol !== runs[1].scenario.protocol)
       throw new Error("The link is damaged: its two runs are of different protocols.");
-    return { scenarios: runs.map(({ scenario }) => scenario), now_ms: runs[0].now_ms };
+    return {
+      scenarios: runs.map(({ scenario }) => scenario),
+      now_ms: runs[0].now_ms,
+      plays: runs.map(({ play }) => play),
+    };
   }
   if (protocol && lesson) return { scenarios: await readLesson(protocol, lesson, rule ?? "1"), now_ms: 0 };
   if (protocol && mutant) return { scenarios: await readMutant(protocol, mutant), now_ms: 0 };

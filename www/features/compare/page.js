@@ -81,19 +81,19 @@ export class ComparePage {
     if (route.query === this.query && !isInPlaylist()) return this.redraw();
     // If this link fails halfway, it may already have replaced one of the runs.
     this.query = null;
-    const { scenarios, now_ms } = await readRuns(route);
-    if (turn === this.turns) await this.open(scenarios, now_ms, route);
+    const { scenarios, now_ms, plays } = await readRuns(route);
+    if (turn === this.turns) await this.open(scenarios, now_ms, route, plays);
   }
 
-  /** @param {Scenario[]} scenarios @param {number} now_ms @param {Route} route */
-  async open(scenarios, now_ms, route) {
+  /** @param {Scenario[]} scenarios @param {number} now_ms @param {Route} route @param {(SharedPlay | undefined)[]} [plays] */
+  async open(scenarios, now_ms, route, plays = []) {
     const { turns, sides } = this;
     this.clock?.pause();
     this.pair = null;
     const ends = scenarios.map(({ until_ms }) => Number(until_ms ?? 0) + AFTER_MS);
     const end = Math.min(LENGTH_MS_MAX, Math.max(now_ms, ...ends));
     for (const [k, { scene }] of sides.entries()) {
-      const wrong = await scene.open(scenarios[k], { ahead_ms: end });
+      const wrong = await scene.open(scenarios[k], { ahead_ms: end, play: plays[k] });
       if (turns !== this.turns) return;
       if (wrong) throw new Error(wrong);
     }
@@ -113,7 +113,7 @@ export class ComparePage {
     const hasRecap = sides.map((_, k) => guides?.[k]?.isWhole === true);
     const pair = (this.pair = new Pair(directors, hasRecap, end, now_ms));
     this.query = route.query;
-    offerOtherDefault(scenarios, end, (others) => void this.open(others, now_ms, route));
+    offerOtherDefault(scenarios, end, (others) => void this.open(others, now_ms, route, plays));
     const missing = goToPlace(pair, route);
     if (missing) notice(missing, { bad: true });
     if (!pair.isGuided && route.at === null && route.step === null && !isInPlaylist()) pair.clock.play();

@@ -60,8 +60,13 @@ export class EmbedPage {
     this.scene.state.set({ picture: this.view });
     this.timeline.diagram.reset();
     if (run !== null) {
-      const { scenario, now_ms, position, ahead_ms } = await unpackRun(run);
-      return this.open(scenario, { at_ms: now_ms, position, ahead_ms });
+      const shared = await unpackRun(run);
+      const { scenario, now_ms, position, ahead_ms, play } = shared;
+      if (!("lesson" in shared)) return this.open(scenario, { at_ms: now_ms, position, ahead_ms, play });
+      const { lessonOfLink } = await import("../../run/lesson/format.js");
+      const wrong = await this.scene.showLesson(await lessonOfLink(shared, run), route);
+      if (wrong) throw new Error(wrong);
+      return;
     }
     if (!protocol || !lesson) throw new Error("The link is damaged: it names no run.");
     const wrong = await this.scene.openLesson(protocol, lesson, route);
@@ -85,7 +90,7 @@ export class EmbedPage {
     this.words.tabIndex = said ? 0 : -1;
   }
 
-  /** @param {Scenario} scenario @param {{ at_ms: number, position?: number, ahead_ms?: number }} how */
+  /** @param {Scenario} scenario @param {{ at_ms: number, position?: number, ahead_ms?: number, play?: SharedPlay }} how */
   async open(scenario, how) {
     const wrong = await this.scene.open(scenario, how);
     if (wrong) throw new Error(wrong);

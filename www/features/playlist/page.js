@@ -16,6 +16,7 @@ import {
   newPlaylist,
 } from "../../run/links/kept-playlists.js";
 import { copyText } from "../../lib/copying.js";
+import { EXAMPLE } from "./example.js";
 import { stepTo } from "./lecture.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import {
@@ -177,6 +178,12 @@ export class PlaylistPage {
     }
   }
 
+  /** The browser keeps the example only once the user changes it. */
+  showExample() {
+    this.show({ id: "", ...EXAMPLE });
+    /** @type {HTMLElement} */ (this.host.querySelector("header .primary")).focus();
+  }
+
   save() {
     const { id, playlist } = this;
     saveFile(`${fileName(playlist.title || "playlist")}.json`, playlistText(playlist));
@@ -266,7 +273,7 @@ export class PlaylistPage {
   drawAdding() {
     const hasNoItems = this.playlist.items.length === 0;
     return html`<form class="playlist-add" @submit=${onSubmit(() => this.add())}>
-      ${hasNoItems ? html`<p>This playlist has no moments yet. On the page of a run, press “Share” and then “Add to the playlist”.</p>` : nothing}
+      ${hasNoItems ? html`<p>This playlist has no moments yet. On the page of a run, press “Share” and then “Add to the playlist”. Or <button type="button" class="link" @click=${() => this.showExample()}>open an example</button>.</p>` : nothing}
       <label for="playlist-links">Links to add, one on each line</label>
       <textarea
         id="playlist-links"

@@ -16,7 +16,7 @@ import { loadProtocol } from "../../run/views.js";
 /** A later moment would keep the page busy for too long, in virtual milliseconds. */
 const TIME_MS_MAX = 60_000;
 
-/** A run, and the way to the moment that its picture shows. @typedef {{ scenario: Scenario, go: (director: Director) => void }} Subject */
+/** A run, and the way to the moment that its picture shows. @typedef {{ scenario: Scenario, play?: SharedPlay, go: (director: Director) => void }} Subject */
 
 /** The markup of each link's picture; "" if it has none. @type {Map<string, Promise<string>>} */
 const known = new Map();
@@ -55,7 +55,7 @@ async function markupOf(route) {
   // A user's code runs only on request.
   if (!subject || protocol === "custom" || !Object.hasOwn(TITLES, protocol)) return "";
   await loadProtocol(protocol);
-  return sketch(subject.scenario, subject.go, route.view ?? undefined);
+  return sketch(subject.scenario, subject.go, route.view ?? undefined, subject.play);
 }
 
 /** A comparison shows its second run. @param {Route} route @returns {Promise<Subject | null>} */
@@ -64,8 +64,16 @@ async function subjectOf(route) {
   if (!isRun && !["embed", "compare"].includes(route.page)) return null;
   const packed = route.run ?? new URLSearchParams(route.query).get("right");
   if (packed !== null) {
-    const { scenario, now_ms } = await unpackRun(packed);
-    return subjectAt(scenario, Number(route.at ?? now_ms));
+    const shared = await unpackRun(packed);
+    const { scenario, now_ms: now, position, play } = shared;
+    if ("lesson" in shared) {
+      const { lessonOfLink } = await import("../../run/lesson/format.js");
+      return stepSubject(await lessonOfLink(shared, packed), route);
+    }
+    const subject = subjectAt(scenario, Number(route.at ?? now));
+    // Free play has several stops at one time.
+    const go = (/** @type {Director} */ { player }) => player.seekPlace({ position, now });
+    return subject && { ...subject, play, ...(play && route.run !== null && { go }) };
   }
   const protocol = isRun ? route.page : (route.protocol ?? "");
   if (!Object.hasOwn(TITLES, protocol)) return null;
@@ -79,10 +87,15 @@ async function subjectOf(route) {
 const subjectAt = (scenario, ms) =>
   ms <= TIME_MS_MAX ? { scenario, go: ({ player }) => player.seek(ms) } : null;
 
-/** A link without a step or a time shows the scenario's key step. @param {string} protocol @param {Route} route @returns {Promise<Subject | null>} */
+/** @param {string} protocol @param {Route} route @returns {Promise<Subject | null>} */
 async function lessonSubject(protocol, route) {
   const lesson = (await lessonsOf(protocol)).find(({ name }) => name === (route.lesson ?? name));
-  if (!lesson || !(Number(route.at) <= TIME_MS_MAX)) return null;
+  return lesson ? stepSubject(lesson, route) : null;
+}
+
+/** A link without a step or a time shows the scenario's key step. @param {Lesson} lesson @param {Route} route @returns {Subject | null} */
+function stepSubject(lesson, route) {
+  if (!(Number(route.at) <= TIME_MS_MAX)) return null;
   const rule = ruleIndex(lesson, route.rule ?? (route.page === "compare" ? "1" : null));
   const go = (/** @type {Director} */ director) => {
     director.begin(lesson, rule);
@@ -90,5 +103,5 @@ async function lessonSubject(protocol, route) {
     if (director.isGuided) director.goTo((key ?? director.steps.length) - 1);
     goToPlace(director, { step: route.step, at: route.at });
   };
-  return { scenario: scenarioOf(lesson, rule), go };
+  return { scenario: scenarioOf(lesson, rule), play: lesson.play, go };
 }

@@ -1,5 +1,6 @@
 // Describes the lecturer's run, and moves a follower's run to the same position. It draws nothing.
 
+import { playOf, readPlay } from "../play/shared.js";
 import { scenarioOf } from "../story/director.js";
 import { leftOut } from "../views.js";
 import { SEND_MS } from "./slide.js";
@@ -32,7 +33,12 @@ function sourceOf({ player, view, lesson, rule, variant, recap, isGuided }) {
     ...scenario
   } = isGuided && lesson ? scenarioOf(lesson, rule) : player.scenario;
   return {
-    ...{ scenario, touched: player.touched, acted: player.acted },
+    ...{
+      scenario,
+      touched: player.touched,
+      acted: player.acted,
+      play: isGuided ? lesson?.play : playOf(player.branch),
+    },
     ...(isGuided ? { steps: variant?.steps ?? [], recap } : { steps: [], recap: "" }),
     leftOut: missing?.rule ?? leftOut(view, mutant) ?? "",
   };
@@ -44,11 +50,12 @@ export function positionOf({ now, position, playing, held, isOver }, { reached, 
 }
 
 /** Starts a director whose player has loaded the source's scenario, and returns its mirror. @param {Director} director @param {RunSource} source */
-export function mirrorRun(director, { scenario, steps, recap, touched, acted }) {
+export function mirrorRun(director, { scenario, steps, recap, touched, acted, play: sent }) {
   const { player } = director;
+  const play = readPlay(sent, scenario);
   const guide = /** @type {Lesson["guide"]} */ ({ steps });
-  director.begin(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide } : null);
-  player.restoreChanges(touched, acted);
+  director.begin(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide, play } : null);
+  player.restoreChanges(touched, acted, play);
   // A step also loads its script.
   return new Mirror(player, (step) => void (steps.length > 0 && director.show(Math.max(0, step))));
 }

@@ -46,10 +46,13 @@ export async function momentAddress(player, page = player.info.name) {
  * @param {Scenario} left
  * @param {Scenario} right
  * @param {number} now_ms the initial time
+ * @param {(SharedPlay | undefined)[]} [plays] of the two runs
  */
-export async function compareAddress(left, right, now_ms) {
-  const pack = (/** @type {Scenario} */ scenario) => packRun({ scenario, position: 0, now_ms });
-  return routeHash("compare", { left: await pack(left), right: await pack(right) });
+export async function compareAddress(left, right, now_ms, plays = []) {
+  const packed = [left, right].map((scenario, k) =>
+    packRun({ scenario, position: 0, now_ms, play: plays[k] }),
+  );
+  return routeHash("compare", { left: await packed[0], right: await packed[1] });
 }
 
 /**

@@ -42,6 +42,7 @@ export function findStep(steps, field) {
 /** Returns the fields that name the director's scenario, variant and step. @param {Director} director */
 export function lessonFields({ lesson, rule, index, steps }) {
   return {
+    ...(lesson?.source && { run: lesson.source.packed }),
     lesson: lesson?.name ?? "",
     rule: rule < 0 ? "" : String(rule + 1),
     step: index < 0 ? "" : stepField(steps, index),

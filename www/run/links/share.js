@@ -1,12 +1,14 @@
 // Packs a run into a link: its scenario and a position in it.
 
 import { fieldsOf } from "../../lib/unchecked.js";
+import { readPlay } from "../play/shared.js";
 
 /**
  * The contents of a link. The scenario's format version fixes its defaults, so a link means the same run in a later
  * build. A link contains no simulator state. `ahead_ms`: the page first simulates up to this time, so that the timeline
- * can mark future events.
- * @typedef {{ scenario: Scenario, position: number, now_ms: number, ahead_ms?: number }} SharedRun
+ * can mark future events. `play` and `lesson` have versions of their own, and a page that lacks them still plays the run.
+ * lesson/format.js reads `lesson`.
+ * @typedef {{ scenario: Scenario, position: number, now_ms: number, ahead_ms?: number, play?: SharedPlay, lesson?: unknown }} SharedRun
  */
 
 /** The version of the link format. The scenario has its own version. */
@@ -19,10 +21,10 @@ export const LONG_LINK = 8000;
 const BYTES_MAX = 16 * 2 ** 20;
 
 /** @param {SharedRun} run @returns {Promise<string>} */
-export async function packRun({ scenario, position, now_ms, ahead_ms }) {
+export async function packRun({ scenario, position, now_ms, ahead_ms, play, lesson }) {
   const { about: _, expect: __, ...rest } = fieldsOf(scenario);
   const written = { version: SCENARIO_VERSION, ...rest };
-  return pack({ link: LINK_VERSION, scenario: written, position, now_ms, ahead_ms });
+  return pack({ link: LINK_VERSION, scenario: written, position, now_ms, ahead_ms, play, lesson });
 }
 
 /** @param {string} packed @returns {Promise<SharedRun>} */
@@ -33,12 +35,20 @@ export async function unpackRun(packed) {
       `The link has format version ${shared.link ?? "unknown"}, but this page reads only version ${LINK_VERSION}.`,
     );
   }
-  const { scenario, position, now_ms, ahead_ms = 0 } = shared;
+  const { scenario, position, now_ms, ahead_ms = 0, lesson } = shared;
   const placed = isAmount(position) && Number.isInteger(position) && isAmount(now_ms) && isAmount(ahead_ms);
   if (typeof scenario !== "object" || scenario === null || !placed) {
     throw new Error("The link is damaged: it names no run, or no place in it.");
   }
-  return { scenario, position, now_ms, ahead_ms };
+  const play = readPlay(shared.play, scenario);
+  return {
+    scenario,
+    position,
+    now_ms,
+    ahead_ms,
+    ...(play && { play }),
+    ...(lesson !== undefined && { lesson }),
+  };
 }
 
 /** @param {unknown} value @returns {value is number} */

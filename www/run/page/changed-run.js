@@ -20,8 +20,8 @@ export function keepChangedRun(run) {
   const store = () => {
     const { player, shown } = run;
     // A user's code runs only after a question, which the link asks.
-    const isKept =
-      run.isShown && player.sim && !player.dead && player.touched && !run.isOwn && run.info.name !== "custom";
+    const isChanged = player.sim && !player.dead && (player.touched || player.branch.draft);
+    const isKept = run.isShown && isChanged && !run.isOwn && run.info.name !== "custom";
     const { trying, face } = shown;
     remember(KEPT, null);
     if (isKept) remember(KEPT, { hash: location.hash, snapshot: player.snapshot(), trying, face });
@@ -34,6 +34,9 @@ export function keepChangedRun(run) {
     const { hash, snapshot, trying, face } = kept;
     kept = {};
     if (hash !== opened || !run.player.sim) return;
+    // The user has changed only the words of a lesson.
+    const { touched, draft } = fieldsOf(snapshot);
+    if (!touched && draft) return run.player.keepDraft(draft);
     try {
       run.player.restore(snapshot);
       run.state.set({ trying: trying === true, face: typeof face === "string" ? face : "" });

@@ -51,7 +51,7 @@ export function backOf(run) {
 
 /** @param {RunPage} run */
 function sequelOf({ director: { lesson, rule }, lessons }) {
-  if (!lesson) return undefined;
+  if (!lesson || lesson.play) return undefined;
   const following = lesson.rules[rule + 1];
   if (following)
     return {

@@ -16,7 +16,7 @@ import { TITLES } from "../titles.js";
 import { loadProtocol, rulesOf } from "../views.js";
 import { noOwnWords, openOwn } from "./own.js";
 
-/** @typedef {{ at_ms?: number, position?: number, lesson?: string | null, turned?: number, keep?: boolean, ahead_ms?: number }} How */
+/** @typedef {{ at_ms?: number, position?: number, lesson?: string | null, turned?: number, keep?: boolean, ahead_ms?: number, play?: SharedPlay }} How */
 /** Returns whether the user has meanwhile gone to another page or protocol. @typedef {() => boolean} IsLeft */
 
 const LASTING = { bad: true, stays: true };
@@ -105,7 +105,8 @@ export function openScenario(run, scenario, { lesson = null, turned = -1, ...how
   }
   run.showOpened();
   // A run from somebody's own cluster is about the clients' cards.
-  if (!lesson && run.player.clients.some(({ is_own }) => is_own)) run.state.set({ trying: true });
+  if (!lesson && (run.player.hasCards || run.player.clients.some(({ is_own }) => is_own)))
+    run.state.set({ trying: true });
   // The address stays if it already names this run, because it may say more.
   const route = parseRoute(location.hash);
   const isNamed =
@@ -158,7 +159,7 @@ export async function openRoute(run, route) {
   if (isLeft()) return;
   if (counterexample !== null) await openStored(run, counterexample, isLeft);
   else if (packed !== null) {
-    const wrong = await openShared(run, packed, isLeft);
+    const wrong = await openShared(run, route, isLeft);
     if (wrong) return wrong;
   } else openPlace(run, route);
   // A moment of a playlist must not inherit the picture of the moment before it.
@@ -185,16 +186,21 @@ function openPlace(run, route) {
   if (wrong) notice(wrong, LASTING);
 }
 
-/** Opens the run of a link. Returns an error message, or "". Throws if the link is damaged. @param {RunPage} run @param {string} packed @param {IsLeft} isLeft */
-async function openShared(run, packed, isLeft) {
-  const { scenario, now_ms: at_ms, position, ahead_ms } = await unpackRun(packed);
+/** Opens the run of a link. Returns an error message, or "". Throws if the link is damaged. @param {RunPage} run @param {Route} route @param {IsLeft} isLeft */
+async function openShared(run, route, isLeft) {
+  const shared = await unpackRun(route.run ?? "");
+  if ("lesson" in shared)
+    return (await import("../lesson/opening.js")).openLessonLink(run, shared, route, isLeft);
+  const { scenario, now_ms: at_ms, position, ahead_ms, play } = shared;
   const missing = await fetchRuns(scenario);
   if (isLeft()) return "";
   if (missing) return missing;
-  const wrong = openScenario(run, scenario, { at_ms, position, ahead_ms });
+  const wrong = openScenario(run, scenario, { at_ms, position, ahead_ms, play });
   if (wrong) return `The run of this link cannot be played here. ${wrong}`;
   run.player.restoreChanges(run.workedOn);
   run.workedOn = false;
+  // Free play has no end.
+  if (play) run.player.endAt(Infinity);
   if (position === 0 && at_ms === 0) run.player.play();
   else run.player.pause();
   return "";

@@ -25,6 +25,7 @@ import { drawVerdict } from "../panels/verdict.js";
 import { ownHash, pageAddress, routeHash, withFields } from "../links/route.js";
 import { packRun } from "../links/share.js";
 import { pictureName } from "../picture/paint.js";
+import { playOf } from "../play/shared.js";
 import { Stage } from "../stage/stage.js";
 import { Timeline } from "../stage/timeline.js";
 import { leftOut } from "../views.js";
@@ -332,8 +333,12 @@ export class RunPage {
         ? player.moment
         : player.atEnd(branch.id, ({ position, now_ms }) => ({ position, now_ms }));
     // The scenario's own sentence describes the run before the user changed it.
-    const { watch: _, open_ms: __, ...rest } = branch.scenario;
-    const run = await packRun({ ...place, scenario: branch.touched ? rest : branch.scenario });
+    const { watch: _, ...rest } = branch.scenario;
+    const run = await packRun({
+      ...place,
+      scenario: branch.touched ? rest : branch.scenario,
+      play: playOf(branch),
+    });
     return withFields(`${pageAddress()}${routeHash(this.info.name, { run })}`, { view: this.chosenView });
   }
 

@@ -8,6 +8,7 @@ import { memoizeLast } from "../../lib/memo.js";
 import { firstDifference } from "../../lib/search.js";
 import { table } from "../../lib/table.js";
 import { compareAddress } from "../links/address.js";
+import { playOf } from "../play/shared.js";
 import { copyText } from "../../lib/copying.js";
 import { openDialog, redrawDialog } from "../../lib/dialog.js";
 import { notice } from "../../lib/notices.js";
@@ -16,7 +17,8 @@ import { notice } from "../../lib/notices.js";
 export function drawBranchName(run) {
   const { branch, branches } = run.player;
   // A fresh start of the own cluster leaves a branch that is no variant of this run.
-  if (branches.length < 2 || (run.isOwn && branch.parent === null)) return nothing;
+  const others = branches.filter((other) => other !== branch && (run.isOwn || !other.isOwn));
+  if (others.length === 0 || (run.isOwn && branch.parent === null)) return nothing;
   const name =
     branch.parent === null ? `“${branch.name}”` : `Your branch: ${branch.name.replace(/^You /, "")}`;
   return html`<span title=${branch.name}>${name}</span>
@@ -35,15 +37,18 @@ function lastPair({ branch, branches, current }) {
 async function openBeside({ player }, pair) {
   player.pause();
   player.remember();
-  const [left, right] = pair.map((wanted) => {
-    const { scenario, name, end_ms } = player.branches.find(({ id }) => id === wanted) ?? player.branch;
-    return {
-      ...scenario,
-      title: name,
-      until_ms: Math.max(Number(scenario.until_ms ?? 0), Math.ceil(end_ms)),
-    };
-  });
-  location.hash = await compareAddress(left, right, player.now);
+  const branches = pair.map((wanted) => player.branches.find(({ id }) => id === wanted) ?? player.branch);
+  const [left, right] = branches.map(({ scenario, name, end_ms }) => ({
+    ...scenario,
+    title: name,
+    until_ms: Math.max(Number(scenario.until_ms ?? 0), Math.ceil(end_ms)),
+  }));
+  // Both pictures have the same parts.
+  const shared = branches.map(playOf).find((play) => play?.cards);
+  const plays = branches.map((branch) =>
+    playOf({ ...branch, shared: branch.shared ?? (shared && { cluster: false, cards: true }) }),
+  );
+  location.hash = await compareAddress(left, right, player.now, plays);
 }
 
 /** @param {RunPage} run */

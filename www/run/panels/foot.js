@@ -6,6 +6,7 @@ import { toggle } from "../../lib/fields.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton, openMenu } from "../../lib/menu.js";
 import { lectureControls } from "../lecture/controls.js";
+import { drawLessonButton } from "../lesson/button.js";
 import { backOf, nextOf } from "../page/moves.js";
 import { startAgain } from "../page/own.js";
 import { breakableRules, openBreakRule } from "./break-rule.js";
@@ -26,7 +27,7 @@ export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(
 
 /** The line of pseudocode that has decided, for a page without room for all of it. @type {Panel} */
 export function drawLitLine(run) {
-  const line = run.director.isGuided ? null : litLine(run);
+  const line = run.director.isGuided && !run.director.lesson?.play ? null : litLine(run);
   return line ? html`<span><b>${line.title}:</b> ${line.code.trim()}</span>` : nothing;
 }
 
@@ -34,7 +35,8 @@ export function drawLitLine(run) {
 export function drawNamedSteps(run) {
   const { director, shown } = run;
   const steps = director.isGuided ? drawSteps(director, (index) => run.goToStep(index)) : drawStops(director);
-  if (!shown.presents) return steps;
+  // A narrow page has no room for the button above the headline.
+  if (!shown.presents) return steps === nothing ? steps : [steps, drawLessonButton(run, "make-lesson")];
   // A slide of a broken protocol must not pass for the real one.
   const rule = director.lesson?.rules.find(({ missing = false }, k) => missing !== (k === director.rule));
   const bug = rule

@@ -1,8 +1,9 @@
 // The gallery: the user's own cluster, the ready scenarios, and the search.
 
-import { openDialog } from "../../lib/dialog.js";
-import { html, nothing } from "../../lib/dom.js";
+import { openDialog, redrawDialog } from "../../lib/dialog.js";
+import { html, nothing, onFile } from "../../lib/dom.js";
 import { errorWords, notice } from "../../lib/notices.js";
+import { savedLessons } from "../lesson/saved.js";
 import { ownHash } from "../links/route.js";
 import { OWN_TITLE } from "../play/scenario.js";
 import { galleryGroups, prepareSteps } from "../story/lessons.js";
@@ -17,7 +18,23 @@ export function openGallery(run) {
   const isTouched = matchMedia("(pointer: coarse)").matches;
   /** @type {Search | undefined} */
   let search;
+  /** @type {import("../lesson/gallery.js").SavedSection | undefined} */
+  let saved;
+  let wrong = "";
+  const fail = (/** @type {unknown} */ error) => {
+    wrong = errorWords(error);
+    redrawDialog();
+  };
+  const openFile = (/** @type {File} */ file) =>
+    import("../lesson/opening.js")
+      .then(({ openLessonFile }) => openLessonFile(file.name, file))
+      .then(fail, fail);
   openDialog("Scenarios", (close, redraw) => {
+    if (!search && savedLessons(info.name).length > 0)
+      import("../lesson/gallery.js").then(({ SavedSection }) => {
+        saved = new SavedSection(run, close, redraw);
+        redraw();
+      }, fail);
     search ??= new Search(info.name, redraw, close);
     const card = (/** @type {Lesson} */ lesson) => {
       const open = () => {
@@ -58,12 +75,24 @@ export function openGallery(run) {
       ${groups.map(
         ([title, group], k) =>
           html`<section>
-            <h2>${title}</h2>
-            <ul class="lessons">
-              ${k === 0 && current.own ? ownCard() : nothing} ${group.map(card)}
-            </ul>
-          </section>`,
+              <h2>${title}</h2>
+              <ul class="lessons">
+                ${k === 0 && current.own ? ownCard() : nothing} ${group.map(card)}
+              </ul>
+            </section>
+            ${k === 0 ? saved?.draw() : nothing}`,
       )}
+      <p class="lesson-file" ?hidden=${search.isAsked}>
+        To add your own, act in any run and press “Make a lesson”, or
+        <label
+          >open a lesson file<input
+            class="hidden"
+            type="file"
+            accept=".json,application/json"
+            @change=${onFile(openFile)} /></label
+        >.
+      </p>
+      ${wrong ? html`<p class="wrong" role="alert">${wrong}</p>` : nothing}
     </div>`;
   });
 }

@@ -5,6 +5,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
+import { drawLessonButton } from "../lesson/button.js";
 import { ownHash, routeHash } from "../links/route.js";
 import { OWN_TITLE } from "../play/scenario.js";
 import { picturesOf } from "../picture/paint.js";
@@ -36,7 +37,8 @@ export function drawCrumbs(run) {
     <button id="scenarios" class="quiet" aria-haspopup="dialog" @click=${() => openGallery(run)}>
       <span>${title}</span> ${icon(ChevronDown)}
     </button>
-    ${player.scenario.about || lesson || run.isOwn ? panelButton(run, "about", about, "quiet about-button") : nothing}`;
+    ${player.scenario.about || lesson || run.isOwn ? panelButton(run, "about", about, "quiet about-button") : nothing}
+    ${drawLessonButton(run, "make-lesson")}`;
 }
 
 /** @type {Panel} */

@@ -3,6 +3,7 @@
 import { html, nothing } from "../../lib/dom.js";
 import { compareAddress } from "../links/address.js";
 import { routeHash } from "../links/route.js";
+import { playOf } from "../play/shared.js";
 
 /** @typedef {import("../story/rules.js").Rule} Rule */
 
@@ -37,7 +38,12 @@ export const drawRules = (run, rules) =>
 /** Opens the run with and without its rule, side by side. @param {RunPage} run */
 export async function compareRule({ player, withAndWithoutRule: pair }) {
   player.pause();
-  if (pair) location.hash = await compareAddress(...pair, player.now);
+  if (!pair) return;
+  // A ready scenario's rule may bring a script of its own.
+  const plays = pair.map(({ script }) =>
+    script === player.scenario.script ? playOf(player.branch) : undefined,
+  );
+  location.hash = await compareAddress(...pair, player.now, plays);
 }
 
 /** The entries of the menu "Break a rule". @param {RunPage} run @returns {import("../../lib/menu.js").MenuItem[]} */

@@ -14,7 +14,7 @@ const PICTURE_MIN = 900;
 const BREATH_MS = 12;
 
 /** @param {RunPage} run */
-export function openSaving({ player, view, face, director, picture }) {
+export function openSaving({ player, view, face, director, picture, canAct }) {
   player.pause();
   const { simulation, length: events } = player;
   const { diagram } = face;
@@ -35,14 +35,14 @@ export function openSaving({ player, view, face, director, picture }) {
     svg: async () => {
       const svg = face.isShown
         ? svgOf(diagram.sceneFor(how.width), currentPalette(), how)
-        : await slideSvg(director, picture);
+        : await slideSvg(director, picture, canAct);
       return new Blob([svg], { type: "image/svg+xml" });
     },
     png: async () =>
       pngOf(
         face.isShown
           ? canvasOf(diagram.sceneFor(how.width), currentPalette(), how)
-          : await slideCanvas(await slideSvg(director, picture)),
+          : await slideCanvas(await slideSvg(director, picture, canAct)),
       ),
     jsonl: () => traceFile(simulation, simulation.export_json_lines(), "application/jsonl", onProgress),
     log: () => traceFile(simulation, simulation.export_shiviz(), "text/plain", onProgress),

@@ -4,6 +4,7 @@ import { html, nothing, onFile, onSubmit, saveFile, selectField, valueOf } from 
 import { fileText } from "../../lib/encoding.js";
 import { fileName } from "../../lib/format.js";
 import { Store } from "../../lib/store.js";
+import { drawLessonButton } from "../lesson/button.js";
 import { frameCode, lessonLink } from "../links/address.js";
 import { NOTE_MAX, TITLE_MAX } from "../links/greeting.js";
 import { collect } from "../links/kept-playlists.js";
@@ -20,6 +21,12 @@ export async function openSharing(run) {
   run.player.pause();
   const scenario = run.player.simulation.scenario();
   const [bare, json] = [lessonLink(run) || (await run.link()), JSON.stringify(scenario, null, 2)];
+  const lesson = run.director.isGuided ? run.director.lesson?.source?.file : undefined;
+  const save = () =>
+    saveFile(
+      `${fileName(scenario.title || "run")}${lesson ? ".lesson" : ""}.json`,
+      lesson ? JSON.stringify(lesson, null, 2) : json,
+    );
   // `copied`: the text that was copied last. `full`: the playlist's error message. `pasted`: the scenario to open.
   const state = new Store(
     { title: "", note: "", copied: "", added: false, full: "", pasted: "", error: "" },
@@ -27,8 +34,8 @@ export async function openSharing(run) {
   );
   const say = (/** @type {{ title?: string, note?: string }} */ words) =>
     state.set({ ...words, copied: "", added: false });
-  const load = async (/** @type {string} */ text, /** @type {() => void} */ close) => {
-    const error = await openText(run, text);
+  const load = async (/** @type {string} */ text, /** @type {() => void} */ close, name = "The text") => {
+    const error = await openText(run, text, name);
     if (error) state.set({ error });
     else close();
   };
@@ -61,10 +68,9 @@ export async function openSharing(run) {
           ${copyButton("Copy as iframe", frameCode(link, title || scenario.title || "A run"))}
           <button @click=${add}>${added ? "Added to the playlist" : "Add to the playlist"}</button>
           ${added ? html`<a href=${routeHash("playlist")}>Open it</a>` : nothing}
-          <button @click=${() => saveFile(`${fileName(scenario.title || "run")}.json`, json)}>
-            Save as a file
-          </button>
+          <button @click=${save}>Save as a file</button>
           <button @click=${() => openSaving(run)}>Save as a picture</button>
+          ${lesson ? nothing : drawLessonButton(run)}
         </div>
         ${full ? html`<p class="wrong" role="alert">${full}</p>` : nothing}
         <div class="share-words">
@@ -94,7 +100,7 @@ export async function openSharing(run) {
         }
       </section>
       <section>
-        <h2>Open a scenario</h2>
+        <h2>Open a scenario or a lesson</h2>
         <form @submit=${onSubmit(() => load(pasted, close))}>
           <label for="paste">Scenario as JSON</label>
           <textarea
@@ -114,7 +120,7 @@ export async function openSharing(run) {
               type="file"
               accept=".json,application/json"
               aria-label="Scenario file"
-              @change=${onFile(async (file) => load(await fileText(file), close))}
+              @change=${onFile(async (file) => load(await fileText(file), close, file.name))}
             />
           </div>
         </form>
@@ -122,14 +128,19 @@ export async function openSharing(run) {
   });
 }
 
-/** Opens a scenario from text. Returns an error message, or "". @param {RunPage} run @param {string} text */
-async function openText(run, text) {
+/** Opens a scenario or a lesson. Returns an error message, or "". @param {RunPage} run @param {string} text @param {string} name of its file */
+async function openText(run, text, name) {
   let scenario;
   try {
     scenario = JSON.parse(text);
   } catch (error) {
     return `This is not JSON: ${errorWords(error)}`;
   }
+  if (scenario?.lesson !== undefined)
+    return import("../lesson/opening.js").then(
+      ({ openLessonFile }) => openLessonFile(name, new Blob([text])),
+      errorWords,
+    );
   const wrong = (await run.fetchRuns(scenario)) || run.open(scenario, { keep: true });
   if (!wrong) run.player.play();
   return wrong;

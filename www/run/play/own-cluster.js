@@ -11,7 +11,7 @@ import { restoreSnapshot } from "./snapshot.js";
 const NEAR = 0.8;
 
 export class OwnCluster {
-  /** The branch and the scenario that were kept last. @type {{ id: number, scenario: Scenario } | null} */
+  /** The branch that was kept last, as it was then. @type {Pick<Branch, "id" | "scenario" | "draft"> | null} */
   noted = null;
   /** Whether the run is being opened, and so does not count as changed. */
   isOpening = false;
@@ -52,7 +52,7 @@ export class OwnCluster {
       return `Synod could not read your saved cluster, and has opened ${isRestored ? "another copy" : "a new one"}.`;
     } finally {
       this.isOpening = false;
-      this.noted = this.isShown ? { id: player.current, scenario: player.scenario } : noted;
+      this.noted = this.isShown ? { ...player.branch } : noted;
       this.keep();
     }
   }
@@ -84,8 +84,9 @@ export class OwnCluster {
   keep() {
     const { player, noted } = this;
     if (this.isOpening || player.dead || !this.isShown) return;
-    this.kept.write(player.snapshot(), noted?.scenario !== player.scenario);
-    this.noted = { id: player.current, scenario: player.scenario };
+    const { id, scenario, draft } = player.branch;
+    this.kept.write(player.snapshot(), noted?.scenario !== scenario || noted.draft !== draft);
+    this.noted = { id, scenario, draft };
   }
 
   get switches() {

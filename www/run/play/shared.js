@@ -1,6 +1,7 @@
 // What a link, a lesson or a lecture says about free play besides its scenario, so that others see the run as its author did.
 
 import { fieldsOf } from "../../lib/unchecked.js";
+import { isConnection } from "../clients.js";
 import { isByUser, itemsFrom } from "../script.js";
 
 /**
@@ -32,14 +33,14 @@ export function playOf(branch) {
   const { isOwn = false, shared, origins } = branch;
   if (!isOwn && !shared && !origins) return undefined;
   const items = itemsFrom(branch, 0);
-  const hasDone = (/** @type {string} */ verb) =>
-    items.some((item) => isByUser(item) && item.entry.do === verb);
+  const done = items.filter(isByUser).map(({ entry }) => entry);
+  // A card connects its client with the first request.
+  const hasUsedCard = done.some(isConnection) && done.some((entry) => entry.do === "request");
   return {
     version: VERSION,
     origins: items.map(({ origin }) => LETTERS[origin]).join(""),
     cluster: isOwn || shared?.cluster === true,
-    // A card connects its client with the first request.
-    cards: isOwn || shared?.cards === true || (hasDone("mend_client") && hasDone("request")),
+    cards: isOwn || shared?.cards === true || hasUsedCard,
   };
 }
 

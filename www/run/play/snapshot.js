@@ -14,9 +14,9 @@ const FORMAT = 1;
 
 /** It shares its data with the player, which never changes that data. @param {Player} player */
 export function snapshotOf({ branch, position, now, end, acted }) {
-  const { name, scenario, origins, touched, isOwn, keepsScript, stopped, plan } = branch;
+  const { name, scenario, origins, touched, isOwn, keepsScript, stopped, plan, shared, draft } = branch;
   return {
-    ...{ format: FORMAT, name, scenario, origins, touched, isOwn, keepsScript, stopped, plan },
+    ...{ format: FORMAT, name, scenario, origins, touched, isOwn, keepsScript, stopped, plan, shared, draft },
     ...{ position, now, end, hasActed: acted?.position === position },
   };
 }
@@ -29,7 +29,7 @@ export function snapshotOf({ branch, position, now, end, acted }) {
  */
 export function restoreSnapshot(player, snapshot, keep) {
   const fields = fieldsOf(snapshot);
-  const { name, position, now, end, origins, stopped, plan } = fields;
+  const { name, position, now, end, origins, stopped, plan, draft } = fields;
   const scenario = /** @type {Scenario} */ (fieldsOf(fields.scenario));
   const isValid =
     fields.format === FORMAT &&
@@ -57,7 +57,12 @@ export function restoreSnapshot(player, snapshot, keep) {
     throw error;
   }
   const [isOwn, keepsScript, touched] = [fields.isOwn, fields.keepsScript, fields.touched].map(Boolean);
-  player.replace(sim, { keep, fields: { origins, isOwn, keepsScript, stopped, plan, touched } });
+  const { cluster, cards } = fieldsOf(fields.shared);
+  const shared = fields.shared ? { cluster: cluster === true, cards: cards === true } : undefined;
+  player.replace(sim, {
+    keep,
+    fields: { origins, isOwn, keepsScript, stopped, plan, touched, shared, draft },
+  });
   if (touched) player.rename(name);
   player.restoreChanges(touched, fields.hasActed ? lastActed(player) : null);
 }

@@ -2,6 +2,7 @@
 
 import { onMedia } from "../../lib/dom.js";
 import { svgElement } from "../../lib/svg.js";
+import { Desk } from "../controls/desk.js";
 import { LAYERS, TEXT_MIN } from "../picture/drawing.js";
 import { momentOf } from "../picture/moment.js";
 import { paint } from "../picture/paint.js";
@@ -20,6 +21,7 @@ import { Targets } from "./targets.js";
  * @property {Drawing["desk"]} [desk] with it, the picture has the clients' cards and its controls
  * @property {(intent: import("../controls/types").Intent, at: Point) => string} [perform] does what a control asks
  *   for. Returns why that was refused, or ""
+ * @property {object | null} [openGesture] identifies the gesture that the intent `amend` would replace
  * @property {() => void} hold pauses playback, because the user has grabbed a message
  * @property {() => void} redraw
  * @property {boolean} [hasMenus] false if a click on a node, a client or a message opens no menu
@@ -115,7 +117,8 @@ export class Stage {
     // With reduced motion, messages and timers move only when an event happens.
     if (this.motion.isReduced && !moment.isStill) moment.now = moment.recent().at(-1)?.at_ms ?? 0;
     const step = story.isStep && !player.playing ? `${player.histories} ${player.position}` : "";
-    const { act, desk } = this.callbacks;
+    const { act } = this.callbacks;
+    const desk = this.callbacks.desk ?? (player.hasCards ? new Desk(player.info, { isStill: true }) : null);
     const how = { ...this.motion.frame(realNow, step), canAct: Boolean(act), desk };
     this.drawing = paint(view, picture, moment, size, how);
     for (const layer of this.layers) {

@@ -23,7 +23,7 @@ export class Director {
     this.player = player;
     this.view = view;
     this.paces = paces;
-    player.nameRequests((options) => opWordsOf(view, options));
+    player.nameRequests((options) => opWordsOf(view, options), view.play?.story?.deed);
     /** Leads through the run where no named step does. */
     this.free = new FreeTour(player, view);
     this.narrator = new Narrator(player, view, this.free);
@@ -54,7 +54,7 @@ export class Director {
     // If the search throws, the scenario still counts as loaded.
     this.tour = new Tour(this.player, [], { scenario });
     this.steps = placeSteps(scenario, this.variant?.steps ?? []);
-    this.tour = new Tour(this.player, this.steps, { hasRecap: true, scenario });
+    this.tour = new Tour(this.player, this.steps, { hasRecap: true, scenario, play: lesson.play });
   }
 
   /** Gives stops to the current run, which has no named steps. Playback pauses at each. @param {import("./tour.js").Stop[]} stops */
@@ -120,7 +120,8 @@ export class Director {
   get picture() {
     const { steps, variant, lesson } = this;
     const step = steps[Math.min(Math.max(0, this.isGuided ? this.reached : this.last), steps.length - 1)];
-    return step?.picture ?? variant?.picture ?? lesson?.guide?.picture;
+    const usual = this.player.hasCards ? this.view.play?.picture : undefined;
+    return step?.picture ?? variant?.picture ?? lesson?.guide?.picture ?? usual;
   }
 
   /** Pauses at a step. If the user has changed the run, that run remains as a branch. @param {number} index */
@@ -192,11 +193,14 @@ export class Director {
     const broken = (mark.wrong ?? []).length > 0 || player.isBroken;
     const node = Number(/\bnode (\d+)/i.exec(headline)?.[1] ?? NaN);
     const words = { headline, watch: why, broken, node: Number.isNaN(node) ? null : node };
+    // A lesson from free play looks as that play did.
+    const played = this.lesson?.play && this.narrator.tell().mark;
     if (index < 0) {
       const watch = hasChangedSince(player, place.position) ? "" : why;
-      return { ...words, watch, mark: { focus: mark.focus }, isStep: false };
+      return { ...words, watch, mark: { focus: (played ?? mark).focus }, isStep: false };
     }
     const recap = shown === steps.length ? { headline: "What this run shows", watch: this.recap } : {};
+    if (played) return { ...words, ...recap, mark: { ...played, ...mark }, isStep: false };
     return { ...words, ...recap, mark: { outline: namedIn(headline), ...mark }, isStep: true };
   }
 
@@ -204,7 +208,7 @@ export class Director {
   code() {
     const { player, view } = this;
     const all = view.play?.story?.code?.(player.scenario.options ?? {}) ?? [];
-    const stop = this.hasStops ? this.free.stop : undefined;
+    const stop = this.hasStops || (this.lesson?.play && this.index >= 0) ? this.free.stop : undefined;
     // During playback a line stays lit too briefly to be read.
     const events = stop
       ? player.simulation.trace(stop.from, stop.place.position)

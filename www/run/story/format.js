@@ -37,7 +37,7 @@ const rule = fields(
 );
 
 /** @type {Shape} */
-function stepsFile(value, path) {
+export function stepsFile(value, path) {
   if (isRecord(value) && "without" in value)
     throw new Mistake([...path, "without"], "Move these steps into their rules, as “steps”.");
   const optional = { ...GALLERY, thumbnail: id, keywords: listOf(text), rules: listOf(rule) };
@@ -75,7 +75,7 @@ export function readStepsFile(file, warn) {
 }
 
 /** @param {StepsFile} file @returns {Teaching} */
-function teachingOf({ answer, rules = [], keywords, thumbnail, ...guide }) {
+export function teachingOf({ answer, rules = [], keywords, thumbnail, ...guide }) {
   return {
     answer,
     ...(keywords && { keywords }),

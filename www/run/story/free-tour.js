@@ -37,6 +37,8 @@ export class FreeTour extends Tour {
   gliding = null;
   /** The last place at which the user has had time to read. @type {Place | null} */
   readAt = null;
+  /** The user's last gesture at that time. An amended gesture has the same place. @type {Player["acted"]} */
+  readAct = null;
 
   /** @param {Player} player @param {View} view */
   constructor(player, view) {
@@ -204,15 +206,10 @@ export class FreeTour extends Tour {
     }
   }
 
-  /** The stops of the recorded run, as steps of a lesson. @param {(stop: FreeStop, index: number) => boolean} [keep] */
-  records(keep = () => true) {
-    return this.finder.records(keep);
-  }
-
   /** Advances playback. It waits at each stop, and rests when no stop comes. @param {number} realNow */
   tick(realNow) {
     const { player, gliding } = this;
-    if (!player.playing) [this.gliding, this.readAt] = [null, player.place];
+    if (!player.playing) [this.gliding, this.readAt, this.readAct] = [null, player.place, player.acted];
     if (!player.playing || this.isRacing) return void player.tick(realNow);
     if (gliding) {
       this.finder.sync();
@@ -221,7 +218,8 @@ export class FreeTour extends Tour {
       return;
     }
     const { stop } = this;
-    if (stop && (!this.readAt || order(this.readAt, stop.place) !== 0)) this.waitAt(stop);
+    const isAmended = player.acted !== this.readAct && player.acted?.position === player.position;
+    if (stop && (!this.readAt || order(this.readAt, stop.place) !== 0 || isAmended)) this.waitAt(stop);
     const isAsleep = player.held > RESTING_MS / 2 && player.held < Infinity;
     if (isAsleep && !this.isResting) player.hold(0);
     if (player.held > 0) player.tick(realNow);
@@ -230,7 +228,7 @@ export class FreeTour extends Tour {
 
   /** @param {FreeStop} stop */
   waitAt({ place, kind, headline, why }) {
-    this.readAt = place;
+    [this.readAt, this.readAct] = [place, this.player.acted];
     const reading = this.waitsForReading ? readingTime(headline.length + why.length) : 0;
     const isOwnAction = kind === "action" && this.player.acted?.position === place.position;
     this.player.hold(isOwnAction ? Math.min(ACTION_MS, reading) : reading);

@@ -88,7 +88,7 @@ export class Narrator {
     const { player, view } = this;
     const { latest } = this.tour;
     const moment = momentOf(player, { mark: { focus } });
-    const stuck = followedRequests(view, moment, player.isOwn).map((request) =>
+    const stuck = followedRequests(view, moment, player.isCluster).map((request) =>
       whyStuck(view, moment, request),
     );
     const reason = stuck.find(Boolean);

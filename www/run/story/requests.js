@@ -27,7 +27,7 @@ const longest = (words) => [words].flat()[0] ?? "";
 /** The words that a system's cards have for requests. @param {View} view @param {ProtocolOptions} options @returns {OpWords} */
 export function opWordsOf(view, options) {
   const card = view.play?.card?.(options);
-  return (op) => shortened(longest(card?.words(op) ?? ""), QUOTED_MAX);
+  return (op) => shortened(longest(card?.words(op) ?? view.play?.story?.words?.(op) ?? ""), QUOTED_MAX);
 }
 
 /** "your request to write x = 42". @param {View} view @param {Moment} moment @param {OpenRequest} request */

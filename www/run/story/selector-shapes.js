@@ -4,7 +4,7 @@ import { amount, anything, fields, flag, listOf, mapOf, object, oneOf } from "..
 import { oneOrMore, shape, text, whole } from "../../lib/data/shapes.js";
 
 const EVENT_KINDS =
-  "boot deliver lose fire request retry answer refused give_up milestone ignore action violation";
+  "boot deliver lose fire request retry answer refused give_up milestone ignore action violation keep_alive";
 
 const peer = shape(
   "a node's number or a name such as “client 0”",

@@ -2,10 +2,9 @@
 
 import { firstWhere } from "../../lib/search.js";
 import { Scout } from "./scout.js";
-import { eventsIn, isEvent } from "./selector.js";
 import { Teller, partsOf, tellViolation } from "./teller.js";
 
-/** @import { FreeStop, StopRecord } from "./types" */
+/** @import { FreeStop } from "./types" */
 /** @typedef {import("./teller.js").Found} Found */
 
 /** How many stops with the same key are told after an action. */
@@ -14,8 +13,6 @@ const TOLD_MAX = 2;
 const STUCK_MS = 100;
 /** After a jump to a distant moment, the list begins this many events before it. */
 const LOOK_BACK = 2000;
-/** The kinds of events whose `name` is words, which a release may change. */
-const NAMED_IN_WORDS = ["ignore", "request", "retry", "answer", "refused", "give_up"];
 
 export class Stops {
   /** The stops between the positions `from` and `to`, in order. @type {FreeStop[]} */
@@ -148,7 +145,9 @@ export class Stops {
 
   /** @param {Found} found @param {number} from the first event that lights the pseudocode */
   add(found, from) {
-    const focus = found.mark?.focus ?? this.list.at(-1)?.mark.focus;
+    const request = /** @type {import("./types").OpenRequest | undefined} */ (found.request);
+    const own = request?.op && this.view.play?.story?.focusOf?.(request);
+    const focus = found.mark?.focus ?? own ?? this.list.at(-1)?.mark.focus;
     const mark = { outline: partsOf(found.event), ...found.mark, focus };
     const place = { position: this.to, now: this.reached_ms };
     this.list.push({ ...found, place, mark, from, outdatedAt: Infinity });
@@ -169,33 +168,20 @@ export class Stops {
     this.list.splice(count - Number(replaces), Number(replaces), { ...stop, kind: "violation" });
   }
 
-  /** The stops of the whole recorded run, as steps. @param {(stop: FreeStop, index: number) => boolean} keep @returns {StopRecord[]} */
-  records(keep) {
-    const { simulation: sim, length } = this.player;
+  /** The stops from the start of the run up to the player's moment. */
+  all() {
+    const { position, historyViolation: violation } = this.player;
     this.sync();
     if (this.from > 0) this.restart(0);
-    while (this.to < length && this.advance());
-    let from = 0;
+    while (this.to < position && this.advance());
+    // No event reports this violation, so it takes the place of the response's stop.
+    const stale = violation ? this.countUpTo(violation.event) : -1;
     return this.list
-      .slice(0, this.countUpTo(length))
-      .filter(keep)
-      .map(({ kind, place, name, headline, why, mark }) => {
-        // The last event identifies the place also where a gesture has several steps.
-        const [last] = sim.trace(place.position - 1, place.position);
-        const selector = selectorOf(last);
-        let nth = 0;
-        for (const event of eventsIn(sim, from, place.position)) if (isEvent(selector, event, sim)) nth++;
-        from = place.position;
-        const when = nth > 1 ? { ...selector, nth } : selector;
-        return { kind, place, name, headline, why, mark: { ...mark, live: true }, when };
-      });
+      .slice(0, this.countUpTo(position))
+      .map((stop, k) =>
+        violation && k === stale && stop.from <= violation.event
+          ? { ...stop, ...tellViolation(violation, stop.mark) }
+          : stop,
+      );
   }
 }
-
-/** @param {TraceEvent} event @returns {import("./selector.js").EventSelector} */
-const selectorOf = ({ kind, name, node, client }) => ({
-  kind,
-  ...(!NAMED_IN_WORDS.includes(kind) && { name }),
-  ...(node !== null && { node }),
-  ...(client !== null && { client }),
-});

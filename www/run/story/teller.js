@@ -42,9 +42,9 @@ export const partsOf = ({ node, client }) => [
   ...(client === null ? [] : [`client ${client}`]),
 ];
 
-/** The focus of free play. It holds in a run that the user has changed, or in which a client has a card. @param {Player} player @param {View} view */
+/** The focus of free play. It holds in a run that somebody has changed, or in which a client has a card. @param {Player} player @param {View} view */
 export const focusOf = (player, view) =>
-  player.isOwn || player.touched || player.clients.some(({ is_own }) => is_own)
+  player.isOwn || player.touched || player.branch.shared || player.clients.some(({ is_own }) => is_own)
     ? view.play?.focus
     : undefined;
 
@@ -95,7 +95,7 @@ export class Teller {
     return (this.#requests ??= followedRequests(
       this.view,
       this.moment,
-      this.scout.player.isOwn,
+      this.scout.player.isCluster,
       this.events,
     ));
   }

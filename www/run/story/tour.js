@@ -19,6 +19,7 @@ import { SAME_MS } from "../player.js";
 /**
  * @typedef {object} Style
  * @property {Scenario} [scenario] the run that the player has loaded, if the stops name their runs
+ * @property {SharedPlay} [play] who has made the entries of that run
  * @property {boolean} [hasRecap] whether a recap follows the last stop, at the same place
  * @property {boolean} [pauses] whether playback pauses at each stop. By default it only waits for the user to read
  * @property {number} [stretch_ms] playback speeds up to reach the next stop within this time, in real milliseconds
@@ -138,7 +139,7 @@ export class Tour {
   seekTo({ scenario, place }) {
     const { player } = this;
     if (scenario && (!this.isOn || scenario !== this.loaded.scenario)) {
-      player.load(scenario);
+      player.load(scenario, { play: this.style.play });
       this.loaded = { scenario, branch: player.current };
     }
     player.seekPlace(place);

@@ -2,7 +2,7 @@
 
 import type { Place } from "../player.js";
 import type { RequestId } from "../../types.js";
-import type { EventSelector, MessageSelector, When } from "./selector.js";
+import type { EventSelector, MessageSelector } from "./selector.js";
 
 /** The part of `view.play` that tells the story. */
 export interface PlayStory {
@@ -22,6 +22,12 @@ export interface Storyline {
   invitation?: string;
   /** The main guarantee in a few plain words, such as "No confirmed write has been lost". It shows while all hold. */
   promise?: (options: ProtocolOptions) => string | undefined;
+  /** A request in words, for a system without clients' cards: "type “hello”". */
+  words?: (op: any) => string;
+  /** Names the branch that a gesture begins, where the common words do not fit: "typed “hello” at node 0". */
+  deed?: (gesture: Action[]) => string | undefined;
+  /** The picture's focus at a stop of a request whose words give none, such as the request's key. */
+  focusOf?: (request: OpenRequest) => Mark["focus"];
   /** Whether the story leaves out a request of the user, such as a keep-alive. */
   isSilent?: (op: any) => boolean;
   /** The run rests if no stop comes within this time, in virtual milliseconds. The default is 3,000. */
@@ -96,11 +102,6 @@ export interface FreeStop extends Telling {
   reason?: string;
   /** The position at which a decision that is passed over outdates the headline. */
   outdatedAt: number;
-}
-
-/** A stop as a step of a lesson. `when` finds it if the search begins after the previous stop of the list. */
-export interface StopRecord extends Pick<FreeStop, "kind" | "place" | "name" | "headline" | "why" | "mark"> {
-  when: When;
 }
 
 /** A line of pseudocode. Two spaces indent it by one level. */

@@ -62,7 +62,9 @@ export function whyTargetFails(moment, { client, node }) {
   if (target?.status === "up" && !cut.includes(target.id)) return "";
   const isAnswered = moment.flights.some(({ to, flags }) => to === -client - 1 && !(flags & FLAG.lost));
   if (!target || (isAnswered && !cut.includes(target.id)) || asksSeveral(moment, client)) return "";
-  const retry = `${does("ask")} again after a timeout.`;
+  const { attempts = 0 } = moment.scenario.clients ?? {};
+  const isLast = attempts > 0 && (moment.clientStates()[client]?.waiting?.attempt ?? 0) >= attempts;
+  const retry = `${isLast ? `${does("give")} up` : `${does("ask")} again`} after a timeout.`;
   if (target.status !== "up")
     return `Node ${target.id} ${statusWords(target)}, so it does not answer. ${retry}`;
   return `${does("are", "is")} cut off from node ${target.id}. ${retry}`;
