@@ -113,6 +113,15 @@ impl Replica {
         self.held.waiting.values().map(BTreeMap::len).sum()
     }
 
+    /// The first operation of each change that waits, and the operation that it waits for.
+    #[cfg(feature = "sequence")]
+    pub(crate) fn awaited(&self) -> impl Iterator<Item = (super::ElementId, super::ElementId)> {
+        let name =
+            move |id: &Id| super::ElementId { replica: self.log.name(id.agent), seq: id.seq };
+        let waiting = self.held.waiting.iter();
+        waiting.flat_map(move |(needs, early)| early.keys().map(move |id| (name(id), name(needs))))
+    }
+
     /// Applies changes, grouped by replica. A group may have to wait for another.
     fn apply_all(&mut self, changes: &[Change<'_>]) -> Vec<Patch> {
         let mut patches = Vec::new();

@@ -1,5 +1,6 @@
 //! Clients' requests. A node executes them at once, without waiting for other nodes.
 
+use super::edits::entries;
 use super::op::{DOCUMENT_MAX, Delete, Insert, Op, Refusal, Reply};
 use super::state::{Out, Sequence};
 use super::{Change, ClientEdit, Message, Milestone};
@@ -112,6 +113,7 @@ impl Sequence {
         // Each request is one undo step.
         Arc::make_mut(&mut self.document).seal_step();
         self.update_version();
+        explain::note("wrote", || entries(&self.known).collect::<Vec<_>>());
         out.milestone(Milestone::Wrote {
             request,
             how,

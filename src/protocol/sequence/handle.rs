@@ -8,7 +8,7 @@ use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Input, Judgement, NodeId, RequestId,
 };
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::sync::Arc;
 
 impl Core for Sequence {
@@ -60,14 +60,8 @@ impl Core for Sequence {
         super::setup::sample(client, n, rng)
     }
 
-    /// The query `{ "node": N }` gives the letters of that node, in memory or on its disk.
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &Value) -> Value {
-        let node = cluster.nodes.iter().find(|node| query["node"] == node.id.0);
-        let document = node.and_then(|node| match node.core {
-            Some(core) => Some(&core.document),
-            None => node.disk?.document.as_ref(),
-        });
-        json!({ "spans": document.map_or_else(Vec::new, |document| view::spans(document)) })
+        super::facts::answer(cluster, query)
     }
 
     fn details() -> Details {

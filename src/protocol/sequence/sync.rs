@@ -2,6 +2,7 @@
 //! vectors (Demers et al. 1987, anti-entropy by push and pull).
 
 use super::broken::renumbered;
+use super::merge::Before;
 use super::state::{Out, Sequence, Timer};
 use super::{Change, Delivery, Message, Milestone, Mutant, Summary};
 use crate::base::{NodeId, explain};
@@ -101,6 +102,7 @@ impl Sequence {
         }
         let before = self.document.history_len();
         let held = self.document.held_back();
+        let earlier = Before::of(&self.document);
         let Ok(patches) = Arc::make_mut(&mut self.document).apply_edits(&edits) else {
             return out.ignore("an edit of a letter that does not exist");
         };
@@ -112,6 +114,9 @@ impl Sequence {
                 true => Milestone::Waits { from, waiting },
                 false => Milestone::Knew { from },
             });
+        }
+        if let Some(earlier) = earlier {
+            earlier.explain(&self.document, &self.options);
         }
         self.update_version();
         out.milestone(Milestone::Took {

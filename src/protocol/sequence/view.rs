@@ -164,11 +164,14 @@ pub(super) struct Span {
     deleted: bool,
 }
 
-/// The letters that a view shows, in a form that gives the ID of each.
+/// The letters that a view shows, and as many visible ones after them, in a form that gives the ID
+/// of each.
 pub(super) fn spans(document: &Replica) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     let mut next = None;
-    for Element { id, letter, visible, .. } in document.elements().take(LETTERS_SHOWN) {
+    let shown =
+        document.elements().enumerate().filter(|(at, it)| *at < LETTERS_SHOWN || it.visible);
+    for (_, Element { id, letter, visible, .. }) in shown.take(2 * LETTERS_SHOWN) {
         match spans.last_mut() {
             Some(span) if next == Some((id, visible)) => span.letters.push(letter),
             _ => spans.push(Span {

@@ -1,0 +1,126 @@
+//! Explains to the page how edits that have arrived fit into a node's text. It changes nothing.
+
+use super::edits::{EditView, shown_id};
+use super::{Mutant, Options};
+use crate::base::explain;
+use crate::text::{EditKind, Element, ElementId, Replica, Version};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+
+/// In a document with more operations, nobody looks for edits that meet.
+const HISTORY_MAX: u64 = 10_000;
+/// A note lists at most this many edits or letters of each kind.
+const LISTED_MAX: usize = 32;
+
+/// A document just before it applies edits.
+pub(super) struct Before {
+    version: Version,
+    /// `None` if the document is too long.
+    tombstones: Option<BTreeSet<ElementId>>,
+    waiting: Vec<ElementId>,
+}
+
+impl Before {
+    /// `None` unless the run records explanations.
+    pub(super) fn of(document: &Replica) -> Option<Before> {
+        let hidden = || document.elements().filter(|it| !it.visible).map(|it| it.id).collect();
+        explain::is_on().then(|| Before {
+            version: document.version(),
+            tombstones: (document.history_len() <= HISTORY_MAX).then(hidden),
+            waiting: document.awaited().map(|(id, _)| id).take(LISTED_MAX).collect(),
+        })
+    }
+
+    /// Names the rules that have led to `document`, and adds the note of the milestone `Took`.
+    pub(super) fn explain(&self, document: &Replica, options: &Options) {
+        let edits = document.edits_since(&self.version);
+        for edit in &edits {
+            explain::rule(match edit.what {
+                EditKind::Insert { .. } => "insert_letters",
+                EditKind::Delete { .. } => "hide_letters",
+                EditKind::Restore { .. } | EditKind::RestoreOthers { .. } => "restore_letters",
+            });
+        }
+        let version = document.version();
+        let released = self.waiting.iter().filter(|id| id.seq < version.of(id.replica));
+        let released: Vec<String> = released.map(|id| shown_id(*id)).collect();
+        if !released.is_empty() {
+            explain::rule("apply_waiting_edits");
+        }
+        let letters: Vec<Element> = match self.tombstones {
+            Some(_) => document.elements().collect(),
+            None => Vec::new(),
+        };
+        let edits: Vec<EditView> = edits.iter().take(LISTED_MAX).map(EditView::of).collect();
+        let (order, anchored) = (self.order(&letters, options), self.anchored(&letters));
+        explain::note(
+            "took",
+            || json!({ "edits": edits, "released": released, "order": order, "anchored": anchored }),
+        );
+    }
+
+    fn had(&self, id: ElementId) -> bool {
+        id.seq < self.version.of(id.replica)
+    }
+
+    /// A new insertion and an old one that compete for one place, and what has ordered them.
+    fn order(&self, letters: &[Element], options: &Options) -> Option<Value> {
+        let is_head = |it: &Element| !self.had(it.id) && it.left.is_none_or(|left| self.had(left));
+        let heads = letters.iter().enumerate().filter(|(_, it)| is_head(it));
+        let (new, old) = heads
+            .take(LISTED_MAX)
+            .filter(|(at, _)| !word_at(letters, *at).is_empty())
+            .find_map(|(at, _)| Some((at, self.rival_of(letters, at)?)))?;
+        let (first, second) = (new.min(old), new.max(old));
+        let by = if letters[new].right != letters[old].right {
+            explain::rule("order_by_neighbours");
+            "neighbours"
+        } else {
+            explain::rule("break_tie");
+            if options.is(Mutant::TiesByArrival) { "arrival" } else { "name" }
+        };
+        let (first, second) = (word(letters, first), word(letters, second));
+        Some(json!({ "first": first, "second": second, "by": by }))
+    }
+
+    /// An old word that was typed after the same letter, and that the new one's author did not see.
+    fn rival_of(&self, letters: &[Element], at: usize) -> Option<usize> {
+        let new = letters[at];
+        let between = letters.iter().enumerate().take_while(|(_, it)| Some(it.id) != new.right);
+        let rivals = between.filter(|(place, it)| {
+            it.left == new.left && self.had(it.id) && !word_at(letters, *place).is_empty()
+        });
+        let nearest = rivals.min_by_key(|(place, it)| (it.right != new.right, place.abs_diff(at)));
+        nearest.map(|(place, _)| place)
+    }
+
+    /// The words that were typed after a letter which is now a tombstone, if either the word or the
+    /// deletion has just arrived.
+    fn anchored(&self, letters: &[Element]) -> Vec<Value> {
+        let Some(before) = &self.tombstones else { return Vec::new() };
+        let now: BTreeSet<_> = letters.iter().filter(|it| !it.visible).map(|it| it.id).collect();
+        let describe = |(at, it): (usize, &Element)| {
+            let left = it.left.filter(|left| it.visible && now.contains(left))?;
+            let is_new = !self.had(it.id);
+            if is_new != before.contains(&left) {
+                return None;
+            }
+            if is_new {
+                explain::rule("place_after_tombstone");
+            }
+            Some(json!({ "word": word(letters, at), "after": shown_id(left), "is_new": is_new }))
+        };
+        letters.iter().enumerate().filter_map(describe).take(LISTED_MAX).collect()
+    }
+}
+
+fn word(letters: &[Element], at: usize) -> Value {
+    json!({ "id": shown_id(letters[at].id), "text": word_at(letters, at) })
+}
+
+/// The visible letters from `at` on that one replica has typed one after the other.
+fn word_at(letters: &[Element], at: usize) -> String {
+    let follows = |a: &Element, b: &Element| b.left == Some(a.id) && b.id.replica == a.id.replica;
+    let run = letters[at..].chunk_by(follows).next().unwrap_or_default();
+    run.iter().filter(|it| it.visible).map(|it| it.letter).collect()
+}
