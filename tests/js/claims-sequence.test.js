@@ -26,36 +26,31 @@ holdClaims("sequence", [
       return all.length === count && all.length < state.nodes.length === Boolean(some) && texts(all) === 1;
     },
   },
-  { says: /All show the same text now\.$/, holds: ({ state }) => texts(views(state)) === 1 },
   { says: /show (\d+) different texts/, holds: ({ state }, count) => texts(views(state)) === count },
   {
-    says: /^The text has ([\d,]+) letters?, from ([\d,]+) edits?\./,
-    holds: ({ state }, letters, edits) =>
-      views(state).every((view) => view.length === letters && view.edits === edits),
+    says: /^The text has ([\d,]+) letters?\./,
+    holds: ({ state }, letters) => views(state).every((view) => view.length === letters),
   },
   {
-    says: /They do not all have the same edits yet\./,
-    holds: ({ state }) => new Set(views(state).map(version)).size > 1,
+    says: /The replicas have the same edits\./,
+    holds: ({ state }) => new Set(views(state).map(version)).size === 1,
   },
   {
-    // A rule is blamed only where one is left out.
-    says: /If they are the same edits, one rule is left out\./,
-    holds: ({ state, run }) => new Set(views(state).map(version)).size > 1 || run.scenario.options.mutant,
+    // Only a rule that is left out can cause that.
+    says: /^Yet they have the same edits/,
+    holds: ({ state, run }) => new Set(views(state).map(version)).size === 1 && run.scenario.options.mutant,
   },
   {
-    says: /^Nodes? ([\d, and]+) knows? that an edit is missing\.$/,
-    holds: ({ state }, nodes) =>
-      numbersIn(String(nodes)).every((id) => {
-        const { peers, waiting } = state.detail(id)?.view ?? {};
-        return waiting > 0 || peers.some((/** @type {any} */ { ahead }) => ahead > 0);
-      }),
+    says: /^Node (\d+) lacks /,
+    holds: ({ state }, id) =>
+      state.nodes.some((other) => version(state.detail(other.id)?.view) !== version(state.detail(id)?.view)),
   },
   {
-    says: /^An edit from node \d+ has to wait at node (\d+)$/,
-    holds: ({ run, state }, id) => milestones(run, "waits", -1, state.now).some(({ node }) => node === id),
+    says: /^Node (\d+) cannot apply /,
+    holds: ({ state }, id) => state.detail(id)?.view.waiting > 0,
   },
   {
-    says: /^It got them by comparing versions with that node\./,
+    says: /It can catch up when it compares with/,
     holds: ({ run }) => run.scenario.options?.anti_entropy_ms !== 0,
   },
   {

@@ -41,7 +41,8 @@ export function seeded(seed) {
 }
 
 export function assertWellFormed(text, what) {
-  const own = text.replaceAll(/“[^”]*”/g, "“”");
+  // Braces around a version vector are its notation.
+  const own = text.replaceAll(/“[^”]*”/g, "“”").replaceAll(/\{[\d@.]+:\d+(?:, [\d@.]+:\d+)*\}/g, "V");
   for (const pattern of MALFORMED) assert.doesNotMatch(own, pattern, `${what} is malformed: ${text}`);
   assert.match(text, /^[^a-z]|^[a-z]\w* =/, `${what} is empty, or begins with a small letter: ${text}`);
 }

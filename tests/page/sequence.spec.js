@@ -1,7 +1,7 @@
 // The replicated text's page, used as a person would: type at two nodes at once, cut one off and bring it
 // back, look at deleted letters and version vectors, leave a rule out.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, seek } from "./runs.js";
+import { failOnErrors, openLesson, openOwn, seek, tryIt } from "./runs.js";
 
 failOnErrors();
 
@@ -34,16 +34,57 @@ test("two people type in one place: texts differ, and become one", async ({ page
   expect(new Set(await texts(page)).size).toBe(1);
 });
 
-test("what is typed in the bar comes to all @journey", async ({ page }) => {
+/** @param {import("@playwright/test").Page} page @param {number} node */
+const field = (page, node) => page.getByRole("textbox", { name: `Text of node ${node}` });
+
+/** Lets the messages arrive, and leaves the focus where it is. @param {import("@playwright/test").Page} page */
+const settle = (page) => page.evaluate(() => window.synod.player.seek(window.synod.player.now + 2000));
+
+test("what is typed in a ready scenario comes to all @journey", async ({ page }) => {
   await open(page, "by-comparison-alone", 400);
-  await page.getByLabel("Kind of request").selectOption("insert");
-  await page.getByLabel("Text", { exact: true }).fill("ahead of a ");
-  await page.getByRole("button", { name: "Ask", exact: true }).click();
+  await tryIt(page);
+  await field(page, 3).pressSequentially("ahead of a ");
   await seek(page, 2500);
   const all = await texts(page);
   expect(new Set(all).size).toBe(1);
   expect(all[0]).toContain("ahead of a ");
   expect(all[0]).toContain("rumour");
+});
+
+test("a burst of typing is one action, and the caret stays at its letter when edits arrive", async ({
+  page,
+}) => {
+  await openOwn(page, "sequence");
+  const { keyboard } = page;
+  await field(page, 0).pressSequentially("hellp");
+  await keyboard.press("Backspace");
+  await keyboard.type("o");
+  await expect(page.locator("#headline")).toHaveText("You typed “hello” at node 0");
+  await keyboard.press("Control+z");
+  await expect(field(page, 0)).toHaveValue("");
+  await keyboard.press("Control+Shift+z");
+  await expect(field(page, 0)).toHaveValue("hello");
+  await settle(page);
+  await expect(field(page, 1)).toHaveValue("hello");
+
+  await field(page, 1).press("Home");
+  await keyboard.insertText("😀 ");
+  await field(page, 0).press("End");
+  await keyboard.press("Shift+ArrowLeft");
+  await keyboard.press("Shift+ArrowLeft");
+  await settle(page);
+  await expect(field(page, 0)).toHaveValue("😀 hello");
+  await keyboard.type("p");
+  const session = await page.context().newCDPSession(page);
+  await session.send("Input.imeSetComposition", { text: "ni", selectionStart: 2, selectionEnd: 2 });
+  await session.send("Input.insertText", { text: "你" });
+  await keyboard.type("!");
+  await settle(page);
+  await expect(field(page, 2)).toHaveValue("😀 help你!");
+
+  await keyboard.insertText("x".repeat(2000));
+  await expect(page.locator("#stage").getByRole("alert")).toContainText("at most 2,000 letters");
+  expect(await texts(page)).toEqual(Array(3).fill("😀 help你!"));
 });
 
 test("deleted letters are shown struck, or not at all", async ({ page }) => {

@@ -1,7 +1,7 @@
 // What the views read of an event's `fact`, by the name of the fact. An event has one of them. The schemas do not
 // cover these enums; tests/js/views.test.js checks the names against `describe`.
 
-import type { KvContext, PaxosBallot, RequestId, SequenceChange, StoredItem } from "../../pkg/types";
+import type { KvContext, PaxosBallot, RequestId, StoredItem } from "../../pkg/types";
 
 export type KvFacts = {
   wrote: {
@@ -25,13 +25,6 @@ export type KvFacts = {
   emptied: undefined;
   reborn: { name: string; joins: boolean };
   reaped: { item: StoredItem };
-};
-
-export type SequenceFacts = {
-  wrote: { how: string; changes: SequenceChange[] };
-  took: { from: number; way: string; edits: number; changes: SequenceChange[]; waiting: number };
-  waits: { from: number; waiting: number };
-  reborn: { name: string };
 };
 
 export type PbftFacts = {

@@ -2,14 +2,6 @@
 
 import { html, nothing } from "../../lib/dom.js";
 
-/** In the menu of a node that does anti-entropy. @type {import("../../types.js").NodeAction} */
-export const COMPARE = {
-  id: "compare",
-  label: "Compare with the next node",
-  when: (node) => node.status === "up",
-  action: (node) => ({ do: "timeout", node: node.id, timer: "anti_entropy" }),
-};
-
 /**
  * A part that scrolls by itself.
  * @param {string} kind its class in the style sheet

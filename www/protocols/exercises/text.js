@@ -3,7 +3,7 @@
 import { counted } from "../../lib/format.js";
 import { drawCard } from "../../run/picture/cards.js";
 import { addKey, authorColour } from "../sequence/replicas.js";
-import { UNKNOWN_AUTHOR, drawTexts } from "../sequence/texts.js";
+import { UNKNOWN_AUTHOR, drawTexts } from "../sequence/lines.js";
 import { quoted } from "../sequence/words.js";
 import { drawNodes } from "./cards.js";
 import { isCount, isListOf, nodeIn, valueText } from "./values.js";

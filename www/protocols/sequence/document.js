@@ -6,15 +6,22 @@
 
 /** Adjacent letters whose IDs follow each other, as `Sequence::cluster_facts` gives them. @typedef {{ name: string, node: number, first: number, letters: string, deleted: boolean }} Span */
 
+/** An edit, who has made it, and the edits that its node had then. @typedef {{ edit: Edit, node: number, client: number, version: SequenceView["version"] }} Written */
+
 /**
  * @typedef {object} History
  * @property {Map<string, Origin>} origins by the letter's ID
  * @property {Edit | null} latest the last insertion or deletion
  * @property {Set<number>} askers the clients that have sent a request
+ * @property {Written[]} written all edits, oldest first
+ * @property {Map<number, number>} births for each node that has lost its disk, how many edits were written before its new start
  */
 
+/** The search for the clients behind a message looks at so many of its edits. */
+const SEARCHED_MAX = 16;
+
 /** An ID is the replica's name and a number, as in "2:14". @param {string} id */
-const nameOf = (id) => id.slice(0, id.indexOf(":"));
+export const nameOf = (id) => id.slice(0, id.indexOf(":"));
 /** @param {string} id */
 const numberOf = (id) => Number(id.slice(id.indexOf(":") + 1));
 /** @param {string} id @param {number} by */
@@ -22,18 +29,38 @@ export const shifted = (id, by) => `${nameOf(id)}:${numberOf(id) + by}`;
 /** The node that made an edit. @param {string} id */
 export const authorOf = (id) => parseInt(id);
 
-/** Whether a replica has applied an edit. @param {SequenceView} view @param {string} id */
+/** Whether a replica has applied an edit. @param {Pick<SequenceView, "version">} view @param {string} id */
 export const knows = ({ version }, id) =>
   version.some(({ name, count }) => name === nameOf(id) && count > numberOf(id));
 
+/** Whether an operation is one of an edit. @param {Edit} edit @param {string} id */
+export const isPartOf = (edit, id) =>
+  nameOf(edit.id) === nameOf(id) &&
+  numberOf(id) >= numberOf(edit.id) &&
+  numberOf(id) < numberOf(edit.id) + edit.len;
+
+/** The edits that a message carries. @param {MessageDetail} message @returns {Edit[]} */
+export function editsIn({ body }) {
+  const { edits, repair, summary_reply: reply } = Object(body);
+  return edits ?? repair ?? reply?.edits ?? [];
+}
+
 const HISTORY = {
   /** @returns {History} */
-  start: () => ({ origins: new Map(), latest: null, askers: new Set() }),
+  start: () => ({ origins: new Map(), latest: null, askers: new Set(), written: [], births: new Map() }),
 
   /** @param {History} history @param {TraceEvent} event */
-  take(history, { kind, client, fact }) {
+  take(history, { kind, node, client, fact, notes }) {
     if (kind === "request") history.askers.add(Number(client));
-    for (const edit of /** @type {Edit[]} */ (Object(fact).wrote?.edits ?? [])) {
+    const { wrote, reborn } = Object(fact);
+    if (reborn) history.births.set(Number(node), history.written.length);
+    for (const edit of /** @type {Edit[]} */ (wrote?.edits ?? [])) {
+      history.written.push({
+        edit,
+        node: Number(node),
+        client: wrote.request.client,
+        version: notes?.wrote ?? [],
+      });
       if (edit.kind !== "restore") history.latest = edit;
       [...(edit.text ?? "")].forEach((text, k) => {
         const left = k > 0 ? shifted(edit.id, k - 1) : (edit.left ?? null);
@@ -45,6 +72,17 @@ const HISTORY = {
 
 /** @param {Moment} moment @returns {History} */
 export const historyOf = (moment) => moment.fold(HISTORY);
+
+/** The edit to which an operation belongs. @param {Moment} moment @param {string} id */
+export const writtenAs = (moment, id) => historyOf(moment).written.findLast(({ edit }) => isPartOf(edit, id));
+
+/** The clients that have made the first or the last operation of some edits. @param {Moment} moment @param {Edit[]} edits */
+export const clientsOf = (moment, edits) =>
+  edits
+    .slice(0, SEARCHED_MAX)
+    .flatMap(({ id, len }) =>
+      [id, shifted(id, len - 1)].flatMap((each) => writtenAs(moment, each)?.client ?? []),
+    );
 
 /** @param {Moment} moment @returns {Letter[][]} by node */
 const documentsOf = (moment) =>
@@ -65,7 +103,7 @@ export const deletedText = ({ origins }, edit) =>
     .join("");
 
 /** The IDs that a deletion names. @param {Edit} edit */
-function targetsOf({ target, len, backwards }) {
+export function targetsOf({ target, len, backwards }) {
   if (!target) return [];
   const first = backwards ? shifted(target, 1 - len) : target;
   return Array.from({ length: len }, (_, k) => shifted(first, k));

@@ -1,138 +1,72 @@
-// What is happening to the text, in one sentence, and what to watch for, in another.
+// How the replicas' texts stand, in one sentence, and the reason in another.
 
 import { counted } from "../../lib/format.js";
-import { quoted } from "./words.js";
-import { news } from "../common/telling.js";
 import { subject } from "../common/words.js";
+import { gapsOf, lackWords, waitsFor } from "./gaps.js";
+import { isOffline } from "./offline.js";
 
-/** @typedef {import("../../pkg/types.js").SequenceChange} Change */
-/** @typedef {import("../common/facts.js").SequenceFacts} Facts */
-/** @typedef {{ refused: OneOf<import("../../pkg/types.js").SequenceRefusal> }} Refused */
+/** The replicas that have a text in memory. @param {Pick<Moment, "nodes">} moment */
+const liveNodes = ({ nodes }) => nodes.filter(({ status }) => status !== "crashed");
 
-/** How long what has just happened is the headline, in virtual milliseconds: the rarest first, and longer. */
-const FRESH_MS = { reborn: 120, waits: 90, wrote: 45, took: 45 };
-const REFUSED_MS = 120;
-/** As much of a text as a headline quotes. */
-const QUOTED = 28;
+/** How many different texts they show. @param {Pick<Moment, "nodes">} moment */
+export const textCount = (moment) => new Set(liveNodes(moment).map(({ epoch }) => epoch)).size;
+
+/** "Both replicas", "All 3 replicas that are up". @param {Pick<Moment, "nodes">} moment */
+export function allWords(moment) {
+  const { length } = liveNodes(moment);
+  return `${length === 2 ? "Both" : `All ${length}`} replicas${length === moment.nodes.length ? "" : " that are up"}`;
+}
+
+/** Whether several replicas are up, and they have all edits and the same text. @param {Moment} moment */
+export const haveConverged = (moment) =>
+  liveNodes(moment).length > 1 &&
+  textCount(moment) === 1 &&
+  liveNodes(moment).every(({ id }) => gapsOf(moment, id).lacks.length === 0);
+
+/** What a replica waits for or lacks, and why. Returns "" if all that are up have everything. @param {Moment} moment */
+export function gapWords(moment) {
+  const live = liveNodes(moment);
+  const waiting = live.find(({ glance }) => glance.waiting > 0);
+  if (waiting) return waitsFor(waiting, moment);
+  const behind = live.find(({ id }) => gapsOf(moment, id).lacks.length > 0);
+  return behind ? lackWords(moment, behind.id) : "";
+}
 
 /** @param {StageState} state @returns {Headline} */
-export function sequenceHeadline(state) {
-  const up = state.nodes.filter((node) => node.status === "up");
-  if (up.length === 0)
-    return { headline: "Every node is down", watch: "The text can be edited again when a node is up." };
-  const { now, recent } = state;
-  const refused = recent.findLast((event) => event.kind === "refused" && now - event.at_ms < REFUSED_MS);
-  if (refused) {
-    const { beyond_end: beyond } = /** @type {Refused} */ (refused.data?.result).refused;
-    const why = beyond
-      ? `it reaches position ${beyond.end}, but the text has ${counted(beyond.len, "letter")}`
-      : "the document is full";
+export function sequenceHeadline({ moment }) {
+  const live = liveNodes(moment);
+  if (live.length === 0)
+    return { headline: "Every replica has crashed", watch: "Restart one to edit the text again." };
+  const gap = gapWords(moment);
+  const texts = textCount(moment);
+  if (texts > 1)
     return {
-      headline: `The node refuses client ${refused.client}'s edit: ${why}`,
-      watch: "Nothing has changed.",
-    };
-  }
-  const event = freshFact(state);
-  if (!event) return atRest(up, state.nodes.length);
-  const name = /** @type {keyof Facts} */ (event.name);
-  return { node: event.node, ...tell[name](/** @type {never} */ (event.fact[name]), event, up), step: name };
-}
-
-/** The fact that the headline tells, if it tells one. @param {Pick<StageState, "recent" | "now">} state */
-const freshFact = (state) =>
-  Object.entries(FRESH_MS)
-    .map(([name, ms]) => news(state, name, ms, ({ kind }) => kind === "milestone"))
-    .find(Boolean);
-
-/** A few changes as one says them. @param {Change[]} changes */
-function changed([change, ...others]) {
-  if (!change) return "no visible change";
-  const what = change.text
-    ? `${change.text === " " ? "a space" : quoted(change.text, QUOTED)} at position ${change.at}`
-    : `${counted(change.deleted, "letter")} deleted at position ${change.at}`;
-  return others.length > 0 ? `${what} and ${others.length} more` : what;
-}
-
-/** What a client has done to the text of a node. @param {string} how @param {Change[]} changes */
-function actionWords(how, changes) {
-  if (how === "undo") return `undoes an edit: ${changed(changes)}`;
-  const [{ at, deleted, text }] = changes;
-  return how === "insert"
-    ? `writes ${text === " " ? "a space" : quoted(text, QUOTED)} at position ${at}`
-    : `deletes ${counted(deleted, "letter")} at position ${at}`;
-}
-
-/** How many texts are shown. @param {NodeSummary[]} up */
-const textsOf = (up) => new Set(up.map(({ epoch }) => epoch)).size;
-
-/** @param {NodeSummary[]} up */
-function others(up) {
-  const texts = textsOf(up);
-  return texts === 1 ? "All show the same text now." : `The replicas show ${texts} different texts now.`;
-}
-
-/** @type {{ [Name in keyof Facts]: (fact: Facts[Name], event: TraceEvent, up: NodeSummary[]) => Headline }} */
-const tell = {
-  reborn: ({ name }, { node }) => ({
-    headline: `Node ${node} starts with an empty disk, under ${name.includes("@") ? "a new" : "its old"} name`,
-    watch: name.includes("@")
-      ? "The others may know edits under its old name. A new name keeps new edits apart from those."
-      : "It has used that name before. The others may mistake its next edit for an old one, and ignore it.",
-  }),
-  waits: ({ from, waiting }, { node }) => ({
-    node: from,
-    headline: `An edit from node ${from} has to wait at node ${node}`,
-    watch: `It builds on an edit that has not arrived yet. ${counted(waiting, "edit waits", "edits wait")} there.`,
-  }),
-  wrote: ({ how, changes }, { node }, up) => ({
-    headline: `Node ${node} ${actionWords(how, changes)}`,
-    watch: `${
-      changes.length > 0
-        ? "Its own text changes at once, without asking another node. The others follow when they get the edit."
-        : "Its own text stays the same."
-    } ${others(up)}`,
-  }),
-  took: ({ from, way, edits, changes, waiting }, { node }, up) => ({
-    headline: `Node ${node} gets ${counted(edits, "edit")} from node ${from}: ${changed(changes)}`,
-    watch:
-      (way === "repair" ? "It got them by comparing versions with that node. " : "") +
-      (waiting > 0 ? `${counted(waiting, "edit still waits", "edits still wait")}. ` : "") +
-      others(up),
-  }),
-};
-
-/** @param {NodeSummary[]} up @param {number} count of all nodes @returns {Headline} */
-function atRest(up, count) {
-  const most = Math.max(...up.map(({ glance }) => glance.edits));
-  if (most === 0)
-    return {
-      headline: "Nobody has written anything yet",
-      watch: "Ask a node to insert a text, and watch it reach the others.",
-    };
-  const isEven = up.every(({ glance }) => glance.edits === most);
-  const texts = textsOf(up);
-  if (texts > 1) {
-    const behind = up.filter((node) => node.role === "behind");
-    const why =
-      behind.length > 0
-        ? `${subject(behind, "knows", "know")} that an edit is missing.`
-        : "Some nodes have edits that others have not received yet.";
-    return {
-      watched: isEven ? null : behind[0]?.id,
       headline: `The replicas show ${texts} different texts`,
-      watch: isEven
-        ? "Yet all nodes have the same number of edits. If they are the same edits, one rule is left out."
-        : why,
-      step: "apart",
+      watch: gap || "Yet they have the same edits, so no message will make the texts equal.",
     };
-  }
-  const all = `${up.length === 2 ? "Both" : `All ${up.length}`} replicas${up.length === count ? "" : " that are up"}`;
+  const [{ id, glance }] = live;
+  const offline = live.filter((node) => isOffline(moment, node.id));
+  const away =
+    offline.length > 0 ? `${subject(offline, "is", "are")} offline, but you can still type there.` : "";
+  if (!gap && glance.edits === 0)
+    return {
+      headline: "The text is empty",
+      watch: away || "Every replica takes edits, without asking the others.",
+    };
+  const size =
+    glance.length > 0 ? `The text has ${counted(glance.length, "letter")}.` : "All letters are deleted.";
+  const down = moment.nodes.filter((node) => !live.includes(node));
+  const next =
+    down.length > 0 ? `${subject(down, "has", "have")} crashed.` : "The replicas have the same edits.";
+  if (live.length === 1)
+    return {
+      node: id,
+      headline: moment.nodes.length > 1 ? `Only node ${id} is up` : `Node ${id} is the only replica`,
+      watch: gap || `${size} It takes edits on its own.`,
+    };
   return {
-    node: up.length === 1 ? up[0].id : null,
-    headline: up.length === 1 ? `Only node ${up[0].id} is up` : `${all} show the same text`,
-    watch: isEven
-      ? `The text has ${counted(up[0].glance.length, "letter")}, from ${counted(most, "edit")}. Edit at two nodes at once, or cut one off.`
-      : "They do not all have the same edits yet. The missing ones do not change the text.",
-    step: "same",
+    headline: `${allWords(moment)} show the same text`,
+    watch: gap || `${size} ${away || next}`,
+    calm: !gap,
   };
 }

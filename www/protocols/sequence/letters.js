@@ -5,6 +5,7 @@ import { CLIENT_SIZE, drawCard, drawClient } from "../../run/picture/cards.js";
 import { centreOf, clamp, grown, pointsAlong } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { focusIndex, focusOf, historyOf, lettersOf, shifted, authorOf, stretchStart } from "./document.js";
+import { drawEditable } from "./editable.js";
 import { authorColour, cardLook, drawConflict, typistsOf, waitingWords } from "./replicas.js";
 import { texts } from "./texts.js";
 import { quoted } from "./words.js";
@@ -15,6 +16,8 @@ import { quoted } from "./words.js";
 
 const CAPTION = 22;
 const ROW_MIN = 26;
+/** A row in which the user can type has a card of this width, or on a phone a field of this height above its letters. */
+const TYPED = { rowMin: 90, width: 230, height: 34 };
 const [CELL_MIN, CELL_MAX] = [20, 54];
 const END_WIDTH = 38;
 const WIDTH_MIN = 680;
@@ -29,11 +32,12 @@ export const letters = {
     const edits = focusOf(moment).flatMap((id) => origins.get(id)?.edit ?? []);
     const top = Math.max(1, edits.length) * CAPTION + 8;
     const height = area.height - top - (isNarrow ? FOOT : 0);
-    if (height / moment.nodes.length < ROW_MIN) return texts.draw(drawing, moment);
+    if (height / moment.nodes.length < (drawing.desk ? TYPED.rowMin : ROW_MIN))
+      return texts.draw(drawing, moment);
     const longest = Math.max(...moment.nodes.map(({ id }) => lettersOf(moment, id).length));
     // Clients and messages use the room at the left, or below on a phone.
     const most = area.width * (isNarrow ? 1 : 0.86);
-    const width = Math.min(most, Math.max(WIDTH_MIN, 220 + longest * (CELL_MAX + 6)));
+    const width = Math.min(most, Math.max(WIDTH_MIN, (drawing.desk ? 340 : 220) + longest * (CELL_MAX + 6)));
     const left = Math.max(area.width - most, (area.width - width) / 2);
     const rows = { x: area.x + left, y: area.y + top, width, height };
     edits.forEach((edit, k) => {
@@ -83,18 +87,24 @@ function captions(moment, { id, text, left, right }) {
 /** @param {Drawing} drawing @param {Moment} moment @param {number} id @param {Box} box @param {{ edits: Edit[], longest: number }} shared */
 function drawReplica(drawing, moment, id, box, { edits, longest }) {
   const node = moment.nodes[id];
-  const width = drawing.isNarrow ? 28 : 112;
-  const height = Math.min(box.height, 50);
+  const hasField = drawing.desk !== null && !drawing.isNarrow;
+  const width = drawing.isNarrow ? 28 : hasField ? TYPED.width : 112;
+  const height = hasField ? box.height - 12 : Math.min(box.height, 50);
   const card = { x: box.x + 6, y: box.y + (box.height - height) / 2, width, height };
   drawing.on("bands", () => drawing.rect(box, { fill: "panel", stroke: "grid", radius: 10 }));
-  const role = node.glance.waiting > 0 ? waitingWords(moment, id) : cardLook(node).role;
-  drawCard(drawing, node, card, { ...cardLook(node), role });
+  const look = cardLook(drawing, moment, node);
+  const role = node.glance.waiting > 0 ? waitingWords(moment, id) : look.role;
+  const drawField = (/** @type {Box} */ body) => drawEditable(drawing, moment, node, body, { isBare: true });
+  drawCard(drawing, node, card, { ...look, role }, hasField ? drawField : undefined);
   drawing.part(`node ${id}`, box);
-  const room = grown({ ...box, x: card.x + width, width: box.width - width - 6 }, -6, 0);
+  const beside = grown({ ...box, x: card.x + width, width: box.width - width - 6 }, -6, 0);
+  const above =
+    drawing.isNarrow && drawField({ ...beside, y: box.y + 5, height: TYPED.height }) ? TYPED.height + 5 : 0;
+  const room = { ...beside, y: box.y + above, height: box.height - above };
   drawing.faded(node.status === "crashed" ? 0.55 : 1, () => {
     const all = lettersOf(moment, id);
     const row = drawRow(drawing, moment, all, room, longest);
-    edits.forEach((edit, k) => drawAnchors(drawing, all, row, edit, k === 0 ? box.y + box.height : box.y));
+    edits.forEach((edit, k) => drawAnchors(drawing, all, row, edit, k === 0 ? box.y + box.height : room.y));
   });
 }
 

@@ -4,14 +4,20 @@ import { capital, counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
-import { authorOf, deletedText, historyOf, knows } from "./document.js";
-import { quoted } from "./words.js";
+import { FLAG } from "../../run/stage/frame.js";
+import { authorOf, deletedText, editsIn, historyOf, shifted, writtenAs } from "./document.js";
+import { editsWords, gapsOf, isUsers } from "./gaps.js";
+import { isOffline } from "./offline.js";
+import { isContinuation } from "./typing.js";
+import { lettersWords, quoted } from "./words.js";
 
 /** @typedef {import("./document.js").Edit} Edit */
 /** @typedef {import("./document.js").Letter} Letter */
 
 /** A label quotes so many letters. */
 const QUOTED = 13;
+/** A label quotes so many edits. */
+const CARGO_MAX = 2;
 const VERBS = { insert: "Insert", delete: "Delete", restore: "Undo delete" };
 /** The legend names the authors if there are at most so many. */
 const AUTHORS_MAX = 3;
@@ -19,18 +25,12 @@ const AUTHORS_MAX = 3;
 /** @param {number} node */
 export const authorColour = (node) => colourOf(node + 1);
 
-/** @param {MessageDetail} message @returns {Edit[]} */
-function editsIn({ body }) {
-  const { edits, repair, summary_reply: reply } = Object(body);
-  return edits ?? repair ?? reply?.edits ?? [];
-}
-
 /** @param {Moment} moment @param {Edit} edit */
 function editWords(moment, edit) {
   const text = edit.kind === "delete" ? deletedText(historyOf(moment), edit) : edit.text;
   return {
     verb: VERBS[/** @type {keyof typeof VERBS} */ (edit.kind)] ?? "Undo",
-    what: text ? quoted(text, QUOTED) : "",
+    what: text ? (isFree(moment) ? lettersWords : quoted)(text, QUOTED) : "",
   };
 }
 
@@ -44,11 +44,50 @@ export function editLabel(message, moment) {
     return { text: reply ? "Nothing new" : "What am I missing?", colour: "soft", routine: true };
   const authors = new Set(edits.map(({ id }) => authorOf(id)));
   const colour = authors.size === 1 ? authorColour([...authors][0]) : "soft";
+  if (isFree(moment)) return freeLabel(message, moment, colour);
   const count = edits.reduce((sum, { len }) => sum + len, 0);
   if (edits.length > 1) return { text: counted(count, kind === "Edits" ? "edit" : "missing edit"), colour };
   const { verb, what } = editWords(moment, edits[0]);
   const words = moment.mark.focus?.tags === "id" ? withIds(edits[0], what) : what;
   return { text: verb, colour, cargo: words ? [{ text: words, colour }] : [] };
+}
+
+/** Whether a deletion is lost together with the letters that replace it. @param {MessageDetail} message @param {Moment} moment */
+function isLostWithNext(message, moment) {
+  const [{ id, len, kind }] = editsIn(message);
+  const isDoomed = (/** @type {import("../../run/picture/types").Flight} */ { flags }) =>
+    flags & (FLAG.lost | FLAG.blocked);
+  const doomed = moment.flights.filter((flight) => flight.to === message.to.node && isDoomed(flight));
+  return (
+    kind === "delete" &&
+    doomed.some((flight) => flight.id === message.id) &&
+    doomed.some((flight) => editsIn(moment.message(flight.id))[0]?.id === shifted(id, len))
+  );
+}
+
+/** In free play, a message quotes what it carries. @param {MessageDetail} message @param {Moment} moment @param {Colour} colour @returns {MessageLabel} */
+function freeLabel(message, moment, colour) {
+  const edits = editsIn(message);
+  const [first] = edits;
+  const isOne = edits.length === 1;
+  // One label is enough for a long text that travels in several messages.
+  const goesOn =
+    message.kind === "Edits" && (isContinuation(moment, first) || isLostWithNext(message, moment));
+  const cargo = edits.slice(0, CARGO_MAX).map((edit) => {
+    const { verb, what } = editWords(moment, edit);
+    const text = isOne || edit.kind === "insert" ? what : verb.toLowerCase();
+    return { text, colour: authorColour(authorOf(edit.id)) };
+  });
+  if (edits.length > CARGO_MAX) cargo.push({ text: `+${edits.length - CARGO_MAX}`, colour: "soft" });
+  const { verb, what } = editWords(moment, first);
+  const name = isOne && first.kind === "insert" ? `Message ${what}` : "The message";
+  return {
+    text: isOne ? verb : "Edits",
+    colour,
+    cargo: cargo.filter(({ text }) => text),
+    routine: goesOn,
+    subject: !goesOn && isUsers(moment, edits) ? name : undefined,
+  };
 }
 
 /** Names the place of an edit as its message does. @param {Edit} edit @param {string} what its quoted letters */
@@ -59,30 +98,44 @@ function withIds({ kind, left, target, len }, what) {
 
 /** Says what waits at a node, from the longest wording to the shortest. @param {Moment<SequenceView>} moment @param {number} id */
 export function waitingWords(moment, id) {
-  const { view } = moment.detail(id);
-  const count = counted(view.waiting, "edit waits", "edits wait");
-  const recent = view.waiting === 1 ? moment.recent() : [];
-  const cause = recent.findLast(({ name, node }) => name === "waits" && node === id)?.cause;
-  const message = recent.find((event) => event.id === cause)?.message;
-  const edit =
-    message == null ? null : editsIn(moment.message(message)).find((each) => !knows(view, each.id));
+  const { waiting } = moment.detail(id).view;
+  const count = counted(waiting, "edit waits", "edits wait");
+  const [first] = gapsOf(moment, id).waiting;
+  const edit = waiting === 1 ? writtenAs(moment, first.id)?.edit : undefined;
   if (!edit) return [count];
   const { verb, what } = editWords(moment, edit);
   return [`Waiting: ${verb.toLowerCase()} ${what}`.trim(), count];
 }
 
-/** @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
-export const cardLook = ({ id, glance: { edits } }) => ({
-  role: [`Has ${counted(edits, "edit")}`, counted(edits, "edit")],
-  colour: authorColour(id),
-  active: true,
-});
+/** Whether the user plays freely. A card then says what its replica lacks. @param {Moment} moment */
+const isFree = ({ mark }) => mark.focus?.free === true;
 
-/** The clients that type by themselves or have sent a request. @param {Moment} moment */
+/** @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
+export function cardLook(drawing, moment, { id, glance: { edits } }) {
+  const look = { colour: authorColour(id), active: true };
+  if (!drawing.desk && !isFree(moment))
+    return { ...look, role: [`Has ${counted(edits, "edit")}`, counted(edits, "edit")] };
+  const lacked = gapsOf(moment, id).lacks.map(({ edit }) => edit);
+  const lacks =
+    lacked.length > 0 ? [QUOTED, 7].map((most) => `lacks ${editsWords(moment, lacked, most)}`) : [];
+  const typed = lacked.length > 1 ? lacked.find(({ kind }) => kind === "insert") : undefined;
+  if (typed) lacks.push(`lacks ${editsWords(moment, [typed], 10)} and more`);
+  const states = lacked.length > 0 ? [...lacks, "lacks edits", "behind"] : [];
+  if (isOffline(moment, id))
+    return { ...look, colour: "bad", role: [...states.map((state) => `Offline · ${state}`), "Offline"] };
+  return {
+    ...look,
+    role: lacked.length > 0 ? states.map(capital) : edits > 0 ? ["Has all edits", "Has all"] : "",
+  };
+}
+
+/** The clients that type by themselves or have sent a request. The user types on the replicas' cards. @param {Moment} moment */
 export function typistsOf(moment) {
   const count = moment.scenario.clients?.count ?? 0;
   const { askers } = historyOf(moment);
-  return [...Array(moment.clients).keys()].filter((id) => id < count || askers.has(id));
+  return moment
+    .clientStates()
+    .flatMap(({ id, is_own }) => (!is_own && (id < count || askers.has(id)) ? [id] : []));
 }
 
 /** Adds the authors and tombstones among some letters to the legend. @param {Drawing} drawing @param {Omit<Letter, "id">[]} letters */

@@ -1,13 +1,14 @@
 // The replicated text as the page sees it: data in, data out. Only `tables` draws.
 
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
-import { COMPARE } from "../common/parts.js";
 import { drawSequence } from "./diagram.js";
 import { sequenceHeadline } from "./headline.js";
 import { letters } from "./letters.js";
+import { play } from "./play.js";
 import { editLabel } from "./replicas.js";
 import { texts } from "./texts.js";
-import { quoted } from "./words.js";
+import { timeline } from "./timeline.js";
+import { nameWords, quoted } from "./words.js";
 import { nodeLook, pausedWords, said } from "../common/words.js";
 
 /** @typedef {Record<string, string>} Typed */
@@ -27,15 +28,8 @@ export const sequence = {
   pictures: { texts, letters },
   label: editLabel,
   tables: drawSequence,
-  actions: [
-    COMPARE,
-    {
-      id: "undo",
-      label: "Undo its last edit",
-      when: (node) => node.status === "up",
-      action: (node) => ({ do: "request", node: node.id, op: "undo" }),
-    },
-  ],
+  play,
+  timeline,
   notes: [
     [
       "Edits",
@@ -129,12 +123,6 @@ function explain(detail, now = detail.clock_ms) {
       ? "It is paused; incoming messages wait."
       : due && `It compares with another node in ${duration(Math.max(0, due.due_ms - now))}.`,
   );
-}
-
-/** A replica's name in words: "1@700.000" is "node 1 since 700 ms". @param {string} name */
-function nameWords(name) {
-  const [node, born] = name.split("@");
-  return born ? `node ${node} since ${duration(Number(born))}` : `node ${node}`;
 }
 
 /** @param {TextNode} detail */

@@ -1,9 +1,26 @@
 // Texts and places as one says them. Pure: no document.
 
+import { duration } from "../../lib/format.js";
+
 /** A text in quotes, its end where it is too long. @param {string} text @param {number} most letters */
 export function quoted(text, most) {
   const letters = [...text.replaceAll("\n", "⏎")];
   return letters.length <= most ? `“${letters.join("")}”` : `“…${letters.slice(1 - most).join("")}”`;
+}
+
+/** Typed letters as a sentence names them. Of a long text it quotes the first words. @param {string} text @param {number} most letters */
+export function lettersWords(text, most) {
+  if (text === " " || text === "\n") return text === " " ? "a space" : "a line break";
+  const letters = [...text];
+  if (letters.length <= most) return quoted(text, most);
+  const space = letters.lastIndexOf(" ", most - 1);
+  return quoted(`${letters.slice(0, space >= most / 2 ? space : most - 1).join("")}…`, most);
+}
+
+/** A replica's name in words: "1@700.000" is "node 1 since 700 ms". @param {string} name */
+export function nameWords(name) {
+  const [node, born] = name.split("@");
+  return born ? `node ${node} since ${duration(Number(born))}` : `node ${node}`;
 }
 
 /**

@@ -27,6 +27,19 @@ export const changed = (letters, { at, remove, insert }) => [
   ...letters.slice(at + remove),
 ];
 
+/** The one change that does the same as two in a row, or null if they do not touch. @param {TextChange} first @param {TextChange} next @returns {TextChange | null} */
+export function joinedChange(first, next) {
+  const typed = [...first.insert];
+  const from = next.at - first.at;
+  const to = from + next.remove;
+  if (from > typed.length || to < 0) return null;
+  return {
+    at: Math.min(first.at, next.at),
+    remove: first.remove + Math.max(0, -from) + Math.max(0, to - typed.length),
+    insert: [...typed.slice(0, Math.max(0, from)), next.insert, ...typed.slice(to)].join(""),
+  };
+}
+
 /** @param {Shown[]} letters */
 const indexesOf = (letters) => new Map(letters.map(({ id }, k) => [id, k]));
 

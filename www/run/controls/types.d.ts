@@ -10,6 +10,10 @@ export type Intent =
   | Action
   /** Several actions at one moment. Undo takes them back together. */
   | Action[]
+  /** Replaces the user's last gesture, after which nothing has happened yet. */
+  | { amend: Action[] }
+  /** Takes back the last change of the run, or makes it again. */
+  | { history: "undo" | "redo" }
   /** Replays the run under changed options of the protocol. */
   | { options: Record<string, unknown> }
   /** Replays the run with this many nodes. */
@@ -112,8 +116,11 @@ export interface Editor {
   maxLength: number;
   /** Why the text cannot be edited now. */
   blocked?: string;
-  /** A pure function. Its actions must change `letters` at once, also while the run is paused. */
-  edit: (change: TextChange) => Intent;
+  /**
+   * A pure function of the change alone. Its actions must change `letters` at once, as a `localRequest` does. While
+   * time stands still, the field joins the changes at one place, and replaces the gesture that it has made before.
+   */
+  edit: (change: TextChange) => Action[];
 }
 
 /** A form with the place of each of its fields and buttons. */

@@ -2,7 +2,7 @@
 
 import { clientCuts, pausedClients } from "../clients.js";
 import { byId } from "../../lib/dom.js";
-import { inMs } from "../../lib/format.js";
+import { counted, inMs } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
 import { refusalWords, notice } from "../../lib/notices.js";
 import { Desk } from "../controls/desk.js";
@@ -48,6 +48,11 @@ export class Callbacks {
     const run = `${info.name} ${this.player.scenario.title}`;
     if (this.kept?.run !== run) this.kept = { run, desk: new Desk(info) };
     return canAct ? this.kept.desk : null;
+  }
+
+  /** The gesture that the intent `amend` would replace, or null. */
+  get openGesture() {
+    return this.player.edits.open;
   }
 
   /** What the verbs depend on. */
@@ -113,6 +118,7 @@ export class Callbacks {
   /** Does what a control asks for. Returns why that was refused, or "". @param {Intent} intent @param {Point} [at] where a menu opens @returns {string} */
   perform(intent, at = this.listPlace) {
     if (Array.isArray(intent) || "do" in intent) return this.refusalOf(() => this.apply([intent].flat()));
+    if ("amend" in intent) return this.refusalOf(() => this.player.amend(intent.amend));
     if ("refuse" in intent) return intent.refuse;
     if ("options" in intent || "nodes" in intent) return this.refusalOf(() => this.replay(intent));
     if ("card" in intent) return this.refusalOf(() => this.openCard(intent.card));
@@ -120,6 +126,7 @@ export class Callbacks {
       this.player.pause();
       openFormDialog(intent.dialog, (chosen) => this.perform(chosen, at));
     } else if ("menu" in intent) showMenu({ ...at, ...intent.menu }, this.items(intent.menu.verbs, at));
+    else if ("history" in intent) this.page[intent.history]();
     else if ("follow" in intent) this.page.director.free.follow(intent.follow.client);
     else if ("show" in intent) this.show(intent, at);
     return "";
@@ -132,6 +139,7 @@ export class Callbacks {
       notice(
         `The run was replayed. ${count === 1 ? "One of your actions does" : `${count} of your actions do`} not fit it any more.`,
       );
+    else if (settings.nodes) notice(`The run was replayed with ${counted(settings.nodes, "node")}.`);
   }
 
   /** @param {Extract<Intent, { show: string }>} intent @param {Point} at */

@@ -2,7 +2,7 @@
 
 import { html, render } from "../../lib/dom.js";
 import { drawNow } from "../../lib/frames.js";
-import { changeBetween, changed, movedChange, movedPlace } from "../controls/edits.js";
+import { changeBetween, changed, joinedChange, movedChange, movedPlace } from "../controls/edits.js";
 
 /** @typedef {Drawing["editors"][number]} PlacedEditor */
 /** @typedef {import("../controls/edits.js").Shown & { colour?: Colour }} Shown */
@@ -33,7 +33,7 @@ function stretchesOf(letters) {
 }
 
 export class TextEditor {
-  /** @param {Pick<import("./controls.js").Controls, "perform">} controls */
+  /** @param {Pick<import("./controls.js").Controls, "perform" | "stage">} controls */
   constructor(controls) {
     this.controls = controls;
     this.root = Object.assign(document.createElement("div"), { className: "replica-text" });
@@ -48,6 +48,8 @@ export class TextEditor {
     /** The letters in the field, without those that an input method is still composing. @type {Shown[]} */
     this.shown = [];
     this.isComposing = false;
+    /** What the user has typed at one place, and the gesture that it has become. @type {{ change: import("../controls/types").TextChange, gesture: object } | null} */
+    this.burst = null;
     const { field } = this;
     field.addEventListener("input", () => this.isComposing || this.commit());
     field.addEventListener("compositionstart", () => this.setComposing(true));
@@ -56,10 +58,17 @@ export class TextEditor {
       this.commit();
     });
     field.addEventListener("scroll", () => (this.colours.scrollTop = field.scrollTop));
-    field.addEventListener(
-      "keydown",
-      ({ key, isComposing }) => key === "Escape" && !isComposing && field.blur(),
-    );
+    field.addEventListener("keydown", (event) => event.isComposing || this.onKey(event));
+  }
+
+  /** The field's own undo would lose its steps with each edit that arrives, so the keys undo in the run. @param {KeyboardEvent} event */
+  onKey(event) {
+    const { key, ctrlKey, metaKey, shiftKey, altKey } = event;
+    if (key === "Escape") this.field.blur();
+    if (!this.editor || !(ctrlKey || metaKey) || altKey || key.toLowerCase() !== "z") return;
+    event.preventDefault();
+    event.stopPropagation();
+    this.controls.perform({ history: shiftKey ? "redo" : "undo" }, this.editor.box, this.editor.name);
   }
 
   /** @param {boolean} isComposing */
@@ -86,7 +95,8 @@ export class TextEditor {
   fill(letters) {
     const { field, shown } = this;
     const text = textOf(letters);
-    if (text !== field.value) {
+    const isNew = text !== field.value;
+    if (isNew) {
       const [start, end] = [field.selectionStart, field.selectionEnd].map((offset) => {
         const place = movedPlace(shown, letters, [...field.value.slice(0, offset)].length);
         return textOf(letters.slice(0, place)).length;
@@ -103,7 +113,30 @@ export class TextEditor {
     );
     // A line feed at the end needs something after it to make a line.
     render([stretches, " "], this.colours);
+    if (isNew && document.activeElement !== field) {
+      const first = letters.findIndex(({ id }, k) => id !== shown[k]?.id);
+      this.scrollTo(textOf(first < 0 ? letters : letters.slice(0, first)).length);
+    }
     if (this.colours.scrollTop !== field.scrollTop) this.colours.scrollTop = field.scrollTop;
+  }
+
+  /** Brings a place of a long text into sight. @param {number} offset in UTF-16 units */
+  scrollTo(offset) {
+    const { field, colours } = this;
+    if (field.scrollHeight <= field.clientHeight) return;
+    const walker = document.createTreeWalker(colours, NodeFilter.SHOW_TEXT);
+    let rest = offset;
+    while (walker.nextNode()) {
+      const node = /** @type {Text} */ (walker.currentNode);
+      rest -= node.length;
+      if (rest >= 0) continue;
+      const range = new Range();
+      range.setStart(node, rest + node.length);
+      range.setEnd(node, rest + node.length + 1);
+      const below = range.getBoundingClientRect().top - colours.getBoundingClientRect().top;
+      field.scrollTop = colours.scrollTop + below / this.controls.stage.scale - field.clientHeight / 3;
+      return;
+    }
   }
 
   /** Makes the user's change at the replica. If it is refused, the field gets the replica's text back. */
@@ -124,7 +157,13 @@ export class TextEditor {
     const [limit, found] = [maxLength, length].map((count) => count.toLocaleString("en"));
     const refuse =
       blocked || (isTooLong && `The text takes at most ${limit} letters. It would have ${found}.`);
-    const isMade = this.controls.perform(refuse ? { refuse } : edit(change), box, name);
+    const { burst, controls } = this;
+    const { callbacks } = controls.stage;
+    const joined = burst && burst.gesture === callbacks.openGesture && joinedChange(burst.change, change);
+    const actions = refuse ? [] : edit(joined || change);
+    const isMade = controls.perform(refuse ? { refuse } : joined ? { amend: actions } : actions, box, name);
+    const gesture = actions.length > 0 && callbacks.openGesture;
+    if (isMade) this.burst = gesture ? { change: joined || change, gesture } : null;
     // The next change needs the replica's new letters, and may come before the next frame.
     drawNow();
     return isMade;
