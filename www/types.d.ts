@@ -75,6 +75,7 @@ export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
     mutant?: string;
     reads?: string;
     design?: string;
+    always_prepare?: boolean;
     keep_alive?: boolean;
     machine?: Partial<import("./pkg/types").LockOptions>;
   };
@@ -289,8 +290,6 @@ export interface TableControls<V = unknown> {
   act: (action: Action) => boolean;
   go: (event: number) => void;
   play: () => void;
-  /** Plays until the latest request ends, then pauses. */
-  awaitResponse: () => void;
   openDialog: (label: string, content: (close: () => void, redraw: () => void) => unknown) => void;
   /** Opens a client's menu. */
   openClient: (client: number, at: { x: number; y: number }) => void;

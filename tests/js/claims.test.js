@@ -281,12 +281,11 @@ function choosesOf(moment, id) {
 }
 
 /** Whether a node's ballot has its number. A shared ballot has that of no node. */
-const ownsBallot = ({ nodes, options }, id) =>
-  options.mutant === "shared_ballots" || nodes[id].glance.of === id;
+const ownsBallot = ({ nodes, options }, id, owner) =>
+  options.mutant === "shared_ballots" ? owner === undefined : nodes[id].glance.of === id && owner === id;
 
 holdClaims("paxos", [
   { says: /Two values are (?:chosen|learnt)/, holds: ({ state }) => state.violation !== null },
-  { says: /Later slots have to wait/, holds: ({ state }) => state.options?.mutant !== "skips_holes" },
   announced,
   {
     says: /^(\S+) is chosen(?:$|, and nobody)/,
@@ -303,20 +302,21 @@ holdClaims("paxos", [
       state.nodes.every(({ id }) => !(/** @type {any} */ (state.detail(id)).view.decided)),
   },
   {
-    says: /[Nn]ode (\d+) (?:leads|now leads|still thinks it leads) with ballot (\d+)/,
-    holds: ({ state }, id, round) => {
+    says: /[Nn]ode (\d+) (?:leads|now leads|still thinks it leads) with ballot (\d+)(?:\.(\d+))?/,
+    holds: ({ state }, id, round, owner) => {
       const { role, status, glance } = state.nodes[id];
-      return status !== "crashed" && role === "leader" && glance.round === round && ownsBallot(state, id);
+      const isOwn = glance.round === round && ownsBallot(state, id, owner);
+      return status !== "crashed" && role === "leader" && isOwn;
     },
   },
   {
-    says: /Node (\d+) (prepares|proposes|must propose) (?:\S+ in )?ballot (\d+)/,
-    holds: ({ state }, id, does, round) => {
+    says: /Node (\d+) (prepares|proposes|must propose) (?:\S+ in )?ballot (\d+)(?:\.(\d+))?/,
+    holds: ({ state }, id, does, round, owner) => {
       const { role, glance } = state.nodes[id];
       return (
         role === (does === "prepares" ? "preparing" : "proposing") &&
         glance.round === round &&
-        ownsBallot(state, id)
+        ownsBallot(state, id, owner)
       );
     },
   },
@@ -343,11 +343,8 @@ holdClaims("paxos", [
     },
   },
   {
-    says: /so (?:it cannot go on until|no new command can be chosen|none of its commands can be chosen)/,
-    holds: (moment) => {
-      const id = Number(moment.text.match(/Node (\d+) (?:has ballot|reaches)/)?.[1] ?? named(moment).id);
-      return choosesOf(moment, id).length === 0;
-    },
+    says: /Node (\d+) reaches \d+ of \d+ acceptors?\. It needs/,
+    holds: (moment, id) => choosesOf(moment, id).length === 0,
   },
   {
     says: /Nodes that hear its heartbeats do not try to take over/,
@@ -356,15 +353,6 @@ holdClaims("paxos", [
   {
     says: /[Nn]ode (\d+)(?:'s election timer runs out first| tries a higher ballot in)/,
     holds: standsFirst,
-  },
-  {
-    says: /so nothing was chosen there/,
-    holds: (moment) => {
-      const [, slot] = numbersIn(moment.headline);
-      return moment.run.report.final.every((/** @type {any} */ { view }) =>
-        view.slots.every((/** @type {any} */ it) => it.slot !== slot || !it.chosen || it.noop),
-      );
-    },
   },
   {
     says: /It has executed every slot up to (\d+)/,

@@ -116,7 +116,7 @@ test("a Paxos proposer is bound to no value before it has a quorum", async () =>
     return false;
   });
   assert.ok(reported.has("A"), "the first report is not the one that binds");
-  assert.match(shownBy(director).said, /^Node 0 must propose C in ballot \d+\nNode 2 accepted C/);
+  assert.match(shownBy(director).said, /^Node 0 must propose C in ballot \d+\.0\nNode 2 accepted C/);
 });
 
 test("single-decree Paxos: what is called chosen or forced, is", async () => {

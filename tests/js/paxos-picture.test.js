@@ -36,36 +36,36 @@ const nodesOver = ({ parts }, band) =>
 
 test("two quorums are bands, and their shared acceptor forces the value", async () => {
   const drawing = await drawingAt("shared-acceptor", 125);
-  assert.deepEqual(textsIn(drawing, "votes"), ["3 of 5 accepted A in ballot 1: A is chosen"]);
-  assert.deepEqual(textsIn(drawing, "promises"), ["Quorum that promised ballot 2"]);
+  assert.deepEqual(textsIn(drawing, "votes"), ["3 of 5 accepted A in ballot 1.0: A is chosen"]);
+  assert.deepEqual(textsIn(drawing, "promises"), ["Quorum that promised ballot 2.4"]);
   assert.deepEqual(nodesOver(drawing, "votes"), [0, 1, 2]);
   assert.deepEqual(nodesOver(drawing, "promises"), [2, 3, 4]);
   assert.deepEqual(textsIn(drawing, "node 2").slice(2), [
     "promised",
-    "ballot 2",
+    "ballot 2.4",
     "accepted",
     "A",
-    "in ballot 1",
+    "in ballot 1.0",
   ]);
   assert.deepEqual(textsIn(drawing, "proposer 4").slice(2, 6), ["wanted", "B", "proposes", "A"]);
   shows(drawing, "Its report forces A");
   shows(await drawingAt("shared-acceptor", 125, { picture: "ballots" }), "forces A");
 });
 
-test("two ballots with one number are named after their proposers", async () => {
+test("two ballots of one round have different names", async () => {
   const drawing = await drawingAt("two-proposers", 38);
-  assert.ok(textsIn(drawing, "node 1").includes("ballot 1 of node 0"));
-  assert.ok(textsIn(drawing, "node 4").includes("ballot 1 of node 4"));
+  assert.ok(textsIn(drawing, "node 1").includes("ballot 1.0"));
+  assert.ok(textsIn(drawing, "node 4").includes("ballot 1.4"));
 });
 
 test("a duel shows one overtaken ballot after another", async () => {
   const drawing = await drawingAt("duel", 60, { picture: "ballots" });
-  for (const [ballot, name] of Object.entries({ "1.0": "Ballot 1 of node 0", 2.1: "Ballot 2 of node 1" }))
+  for (const [ballot, name] of Object.entries({ "1.0": "Ballot 1.0", 2.1: "Ballot 2.1" }))
     assert.deepEqual(textsIn(drawing, `ballot ${ballot}`).slice(0, 2), [name, "Overtaken after 1 vote"]);
 });
 
 test("a forgotten promise and two chosen values are drawn without a step", async () => {
-  shows(await drawingAt("crash-between", 57, { rule: 0 }), "Breaks its promise of ballot 2");
+  shows(await drawingAt("crash-between", 57, { rule: 0 }), "Breaks its promise of ballot 2.2");
   const drawing = await drawingAt("second-adopts", 400, { rule: 0 });
   shows(drawing, "Both chosen");
   assert.match(textsIn(drawing, "votes")[0], /A is chosen$/);
@@ -75,7 +75,7 @@ test("a forgotten promise and two chosen values are drawn without a step", async
 test("the slots show a gap, its no-op and the votes that it lacks", async () => {
   const drawing = await drawingAt("leader-gap", 225);
   const column = [0, 1, 2].flatMap((id) => textsIn(drawing, `slot 3 of node ${id}`));
-  assert.deepEqual(column, ["put y 3", "gap", "no-op"]);
+  assert.deepEqual(column, ["y = 3", "gap", "no-op"]);
   shows(drawing, "Slot 3 has 1 vote and needs 2");
 });
 
@@ -141,9 +141,9 @@ test("a proposer waits for replies while the band already counts the promises", 
   const director = await guided(named("shared-acceptor"));
   director.goTo(3);
   const drawing = painted(director, SIZES.presented);
-  shows(drawing, "3 of 5 promised ballot 2: a quorum");
+  shows(drawing, "3 of 5 promised ballot 2.4: a quorum");
   shows(drawing, "waits for 2 more replies");
-  assert.match(drawing.spoken, /promised ballot 2: a quorum\. The group holds nodes 2, 3 and 4\./);
+  assert.match(drawing.spoken, /promised ballot 2\.4: a quorum\. The group holds nodes 2, 3 and 4\./);
 });
 
 test("a presented comparison has each label between the proposers and the acceptors", async () => {

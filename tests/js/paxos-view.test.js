@@ -7,6 +7,8 @@ import { quorumWords, why } from "../../www/protocols/paxos/diagrams.js";
 import { paxosHeadline } from "../../www/protocols/paxos/headline.js";
 import { historyOf } from "../../www/protocols/paxos/history.js";
 import { paxos } from "../../www/protocols/paxos/view.js";
+import { FreeRun } from "./free-play.js";
+import { directorOf } from "./lessons.js";
 import { holdWords, momentOf, momentsOf } from "./moments.js";
 
 initSync({ module: readFileSync("www/pkg/paxos_bg.wasm") });
@@ -22,22 +24,26 @@ function headlineOf(run, ms) {
   return { ...paxosHeadline(momentOf(info, sim)), sim };
 }
 
+/** The stops of a scenario that has no steps. */
+async function stopsOf(scenario) {
+  const director = await directorOf(scenario);
+  director.begin(null);
+  return new FreeRun(director).stops();
+}
+
 test("the page says what a proposer must propose, and why", () => {
   const before = headlineOf("second-adopts", 122);
-  assert.equal(before.headline, "Node 4 prepares ballot 2");
+  assert.equal(before.headline, "Node 4 prepares ballot 2.4");
   assert.match(
     before.watch,
     /^It has received 1 of the 3 promises it needs\. If no acceptor reports a value, it is free/,
   );
   const after = headlineOf("second-adopts", 128);
-  assert.equal(after.headline, "Node 4 must propose A in ballot 2");
-  assert.match(
-    after.watch,
-    /^Node 1 accepted A in ballot 1 of node 0, the latest ballot that its quorum reported/,
-  );
+  assert.equal(after.headline, "Node 4 must propose A in ballot 2.4");
+  assert.match(after.watch, /^Node 1 accepted A in ballot 1\.0, the highest ballot that its quorum reported/);
   const detail = /** @type {any} */ (after.sim.node(4));
   const facts = new Map(paxos.facts(detail));
-  assert.equal(facts.get("Adopts"), "A, which node 1 accepted in ballot 1 of node 0");
+  assert.equal(facts.get("Adopts"), "A, which node 1 accepted in ballot 1.0");
   assert.ok(paxos.explain(detail).some((line) => line.startsWith("It must: node 1 accepted A")));
 });
 
@@ -46,13 +52,13 @@ test("what is chosen is reported though nobody knows it", () => {
   assert.equal(headline, "A is chosen, and nobody knows it yet");
   assert.match(
     watch,
-    /^Nodes 0, 1 and 2 have accepted it in ballot 1 of node 0\. Every later ballot must propose A too/,
+    /^Nodes 0, 1 and 2 have accepted it in ballot 1\.0\. Every later ballot must propose A too/,
   );
   assert.match(watch, /Node 0 does not have the votes yet\.$/);
   // The votes are lost with the proposer, and nothing is under way any more.
   const down = headlineOf("nobody-knows", 100);
   assert.equal(down.headline, headline);
-  assert.match(down.watch, /Node 0, which began the ballot, is down\.$/);
+  assert.match(down.watch, /Node 0, which began the ballot, has crashed\.$/);
   const back = lesson("nobody-knows");
   back.script.push({ at_ms: 80, do: "restart", node: 0 });
   assert.match(headlineOf(back, 100).watch, /Node 0, which began the ballot, has forgotten it/);
@@ -68,10 +74,12 @@ test("a chosen value is not said to be replaced where another one is only propos
   assert.equal(brokenWords(first.invariant), "A later ballot contradicts the chosen value");
 });
 
-test("a gap is known to be empty where only the order of execution is left out", () => {
+test("a gap is known to be empty where only the order of execution is left out", async () => {
   const { options, ...gap } = lesson("leader-gap");
-  const { watch } = headlineOf({ ...gap, options: { ...options, mutant: "skips_holes" } }, 240);
-  assert.match(watch, /so nothing was chosen there/);
+  const whyOf = async (mutant) =>
+    (await stopsOf({ ...gap, options: { ...options, mutant } })).find(({ why }) => why.includes("no-op")).why;
+  assert.match(await whyOf("skips_holes"), /no vote in slot 3, so nothing was chosen there/);
+  assert.doesNotMatch(await whyOf("gaps_unasked"), /so nothing was chosen/);
 });
 
 test("a proposer ignores values only where its promises report some", () => {
@@ -93,7 +101,7 @@ test("two values, a shared ballot and a duel are called by their names", () => {
   assert.equal(headlineOf(three, 18).headline, "Nodes 0, 1 and 2 propose");
   assert.equal(headlineOf("shared-ballots", 66).headline, "Nodes 0 and 1 share ballot 1");
   assert.equal(headlineOf("shared-ballots", 150).headline, "Two values are chosen: A and B");
-  assert.match(headlineOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+$/);
+  assert.match(headlineOf("duel", 300).headline, /^Nodes 0 and 1 duel, now with ballot \d+\.\d$/);
   assert.match(headlineOf("minority", 300).watch, /nodes 0 and 1 do not know it yet/);
 });
 
@@ -108,11 +116,11 @@ test("what was learnt and what a quorum has accepted are not taken for one", () 
 });
 
 test("a proposer without a quorum in reach is not said to wait for it", () => {
-  assert.match(headlineOf("minority", 50).watch, /^It reaches 2 acceptors and needs 3 promises/);
-  assert.match(headlineOf("minority", 80).watch, /^Node 0 has ballot 1\. It reaches 2 acceptors/);
+  assert.match(headlineOf("minority", 50).watch, /^Node 0 reaches 2 of 5 acceptors\. It needs 3\.$/);
+  assert.match(headlineOf("minority", 80).watch, /^Node 0 reaches 2 of 5 acceptors/);
   // Node 1 has promised and crashed: its promise is under way all the same.
-  assert.doesNotMatch(headlineOf("crash-between", 45).watch, /^Node 2 has ballot 2\. It reaches/);
-  assert.match(headlineOf("flexible", 800).watch, /It reaches 2 acceptors and needs 5 promises/);
+  assert.doesNotMatch(headlineOf("crash-between", 45).watch, /Node 2 reaches/);
+  assert.match(headlineOf("flexible", 800).watch, /reaches 2 of 6 acceptors\. It needs 5/);
 });
 
 test("quorums that meet and quorums that can miss each other are distinguished", () => {
@@ -130,7 +138,7 @@ test("quorums that meet and quorums that can miss each other are distinguished",
 test("that a value stays chosen is said only where quorums meet and no rule is left out", () => {
   assert.match(
     headlineOf("one-proposer", 64).watch,
-    /^Node 0 has the votes of nodes 0, 1 and 2 .* Every later ballot must propose A too/,
+    /^Node 0 knows it; .* Every later ballot must propose A too/,
   );
   assert.match(
     headlineOf("quorums-that-miss", 63).watch,
@@ -169,15 +177,16 @@ test("a cluster whose only acceptor is down has none", () => {
   assert.match(watch, /^It takes 1 promise and 1 vote to choose a value/);
 });
 
-test("Multi-Paxos is explained from its leader to the gap that the next one fills", () => {
+test("Multi-Paxos is explained from its leader to the gap that the next one fills", async () => {
   const gap = "leader-gap";
-  assert.equal(headlineOf(gap, 40).headline, "Node 0 now leads with ballot 1");
+  assert.equal(headlineOf(gap, 40).headline, "Node 0 leads with ballot 1.0");
   assert.match(headlineOf(gap, 80).headline, /^Node 0 gathers votes for slot 1$/);
   assert.match(headlineOf(gap, 180).headline, /^Nobody leads$/);
-  assert.match(headlineOf(gap, 180).watch, /^Node 0, leader with ballot 1, has crashed/);
-  assert.match(headlineOf(gap, 205).headline, /^Node 2 prepares ballot 2 for all slots after 1$/);
-  assert.equal(headlineOf(gap, 225).headline, "Node 2 fills the gap at slot 3 with a no-op");
-  assert.equal(headlineOf("flexible", 1405).headline, "Node 2 takes over and finishes slot 23");
+  assert.match(headlineOf(gap, 180).watch, /^Node 0, leader with ballot 1\.0, has crashed/);
+  assert.match(headlineOf(gap, 205).headline, /^Node 2 prepares ballot 2\.2 for all slots after 1$/);
+  const takeover = (await stopsOf(lesson(gap))).find(({ name }) => name === "Node 2 leads");
+  assert.equal(takeover.headline, "Node 2 takes over and finishes slots 3 and 4");
+  assert.match(takeover.why, /no vote in slot 3, .* fills the gap with a no-op/);
   assert.match(headlineOf("flexible", 700).watch, /takes 5 promises and 2 votes/);
 });
 
@@ -194,7 +203,9 @@ test("every moment of every scenario has its words, without a gap in them", () =
         state.nodes.map((node) => paxos.node(node, details[node.id])),
         details.map((detail) => [paxos.explain(detail), paxos.facts(detail)]),
       ];
-      assert.doesNotMatch(JSON.stringify(words), /ballot \d+\.\d/i, file);
+      // A round alone would give two ballots one name.
+      if (!scenario.options.mutant)
+        assert.doesNotMatch(JSON.stringify(words), /ballot \d+(?![.\d]*\.\d)/i, file);
     }
   }
 });

@@ -1,6 +1,6 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
-import { chooseMore, failOnErrors, openLesson, openRun, seek } from "./runs.js";
+import { chooseMore, failOnErrors, openLesson, openOwn, openRun, seek, tryIt } from "./runs.js";
 
 failOnErrors();
 
@@ -16,44 +16,31 @@ const decided = (page) =>
       .map((/** @type {any} */ node) => window.synod.simulation.node(node.id)?.view.decided),
   );
 
-/**
- * Asks a node to propose a value, with the bar under the stage.
- * @param {import("@playwright/test").Page} page
- * @param {string} value
- * @param {number} node
- */
+/** Types a value into a proposer's card. */
 async function propose(page, value, node) {
-  const form = page.locator("#request");
-  await expect(form.locator('[name="verb"] option')).toHaveText(["propose"]);
-  await form.locator('[name="text"]').fill(value);
-  await form.locator('[name="node"]').selectOption(String(node));
-  await form.getByRole("button", { name: "Ask" }).click();
+  const field = page.getByRole("group", { name: `Node ${node}`, exact: true }).getByLabel("Value");
+  await field.fill(value);
+  await field.press("Enter");
 }
 
 test("two proposers that are asked by hand come to one value @journey", async ({ page }) => {
-  await open(page);
-  await page.evaluate(() =>
-    window.synod.load({ protocol: "paxos", nodes: 5, seed: 6, options: { mode: "single" }, until_ms: 3000 }),
-  );
-  await page.evaluate(() => window.synod.player.pause());
+  await openOwn(page, "paxos");
   await expect(page.locator("#headline")).toHaveText("Nobody has proposed anything yet");
   await propose(page, "tea", 0);
-  await propose(page, "coffee", 4);
+  await propose(page, "coffee", 2);
   await page.evaluate(() => window.synod.player.seek(30));
   await expect(page.locator("#headline")).toContainText(/propose|prepare/i);
   await seek(page, 1500);
   const values = await decided(page);
   expect(new Set(values).size).toBe(1);
   expect(["tea", "coffee"]).toContain(values[0]);
-  await expect(page.locator("#headline")).toHaveText(`${values[0]} is chosen`);
-  // Both clients received the same value, and the table shows the ballot that a quorum accepted.
+  await expect(page.locator("#headline")).toHaveText(`“${values[0]}” is chosen`);
+  // Both clients received the same value.
   const history = await page.evaluate(() => window.synod.simulation.report().history);
   expect(history.map((/** @type {any} */ asked) => asked.result)).toEqual([values[0], values[0]]);
-  const chosen = page.locator("#diagram tr.chosen");
-  await expect(chosen.first()).toContainText(values[0]);
-  await expect(page.locator("#verdict")).toContainText("hold so far");
+  await expect(page.locator("#verdict")).toContainText("At most one value is chosen");
   // Whoever comes later hears of it.
-  await propose(page, "water", 2);
+  await propose(page, "water", 1);
   // (Where the run was paused depends on how fast frames come: what is waited for is the answer.)
   await page.evaluate(() => window.synod.player.play());
   const late = () => page.evaluate(() => window.synod.simulation.report().history.at(-1));
@@ -66,7 +53,7 @@ test("what a proposer must propose is said, with the vote that binds it", async 
   await page.evaluate(() => window.synod.player.seek(128));
   await page.locator('[data-node="4"]').click();
   await page.keyboard.press("Escape");
-  await expect(page.locator("#inspector")).toContainText("It must: node 1 accepted A in ballot 1 of node 0");
+  await expect(page.locator("#inspector")).toContainText("It must: node 1 accepted A in ballot 1.0");
   await expect(page.locator('[data-node="4"]')).toHaveAttribute("aria-label", /A, \d of 3 votes/);
   const rows = page.locator("#diagram tbody tr");
   await expect(rows).toHaveCount(2);
@@ -75,18 +62,18 @@ test("what a proposer must propose is said, with the vote that binds it", async 
   await expect(rows.nth(1).locator("td.counted")).toHaveCount(3);
   await expect(rows.nth(0).locator("td.binds")).toHaveCount(1);
   await expect(rows.nth(0).locator("td").nth(2)).toHaveClass(/binds/);
-  await expect(page.locator("#diagram .why")).toContainText("Node 1 had accepted A in ballot 1 of node 0");
+  await expect(page.locator("#diagram .why")).toContainText("Node 1 had accepted A in ballot 1.0");
   // A paused run shows its state, not what the scenario says to watch for.
-  await expect(page.locator("#watch")).toContainText("Node 1 accepted A in ballot 1 of node 0");
+  await expect(page.locator("#watch")).toContainText("Node 1 accepted A in ballot 1.0");
 });
 
 test("a clicker reaches the step at which the shared acceptor forces the value", async ({ page }) => {
   await openRun(page, "paxos?lesson=shared-acceptor");
   const headline = page.locator("#headline");
-  await expect(headline).toHaveText("Node 0 proposes A in ballot 1");
+  await expect(headline).toHaveText("Node 0 proposes A in ballot 1.0");
   for (let step = 1; step < 5; step++) await page.keyboard.press("PageDown");
   await expect(headline).toHaveText("Node 4 must propose A, not B");
-  for (const words of ["In both majorities", "I accepted A in ballot 1", "Quorum that promised ballot 2"])
+  for (const words of ["In both majorities", "I accepted A in ballot 1.0", "Quorum that promised ballot 2.4"])
     await expect(page.locator("#stage")).toContainText(words);
 });
 
@@ -95,7 +82,7 @@ test("quorums that share no acceptor are shown to", async ({ page }) => {
   await page.evaluate(() => window.synod.player.seek(90));
   const diagram = page.locator("#diagram");
   await expect(diagram).toContainText(
-    "The votes in ballot 1 of node 0 (nodes 0 and 1) and the promises for ballot 1 of node 2 (nodes 2 and 3) share no acceptor",
+    "The votes in ballot 1.0 (nodes 0 and 1) and the promises for ballot 1.2 (nodes 2 and 3) share no acceptor",
   );
   await open(page, "flexible");
   await expect(diagram).toContainText("Any 5 promises and 2 votes of 6 acceptors share an acceptor");
@@ -137,7 +124,8 @@ test("ballots that are shared break the promise of one value, and the page says 
 
 test("Multi-Paxos asks for registers, and a node can be asked to lead", async ({ page }) => {
   await open(page, "one-leader");
-  await expect(page.locator('#request [name="verb"] option')).toHaveText(["put", "get", "cas", "delete"]);
+  await tryIt(page);
+  await expect(page.getByRole("button", { name: "Write", exact: true })).toBeVisible();
   await seek(page, 300);
   await expect(page.locator("#headline")).toContainText("Node 1");
   await page.locator('[data-node="3"]').click();

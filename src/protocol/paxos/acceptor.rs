@@ -64,6 +64,9 @@ impl Acceptor {
             explain::rule("refuse_prepare");
             return Err(self.refuse(ballot, options));
         }
+        if ballot == self.promised {
+            explain::rule("promise_again");
+        }
         if self.design.promises() {
             self.promised = ballot;
             if options.is_single() {
@@ -130,6 +133,11 @@ impl Acceptor {
                     ),
                 "an acceptor never replaces a vote with one of a lower ballot"
             );
+            if explain::is_on() {
+                let vote = self.proposal(slot);
+                let is_repeated = vote.is_some_and(|it| it.ballot == ballot && it.value == *value);
+                explain::rule(if is_repeated { "accept_again" } else { "accept_value" });
+            }
             put(&mut self.accepted, slot, Proposal { ballot, value: value.clone() });
             if options.is_single() {
                 self.record.of(ballot).accepted = Some(value.clone());

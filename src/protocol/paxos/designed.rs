@@ -1,6 +1,7 @@
-//! The core that a scenario's `"protocol": "paxos"` runs: [`Paxos`] with the option `design`.
+//! The core that a scenario's `"protocol": "paxos"` runs: [`Paxos`] with the options `design` and
+//! `always_prepare`.
 //!
-//! The option cannot be a field of [`Options`]. That would break programs which build the options
+//! They cannot be fields of [`Options`]. That would break programs which build the options
 //! with a struct literal.
 
 use super::design::Design;
@@ -11,6 +12,7 @@ use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement,
     Monitor, NodeId, Pace, RequestId, TestSetup, Violation,
 };
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -18,13 +20,27 @@ use std::sync::Arc;
 #[derive(Clone)]
 pub(crate) struct Designed(Paxos);
 
-/// The options of Paxos, and the design.
+/// The options of Paxos, and those that only scenarios have.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct DesignedOptions {
     #[serde(flatten)]
     paxos: Arc<Options>,
     #[serde(default, skip_serializing_if = "Design::is_paxos")]
     design: Design,
+    /// Single-decree: a node runs a ballot for each request, even if it knows the chosen value.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    always_prepare: bool,
+}
+
+/// Removes an option from the JSON and reads it. A missing option has its default.
+fn take<T: DeserializeOwned + Default>(
+    json: &mut serde_json::Value,
+    name: &str,
+) -> Result<T, InvalidValue> {
+    match json.as_object_mut().and_then(|fields| fields.remove(name)) {
+        Some(value) => InvalidValue::read(value).map_err(|invalid| invalid.under(name)),
+        None => Ok(T::default()),
+    }
 }
 
 impl PaxosCore for Designed {}
@@ -41,13 +57,11 @@ impl Core for Designed {
     const TIMERS: &'static [Timer] = Paxos::TIMERS;
     const WORKLOADS: &'static [&'static str] = Paxos::WORKLOADS;
 
-    /// Reads the two parts separately, because a flattened struct accepts unknown fields.
+    /// Reads the parts separately, because a flattened struct accepts unknown fields.
     fn read_options(mut json: serde_json::Value) -> Result<DesignedOptions, InvalidValue> {
-        let design = match json.as_object_mut().and_then(|fields| fields.remove("design")) {
-            Some(name) => InvalidValue::read(name).map_err(|invalid| invalid.under("design"))?,
-            None => Design::Paxos,
-        };
-        Ok(DesignedOptions { paxos: Arc::new(Paxos::read_options(json)?), design })
+        let design = take(&mut json, "design")?;
+        let always_prepare = take(&mut json, "always_prepare")?;
+        Ok(DesignedOptions { paxos: Arc::new(Paxos::read_options(json)?), design, always_prepare })
     }
 
     fn check_options(options: &DesignedOptions, nodes: usize) -> Result<(), InvalidValue> {
@@ -64,7 +78,9 @@ impl Core for Designed {
         out: &mut Effects<Self>,
     ) -> Self {
         disk.acceptor.design = options.design;
-        Designed(Paxos::start(&options.paxos, disk, ctx, out))
+        let mut node = Paxos::start(&options.paxos, disk, ctx, out);
+        node.always_prepares = options.always_prepare && node.is_single();
+        Designed(node)
     }
 
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {

@@ -1,14 +1,15 @@
 //! What a node does with an input. Its roles and `rules.rs` decide; this file turns their results
-//! into messages, timers, replies and milestones. No other file of Paxos sends anything.
+//! into messages, timers, replies and milestones. The roles themselves send nothing.
 
 use super::handle::{Handler, PaxosCore};
+use super::ledger::Ledger;
 use super::proposer::Reported;
 use super::rules::PROPOSED_AT_ONCE;
 use super::{
     Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
     Reply, Snapshot, Timer, Value, Values,
 };
-use crate::base::{Micros, NodeId, RequestId};
+use crate::base::{Micros, NodeId, RequestId, explain};
 use crate::protocol::machine::{KvOp, Outcome, StateMachine};
 use std::sync::Arc;
 
@@ -84,7 +85,8 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 impl<C: PaxosCore> Handler<'_, '_, C> {
     /// Single-decree: the node proposes the first text that it gets, and tells clients the choice.
     fn on_proposal(&mut self, id: RequestId, op: &Op) {
-        if let Some(chosen) = self.node.chosen(1) {
+        if let Some(chosen) = self.node.chosen(1).filter(|_| !self.node.always_prepares) {
+            explain::rule("answer_known_value");
             return self.out.reply(id, Reply::Chosen(chosen.clone()));
         }
         let value = Value::text(op.text());
@@ -102,7 +104,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
             return;
         }
         let Some(ballot) = node.proposer.prepare(node.id, &node.options) else { return };
-        let from = node.learner.next();
+        let from = if node.is_single() { 1 } else { node.learner.next() };
         self.out.milestone(Milestone::Prepared { ballot });
         if !self.node.acceptor.design.has_phase_1() {
             return self.propose_one(Reported::default());
@@ -117,7 +119,8 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
     /// Phase 1 (b).
     fn on_prepare(&mut self, from: NodeId, ballot: Ballot, first: u64) {
         let node = &mut *self.node;
-        let ledger = &node.learner.ledger;
+        let unknown = node.always_prepares.then(Ledger::default);
+        let ledger = unknown.as_ref().unwrap_or(&node.learner.ledger);
         match node.acceptor.prepare(ballot, first, ledger, &node.options) {
             Err(promised) => self.refuse(from, ballot, promised),
             Ok(promise) => {
@@ -270,6 +273,9 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
             self.step_down(ballot);
         }
         let [_, quorum] = self.node.own_quorums();
+        if single && self.node.chosen(1).is_some() {
+            return self.on_further_vote(from, ballot, values);
+        }
         let mut chosen: Option<(u64, u64)> = None;
         for (slot, value) in values.slots_from(slot) {
             let Paxos { learner, options, mutant, .. } = &mut *self.node;
@@ -279,6 +285,8 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
                 if single {
                     let value = value.clone();
                     self.out.milestone(Milestone::ValueChosen { ballot, value, voters });
+                } else if chosen.is_none() {
+                    explain::note("chosen", || serde_json::json!({ "voters": voters }));
                 }
                 self.learn(slot, value);
                 chosen = Some((chosen.map_or(slot, |(first, _)| first), slot));
@@ -291,6 +299,16 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
             self.out.milestone(Milestone::Chosen { first, last, ballot });
         }
         self.execute();
+    }
+
+    /// Single-decree: the node knows the chosen value. A vote matters only if it runs a ballot anyway.
+    fn on_further_vote(&mut self, from: NodeId, ballot: Ballot, values: &Values) {
+        let [_, quorum] = self.node.own_quorums();
+        let voters = self.node.proposer.add_vote(from, ballot, quorum);
+        let Some((voters, value)) = voters.zip(values.as_slice().first()) else { return };
+        self.out.milestone(Milestone::ValueChosen { ballot, value: value.clone(), voters });
+        self.notify_learners(ballot, values);
+        self.finish(value);
     }
 
     /// Single-decree: a distinguished learner "informs the other learners when a value has been
@@ -474,6 +492,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
     fn on_heartbeat(&mut self, from: NodeId, ballot: Ballot, chosen: u64, lease: u64) {
         let promised = self.node.leader_ballot.max(self.node.promised());
         if ballot < promised {
+            explain::rule("refuse_old_leader");
             self.out.ignore("a leader with an old ballot");
             return self.out.send(from, Message::Refuse { ballot, promised });
         }
@@ -521,6 +540,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
         if later <= ballot {
             return;
         }
+        explain::rule("give_up_ballot");
         if self.node.give_up_ballot() {
             self.out.cancel_timer(Timer::Heartbeat);
             self.out.milestone(Milestone::SteppedDown { ballot, later });
@@ -539,6 +559,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
     /// A client sends a command. The leader gives it a slot; other nodes name the leader.
     fn on_command(&mut self, id: RequestId, op: KvOp) {
         if self.node.proposer.leading().is_none() {
+            explain::rule("redirect");
             return self.out.reply(id, Reply::NotLeader(self.node.leader));
         }
         let learner = &self.node.learner;
@@ -547,13 +568,18 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
             return self.out.reply(id, Reply::Done(learner.state.machine.query(&op)));
         }
         match learner.state.outcome_of_retry(id) {
-            Some(Outcome::Repeated(output)) => return self.out.reply(id, Reply::Done(output)),
+            Some(Outcome::Repeated(output)) => {
+                explain::rule("repeat_result");
+                return self.out.reply(id, Reply::Done(output));
+            }
             Some(Outcome::Stale) => {
                 return self.out.ignore("a request older than the client's latest");
             }
             _ => {}
         }
         let Some(slot) = self.node.proposer.next_slot() else { return };
+        explain::rule("assign_slot");
+        explain::note("assigned", || serde_json::json!({ "slot": slot, "request": id }));
         let value = Value::new(Command::Machine { id, op });
         self.out.milestone(Milestone::Asked { request: id, digest: value.digest() });
         self.propose(slot, value.into());
@@ -565,30 +591,6 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
             self.node.count_grant(from, lease);
         } else {
             self.out.ignore("a lease for a ballot that is over");
-        }
-    }
-}
-
-/// Messages. Those that a node sends to itself arrive at once, after the others are sent.
-impl<C: PaxosCore> Handler<'_, '_, C> {
-    fn send(&mut self, to: NodeId, message: Message) {
-        if to == self.node.id {
-            self.on_message(to, message);
-        } else {
-            self.out.send(to, message);
-        }
-    }
-
-    fn send_to_first(&mut self, count: u16, message: Message) {
-        self.send_to_others(count, &message);
-        if self.node.id.0 < count {
-            self.on_message(self.node.id, message);
-        }
-    }
-
-    fn send_to_others(&mut self, count: u16, message: &Message) {
-        for node in NodeId::first(usize::from(count)).filter(|node| *node != self.node.id) {
-            self.out.send(node, message.clone());
         }
     }
 }

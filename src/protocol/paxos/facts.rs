@@ -5,6 +5,10 @@ use super::{Ballot, Invariants, Mutant, Options};
 use crate::base::NodeId;
 use serde_json::{Value, json};
 
+/// The answer lists this many of the latest ballots that have chosen a value. It also lists the first
+/// one, and the first that has chosen another value.
+const LATEST_CHOICES: usize = 64;
+
 /// Answers a query of the page:
 ///
 /// - `{"ballot": "2.1", "slot": s}`: the votes for slot s in that ballot, and whether the ballot's promises are a quorum.
@@ -36,8 +40,11 @@ pub(super) fn answer(
     } else {
         monitor.has_lost_a_disk().then_some("lost_disk")
     };
-    let chosen = monitor.choices().iter();
-    let chosen = chosen.map(|(ballot, value)| json!({ "ballot": ballot, "value": value }));
+    let choices = monitor.choices();
+    let conflict = choices.iter().position(|(_, value)| *value != choices[0].1);
+    let is_listed = |k: usize| k == 0 || Some(k) == conflict || k + LATEST_CHOICES >= choices.len();
+    let chosen = choices.iter().enumerate().filter(|(k, _)| is_listed(*k));
+    let chosen = chosen.map(|(_, (ballot, value))| json!({ "ballot": ballot, "value": value }));
     json!({ "chosen": chosen.collect::<Vec<_>>(), "risk": risk })
 }
 

@@ -2,7 +2,7 @@
 
 use super::wire::SLOTS_MAX;
 use super::{Accept, Message, Paxos};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use crate::protocol::validate::{Validity, ensure};
 
 impl Paxos {
@@ -25,6 +25,7 @@ impl Paxos {
                 Some("this node is not an acceptor")
             }
             Message::Prepare { .. } if self.lease_excludes(from) => {
+                explain::rule("honour_lease");
                 Some("another leader's lease still runs")
             }
             // An acceptor answers a ballot that it has to refuse, whatever the slot.

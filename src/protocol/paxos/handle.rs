@@ -18,11 +18,35 @@ pub(super) trait PaxosCore:
 
 impl PaxosCore for Paxos {}
 
-/// A node while it handles one input. Its methods are in `effects.rs`.
+/// A node while it handles one input. What it does with the input is in `effects.rs`.
 pub(super) struct Handler<'a, 'c, C: PaxosCore> {
     pub node: &'a mut Paxos,
     pub ctx: &'a mut Context<'c>,
     pub out: &'a mut Effects<C>,
+}
+
+/// Messages. Those that a node sends to itself arrive at once, after the others are sent.
+impl<C: PaxosCore> Handler<'_, '_, C> {
+    pub(super) fn send(&mut self, to: NodeId, message: Message) {
+        if to == self.node.id {
+            self.on_message(to, message);
+        } else {
+            self.out.send(to, message);
+        }
+    }
+
+    pub(super) fn send_to_first(&mut self, count: u16, message: Message) {
+        self.send_to_others(count, &message);
+        if self.node.id.0 < count {
+            self.on_message(self.node.id, message);
+        }
+    }
+
+    pub(super) fn send_to_others(&mut self, count: u16, message: &Message) {
+        for node in NodeId::first(usize::from(count)).filter(|node| *node != self.node.id) {
+            self.out.send(node, message.clone());
+        }
+    }
 }
 
 impl Paxos {

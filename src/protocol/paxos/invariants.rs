@@ -229,7 +229,7 @@ impl Invariants {
         let Some(voters) = self.vote(node, (slot, ballot, value.digest())) else { return };
         let [_, quorum] = core.quorums();
         let is_same = |(at, chosen): &(Ballot, Value)| *at == ballot && chosen == value;
-        if core.is_single() && voters.len() >= quorum && !self.choices.iter().any(is_same) {
+        if core.is_single() && voters.len() >= quorum && !self.choices.iter().rev().any(is_same) {
             self.choices.push((ballot, value.clone()));
         }
         let Some(known) = of_index(&mut self.slots, slot) else { return };

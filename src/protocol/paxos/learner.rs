@@ -4,7 +4,7 @@
 use super::ledger::{Ledger, Snapshot};
 use super::mutant::Arrivals;
 use super::{Ballot, Command, Mutant, Options, Value, Values, Voters};
-use crate::base::{Digest, Micros, NodeId, RequestId};
+use crate::base::{Digest, Micros, NodeId, RequestId, explain};
 use crate::protocol::machine::{KvMachine, KvOutput, Outcome, Replicated, Step};
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -126,7 +126,9 @@ impl Learner {
             *tally = Tally { ballot, value: Some(value.clone()), ..Tally::default() };
         }
         let earlier = tally.voters;
-        tally.voters.insert(acceptor);
+        if !tally.voters.insert(acceptor) {
+            explain::rule("repeated_vote");
+        }
         // A quorum consists of acceptors, so a duplicated vote counts once.
         let mut votes = tally.voters.len();
         if options.is(Mutant::VotesNotVoters) {

@@ -26,7 +26,7 @@
 //! | `rules.rs` | what needs several roles, such as the values that a new leader recovers |
 //! | `broken.rs` | what mutants do in place of a rule |
 //! | `design.rs` | what the simpler designs that lead to Paxos do differently |
-//! | `designed.rs` | the core for scenarios, which adds the option `design` |
+//! | `designed.rs` | the core for scenarios, which adds the options `design` and `always_prepare` |
 //!
 //! Sources: Lamport, *The Part-Time Parliament*, 1998, cited as "Parliament"; Lamport, *Paxos
 //! Made Simple*, 2001, cited as "Simple"; Howard, Malkhi and Spiegelman, *Flexible Paxos*, 2016,

@@ -24,7 +24,7 @@ pub(super) struct Proposer {
     pub failures: u32,
     /// Single-decree: whether it was refused, and waits before it tries again.
     pub backs_off: bool,
-    /// Single-decree: the first value that a client asked it to propose.
+    /// Single-decree: the value that it wants. It takes no other one while it works on a ballot.
     pub own_value: Option<Value>,
     /// Single-decree: the requests to answer once a value is chosen.
     pub waiting: Vec<RequestId>,
@@ -38,6 +38,9 @@ pub(super) struct Attempt {
     pub promised: Voters,
     /// The acceptors that have refused it.
     pub refused: Voters,
+    /// The acceptors that have voted in it, if the node already knows the chosen value. Until then
+    /// its learner counts the votes.
+    pub voted: Voters,
     pub phase: Phase,
 }
 
@@ -147,9 +150,8 @@ impl Proposer {
         if !self.waiting.contains(&id) {
             self.waiting.push(id);
         }
-        self.own_value.get_or_insert(value);
         if self.attempt.is_none() {
-            self.failures = 0;
+            (self.own_value, self.failures) = (Some(value), 0);
         }
         self.attempt.is_none()
     }
@@ -176,6 +178,7 @@ impl Proposer {
             ballot,
             promised: Voters::default(),
             refused: Voters::default(),
+            voted: Voters::default(),
             phase: Phase::Preparing(Reported::default()),
         }));
         Some(ballot)
@@ -208,9 +211,13 @@ impl Proposer {
             return Err(OVER);
         }
         if !promised.insert(acceptor) {
+            explain::rule("ignore_repeated_promise");
             return Err("a promise that is already counted");
         }
         explain::rule("count_promise");
+        if promise.ballot != *ballot {
+            explain::rule("count_old_promise");
+        }
         let accepted = promise.reports.as_slice().iter().filter(|report| !report.ballot.is_none());
         for Report { slot, ballot, value, .. } in accepted {
             let vote = ReportedVote { ballot: *ballot, value: value.clone(), acceptor };
@@ -225,6 +232,16 @@ impl Proposer {
         let attempt = self.attempt.as_mut().filter(|attempt| attempt.ballot == ballot);
         attempt.ok_or("a refusal of a ballot that is over")?.refused.insert(by);
         Ok(())
+    }
+
+    /// Counts a vote in the proposer's ballot. Returns the voters once there are `needed` of them.
+    pub(super) fn add_vote(&mut self, by: NodeId, ballot: Ballot, needed: usize) -> Option<Voters> {
+        self.phase_2().filter(|own| *own == ballot)?;
+        let voted = &mut self.attempt.as_mut()?.voted;
+        if !voted.insert(by) {
+            explain::rule("repeated_vote");
+        }
+        (voted.len() >= needed).then_some(*voted)
     }
 
     /// Ends phase 1 once `needed` acceptors have promised the ballot, and returns what they

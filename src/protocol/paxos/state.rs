@@ -79,6 +79,9 @@ pub struct Paxos {
     pub(super) now: Micros,
     /// Single-decree: the node that this one has asked last for the chosen value.
     pub(super) asked: u16,
+    /// Single-decree: the node uses no shortcut through what it has learnt. As proposer it runs a
+    /// ballot for each request, and as acceptor it reports only its vote (Simple, 2.2).
+    pub(super) always_prepares: bool,
     pub(super) mutant: Arrivals,
 }
 
@@ -99,6 +102,7 @@ impl Paxos {
             grant: None,
             now: ctx.now,
             asked: ctx.id.0,
+            always_prepares: false,
             mutant: Arrivals::default(),
         }
     }

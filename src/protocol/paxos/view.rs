@@ -151,7 +151,7 @@ fn last(paxos: &Paxos) -> u64 {
 fn voters(paxos: &Paxos, attempt: &Attempt) -> Voters {
     let tally = paxos.learner.tally(paxos.learner.next());
     let own = tally.filter(|tally| tally.ballot == attempt.ballot);
-    own.map_or(Voters::default(), |tally| tally.voters)
+    own.map_or(attempt.voted, |tally| tally.voters)
 }
 
 fn proposer_view(paxos: &Paxos) -> Option<ProposerView> {

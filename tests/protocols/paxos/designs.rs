@@ -1,4 +1,4 @@
-//! The option `design`. The course's tests play the attack on each design.
+//! The options `design` and `always_prepare`. The course's tests play the attack on each design.
 
 use serde_json::{Value, json};
 use synod::scenario::Registry;
@@ -33,9 +33,30 @@ fn a_node_keeps_its_design_after_a_restart() {
 }
 
 #[test]
+fn a_node_that_always_prepares_proposes_again_after_the_choice() {
+    for (always_prepare, fails) in [(false, false), (true, true)] {
+        let options = json!({
+            "mode": "single", "mutant": "keeps_own_value", "always_prepare": always_prepare,
+        });
+        let script = json!([
+            {"at_ms": 0, "do": "request", "node": 0, "op": {"propose": "A"}},
+            {"at_ms": 200, "do": "request", "node": 2, "op": {"propose": "B"}},
+        ]);
+        let scenario = json!({
+            "version": 2, "protocol": "paxos", "nodes": 3, "options": options,
+            "script": script, "until_ms": 400,
+        });
+        let registry = Registry::builtin();
+        let report = registry.read(scenario).and_then(|scenario| registry.run(&scenario, 10_000));
+        assert_eq!(!report.expect("it is valid").violations.is_empty(), fails);
+    }
+}
+
+#[test]
 fn an_invalid_option_is_named() {
     for (options, name) in [
         (json!({"design": "ask_first"}), "options.mode"),
+        (json!({"mode": "single", "always_prepare": 1}), "options.always_prepare"),
         (json!({"mode": "single", "design": "best"}), "options.design"),
         (json!({"mode": "single", "design": "ask_first", "acceptor": 3}), "acceptor"),
     ] {

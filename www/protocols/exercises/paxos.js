@@ -135,11 +135,6 @@ function withProposals(cluster) {
 
 /** A node's vote for its own proposal is in no message, so this history may miss that a value is chosen. */
 class SeenHistory extends History {
-  /** @param {string} ballot */
-  name(ballot) {
-    return `ballot ${ballot}`;
-  }
-
   /** @param {string} value */
   colourOfLearnt(value) {
     return this.chosen.length === 0 ? "soft" : super.colourOfLearnt(value);

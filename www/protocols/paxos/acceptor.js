@@ -4,7 +4,7 @@ import { drawCard } from "../../run/picture/cards.js";
 import { centreOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
+import { ballotColour, ballotNumber, hasBallots, hasPromises } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 
@@ -13,8 +13,8 @@ const WORDS_WIDTH_MIN = 66;
 /** A narrower card has each value below its label. */
 export const ROWS_WIDTH_MIN = 128;
 
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {number} id @param {Box} box */
-export function drawAcceptor(drawing, moment, history, id, box) {
+/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {number} id @param {Box} box @param {boolean} [isProposer] */
+export function drawAcceptor(drawing, moment, history, id, box, isProposer = false) {
   const node = moment.nodes[id];
   if (box.width < 20) return drawCard(drawing, node, box, {});
   const { promised, accepted, decided } = moment.detail(id).view;
@@ -28,7 +28,9 @@ export function drawAcceptor(drawing, moment, history, id, box) {
       );
     return;
   }
-  const role = decided ? [`Has learnt ${decided}`, `Learnt ${decided}`, "Acceptor"] : "Acceptor";
+  // A node that has a card as proposer shows there what it has learnt.
+  const role =
+    decided && !isProposer ? [`Has learnt ${decided}`, `Learnt ${decided}`, "Acceptor"] : "Acceptor";
   drawCard(drawing, node, box, { role }, (body) => {
     const [upper, lower] = rowsOf(grown(body, box.width < 170 ? 6 : 0, 1), 2);
     const size = box.width > 200 ? 15 : 13;
@@ -65,22 +67,13 @@ const endOf = (room) => ({ x: room.x + room.width, y: centreOf(room).y });
 function drawPromise(drawing, history, ballot, room, size) {
   if (!ballot) return void drawing.text("nothing", endOf(room), { size, colour: "soft", align: "end" });
   const name = history.name(ballot);
-  drawing.text(
-    [
-      name,
-      ...(name.includes(" of ") ? [name.replace("ballot ", "")] : []),
-      shortName(ballot),
-      ballot.split(".")[0],
-    ],
-    endOf(room),
-    {
-      size: textWidth(name, size, true) <= room.width ? size : 13,
-      bold: true,
-      colour: ballotColour(ballot),
-      align: "end",
-      room: room.width,
-    },
-  );
+  drawing.text([name, ballotNumber(ballot, history.options)], endOf(room), {
+    size: textWidth(name, size, true) <= room.width ? size : 13,
+    bold: true,
+    colour: ballotColour(ballot),
+    align: "end",
+    room: room.width,
+  });
 }
 
 /** Draws the accepted value with its ballot, and returns the value's box. @param {Drawing} drawing @param {History} history @param {NonNullable<PaxosView["accepted"]>} vote @param {Box} room */
@@ -88,19 +81,16 @@ function drawVote(drawing, history, { ballot, value }, room) {
   const colour = ballotColour(ballot);
   const { x, y } = endOf(room);
   const height = Math.min(32, room.height - 2);
-  const width = Math.min(room.width, 96, Math.max(height, textWidth(value, 16, true) + 10));
+  // A long value leaves room for its ballot's number.
+  const most = Math.max(height, room.width - textWidth(String(ballot), 13) - 6);
+  const width = Math.min(room.width, 110, most, Math.max(height, textWidth(value, 16, true) + 10));
   const cell = drawing.cell({ x: x - width, y: y - height / 2, width, height }, value, { colour, size: 16 });
   if (!hasBallots(history.options)) return cell;
-  const [round, owner] = history.name(String(ballot)).split(" of ");
-  const style = {
-    size: 13,
-    colour,
-    align: /** @type {const} */ ("end"),
-    room: Math.max(0, room.width - width - 5),
-  };
-  const hasOwner = owner && height >= 26 && textWidth(`of ${owner}`, 13) <= style.room;
-  const short = owner && !hasOwner ? [`${round.replace("ballot ", "")} of ${owner}`] : [];
-  drawing.text([...short, `in ${round}`, round, ""], { x: cell.x - 5, y: y - (hasOwner ? 7 : 0) }, style);
-  if (hasOwner) drawing.text(`of ${owner}`, { x: cell.x - 5, y: y + 7 }, style);
+  const [name, number] = [history.name(String(ballot)), ballotNumber(ballot, history.options)];
+  drawing.text(
+    [`in ${name}`, `in ${number}`, number, ""],
+    { x: cell.x - 5, y },
+    { size: 13, colour, align: "end", room: Math.max(0, room.width - width - 5) },
+  );
   return cell;
 }

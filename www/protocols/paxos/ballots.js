@@ -6,8 +6,9 @@ import { boundsOf, boxAround, centreOf, grown } from "../../run/picture/geometry
 import { lineLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { drawClients } from "./clients.js";
+import { drawWithButtons, isFree } from "./controls.js";
 import { historyOf, promisersOf } from "./history.js";
-import { ballotColour, fullName } from "./names.js";
+import { ballotColour } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Round} Round */
@@ -19,60 +20,66 @@ const ROW = { min: 62, max: 170 };
 export const ballots = {
   title: "Ballots",
   when: ({ mode }) => mode === "single",
-  draw(drawing, moment) {
-    const history = historyOf(moment);
-    const { area, isNarrow } = drawing;
-    const left = isNarrow ? 0 : drawing.width > 1000 ? 290 : 210;
-    const head = {
-      x: area.x + left,
-      y: area.y + (isNarrow ? 34 : 0),
-      width: area.width - left,
-      height: HEAD,
-    };
-    const seats = lineLayout(
-      drawing,
-      moment,
-      { width: 220, height: HEAD },
-      { area: head, gap: isNarrow ? 3 : 12, wallGap: 16 },
-    );
-    for (const [id, box] of seats)
-      drawCard(drawing, moment.nodes[id], box, {
-        role: id < history.acceptors ? "Acceptor" : history.proposers.has(id) ? "Proposer" : "Learner",
-      });
-    const top = head.y + HEAD + 8;
-    const table = drawing.take({ ...area, y: top, height: area.y + area.height - top });
-    const rounds = shownRounds(
-      history,
-      Math.max(2, Math.floor(table.height / (ROW.min + (isNarrow ? 16 : 0)))),
-    );
-    const height = Math.min(ROW.max, table.height / rounds.length);
-    rounds.forEach((round, k) => {
-      const row = { ...table, y: top + k * height, height: height - 6 };
-      drawing.part(`ballot ${round.ballot}`, grown(row, 0, -Math.max(0, row.height - 100) / 2));
-      drawTitle(drawing, history, round, { ...row, width: isNarrow ? row.width : left - 10 });
-      drawCells(
-        drawing,
-        history,
-        round,
-        seats,
-        isNarrow ? { ...row, y: row.y + 34, height: row.height - 34 } : row,
-      );
+  draw: (drawing, moment) => drawWithButtons(drawing, moment, () => drawTable(drawing, moment)),
+};
+
+/** @param {Drawing} drawing @param {Moment<PaxosView>} moment */
+function drawTable(drawing, moment) {
+  const hasClients = !isFree(drawing, moment);
+  const history = historyOf(moment);
+  const { area, isNarrow } = drawing;
+  const left = isNarrow ? 0 : drawing.width > 1000 ? 290 : 210;
+  const head = {
+    x: area.x + left,
+    y: area.y + (isNarrow && hasClients ? 34 : 0),
+    width: area.width - left,
+    height: HEAD,
+  };
+  const seats = lineLayout(
+    drawing,
+    moment,
+    { width: 220, height: HEAD },
+    { area: head, gap: isNarrow ? 3 : 12, wallGap: 16 },
+  );
+  for (const [id, box] of seats)
+    drawCard(drawing, moment.nodes[id], box, {
+      role: id < history.acceptors ? "Acceptor" : history.proposers.has(id) ? "Proposer" : "Learner",
     });
-    if (rounds.length === 0)
-      drawing.text("No ballot has begun", centreOf(table), { size: 17, colour: "soft", align: "middle" });
-    drawForcing(drawing, rounds);
-    drawing.wantsMessages = false;
+  const top = head.y + HEAD + 8;
+  const table = drawing.take({ ...area, y: top, height: area.y + area.height - top });
+  const rounds = shownRounds(
+    history,
+    Math.max(2, Math.floor(table.height / (ROW.min + (isNarrow ? 16 : 0)))),
+    moment.mark.focus?.ballot,
+  );
+  const height = Math.min(ROW.max, table.height / rounds.length);
+  rounds.forEach((round, k) => {
+    const row = { ...table, y: top + k * height, height: height - 6 };
+    drawing.part(`ballot ${round.ballot}`, grown(row, 0, -Math.max(0, row.height - 100) / 2));
+    drawTitle(drawing, history, round, { ...row, width: isNarrow ? row.width : left - 10 });
+    drawCells(
+      drawing,
+      history,
+      round,
+      seats,
+      isNarrow ? { ...row, y: row.y + 34, height: row.height - 34 } : row,
+    );
+  });
+  if (rounds.length === 0)
+    drawing.text("No ballot has begun", centreOf(table), { size: 17, colour: "soft", align: "middle" });
+  drawForcing(drawing, rounds);
+  drawing.wantsMessages = false;
+  if (hasClients)
     drawClients(drawing, moment, {
       ...area,
       width: isNarrow ? area.width : left - 10,
       height: isNarrow ? 30 : HEAD,
     });
-  },
-};
+}
 
-/** The latest ballots, and always those that first chose a value. @param {History} history @param {number} count */
-function shownRounds({ rounds, chosen, conflict }, count) {
-  const kept = rounds.filter(({ ballot }) => ballot === chosen[0]?.ballot || ballot === conflict?.ballot);
+/** The latest ballots, and always those that first chose a value. @param {History} history @param {number} count @param {string} [named] a ballot that must be shown */
+function shownRounds({ rounds, chosen, conflict }, count, named) {
+  const kept = rounds.filter(({ ballot }) => [chosen[0]?.ballot, conflict?.ballot, named].includes(ballot));
   const rest = rounds.filter((round) => !kept.includes(round));
   const shown = [...kept, ...rest.slice(Math.max(0, rest.length - count + kept.length))];
   return rounds.filter((round) => shown.includes(round));
@@ -92,7 +99,7 @@ function drawTitle(drawing, history, { ballot, proposals, tallies, refused }, bo
   const y = drawing.isNarrow ? box.y + 16 : centreOf(box).y;
   const at = (/** @type {number} */ side) => ({ x: box.x + 8, y: y + side * size * 0.62 });
   const style = { size, room: box.width - 8 };
-  drawing.text(capital(fullName(ballot, history.options)), at(-1), {
+  drawing.text(capital(history.name(ballot)), at(-1), {
     ...style,
     bold: true,
     colour: ballotColour(ballot),

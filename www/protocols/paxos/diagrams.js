@@ -5,7 +5,7 @@ import { html, nothing, render } from "../../lib/dom.js";
 import { capital, counted, listed, nodesListed, shortened } from "../../lib/format.js";
 import { NODE_HEAD, cell, followEnd, logTable, more, numberHeads, snapshotCell } from "../common/parts.js";
 import { historyOf } from "./history.js";
-import { fullName, orderOf } from "./names.js";
+import { ballotName, ballotNumber, orderOf } from "./names.js";
 import { said } from "../common/words.js";
 
 /** @typedef {NodeDetail<PaxosView>} PaxosDetail */
@@ -77,13 +77,13 @@ function reporters(round, { byBallot }) {
 export function why(round, history) {
   const { options } = history;
   const { bound, value, ignoresReports } = round.proposals[round.proposals.length - 1];
-  const heard = `The underlined promises are for ${fullName(round.ballot, options)}. `;
+  const heard = `The underlined promises are for ${ballotName(round.ballot, options)}. `;
   if (ignoresReports)
     return `${heard}Its proposer ignores the values that they report, and proposes its own.`;
   if (!bound) return `${heard}They report no value, so its proposer proposes its own.`;
   const binding = reporters(round, history);
   const who = binding.length > 0 ? binding : [bound[1]];
-  return `${heard}${capital(nodesListed(who))} had accepted ${shortened(value, 12)} in ${fullName(bound[0], options)}, so the proposer proposes that value.`;
+  return `${heard}${capital(nodesListed(who))} had accepted ${shortened(value, 12)} in ${ballotName(bound[0], options)}, so the proposer proposes that value.`;
 }
 
 /**
@@ -123,7 +123,7 @@ function miss({ chosen, rounds, options }) {
     );
     const voters = nodes.toSorted((a, b) => a - b);
     if (later)
-      return `The votes in ${fullName(ballot, options)} (${nodesListed(voters)}) and the promises for ${fullName(later.ballot, options)} (${nodesListed(quorumOf(later))}) share no acceptor. So the later proposer heard of none of these votes.`;
+      return `The votes in ${ballotName(ballot, options)} (${nodesListed(voters)}) and the promises for ${ballotName(later.ballot, options)} (${nodesListed(quorumOf(later))}) share no acceptor. So the later proposer heard of none of these votes.`;
   }
   return "";
 }
@@ -136,15 +136,15 @@ function miss({ chosen, rounds, options }) {
  */
 function ballotRow(round, acceptors, binding, { chosen, options }) {
   const { ballot, proposals, tallies } = round;
-  const name = fullName(ballot, options);
+  const name = ballotName(ballot, options);
   const isChosen = tallies.some((tally) => chosen.includes(tally));
   const values = [...new Set(proposals.map(({ value }) => value))];
   const { bound, value: last } = proposals.at(-1) ?? {};
   const own = values.length > 0 ? `${listed(values)}: its own value` : "no value proposed yet";
-  const reason = bound ? `node ${bound[1]} accepted ${last} in ${fullName(bound[0], options)}` : own;
+  const reason = bound ? `node ${bound[1]} accepted ${last} in ${ballotName(bound[0], options)}` : own;
   const words = listed(values.map((value) => shortened(value, 12)));
   return html`<tr class=${`${toneClass(ballot)} ${isChosen ? "chosen" : ""}`}>
-    <th scope="row">${name.replace("ballot ", "")}</th>
+    <th scope="row">${ballotNumber(ballot, options)}</th>
     <td class="proposes" title=${reason}>
       ${words ? html`<b>${words}</b>` : html`<small>…</small>`}
       ${bound ? html`<small>adopted</small>` : nothing}
@@ -177,7 +177,7 @@ function slots(nodes, options) {
     .flatMap(({ view }) => (view.role === "leader" && view.proposer ? [view.proposer] : []))
     .sort((a, b) => orderOf(String(b.ballot)) - orderOf(String(a.ballot)));
   const drawing = html`<p class="note log-key diagram-head">
-      <span class="cell solid">3</span> chosen <span class="cell open">3</span> accepted
+      <span class="cell solid">1.0</span> chosen <span class="cell open">1.0</span> accepted
       <span class="cell solid">–</span> no-op
     </p>
     ${logTable(
@@ -186,7 +186,7 @@ function slots(nodes, options) {
       [NODE_HEAD, html`<th scope="col">promised</th>`, numberHeads(numbers)],
       nodes.map((node) => slotRow(node, numbers, options, leader?.promised.includes(node.id))),
     )}
-    ${meeting(nodes, "", leader && `The underlined promises are for ${fullName(leader.ballot, options)}.`)}`;
+    ${meeting(nodes, "", leader && `The underlined promises are for ${ballotName(leader.ballot, options)}.`)}`;
   return { drawing, end: String(last) };
 }
 
@@ -201,15 +201,20 @@ function slotRow({ id, status, view }, numbers, options, quorum = false) {
     const title = said(
       `Node ${id}, slot ${number}: ${value}`,
       state,
-      ballot && fullName(ballot, options),
+      ballot && ballotName(ballot, options),
       voters.length > 0 && `votes of ${nodesListed(voters)}`,
     ).join(", ");
-    return cell(`${toneClass(ballot)} ${shape}`, title, noop ? "–" : (ballot?.split(".")[0] ?? "·"), state);
+    return cell(
+      `${toneClass(ballot)} ${shape}`,
+      title,
+      noop ? "–" : ballot ? ballotNumber(ballot, options) : "·",
+      state,
+    );
   };
   return html`<tr class=${`is-${status}`}>
     <th scope="row">${id}${view.role === "leader" ? html`<i title="leader"></i>` : nothing}</th>
     <td class=${`promise ${toneClass(view.promised)} ${quorum ? "counted" : ""}`}>
-      ${view.acceptor ? html`<span>${view.promised ? fullName(view.promised, options).replace("ballot ", "") : "–"}</span>` : html`<small title="not an acceptor">learns</small>`}
+      ${view.acceptor ? html`<span>${view.promised ? ballotNumber(view.promised, options) : "–"}</span>` : html`<small title="not an acceptor">learns</small>`}
     </td>
     ${numbers.map((number) => html`<td>${content(number)}</td>`)}
   </tr>`;

@@ -1,16 +1,18 @@
-// What is happening in Paxos, in one sentence, and what to watch for, in another.
+// How things stand in Paxos, in one sentence, and what to watch for, in another.
 
-import { capital, listed, nodesListed } from "../../lib/format.js";
-import { latestFirst, news, nextTimer } from "../common/telling.js";
-import { subject } from "../common/words.js";
-import { clusterOf } from "./cluster.js";
+import { capital, counted, listed, nodesListed } from "../../lib/format.js";
+import { joined } from "../common/step.js";
+import { latestFirst, nextTimer } from "../common/telling.js";
+import { statusWords, subject } from "../common/words.js";
 import { historyOf } from "./history.js";
 import { leaderHeadline } from "./leader-headline.js";
-import { fullName, shortName } from "./names.js";
+import { ballotName, inBallot, orderOf, quoted } from "./names.js";
 import {
-  FRESH_MS,
+  RISKS,
   adoptedBy,
   ballotOf,
+  heldWords,
+  laterBallots,
   needs,
   outOfReach,
   proposerOf,
@@ -20,181 +22,201 @@ import {
   viewOf,
 } from "./standing.js";
 
+/** @typedef {import("./history.js").Tally} Tally */
+
+/** Rivals duel once they have come past this round without a choice. */
+const DUEL_ROUND = 4;
+const NEVER = "This must never happen: clients can receive different values.";
+
 /** @param {StageState} state @returns {Headline} */
 export function paxosHeadline(state) {
   const up = state.nodes.filter((node) => node.status === "up");
-  if (up.length === 0)
-    return { headline: "No node is up", watch: "The cluster can go on when a quorum is up again." };
-  return up[0].glance.single ? single(state, up) : leaderHeadline(state, up);
+  const words =
+    up.length === 0
+      ? { headline: "No node is up", watch: "The cluster can go on when a quorum is up again." }
+      : (up[0].glance.single ? single : leaderHeadline)(state, up);
+  // The last stop may have been about an older ballot or slot.
+  return { ...words, mark: { focus: { ballot: undefined, slot: undefined } } };
 }
 
 /** @param {NodeSummary} node whether it is in one of the two phases, and not just leading */
 export const isAtWork = ({ role }) => role === "preparing" || role === "proposing";
 
-/** Why a chosen value is not safe. */
-const RISKS = {
-  design: "This design is simpler than Paxos, and may fail.",
-  mutant: "Here a rule is left out, so a later ballot may choose another value.",
-  quorums: "With these quorum sizes, a later ballot can still choose another value.",
-  lost_disk: "A node has lost its disk, so a later ballot may choose another value.",
-};
-
-/** What becomes of a chosen value in later ballots. @param {StageState} state @param {string} value */
-function later(state, value) {
-  if (staysChosen(state)) return `Every later ballot must propose ${value} too.`;
-  const { risk } = clusterOf(state.moment);
-  return risk ? RISKS[risk] : "A property is already broken, so a later ballot may choose another value.";
-}
-
 /** @param {StageState} state @param {NodeSummary[]} up @returns {Headline} */
 function single(state, up) {
-  const learnt = up.filter(({ id }) => viewOf(state, id).decided);
-  const values = [...new Set(learnt.map(({ id }) => String(viewOf(state, id).decided)))];
-  const votes = historyOf(/** @type {Moment<PaxosView>} */ (state.moment)).chosen;
-  const chosen = [...new Set(votes.map(({ value }) => value))];
-  const watch = "This must never happen: clients can receive different values.";
-  if (chosen.length > 1) return { headline: `Two values are chosen: ${listed(chosen)}`, watch };
-  // What was learnt need not have been chosen, where a rule is left out.
-  if (values.length > 1) return { headline: `Two values are learnt: ${listed(values)}`, watch };
-  const [value] = values;
-  const [vote] = votes.toSorted((a, b) => Number.parseInt(b.ballot) - Number.parseInt(a.ballot));
-  if (value) {
-    const headline = `${subject(learnt, "has", "have")} learnt ${value}`;
-    if (vote && vote.value !== value)
-      return { node: learnt[0].id, headline: `${headline}, and a quorum has accepted ${vote.value}`, watch };
-    if (vote) return decided(state, up, learnt, value);
-    const why = state.options?.mutant ? "Here a rule is left out: no" : "But no";
-    return {
-      node: learnt[0].id,
-      headline,
-      watch: `${why} quorum of acceptors has accepted ${value} in one ballot.`,
-    };
-  }
-  if (state.options?.design && !vote) return { headline: "No value is chosen yet", watch: RISKS.design };
+  const { moment } = state;
+  const { design, always_prepare: alwaysPrepares } = moment.options;
+  const { chosen } = historyOf(moment);
+  const learnt = up.filter(({ id }) => viewOf(moment, id).decided);
+  const wrong = disagreement(moment, chosen, learnt);
+  if (wrong) return wrong;
+  const [vote] = chosen.toSorted((a, b) => orderOf(b.ballot) - orderOf(a.ballot));
   const active = up.filter(isAtWork);
   const working = latestFirst(active.filter((node) => !node.glance.backs_off));
   // A proposer that comes after the choice shows how Paxos finds the chosen value.
-  const isRecovering =
-    !state.options?.design &&
-    working.length === 1 &&
-    votes.every(({ ballot }) => Number.parseInt(ballot) < working[0].glance.round);
-  if (vote && !isRecovering) {
-    const voters = state.nodes.filter(({ id }) => vote.nodes.includes(id));
-    return {
-      watched: voters[0].id,
-      headline: `${vote.value} is chosen, and nobody knows it yet`,
-      watch: `${subject(voters, "has", "have")} accepted it in ${fullName(vote.ballot, state.options)}. ${later(state, vote.value)} ${whoFindsOut(state, vote.ballot)}`,
-    };
-  }
-  if (working.length > 1) return rivals(state, working);
-  if (working.length === 1) return alone(state, working[0]);
+  const isRecovering = !design && working.length > 0 && (!vote || working[0].epoch > orderOf(vote.ballot));
+  if (learnt.length > 0 && !(alwaysPrepares && isRecovering)) return decided(moment, up, learnt, vote.value);
+  if (design && !vote) return { headline: "No value is chosen yet", watch: RISKS.design };
+  if (vote && !isRecovering) return unknownChoice(moment, vote);
+  if (working.length > 1) return rivals(moment, working, Boolean(vote));
+  if (working.length === 1) return alone(moment, working[0].id);
   if (active.length > 0) return giveWay(state, active);
-  return tooFew(state, "no new ballot can succeed") ?? idle(state, up);
+  return tooFew(moment, "no new ballot can succeed") ?? idle(moment);
 }
 
-/** Who will know first that a ballot's value is chosen. @param {StageState} state @param {string} ballot */
-function whoFindsOut(state, ballot) {
-  const { id, status } = state.nodes[Number(ballot.split(".")[1])];
-  if (status === "up" && viewOf(state, id).proposer) return `Node ${id} does not have the votes yet.`;
-  const fate = { up: "has forgotten it", paused: "is paused", crashed: "is down" }[status];
-  return `Node ${id}, which began the ballot, ${fate}.`;
+/** Describes choices and learnt values that contradict each other. @param {Moment} moment @param {Tally[]} chosen @param {NodeSummary[]} learnt @returns {Headline | null} */
+function disagreement(moment, chosen, learnt) {
+  const values = [...new Set(chosen.map(({ value }) => value))];
+  const known = [...new Set(learnt.map(({ id }) => String(viewOf(moment, id).decided)))];
+  /** @param {string[]} all @param {string} verb */
+  const several = (all, verb) => ({
+    headline: `${all.length === 2 ? "Two" : "Several"} values are ${verb}: ${listed(all.slice(0, 3).map((value) => quoted(value)))}`,
+    watch: NEVER,
+  });
+  if (values.length > 1) return several(values, "chosen");
+  // What was learnt need not have been chosen, where a rule is left out.
+  if (known.length > 1) return several(known, "learnt");
+  if (known.length === 0 || known[0] === values[0]) return null;
+  const [node, value] = [learnt[0].id, quoted(known[0])];
+  const headline = `${subject(learnt, "has", "have")} learnt ${value}`;
+  if (values.length > 0)
+    return { node, headline: `${headline}, and a quorum has accepted ${quoted(values[0])}`, watch: NEVER };
+  const why = moment.options.mutant ? "Here a rule is left out: no" : "But no";
+  return { node, headline, watch: `${why} quorum of acceptors has accepted ${value} in one ballot.` };
 }
 
-/** @param {StageState} state @param {NodeSummary[]} up @param {NodeSummary[]} learnt @param {string} value */
-function decided(state, up, learnt, value) {
-  let watch = `Every node that is up knows it. A client that proposes another value receives ${value}.`;
-  const others = up.filter((node) => !learnt.includes(node)).map(({ id }) => id);
-  if (others.length > 0)
-    watch = `${subject(learnt, "knows", "know")} it; ${nodesListed(others)} ${others.length === 1 ? "does" : "do"} not know it yet.`;
-  const event = news(state, "chosen", FRESH_MS);
-  if (event) {
-    const { voters, ballot } = /** @type {import("../common/facts.js").PaxosFacts} */ (event.fact)
-      .value_chosen;
-    watch = `Node ${event.node} has the votes of ${nodesListed(voters)} in ${shortName(ballot)}. ${later(state, value)}`;
-  }
+/** @param {Moment} moment @param {Tally} vote */
+function unknownChoice(moment, { ballot, value, nodes }) {
+  const voters = moment.nodes.filter(({ id }) => nodes.includes(id));
+  const isKnown = moment.nodes.some(({ id }) => viewOf(moment, id).decided);
   return {
-    headline: `${value} is chosen`,
-    watch,
-    watched: event?.node ?? (others.length > 0 ? learnt[0].id : null),
+    watched: voters[0].id,
+    headline: `${quoted(value)} is chosen, and ${isKnown ? "no running node knows it" : "nobody knows it yet"}`,
+    watch: joined(
+      `${subject(voters, "has", "have")} accepted it${inBallot(ballot, moment.options)}.`,
+      laterBallots(moment, value),
+      whoFindsOut(moment, ballot, value),
+    ),
   };
 }
 
-/** One proposer at work. @param {StageState} state @param {NodeSummary} node */
-function alone(state, node) {
-  const proposer = proposerOf(state, node);
+/** Who will know first that a ballot's value is chosen. @param {Moment} moment @param {string} ballot @param {string} value */
+function whoFindsOut(moment, ballot, value) {
+  const proposal = historyOf(moment)
+    .byBallot.get(ballot)
+    ?.proposals.find((each) => each.value === value);
+  if (!proposal) return "";
+  const node = moment.nodes[proposal.node];
+  if (node.status === "up" && viewOf(moment, node.id).proposer)
+    return `Node ${node.id} does not have the votes yet.`;
+  return `Node ${node.id}, which began the ballot, ${node.status === "up" ? "has forgotten it" : statusWords(node)}.`;
+}
+
+/** @param {Moment} moment @param {NodeSummary[]} up @param {NodeSummary[]} learnt @param {string} value */
+function decided(moment, up, learnt, value) {
+  const others = up.filter((node) => !learnt.includes(node));
+  const ids = others.map(({ id }) => id);
+  const known =
+    others.length === 0
+      ? "Every running node knows it."
+      : `${subject(learnt, "knows", "know")} it; ${nodesListed(ids)} ${ids.length === 1 ? "does" : "do"} not know it yet.`;
+  const stuck = others.filter(isAtWork).map(({ id }) => outOfReach(moment, id));
+  const invites = moment.options.always_prepare && staysChosen(moment) && !tooFew(moment, "");
+  const next = invites
+    ? `Propose another value, and see why ${quoted(value)} stays.`
+    : laterBallots(moment, value);
+  return {
+    headline: `${quoted(value)} is chosen`,
+    watch: joined(known, stuck.find(Boolean) ?? next),
+    watched: others.length > 0 ? learnt[0].id : null,
+  };
+}
+
+/** One proposer at work. @param {Moment} moment @param {number} id */
+function alone(moment, id) {
+  const { options } = moment;
+  const proposer = proposerOf(moment, id);
   const { phase, ballot, needed, promised, accepted, value } = proposer;
   const must = adoptedBy(proposer);
-  const mutant = state.options?.mutant;
-  const stuck = outOfReach(state, node);
-  if (phase === 1) {
-    const bound = reportedSoFar(viewOf(state, node.id), state.options);
+  const stuck = outOfReach(moment, id);
+  if (phase === 1)
     return {
-      node: node.id,
-      headline: `Node ${node.id} prepares ${shortName(ballot)}`,
-      watch: stuck || `It has received ${promised.length} of the ${needed} promises it needs. ${bound}`,
+      node: id,
+      headline: `Node ${id} prepares ${ballotName(ballot, options)}`,
+      watch:
+        stuck ||
+        joined(
+          `It has received ${promised.length} of the ${counted(needed, "promise")} it needs.`,
+          reportedSoFar(viewOf(moment, id), options),
+        ),
     };
-  }
-  const votes = stuck || `It has received ${accepted.length} of the ${needed} votes it needs.`;
   // Where a rule is left out, it may propose another value than it must.
+  const verb = must && !options.mutant ? "must propose" : "proposes";
   return {
-    node: node.id,
-    headline: `Node ${node.id} ${must && !mutant ? "must propose" : "proposes"} ${value} in ${shortName(ballot)}`,
-    watch: `${whyProposed(must, state.options)} ${votes}`,
+    node: id,
+    headline: `Node ${id} ${verb} ${quoted(value)} in ${ballotName(ballot, options)}`,
+    watch: joined(
+      whyProposed(must, options),
+      stuck || `It has received ${accepted.length} of the ${counted(needed, "vote")} it needs.`,
+    ),
   };
 }
 
-/** @param {import("../../pkg/types").PaxosMustView | null | undefined} must @param {ProtocolOptions} [options] */
+/** @param {import("../../pkg/types").PaxosMustView | null | undefined} must @param {ProtocolOptions} options */
 function whyProposed(must, options) {
-  const mutant = options?.mutant;
+  const { mutant } = options;
   if (!must)
     return mutant ? "That is its own value." : "Its quorum reported no value, so it proposes its own.";
-  const { acceptor, value, ballot } = must;
+  const vote = `accepted ${quoted(must.value)} in ${ballotName(must.ballot, options)}`;
   return mutant
-    ? `It takes the value of node ${acceptor}, which accepted ${value} in ${fullName(ballot, options)}.`
-    : `Node ${acceptor} accepted ${value} in ${fullName(ballot, options)}, the latest ballot that its quorum reported.`;
+    ? `It takes the value of node ${must.acceptor}, which ${vote}.`
+    : `Node ${must.acceptor} ${vote}, the highest ballot that its quorum reported.`;
 }
 
-/** Several proposers at work. @param {StageState} state @param {NodeSummary[]} working the latest ballot first */
-function rivals(state, working) {
+/** Several proposers at work. @param {Moment} moment @param {NodeSummary[]} working the latest ballot first @param {boolean} isChosen */
+function rivals(moment, working, isChosen) {
+  const { options } = moment;
   const [latest, other] = working;
-  const ballot = ballotOf(latest);
+  const ballot = ballotName(ballotOf(latest), options);
   const both = working.length === 2 ? "both " : "";
   const ids = working.map(({ id }) => id).sort((a, b) => a - b);
   const who = capital(nodesListed(ids));
-  if (ballot === ballotOf(other))
-    return {
-      node: ids[0],
-      headline: `${who} share ${shortName(ballot)}`,
-      watch: "A ballot must belong to one proposer. These two can get two values accepted in it.",
-    };
+  const words = (/** @type {string} */ headline, /** @type {string} */ watch) => ({
+    node: ids[0],
+    headline,
+    watch,
+  });
+  if (latest.epoch === other.epoch)
+    return words(
+      `${capital(nodesListed([latest.id, other.id].sort((a, b) => a - b)))} share ${ballot}`,
+      "A ballot must belong to one proposer. These two can get two values accepted in it.",
+    );
   // Where one of them is on the wrong side of a cut, it is no duel.
-  const cutOff = working.find((node) => outOfReach(state, node));
-  if (cutOff)
-    return {
-      node: ids[0],
-      headline: `${who} ${both}propose`,
-      watch: `Node ${cutOff.id} has ${shortName(ballotOf(cutOff))}. ${outOfReach(state, cutOff)}`,
-    };
-  if (working.some((node) => node.glance.round > 4))
-    return {
-      node: ids[0],
-      headline: `${who} duel, now with ${shortName(ballot)}`,
-      watch: both
+  const stuck = working.map(({ id }) => outOfReach(moment, id)).filter(Boolean);
+  if (stuck.length > 0) return words(`${who} ${both}propose`, stuck.slice(0, 3).join(" "));
+  if (!isChosen && !options.back_off && latest.glance.round > DUEL_ROUND)
+    return words(
+      `${who} duel, now with ${ballot}`,
+      both
         ? "Each prepares a higher ballot before the other has its votes, so no value is chosen. If one waited a little, the other could finish."
         : "Each prepares a higher ballot before another has its votes, so no value is chosen. If the others waited a little, one could finish.",
-      step: "duel",
-    };
-  const progress = (/** @type {NodeSummary} */ node) => {
-    const { phase, promised, accepted, needed, value } = proposerOf(state, node);
-    const [have, what] = phase === 1 ? [promised, "promises"] : [accepted, `votes for ${value}`];
-    return `${fullName(ballotOf(node), state.options)} has ${have.length} of ${needed} ${what}`;
+    );
+  const progress = (/** @type {NodeSummary} */ { id }) => {
+    const { phase, promised, accepted, needed, value, ballot: own } = proposerOf(moment, id);
+    const count =
+      phase === 1
+        ? `${promised.length} of ${counted(needed, "promise")}`
+        : `${accepted.length} of ${counted(needed, "vote")} for ${quoted(value)}`;
+    return `${ballotName(own, options)} has ${count}`;
   };
-  const refused = " Acceptors that have promised the later ballot refuse the earlier one.";
-  return {
-    node: ids[0],
-    headline: `${who} ${both}propose`,
-    watch: `${capital(progress(latest))}; ${progress(other)}.${state.options?.mutant ? "" : refused}`,
-  };
+  return words(
+    `${who} ${both}propose`,
+    joined(
+      `${capital(progress(latest))}; ${progress(other)}.`,
+      heldWords(moment) ||
+        (!options.mutant && "Acceptors that have promised the higher ballot refuse the lower one."),
+    ),
+  );
 }
 
 /** All that propose wait. @param {StageState} state @param {NodeSummary[]} active */
@@ -209,13 +231,20 @@ function giveWay(state, active) {
   };
 }
 
-/** Nobody proposes. @param {StageState} state @param {NodeSummary[]} up */
-function idle(state, up) {
-  const began = up.some((node) => node.glance.round > 0);
+/** Nobody proposes. @param {Moment} moment */
+function idle(moment) {
+  if (historyOf(moment).rounds.length === 0)
+    return {
+      headline: "Nobody has proposed anything yet",
+      watch: `Ask a node to propose a value. ${needs(moment)}.`,
+    };
+  const held = [...new Set(moment.nodes.flatMap(({ id }) => viewOf(moment, id).accepted?.value ?? []))];
+  const votes = `${listed(held.slice(0, 5).map((value) => quoted(value)))} ${held.length === 1 ? "has" : "have"} too few votes to be chosen.`;
   return {
-    headline: began ? "No node is proposing a value now" : "Nobody has proposed anything yet",
-    watch: began
-      ? "The next proposer first asks a quorum of acceptors what they have accepted."
-      : `Ask a node to propose a value. ${needs(state)}.`,
+    headline: "No value is chosen, and no running node proposes one",
+    watch: joined(
+      held.length > 0 && votes,
+      "The next proposer first asks a quorum of acceptors what they have accepted.",
+    ),
   };
 }

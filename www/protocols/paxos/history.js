@@ -1,7 +1,7 @@
 // The ballots of a run, with what each acceptor did in them. They come from the trace, because a node can forget.
 
 import { clusterOf } from "./cluster.js";
-import { fullName, orderOf, shortName } from "./names.js";
+import { ballotName, orderOf } from "./names.js";
 
 /** The acceptors that accepted one value in one ballot. @typedef {{ ballot: string, value: string, nodes: number[] }} Tally */
 /**
@@ -16,6 +16,7 @@ import { fullName, orderOf, shortName } from "./names.js";
  * @typedef {object} Round
  * @property {string} ballot
  * @property {number[]} promised
+ * @property {Map<string, number>} firstReporters for each value that a promise has reported, the first acceptor that did
  * @property {number[]} refused
  * @property {Tally[]} tallies two if proposers share the ballot
  * @property {Proposal[]} proposals
@@ -38,7 +39,7 @@ export class RunRecord {
   take({ id, name, node, fact, notes, rules = [] }) {
     if (node === null) return;
     if (name === "read_served") this.reads.push({ event: id, node });
-    const { ballot, value, bound } = /** @type {any} */ (fact?.[name]) ?? {};
+    const { ballot, value, bound, report } = /** @type {any} */ (fact?.[name]) ?? {};
     if (!ballot) return;
     const round = this.byBallot.get(ballot) ?? this.begin(ballot);
     if (name === "prepared") {
@@ -46,6 +47,7 @@ export class RunRecord {
       this.proposers.set(node, { ballot });
     }
     if (name === "promised" && !round.promised.includes(node)) round.promised.push(node);
+    if (report && !round.firstReporters.has(report[1])) round.firstReporters.set(report[1], node);
     if (name === "refused") round.refused.push(node);
     if (name === "proposed") {
       const { quorum = [] } = /** @type {{ quorum?: number[] }} */ (notes?.proposed ?? {});
@@ -67,7 +69,14 @@ export class RunRecord {
   /** @param {string} ballot */
   begin(ballot) {
     /** @type {Round} */
-    const round = { ballot, promised: [], refused: [], tallies: [], proposals: [] };
+    const round = {
+      ballot,
+      promised: [],
+      firstReporters: new Map(),
+      refused: [],
+      tallies: [],
+      proposals: [],
+    };
     const place = this.rounds.findLastIndex((other) => orderOf(other.ballot) < orderOf(ballot)) + 1;
     this.rounds.splice(place, 0, round);
     this.byBallot.set(ballot, round);
@@ -113,13 +122,9 @@ export class History {
     return !this.conflict && this.chosen[0]?.value === value ? "good" : "bad";
   }
 
-  /** "ballot 2", or "ballot 2 of node 4" if another node has a ballot 2. @param {string} ballot */
+  /** @param {string} ballot */
   name(ballot) {
-    const [round] = ballot.split(".");
-    const hasTwin = [...this.proposers.keys()].some(
-      (id) => `${round}.${id}` !== ballot && this.byBallot.has(`${round}.${id}`),
-    );
-    return hasTwin ? fullName(ballot, this.options) : shortName(ballot);
+    return ballotName(ballot, this.options);
   }
 }
 

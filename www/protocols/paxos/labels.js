@@ -1,12 +1,14 @@
 // What the messages of Paxos say in a picture.
 
 import { capital, shortened } from "../../lib/format.js";
+import { opNoun, opWords } from "../common/operations.js";
 import { stretch } from "../common/words.js";
+import { commandOf, commandWords, isFollowed } from "./commands.js";
 import { historyOf } from "./history.js";
-import { ballotColour, hasBallots, hasPromises, shortName } from "./names.js";
+import { ballotColour, ballotName, hasBallots, hasPromises } from "./names.js";
 
 /** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
-export function paxosLabel({ kind, body, from, to }, moment) {
+export function paxosLabel({ kind, body, from, to, request }, moment) {
   const {
     ballot,
     promised,
@@ -17,9 +19,9 @@ export function paxosLabel({ kind, body, from, to }, moment) {
     chosen,
   } = /** @type {any} */ (body ?? {});
   const isSingle = moment.options.mode === "single";
-  const name = (/** @type {string} */ each) => (isSingle ? historyOf(moment).name(each) : shortName(each));
+  const name = (/** @type {string} */ each) => ballotName(each, moment.options);
   const cargo = values.map((/** @type {string} */ value) => ({
-    text: shortened(value, 12),
+    text: shortened(isSingle ? value : commandWords(moment, value), 12),
     colour: ballotColour(ballot),
   }));
   const slots = stretch(["slot", "slots"], slot, slot + values.length - 1);
@@ -30,18 +32,21 @@ export function paxosLabel({ kind, body, from, to }, moment) {
   switch (kind) {
     case "Prepare":
       if (!promises) return { text: "Any value?" };
-      return { text: `Prepare ${shortName(ballot)}`, routine };
+      return { text: `Prepare ${name(ballot)}`, routine };
     case "Promise":
       if (!promises) return answerOf(reports[0]);
       return isSingle ? promiseOf(reports[0], name) : promiseOfSlots(reports);
     case "Accept":
-      if (!isSingle) return { text: `Accept ${slots}`, routine };
+      if (!isSingle && (moment.isStep || values.length > 1 || !isFollowed(moment, slot, values[0])))
+        return { text: `Accept ${slots}`, routine };
+      if (!isSingle) return { text: `Slot ${slot}:`, cargo, subject: cargo[0].text };
       return {
         text:
           hasBallots(moment.options) && historyOf(moment).rounds.length > 1
-            ? `${capital(shortName(ballot))}: accept`
+            ? `${capital(name(ballot))}: accept`
             : "Accept",
         cargo,
+        subject: moment.isStep ? undefined : `Accept ${cargo[0].text}`,
       };
     case "Accepted":
       return isSingle ? { text: "Accepted", cargo } : { text: `Accepted ${slots}`, routine: true };
@@ -60,11 +65,23 @@ export function paxosLabel({ kind, body, from, to }, moment) {
       return { text: "Lease granted", routine: true };
     case "Ask":
       return { text: "What is chosen?", routine: true };
+    case "Request":
+      return isSingle || moment.isStep || !request ? undefined : requestLabel(moment, request);
     case "Reply":
       return typeof body === "number" ? { text: `The value is ${body}`, colour: "soft" } : undefined;
     default:
       return undefined;
   }
+}
+
+/** @param {Moment} moment @param {import("../../types").RequestId} request @returns {MessageLabel | undefined} */
+function requestLabel(moment, request) {
+  const op = commandOf(moment, request)?.op;
+  const words = opWords(op);
+  const isAutomatic = moment.clientStates()[request.client]?.is_automatic;
+  return words
+    ? { text: capital(words), colour: "soft", subject: isAutomatic ? undefined : opNoun(op) }
+    : undefined;
 }
 
 /** @typedef {import("../../pkg/types").PaxosReport} Report */

@@ -1,7 +1,11 @@
-// The names and colours of ballots. The core writes a ballot as "2.4": round 2, begun by node 4. The ballots
-// of a learner's code are whole numbers.
+// The names and colours of ballots, and values in sentences. The core writes a ballot as "2.4": round 2, begun by
+// node 4. The ballots of a learner's code are whole numbers.
 
+import { shortened } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
+
+/** A sentence quotes at most this many characters of a value. */
+const QUOTED_MAX = 16;
 
 /** A number that is ordered as ballots are. It is the core's epoch. @param {string} ballot */
 export function orderOf(ballot) {
@@ -12,17 +16,23 @@ export function orderOf(ballot) {
 /** All ballots of a proposer have the same colour. @param {string | null} [ballot] */
 export const ballotColour = (ballot) => colourOf(ballot ? orderOf(ballot) : 0);
 
-/** "ballot 2", for a sentence that names the proposer. @param {string | null} ballot */
-export const shortName = (ballot) => `ballot ${String(ballot).split(".")[0]}`;
+/** "2.4". A shared ballot belongs to no node, so it is only its round. @param {string | null} ballot @param {ProtocolOptions} [options] */
+export const ballotNumber = (ballot, options) =>
+  options?.mutant === "shared_ballots" ? String(ballot).split(".")[0] : String(ballot);
 
-/** "ballot 2 of node 4". Shared ballots belong to no node. @param {string | null} ballot @param {ProtocolOptions} [options] */
-export const fullName = (ballot, options) =>
-  options?.mutant === "shared_ballots"
-    ? shortName(ballot)
-    : `${shortName(ballot)} of node ${String(ballot).split(".")[1]}`;
+/** "ballot 2.4". @param {string | null} ballot @param {ProtocolOptions} [options] */
+export const ballotName = (ballot, options) => `ballot ${ballotNumber(ballot, options)}`;
+
+/** " in ballot 2.4", or "" in a design without ballots. @param {string | null} ballot @param {ProtocolOptions} options */
+export const inBallot = (ballot, options) =>
+  hasBallots(options) ? ` in ${ballotName(ballot, options)}` : "";
 
 /** Whether the nodes compare ballots. The simplest designs do not, so their pictures name none. @param {ProtocolOptions} options */
 export const hasBallots = ({ design = "" }) => !["first_value", "every_value", "ask_first"].includes(design);
 
 /** @param {ProtocolOptions} options */
 export const hasPromises = (options) => hasBallots(options) && options.design !== "rising_ballots";
+
+/** A value in a sentence: A, or “tea”. @param {string | null | undefined} value @param {number} [length] */
+export const quoted = (value, length = QUOTED_MAX) =>
+  /^[A-Z]\d*$/.test(String(value)) ? String(value) : `“${shortened(String(value), length)}”`;

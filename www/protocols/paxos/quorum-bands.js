@@ -5,7 +5,7 @@ import { boundsOf, centreOf, clamp, grown, overlap } from "../../run/picture/geo
 import { textWidth } from "../../run/picture/measure.js";
 import { ballotFacts } from "./cluster.js";
 import { promisersOf } from "./history.js";
-import { ballotColour, hasBallots, hasPromises } from "./names.js";
+import { ballotColour, ballotNumber, hasBallots, hasPromises } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Tally} Tally */
@@ -26,8 +26,13 @@ export function quorumsOf(moment, history) {
     const value = shortened(tally.value, 12);
     const verdict = chosen.includes(tally) ? `${value} is chosen` : "too few";
     const count = `${tally.nodes.length} of ${acceptors} accepted ${value}`;
-    const texts = [`${count}: ${verdict}`];
-    if (hasBallots(history.options)) texts.unshift(`${count} in ${history.name(tally.ballot)}: ${verdict}`);
+    const number = ballotNumber(tally.ballot, history.options);
+    // Other acceptors may hold the same value from other ballots, so a count needs its ballot.
+    const texts = hasBallots(history.options)
+      ? [history.name(tally.ballot), number].map((name) => `${count} in ${name}: ${verdict}`)
+      : [`${count}: ${verdict}`];
+    if (hasBallots(history.options) && !chosen.includes(tally))
+      texts.push(`${value} in ballot ${number}: too few`);
     texts.push(chosen.includes(tally) ? verdict : `Accepted ${value}`);
     return { part, nodes: tally.nodes, colour: conflict ? "bad" : ballotColour(tally.ballot), texts };
   };

@@ -1,19 +1,22 @@
 // Single-decree Paxos: proposers above, acceptors in a row, and their quorums as bands.
 
-import { capital, shortened } from "../../lib/format.js";
-import { drawCard, drawClient, drawClientsInCorners } from "../../run/picture/cards.js";
+import { shortened } from "../../lib/format.js";
+import { drawClient, drawClientsInCorners } from "../../run/picture/cards.js";
 import { boxAround, centreOf, columnsOf, grown } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { ROWS_WIDTH_MIN, drawAcceptor } from "./acceptor.js";
+import { FORM_HEIGHT, drawWithButtons, isFree } from "./controls.js";
 import { historyOf } from "./history.js";
-import { ballotColour, hasBallots, shortName } from "./names.js";
+import { drawProposer } from "./proposer.js";
 import { STRIP, drawQuorums, quorumsOf } from "./quorum-bands.js";
 
 /** @typedef {import("./history.js").History} History */
 
 const SMALL_CLIENT = { width: 32, height: 26 };
+/** In free play, each node has a column of at least this width, if there is room. */
+const COLUMN_MIN = 68;
 
 /** @type {Picture<PaxosView>} */
 export const quorums = {
@@ -21,8 +24,11 @@ export const quorums = {
   when: ({ mode }) => mode === "single",
   draw(drawing, moment) {
     const history = historyOf(moment);
-    drawRoles(drawing, moment, history, quorumsOf(moment, history), (id, box) =>
-      drawAcceptor(drawing, moment, history, id, box),
+    const isProposer = hasColumns(drawing, moment, history);
+    drawWithButtons(drawing, moment, () =>
+      drawRoles(drawing, moment, history, quorumsOf(moment, history), (id, box) =>
+        drawAcceptor(drawing, moment, history, id, box, isProposer),
+      ),
     );
   },
 };
@@ -55,7 +61,7 @@ export function drawRoles(drawing, moment, history, bands, drawSeat) {
     if (from.startsWith("client") || to.startsWith("client")) return [from, to];
     return isReply ? [below(from), to] : [from, below(to)];
   };
-  drawClients(drawing, moment);
+  if (!isFree(drawing, moment)) drawClients(drawing, moment);
 }
 
 /** Whether the picture is both narrow and low, as in a presented comparison. @param {Drawing} drawing */
@@ -76,7 +82,11 @@ function seatAcceptors(drawing, moment, { acceptors }) {
   const pitch = area.width / acceptors;
   const [wide, slim] = drawing.height > 380 ? [112, 116] : [90, 100];
   const height =
-    pitch < ROWS_WIDTH_MIN + 16 ? slim + (isTight(drawing) ? 18 : 24) : pitch < 195 ? slim : wide;
+    pitch < ROWS_WIDTH_MIN + 16
+      ? slim + (isTight(drawing) ? 18 : drawing.desk ? 20 : 24)
+      : pitch < 195
+        ? slim
+        : wide;
   const row = { ...area, y: area.y + area.height - 2 * STRIP - 4 - height, height };
   const ids = moment.nodes.slice(0, acceptors).map(({ id }) => id);
   const gap = isNarrow ? 2 : drawing.width > 1000 ? 24 : 8;
@@ -89,10 +99,11 @@ function seatAcceptors(drawing, moment, { acceptors }) {
 }
 
 /** Points out the acceptor whose report binds the latest proposal. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats */
-function markForcing(drawing, { isStep, options }, { rounds }, seats) {
-  const { bound, value = "" } = rounds.at(-1)?.proposals[0] ?? {};
+function markForcing(drawing, { isStep, options, mark, nodes }, { rounds }, seats) {
+  const round = rounds.find(({ ballot }) => ballot === mark.focus?.ballot) ?? rounds.at(-1);
+  const { bound, value = "", node = 0 } = round?.proposals[0] ?? {};
   const seat = bound && seats.get(bound[1]);
-  if (!seat || isStep || options.mutant) return;
+  if (!seat || isStep || options.mutant || nodes[node].role !== "proposing") return;
   drawOutline(drawing, seat, "ink");
   drawing.note(`Its report forces ${shortened(value, 12)}`, grown(seat, 6), { optional: true });
 }
@@ -114,79 +125,50 @@ function drawConflict(drawing, { chosen, conflict }, seats) {
   });
 }
 
-/** Draws the latest proposers, and all nodes that are no acceptors. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats */
-function drawProposers(drawing, moment, history, seats) {
+/** Whether each acceptor has its card as proposer above it. @param {Drawing} drawing @param {Moment} moment @param {History} history */
+const hasColumns = (drawing, moment, { acceptors }) =>
+  isFree(drawing, moment) &&
+  acceptors === moment.nodes.length &&
+  drawing.area.width / acceptors >= COLUMN_MIN;
+
+/** Places the latest proposers, and all nodes that are no acceptors. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats @param {number} height */
+function seatLatestProposers(drawing, moment, history, seats, height) {
   const { area, isNarrow } = drawing;
   const others = moment.nodes.slice(history.acceptors).map(({ id }) => id);
-  const latest = [...history.proposers.keys()].filter((id) => seats.has(id)).slice(isNarrow ? -2 : -3);
+  const named = moment.mark.focus?.proposer;
+  const all = [...[...history.proposers.keys()].filter((id) => id !== named), named];
+  const latest = all.filter((id) => seats.has(id) && history.proposers.has(id)).slice(isNarrow ? -2 : -3);
   const ids = [...[...seats.keys()].filter((id) => latest.includes(id)), ...others];
-  const margin =
-    moment.clients === 0 || isNarrow ? 0 : drawing.width > (ids.length > 2 ? 1000 : 700) ? 104 : 44;
-  const height = drawing.height > 380 ? 84 : isTight(drawing) ? 58 : 64;
-  const indent = moment.clients > 0 ? SMALL_CLIENT.width + 6 : 0;
+  // The user needs a card with a form.
+  if (ids.length === 0 && drawing.desk) ids.push(0);
+  const hasClients = moment.clients > 0 && !isFree(drawing, moment);
+  const margin = !hasClients || isNarrow ? 0 : drawing.width > (ids.length > 2 ? 1000 : 700) ? 104 : 44;
+  const indent = hasClients ? SMALL_CLIENT.width + 6 : 0;
   const row = isTight(drawing)
     ? { ...area, x: area.x + indent, width: area.width - indent, height }
-    : { ...grown(area, -margin, 0), y: area.y + (isNarrow ? 34 : 0), height };
+    : { ...grown(area, -margin, 0), y: area.y + (isNarrow && !isFree(drawing, moment) ? 34 : 0), height };
   const columns = columnsOf(row, Math.max(2, ids.length), ids.length > 12 ? 1 : 8);
-  ids.forEach((id, k) => {
+  return ids.map((id, k) => {
     const isRight = ids.length === 1 && centreOf(seats.get(id) ?? row).x > centreOf(row).x + 1;
     const column = columns[isRight ? 1 : k];
-    const box = drawing.ease(
-      `proposer ${id}`,
-      boxAround(centreOf(column), { width: Math.min(350, column.width), height }),
-    );
-    drawProposer(drawing, moment, history, id, drawing.part(`proposer ${id}`, box));
-    const seat = seats.get(id);
-    if (!seat) return;
-    drawing.ports.set(`node ${id}`, box);
-    drawing.part(`node ${id}`, seat);
+    return { id, box: boxAround(centreOf(column), { width: Math.min(350, column.width), height }) };
   });
 }
 
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {number} id @param {Box} box */
-function drawProposer(drawing, moment, history, id, box) {
-  const node = moment.nodes[id];
-  const { proposer, wish, decided } = moment.detail(id).view;
-  const ballot = history.proposers.get(id)?.ballot;
-  const colour = ballotColour(ballot);
-  const proposal = history.byBallot.get(ballot ?? "")?.proposals.findLast((each) => each.node === id);
-  const name = ballot && shortName(ballot);
-  const numbered = name ? [`Proposer · ${name}`, capital(name), "Proposer"] : ["Learner"];
-  const role = hasBallots(moment.options) ? numbered : ["Proposer"];
-  drawCard(drawing, node, box, { role, colour, active: Boolean(proposer) }, (body) => {
-    if (box.width < 110) return;
-    let { x } = body;
-    const { y } = centreOf(body);
-    const side = Math.min(36, body.height);
-    /** @param {string} words @param {string} value @param {Parameters<Drawing["cell"]>[2]} style */
-    const pair = (words, value, style) => {
-      const width = Math.min(64, Math.max(side, textWidth(value, 16, true) + 10));
-      const end = x + textWidth(words, 14) + 6 + width;
-      if (end > body.x + body.width + 6) return;
-      drawing.text(words, { x, y }, { colour: "soft" });
-      drawing.cell({ x: end - width, y: y - side / 2, width, height: side }, value, { size: 16, ...style });
-      x = end + 14;
-    };
-    const isUp = node.status !== "crashed";
-    if (decided && isUp) {
-      if (wish && wish !== decided && box.width > 240) pair("wanted", wish, { look: "struck" });
-      return pair("has learnt", decided, { colour: history.colourOfLearnt(decided) });
-    }
-    if (proposal && wish && wish !== proposal.value && box.width > 240)
-      pair("wanted", wish, { look: "struck" });
-    if (proposal) pair(proposer && !proposer.backs_off ? "proposes" : "proposed", proposal.value, { colour });
-    else if (wish) pair("wants", wish, { colour, look: "dashed" });
-    if (!ballot && !wish && isUp)
-      drawing.text(["knows no value yet", ""], { x, y }, { colour: "soft", room: body.width });
-    if (!proposer || !isUp) return;
-    // The bands count what acceptors have done. The proposer lags behind them until their replies arrive.
-    const missing = proposer.needed - (proposer.phase === 1 ? proposer.promised : proposer.accepted).length;
-    const replies = missing === 1 ? "reply" : "replies";
-    const progress = proposer.backs_off
-      ? ["overtaken, waits to retry", "waits to retry", "waits"]
-      : [`waits for ${missing} more ${replies}`, `awaits ${missing} ${replies}`];
-    const right = body.x + body.width;
-    if (right > x && (missing > 0 || proposer.backs_off))
-      drawing.text([...progress, ""], { x: right, y }, { align: "end", room: right - x });
-  });
+/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats */
+function drawProposers(drawing, moment, history, seats) {
+  const usual = drawing.height > 380 ? 84 : isTight(drawing) ? 58 : 64;
+  const height = drawing.desk ? Math.min(usual, 80) + FORM_HEIGHT : usual;
+  const cards = hasColumns(drawing, moment, history)
+    ? [...seats].map(([id, seat]) => ({ id, box: { ...seat, y: drawing.area.y, height } }))
+    : seatLatestProposers(drawing, moment, history, seats, height);
+  for (const { id, box: goal } of cards) {
+    const box = drawing.part(`proposer ${id}`, drawing.ease(`proposer ${id}`, goal));
+    drawProposer(drawing, moment, history, id, box);
+    const seat = seats.get(id);
+    if (!seat) continue;
+    drawing.ports.set(`node ${id}`, box);
+    drawing.secondCards.set(id, box);
+    drawing.part(`node ${id}`, seat);
+  }
 }

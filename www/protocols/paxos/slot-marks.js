@@ -7,7 +7,8 @@ import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { ballotFacts } from "./cluster.js";
 import { recordOf } from "./history.js";
-import { ballotColour, shortName } from "./names.js";
+import { ballotColour, ballotName } from "./names.js";
+import { ballotOf } from "./standing.js";
 
 /** @typedef {import("./slots.js").Columns} Columns */
 /** @typedef {{ texts: string[], colour: Colour, under: Box }} Caption */
@@ -131,15 +132,17 @@ function markStaleRead(drawing, moment) {
 
 /**
  * Marks the votes for the latest leader's oldest open slot, or else the promises for its ballot. A step chooses with
- * `focus.slot`; slot 0 stands for the promises, and null for no quorum.
+ * `focus.ballot` and `focus.slot`; slot 0 stands for the promises, and null for no quorum.
  * @param {Drawing} drawing
  * @param {Moment<PaxosView>} moment
  * @param {boolean} hasCells
  * @returns {Caption | null}
  */
 function markQuorum(drawing, moment, hasCells) {
+  const named = moment.mark.focus?.ballot;
   const [latest] = moment.nodes
     .filter(({ status, role }) => status !== "crashed" && (role === "leader" || role === "preparing"))
+    .filter((node) => !named || ballotOf(node) === named)
     .sort((a, b) => b.epoch - a.epoch);
   const view = latest && moment.detail(latest.id).view;
   if (!view?.proposer || moment.mark.focus?.slot === null) return null;
@@ -151,8 +154,8 @@ function markQuorum(drawing, moment, hasCells) {
   drawBand(drawing, { nodes: promised, colour, pad: 6, name: "promises" });
   const text =
     phase === 2
-      ? `Quorum that promised ${shortName(ballot)}: ${promised.length} of ${view.acceptors}`
-      : `Promises for ${shortName(ballot)}: ${promised.length} received, ${view.quorums[0]} needed`;
+      ? `Quorum that promised ${ballotName(ballot, moment.options)}: ${promised.length} of ${view.acceptors}`
+      : `Promises for ${ballotName(ballot, moment.options)}: ${promised.length} received, ${view.quorums[0]} needed`;
   return { texts: [text], colour, under: /** @type {Box} */ (drawing.parts.get(`node ${latest.id}`)) };
 }
 

@@ -4,9 +4,11 @@ import { drawCard } from "../../run/picture/cards.js";
 import { boundsOf, centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { drawClients } from "./clients.js";
+import { commandWords } from "./commands.js";
 import { drawLeases } from "./leases.js";
-import { ballotColour } from "./names.js";
+import { ballotColour, ballotName, ballotNumber } from "./names.js";
 import { drawFoot } from "./slot-marks.js";
+import { ballotOf } from "./standing.js";
 
 /** The slots that are drawn, and the place of each one. @typedef {{ first: number, last: number, x: number, pitch: number }} Columns */
 
@@ -21,6 +23,12 @@ const WIDTHS = [
   { from: 520, margin: 110, card: 150, slot: 82, lease: 150 },
   { from: 0, margin: 30, card: 96, slot: 68, lease: 70 },
 ];
+/** The same where the clients have their cards. The margin holds only messages. */
+const WIDTHS_BESIDE_CARDS = [
+  { from: 900, margin: 170, card: 200, slot: 96, lease: 236 },
+  { from: 600, margin: 140, card: 150, slot: 78, lease: 110 },
+  ...WIDTHS.slice(-1),
+];
 
 /** @type {Picture<PaxosView>} */
 export const slots = {
@@ -28,9 +36,10 @@ export const slots = {
   when: ({ mode }) => mode !== "single",
   draw(drawing, moment) {
     const { area } = drawing;
-    const widths = /** @type {(typeof WIDTHS)[0]} */ (WIDTHS.find(({ from }) => drawing.width >= from));
+    const [all, width] = drawing.hasCards ? [WIDTHS_BESIDE_CARDS, area.width] : [WIDTHS, drawing.width];
+    const widths = /** @type {(typeof WIDTHS)[0]} */ (all.find(({ from }) => width >= from));
     const { margin, card } = widths;
-    const areClientsAbove = margin < 200;
+    const areClientsAbove = margin < 200 && !drawing.hasCards;
     const top = area.y + HEAD + (areClientsAbove ? 34 : 0);
     const bottom = area.y + area.height - FOOT;
     const rows = { x: area.x + margin, y: top, width: area.width - margin, height: bottom - top };
@@ -42,17 +51,18 @@ export const slots = {
     const columns = columnsFor(moment, table, widths.slot);
     drawHeads(drawing, columns, top);
     for (const [id, lane] of lanes) {
-      drawNode(drawing, moment.nodes[id], { ...lane, width: card });
-      if (isDetailed) drawLog(drawing, moment.detail(id), columns, lane);
+      drawNode(drawing, moment, moment.nodes[id], { ...lane, width: card });
+      if (isDetailed) drawLog(drawing, moment, moment.detail(id), columns, lane);
       else drawExecuted(drawing, moment.nodes[id], columns, lane);
     }
     if (lease > 0) drawLeases(drawing, moment, lanes, { ...rows, x: table.x + table.width, width: lease });
     drawFoot(drawing, moment, isDetailed ? columns : null, { ...area, y: bottom + 6, height: FOOT - 6 });
-    drawClients(
-      drawing,
-      moment,
-      areClientsAbove ? { ...area, height: 30 } : { ...rows, x: area.x, width: 92 },
-    );
+    if (!drawing.hasCards)
+      drawClients(
+        drawing,
+        moment,
+        areClientsAbove ? { ...area, height: 30 } : { ...rows, x: area.x, width: 92 },
+      );
   },
 };
 
@@ -86,18 +96,19 @@ function drawHeads(drawing, columns, bottom) {
   }
 }
 
-/** @param {Drawing} drawing @param {NodeSummary} node @param {Box} lane */
-function drawNode(drawing, node, lane) {
+/** @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} lane */
+function drawNode(drawing, { options }, node, lane) {
   const word = { leader: "Leader", preparing: "Prepares", learner: "Learner" }[node.role] ?? "Follower";
-  const role = node.glance.round > 0 ? [`${word} · ballot ${node.glance.round}`, word] : word;
+  const ballots = [ballotName, ballotNumber].map((name) => `${word} · ${name(ballotOf(node), options)}`);
+  const role = node.glance.round > 0 ? [...ballots, word] : word;
   const box = lane.height < 15 ? { ...lane, width: 40 } : grown(lane, 0, -Math.max(0, lane.height - 46) / 2);
   drawCard(drawing, node, box, { role, leads: node.role === "leader", active: node.role === "preparing" });
   // Messages leave at the left edge, so that they never cross a log.
   drawing.ports.set(`node ${node.id}`, { ...box, width: 4 });
 }
 
-/** @param {Drawing} drawing @param {NodeDetail<PaxosView>} detail @param {Columns} columns @param {Box} lane */
-function drawLog(drawing, { id, status, view }, columns, lane) {
+/** @param {Drawing} drawing @param {Moment} moment @param {NodeDetail<PaxosView>} detail @param {Columns} columns @param {Box} lane */
+function drawLog(drawing, moment, { id, status, view }, columns, lane) {
   const { first, last } = columns;
   const upTo = (/** @type {number} */ end) =>
     boundsOf([first, end].map((slot) => cellOf(columns, slot, lane)));
@@ -112,19 +123,24 @@ function drawLog(drawing, { id, status, view }, columns, lane) {
       drawing.cell(box, [`Snapshot up to slot ${view.snapshot}`, "Snapshot", "Saved"], { size: 14 });
     }
     for (let slot = Math.max(first, view.snapshot + 1); slot <= last; slot++)
-      drawSlot(drawing, view, slot, drawing.part(`slot ${slot} of node ${id}`, cellOf(columns, slot, lane)));
+      drawSlot(
+        drawing,
+        moment,
+        view,
+        slot,
+        drawing.part(`slot ${slot} of node ${id}`, cellOf(columns, slot, lane)),
+      );
   };
   if (status === "crashed") drawing.faded(0.5, draw);
   else draw();
 }
 
-/** @param {Drawing} drawing @param {PaxosView} view @param {number} number @param {Box} box */
-function drawSlot(drawing, { slots, last, executed }, number, box) {
+/** @param {Drawing} drawing @param {Moment} moment @param {PaxosView} view @param {number} number @param {Box} box */
+function drawSlot(drawing, moment, { slots, last, executed }, number, box) {
   const slot = slots.find((each) => each.slot === number);
   const size = box.width > 100 ? 15 : 13;
   if (slot) {
-    const texts = [slot.value, `${slot.value.split(" ", 2).join(" ")} …`];
-    drawing.cell(box, texts, {
+    drawing.cell(box, commandWords(moment, slot.value), {
       colour: ballotColour(slot.ballot),
       look: slot.chosen ? "solid" : "open",
       size,

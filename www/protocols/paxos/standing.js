@@ -1,26 +1,43 @@
-// What the headlines of both modes ask about a moment: who works on which ballot, and whether a quorum is in reach.
+// What the sentences of both modes ask about a moment: who works on which ballot, and whether a quorum is in reach.
 
 import { counted } from "../../lib/format.js";
-import { reachable } from "../common/telling.js";
+import { DOOMED } from "../../run/picture/chosen-messages.js";
+import { FLAG } from "../../run/stage/frame.js";
+import { reachWords, reachable } from "../common/telling.js";
 import { clusterOf } from "./cluster.js";
-import { fullName } from "./names.js";
+import { ballotName, quoted } from "./names.js";
 
-/** How long what has just happened is the headline, in virtual milliseconds. */
-export const FRESH_MS = 30;
+/** Why a chosen value is not safe. */
+export const RISKS = {
+  design: "This design is simpler than Paxos, and may fail.",
+  mutant: "Here a rule is left out, so a later ballot may choose another value.",
+  quorums: "With these quorum sizes, a later ballot can still choose another value.",
+  lost_disk: "A node has lost its disk, so a later ballot may choose another value.",
+};
 
 /** @param {NodeSummary} node */
 export const ballotOf = ({ glance }) => `${glance.round}.${glance.of}`;
 
-/** @param {StageState} state @param {number} id */
-export const viewOf = (state, id) => /** @type {PaxosView} */ (state.detail(id)?.view);
+/** @param {Moment} moment @param {number} id */
+export const viewOf = (moment, id) => /** @type {PaxosView} */ (moment.detail(id).view);
 
-/** @param {StageState} state @param {NodeSummary} node at work */
-export const proposerOf = (state, { id }) =>
-  /** @type {import("../../pkg/types").PaxosProposerView} */ (viewOf(state, id)?.proposer);
+/** @param {Moment} moment @param {number} id a node that works on a ballot */
+export const proposerOf = (moment, id) =>
+  /** @type {import("../../pkg/types").PaxosProposerView} */ (viewOf(moment, id).proposer);
 
-/** Whether every later ballot is sure to find what is chosen. @param {StageState} state */
-export const staysChosen = ({ moment, violation, options }) =>
-  clusterOf(moment).risk === null && !(violation && !options?.mutant);
+/** @param {Moment} moment */
+export const acceptorsOf = (moment) => [...Array(viewOf(moment, 0).acceptors).keys()];
+
+/** Whether every later ballot is sure to find what is chosen. @param {Moment} moment */
+export const staysChosen = (moment) =>
+  clusterOf(moment).risk === null && (moment.violations.length === 0 || Boolean(moment.options.mutant));
+
+/** What becomes of a chosen value in later ballots. @param {Moment} moment @param {string} value */
+export function laterBallots(moment, value) {
+  if (staysChosen(moment)) return `Every later ballot must propose ${quoted(value)} too.`;
+  const { risk } = clusterOf(moment);
+  return risk ? RISKS[risk] : "A guarantee is already broken, so a later ballot may choose another value.";
+}
 
 /**
  * Returns the vote from which a proposer took its value. There is none in phase 1: until the proposer has a quorum, a
@@ -33,54 +50,58 @@ export const adoptedBy = (proposer) => (proposer?.phase === 2 ? proposer.must : 
 export function reportedSoFar({ proposer, wish }, options) {
   if (options?.mutant === "keeps_own_value")
     return "It will propose its own value, whatever the acceptors report.";
-  if (!proposer?.must) return `If no acceptor reports a value, it is free to propose ${wish ?? "any value"}.`;
+  if (!proposer?.must)
+    return `If no acceptor reports a value, it is free to propose ${wish ? quoted(wish) : "any value"}.`;
   const { acceptor, value, ballot } = proposer.must;
-  return `Node ${acceptor} accepted ${value} in ${fullName(ballot, options)}. Another promise may still change the value.`;
+  return `Node ${acceptor} accepted ${quoted(value)} in ${ballotName(ballot, options)}. Another promise may still change the value.`;
 }
 
-/** That a proposer cannot get as many responses as it needs, or "". @param {StageState} state @param {NodeSummary} node */
-export function outOfReach(state, node) {
-  const { phase, needed, ballot, promised, accepted } = proposerOf(state, node);
-  // An acceptor that has answered counts, whatever became of it: the answer may be under way.
-  const answered = state.nodes.filter(({ id }) => {
-    const view = viewOf(state, id);
-    return ballot === (phase === 1 ? view.promised : view.accepted?.ballot);
-  });
-  const reached = [...acceptorsReached(state, node.id), ...answered].map(({ id }) => id);
-  if (new Set([...reached, ...(phase === 1 ? promised : accepted)]).size >= needed) return "";
-  const what = counted(needed, phase === 1 ? "promise" : "vote");
-  return `It ${reaches(state, node.id, what)}, so it cannot go on until more links or nodes are back.`;
+/** "Node 0 reaches 2 of 5 acceptors. It needs 3." Returns "" if it reaches enough. @param {Moment} moment @param {number} id @param {number} needed */
+export const lacksQuorum = (moment, id, needed) =>
+  reachWords(moment, id, needed, acceptorsOf(moment), "acceptor");
+
+/** That a proposer cannot get as many replies as its phase needs, or "". @param {Moment} moment @param {number} id */
+export function outOfReach(moment, id) {
+  const { phase, needed, ballot, promised, accepted } = proposerOf(moment, id);
+  const lacks = lacksQuorum(moment, id, needed);
+  if (!lacks) return "";
+  // A reply that is on its way counts, whatever became of its sender.
+  const coming = moment.flights
+    .filter(({ to, flags }) => to === id && !(flags & DOOMED))
+    .map((flight) => moment.message(flight.id))
+    .filter(
+      ({ kind, body }) => kind === (phase === 1 ? "Promise" : "Accepted") && Object(body).ballot === ballot,
+    )
+    .map(({ from }) => from.node);
+  const reached = reachable(moment, id).flatMap((node) => (viewOf(moment, node.id).acceptor ? node.id : []));
+  return new Set([...reached, ...coming, ...(phase === 1 ? promised : accepted)]).size < needed ? lacks : "";
 }
 
-/** @param {StageState} state @param {number} id @param {string} needed */
-export function reaches(state, id, needed) {
-  const reach = acceptorsReached(state, id).length;
-  return `reaches ${reach === 0 ? "no acceptor" : counted(reach, "acceptor")} and needs ${needed}`;
-}
+/** That messages between running nodes wait for the user, or "". @param {Moment} moment */
+export const heldWords = ({ flights, nodes }) =>
+  flights.some(({ flags, to }) => flags & FLAG.held && nodes[to]?.status === "up")
+    ? "Click a held message to deliver it."
+    : "";
 
-/** That too few acceptors are up, if so. @param {StageState} state @param {string} until what comes of that */
-export function tooFew(state, until) {
-  const { acceptors, quorums } = viewOf(state, 0);
-  const up = state.nodes.filter(({ id, status }) => status === "up" && id < acceptors).length;
+/** That too few acceptors are running, if so. @param {Moment} moment @param {string} until what comes of that */
+export function tooFew(moment, until) {
+  const { acceptors, quorums } = viewOf(moment, 0);
+  const up = moment.nodes.filter(({ id, status }) => status === "up" && id < acceptors).length;
   if (up >= Math.max(...quorums)) return null;
   return {
     headline:
       up === 0
         ? "No acceptor is up"
         : `Only ${up} of ${counted(acceptors, "acceptor")} ${up === 1 ? "is" : "are"} up`,
-    watch: `${needs(state)}, so ${until} until more acceptors are up.`,
+    watch: `${needs(moment)}, so ${until} until more acceptors are up.`,
   };
 }
 
-/** @param {StageState} state */
-export function needs(state) {
-  const [promises, votes] = viewOf(state, 0).quorums;
+/** @param {Moment} moment */
+export function needs(moment) {
+  const [promises, votes] = viewOf(moment, 0).quorums;
   const both = `${counted(promises, "promise")} and ${counted(votes, "vote")}`;
-  return state.options?.mutant === "half_quorum"
+  return moment.options.mutant === "half_quorum"
     ? `Here a proposer waits for only ${both}`
     : `It takes ${both} to choose a value`;
 }
-
-/** The acceptors that a node can talk with both ways, itself included. @param {StageState} state @param {number} id */
-export const acceptorsReached = (state, id) =>
-  reachable(state, id).filter((node) => node.id < viewOf(state, id).acceptors);

@@ -1,9 +1,9 @@
 // Paxos in the space-time diagram: who proposes or leads, and the quorum of each phase.
 
 import { counted, shortened } from "../../lib/format.js";
-import { hasBallots, orderOf, shortName } from "./names.js";
+import { ballotName, hasBallots, orderOf } from "./names.js";
 
-/** The fields of all milestones. Each has only some of them. @typedef {{ ballot: string, value: string, voters: number[], promised: number[] }} Fact */
+/** The fields of all milestones. Each has only some of them. @typedef {{ ballot: string, value: string, voters: number[], promised: number[], first: number }} Fact */
 
 /** @param {TraceEvent} event @returns {Fact} */
 const factOf = ({ fact }) => /** @type {Fact} */ (Object.values(fact)[0]);
@@ -19,11 +19,12 @@ export const timeline = {
     const { ballot, value } = factOf(event) ?? {};
     /** @param {string} word */
     const named = (word) => ({
-      text: hasBallots(options) ? [`${word} · ${shortName(ballot)}`, word] : word,
+      text: hasBallots(options) ? [`${word} · ${ballotName(ballot, options)}`, word] : word,
       epoch: orderOf(ballot),
     });
     if (name === "prepared") return named("Prepares");
     if (name === "proposed") return { ...named(`Proposes ${shortened(value, 12)}`), leads: true };
+    if (isSingle && name === "chosen") return { text: `Knows ${shortened(value, 12)}` };
     if (name === "elected") return { ...named("Leader"), leads: true };
     if (name === "backed_off") return { text: "Waits to retry" };
     if (name === "stepped_down") return usual;
@@ -32,9 +33,14 @@ export const timeline = {
   quorum(event) {
     const { kind, name, notes } = event;
     if (kind !== "milestone") return undefined;
-    const { value, voters, promised } = factOf(event) ?? {};
+    const { value, voters, promised, first } = factOf(event) ?? {};
     if (name === "chosen" && voters)
       return { text: `${shortened(value, 12)} is chosen: ${counted(voters.length, "vote")}`, nodes: voters };
+    if (name === "chosen" && notes?.chosen)
+      return {
+        text: `Slot ${first} is chosen: ${counted(notes.chosen.voters.length, "vote")}`,
+        nodes: notes.chosen.voters,
+      };
     const nodes = name === "elected" ? promised : name === "proposed" ? notes?.proposed?.quorum : undefined;
     return nodes?.length > 0 ? { text: counted(nodes.length, "promise"), nodes } : undefined;
   },

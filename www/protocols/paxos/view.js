@@ -6,7 +6,8 @@ import { ballots } from "./ballots.js";
 import { drawPaxos, quorumWords } from "./diagrams.js";
 import { isAtWork, paxosHeadline } from "./headline.js";
 import { paxosLabel } from "./labels.js";
-import { fullName, shortName } from "./names.js";
+import { ballotName } from "./names.js";
+import { play } from "./play.js";
 import { quorums } from "./quorums.js";
 import { slots } from "./slots.js";
 import { timeline } from "./timeline.js";
@@ -28,33 +29,13 @@ export const paxos = {
   label: paxosLabel,
   diagramNodes: 31,
   tables: drawPaxos,
-  actions: [
-    {
-      id: "propose",
-      label: "Propose a value",
-      when: (node) => node.status === "up" && node.glance.single === 1,
-      action: (node) => ({
-        do: "request",
-        node: node.id,
-        op: { propose: letter(node.id) },
-      }),
-    },
-    {
-      id: "lead",
-      label: "Try to lead",
-      when: (node) => node.status === "up" && node.glance.single === 0 && node.role !== "leader",
-      action: (node) => ({ do: "timeout", node: node.id, timer: "election" }),
-    },
-  ],
+  play,
   warn: {
     unsafe_quorums: ({ unsafe_quorums: unsafe }) =>
       unsafe ? "If two quorums share no acceptor, two values can be chosen." : null,
   },
   asks: (options) => (options.mode === "single" ? [propose] : undefined),
 };
-
-/** What a node proposes when it is asked to: A, B, C. @param {number} id */
-const letter = (id) => String.fromCharCode(65 + (id % 26));
 
 /** @type {RequestKind} */
 const propose = {
@@ -66,7 +47,7 @@ const propose = {
 /** @param {NodeSummary} node @param {NodeDetail<PaxosView> | null} [detail] */
 function look(node, detail) {
   const { round, of, single, executed } = node.glance;
-  const ballot = round > 0 ? fullName(`${round}.${of}`) : "no ballot";
+  const ballot = round > 0 ? ballotName(`${round}.${of}`) : "no ballot";
   const label = said(pausedWords(node), doing(node, detail?.view)).join(", ");
   return nodeLook(node, {
     label,
@@ -77,7 +58,7 @@ function look(node, detail) {
 /** @param {NodeSummary} node @param {PaxosView} [view] */
 function doing({ role, glance }, view) {
   const { votes, needed, backs_off: waits } = glance;
-  if (view?.decided) return `knows ${shortened(view.decided, LABEL)}`;
+  if (view?.decided && !view.proposer) return `knows ${shortened(view.decided, LABEL)}`;
   if (waits) return "waits to retry";
   if (role === "preparing") return `phase 1, ${votes} of ${needed} promises`;
   if (role === "proposing")
@@ -95,7 +76,7 @@ function explain(detail, now = detail.clock_ms, options = {}) {
   if (status === "crashed") return [fallen(id, view, options)];
   const [timer] = timers;
   return said(
-    ...(view.mode === "single" ? explainSingle(id, view, options) : explainMulti(id, view)),
+    ...(view.mode === "single" ? explainSingle(id, view, options) : explainMulti(id, view, options)),
     ...explainAcceptor(view, options),
     status === "paused" && "It is paused; incoming messages wait.",
     // A clock that drifts tells nothing of when its timer goes off.
@@ -108,8 +89,8 @@ function fallen(id, { promised, accepted, decided, mode, last, round }, options)
   if (!promised && last === 0 && round === 0)
     return `Node ${id} is down, and its disk is empty. After a restart it has promised nothing.`;
   const kept = said(
-    promised && `its promise of ${fullName(promised, options)}`,
-    accepted && `that it accepted ${accepted.value} in ${fullName(accepted.ballot, options)}`,
+    promised && `its promise of ${ballotName(promised, options)}`,
+    accepted && `that it accepted ${accepted.value} in ${ballotName(accepted.ballot, options)}`,
     decided && `that it learnt ${decided}`,
     mode === "multi" && last > 0 && `its log up to slot ${last}`,
   );
@@ -120,11 +101,11 @@ function fallen(id, { promised, accepted, decided, mode, last, round }, options)
 function explainAcceptor({ acceptor, promised, accepted, mode }, options) {
   if (!acceptor) return ["It is not an acceptor. It only proposes and learns."];
   const vote = accepted
-    ? `It has accepted ${accepted.value} in ${fullName(accepted.ballot, options)}.`
+    ? `It has accepted ${accepted.value} in ${ballotName(accepted.ballot, options)}.`
     : "It has accepted nothing yet.";
   return said(
     promised
-      ? `As an acceptor, it has promised ${fullName(promised, options)}${options.mutant ? "" : ", so it refuses earlier ballots"}.`
+      ? `As an acceptor, it has promised ${ballotName(promised, options)}${options.mutant ? "" : ", so it refuses lower ballots"}.`
       : "As an acceptor, it has promised no ballot yet.",
     mode === "single" && vote,
   );
@@ -135,38 +116,39 @@ function explainSingle(id, view, options) {
   const { decided, proposer } = view;
   const { mutant } = options;
   // Where a rule is left out it need not be chosen.
-  if (decided) return [`Node ${id} has learnt ${mutant ? decided : `that ${decided} is chosen`}.`];
+  if (decided && !proposer)
+    return [`Node ${id} has learnt ${mutant ? decided : `that ${decided} is chosen`}.`];
   if (!proposer) return [`Node ${id} does not know whether a value is chosen.`];
   const { phase, ballot, promised, accepted, needed, value, backs_off: waits } = proposer;
   const must = adoptedBy(proposer);
-  const retry = waits && "It has heard of a later ballot, so it waits before it tries again.";
+  const retry = waits && "It has heard of a higher ballot, so it waits before it tries again.";
   if (phase === 1)
     return said(
-      `Node ${id} is in phase 1 of ${shortName(ballot)}. It has ${promised.length} of the ${needed} promises it needs.`,
+      `Node ${id} is in phase 1 of ${ballotName(ballot, options)}. It has ${promised.length} of the ${needed} promises it needs.`,
       reportedSoFar(view, options),
       retry,
     );
   let why = `That is its own value${mutant ? "" : ": its quorum reported none"}.`;
   if (must)
     why = mutant
-      ? `It takes the value of node ${must.acceptor}, which accepted ${must.value} in ${fullName(must.ballot, options)}.`
-      : `It must: node ${must.acceptor} accepted ${must.value} in ${fullName(must.ballot, options)}, the latest ballot that was reported.`;
+      ? `It takes the value of node ${must.acceptor}, which accepted ${must.value} in ${ballotName(must.ballot, options)}.`
+      : `It must: node ${must.acceptor} accepted ${must.value} in ${ballotName(must.ballot, options)}, the highest ballot that was reported.`;
   const voters = accepted.length > 0 ? `, from ${nodesListed(accepted)}` : "";
   return said(
-    `Node ${id} is in phase 2 of ${shortName(ballot)}: it proposes ${value}.`,
+    `Node ${id} is in phase 2 of ${ballotName(ballot, options)}: it proposes ${value}.`,
     why,
     `It has ${accepted.length} of the ${needed} votes it needs${voters}.`,
     retry,
   );
 }
 
-/** @param {number} id @param {PaxosView} view */
-function explainMulti(id, { role, proposer, slots, executed, leader }) {
+/** @param {number} id @param {PaxosView} view @param {ProtocolOptions} options */
+function explainMulti(id, { role, proposer, slots, executed, leader }, options) {
   if (proposer && role === "leader") {
     const open = slots.filter((slot) => !slot.chosen).length;
     const needed = `Each needs ${counted(proposer.needed, "vote")}.`;
     return [
-      `Node ${id} leads with ${shortName(proposer.ballot)}, promised by ${nodesListed(proposer.promised)}.`,
+      `Node ${id} leads with ${ballotName(proposer.ballot, options)}, promised by ${nodesListed(proposer.promised)}.`,
       open === 0
         ? "Every slot it has used is chosen."
         : `${counted(open, "slot")} ${open === 1 ? "is" : "are"} not chosen yet. ${needed}`,
@@ -174,7 +156,7 @@ function explainMulti(id, { role, proposer, slots, executed, leader }) {
   }
   if (proposer)
     return [
-      `Node ${id} is in phase 1 of ${shortName(proposer.ballot)}, for all slots after ${executed}. It has ${proposer.promised.length} of the ${proposer.needed} promises it needs.`,
+      `Node ${id} is in phase 1 of ${ballotName(proposer.ballot, options)}, for all slots after ${executed}. It has ${proposer.promised.length} of the ${proposer.needed} promises it needs.`,
     ];
   return [leader == null ? `Node ${id} knows no leader.` : `Node ${id} follows node ${leader}, the leader.`];
 }
@@ -198,22 +180,22 @@ function facts(detail) {
   const must = adoptedBy(proposer);
   const reported = phase === 1 && proposer?.must;
   const single = view.mode === "single";
-  const promised = view.promised ? fullName(view.promised) : "nothing";
+  const promised = view.promised ? ballotName(view.promised) : "nothing";
   const have = (phase === 1 ? proposer?.promised : proposer?.accepted) ?? [];
   const who = have.length > 0 ? `, from ${nodesListed(have)}` : "";
   const sizes = `${counted(quorums[0], "promise")}, ${counted(quorums[1], "vote")}, of ${counted(view.acceptors, "acceptor")}`;
   return factsOf(detail, view.role, [
     ["Promised", view.acceptor ? promised : "not an acceptor"],
-    ["Accepted", single && (accepted ? `${accepted.value} in ${fullName(accepted.ballot)}` : "nothing")],
-    ["Its ballot", proposer && `${shortName(proposer.ballot)}, phase ${phase}`],
+    ["Accepted", single && (accepted ? `${accepted.value} in ${ballotName(accepted.ballot)}` : "nothing")],
+    ["Its ballot", proposer && `${ballotName(proposer.ballot)}, phase ${phase}`],
     [phase === 1 ? "Promises" : "Votes", proposer && `${have.length} of ${proposer.needed} needed${who}`],
     ["Refused by", proposer && proposer.refused.length > 0 && nodesListed(proposer.refused)],
     [
       "Reported so far",
       reported &&
-        `${reported.value}, which node ${reported.acceptor} accepted in ${fullName(reported.ballot)}`,
+        `${reported.value}, which node ${reported.acceptor} accepted in ${ballotName(reported.ballot)}`,
     ],
-    ["Adopts", must && `${must.value}, which node ${must.acceptor} accepted in ${fullName(must.ballot)}`],
+    ["Adopts", must && `${must.value}, which node ${must.acceptor} accepted in ${ballotName(must.ballot)}`],
     ["Proposes", !must && value && `${value}, its own`],
     ["Asked to propose", view.wish],
     ["Waiting clients", view.waiting > 0 && String(view.waiting)],

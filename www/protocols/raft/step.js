@@ -1,66 +1,12 @@
-// Reads one step of the simulator for the stops: its message, its rules and what its node has sent.
+// The steps of the simulator, with the state of a Raft node.
+
+import { stopAt as anyStopAt } from "../common/step.js";
+
+export { joined } from "../common/step.js";
 
 /** @typedef {import("../../run/story/types").Decision} Decision */
-/** @typedef {import("../../run/story/types").StepContext} StepContext */
 /** @typedef {import("../../run/story/types").Telling} Telling */
+/** @typedef {import("../common/step.js").Step<RaftView>} Step */
 
-/**
- * A step at a node.
- * @typedef {object} Step
- * @property {TraceEvent} event the event that the decision has matched
- * @property {Moment} moment
- * @property {StepContext} context
- * @property {number} id the node
- * @property {RaftView} view its state after the step
- * @property {any} fact what the event reports, if it is a milestone
- * @property {number} from the sender of the message that has arrived, or -1
- * @property {any} body of that message
- * @property {MessageDetail | undefined} message
- * @property {(rule: string) => boolean} uses whether the node has applied a rule in this step
- * @property {(name: string) => boolean} reports whether the step has a milestone of this kind
- * @property {() => MessageDetail[]} sent the messages that the node has sent in this step
- */
-
-/**
- * Makes a decision for events at nodes. It does not say the same twice in a row.
- * @param {Decision["when"]} when
- * @param {(step: Step) => ReturnType<Decision["tell"]>} tell
- * @returns {Decision}
- */
-export const stopAt = (when, tell) => ({
-  when,
-  tell(event, moment, context) {
-    const step = event.node === null ? null : stepOf(event, event.node, moment, context);
-    const telling = step && tell(step);
-    if (!telling || telling.headline === context.previous?.headline) return null;
-    // A single reply says what the node has decided, so it gets its label first.
-    const sent = step.sent();
-    const messages = sent.length === 1 ? [{ id: sent[0].id }] : undefined;
-    return { ...telling, mark: { ...(messages && { messages }), ...telling.mark } };
-  },
-});
-
-/** @param {TraceEvent} event @param {number} id @param {Moment} moment @param {StepContext} context @returns {Step} */
-function stepOf(event, id, moment, context) {
-  const { events } = context;
-  const input = event.kind === "milestone" || event.kind === "ignore" ? event.cause : event.id;
-  const arrived = events.find((each) => each.id === input)?.message;
-  const message = arrived == null ? undefined : moment.message(arrived);
-  return {
-    ...{ event, moment, context, id, message },
-    view: moment.detail(id).view,
-    fact: Object.values(event.fact ?? {})[0],
-    from: message?.from.node ?? -1,
-    body: message?.body,
-    uses: (rule) => Boolean(event.rules?.includes(rule)),
-    reports: (name) => events.some((each) => each.kind === "milestone" && each.name === name),
-    sent: () =>
-      moment.flights
-        .filter(({ from, sent }) => from === id && sent === event.at_ms)
-        .map((flight) => moment.message(flight.id))
-        .filter(({ sent_by }) => sent_by === input),
-  };
-}
-
-/** Joins the sentences that there is reason for. @param {(string | false | null | undefined)[]} sentences */
-export const joined = (...sentences) => sentences.filter(Boolean).join(" ");
+/** @type {(when: Decision["when"], tell: (step: Step) => ReturnType<Decision["tell"]>) => Decision} */
+export const stopAt = anyStopAt;

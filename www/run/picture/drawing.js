@@ -75,6 +75,8 @@ export class Drawing {
     this.parts = new Map();
     /** What a screen reader calls a part, if the run has its own names. @type {Map<string, string>} */
     this.names = new Map();
+    /** A node's further card, by the node. A click on it opens the node's menu too. @type {Map<number, Box>} */
+    this.secondCards = new Map();
     /** Other ends for messages than the parts of those names. @type {Map<string, Box>} */
     this.ports = new Map();
     /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean, message: number) => [string, string]} */

@@ -27,6 +27,8 @@ export class Targets {
     this.root = root;
     /** @type {Target[]} */
     this.all = [];
+    /** The further cards of nodes. Only the pointer needs them. @type {[id: number, box: Box][]} */
+    this.secondCards = [];
     /** The id of the target that Tab reaches, by group. @type {Record<string, number>} */
     this.stops = {};
     /** Whether the focus came by a click. The space bar and the arrow keys then belong to playback. */
@@ -41,7 +43,7 @@ export class Targets {
   }
 
   /** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @param {{ node: number, message: number }} selected */
-  draw({ parts, names, cardTexts, messages, breaks }, moment, view, selected) {
+  draw({ parts, names, cardTexts, messages, breaks, secondCards }, moment, view, selected) {
     const of = `${moment.histories} ${moment.position} ${moment.nodes.length}`;
     if (of !== this.labels.of) {
       const labelOf = (/** @type {NodeSummary} */ node) =>
@@ -80,11 +82,12 @@ export class Targets {
           look: id === selected.message ? "selected" : "",
         });
     this.all = all;
+    this.secondCards = [...secondCards];
     this.render();
   }
 
   render() {
-    const state = JSON.stringify([this.all, this.stops]);
+    const state = JSON.stringify([this.all, this.stops, this.secondCards]);
     if (state === this.rendered) return;
     this.rendered = state;
     const groups = Object.entries(GROUPS).map(([kind, label]) => {
@@ -93,7 +96,12 @@ export class Targets {
       const buttons = targets.map((target) => this.button(target, target === stop));
       return stop ? svg`<g role="group" aria-label=${label}>${buttons}</g>` : nothing;
     });
-    render(groups, this.root);
+    const cards = this.secondCards.map(
+      ([id, { x, y, width, height }]) =>
+        svg`<rect class="target" aria-hidden="true" x=${x} y=${y} width=${width} height=${height} rx="10"
+          @click=${() => this.stage.callbacks.openNode(id)}></rect>`,
+    );
+    render([cards, groups], this.root);
   }
 
   /** @param {Target} target @param {boolean} isStop */

@@ -1,0 +1,69 @@
+// Free play with Paxos: the user's own cluster, its verbs and its story.
+
+import { registerCard } from "../common/register-card.js";
+import { latestFirst } from "../common/telling.js";
+import { code } from "./code.js";
+import { quoted } from "./names.js";
+import { acceptorStops, learnerStops } from "./stops-acceptor.js";
+import { leaderStops } from "./stops-leader.js";
+import { askedStop, proposedStop, proposerStops, requestStop } from "./stops-proposer.js";
+import { addNode, nodeVerbs } from "./verbs.js";
+import { stuck, waitsFor } from "./waiting.js";
+
+/** The client's card in Multi-Paxos. @type {import("../../run/controls/types").ClientCard} */
+const card = {
+  ...registerCard,
+  node: ({ nodes }) =>
+    latestFirst(nodes.filter(({ role, status }) => role === "leader" && status === "up")).at(0)?.id,
+};
+
+/** @type {import("../../run/play/types").Play} */
+export const play = {
+  cluster: {
+    nodes: 3,
+    seed: 1,
+    options: {
+      mode: "single",
+      // A value that comes after the choice gets its ballot too, so the user sees why the choice stays.
+      always_prepare: true,
+      // No node speaks unless it has a value. A proposer that gives way waits until its rival has finished.
+      ask_ms: 0,
+      ballot_timeout_ms: 150,
+      back_off_ms: [80, 120],
+    },
+    network: { latency_ms: [10, 10] },
+    // A value stays with the node that the user has given it to.
+    clients: { latency_ms: [10, 10], timeout_ms: 6000, attempts: 1 },
+  },
+  traffic: (random, { client, turn, nodes, options }) => [
+    {
+      ...{ do: "request", client, node: random(nodes) },
+      op: options.mode === "single" ? { propose: `T${turn + 1}` } : { put: ["x", 100 + random(900)] },
+    },
+  ],
+  trafficEvery_ms: 1500,
+  card: ({ mode }) => (mode === "single" ? null : card),
+  nodeVerbs,
+  addNode,
+  story: {
+    decisions: [
+      askedStop,
+      requestStop,
+      ...learnerStops,
+      proposedStop,
+      ...acceptorStops,
+      ...proposerStops,
+      ...leaderStops,
+    ],
+    code,
+    words: ({ propose }) => (propose === undefined ? "" : `propose ${quoted(propose)}`),
+    stuck,
+    waitsFor,
+    // The story follows the proposers, which go on whatever becomes of their clients.
+    isSilent: (op) => op.propose !== undefined,
+    invitation:
+      "Each node is both a proposer (top) and an acceptor (bottom). Give one of them a value, or let two compete. Click a node to crash it or to cut it off.",
+    promise: ({ mode }) =>
+      mode === "single" ? "At most one value is chosen" : "No slot has two chosen commands",
+  },
+};

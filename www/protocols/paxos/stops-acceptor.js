@@ -1,0 +1,223 @@
+// The stops at an acceptor and at a learner of single-decree Paxos: promises, refusals, votes, and the choice.
+
+import { counted, nodesListed } from "../../lib/format.js";
+import { DOOMED } from "../../run/picture/chosen-messages.js";
+import { joined } from "../common/step.js";
+import { said } from "../common/words.js";
+import { ballotFacts } from "./cluster.js";
+import { historyOf } from "./history.js";
+import { ballotName, hasPromises, inBallot, orderOf, quoted } from "./names.js";
+import { laterBallots, viewOf } from "./standing.js";
+import { factIn, isSingle, singleStop, whyRefused } from "./step.js";
+import { brief, markOf, proposerMark } from "./stops-proposer.js";
+
+/** @import { Decision, Step, Telling } from "./step.js" */
+
+/** What becomes of the node's own ballot, now that it has promised a rival. @param {Step} step */
+function ownBallotWords(step) {
+  const { options } = step.moment;
+  const [waits, next] = [factIn(step, "backed_off"), factIn(step, "prepared")];
+  if (next) return `Its own ballot is lower, so it prepares ${ballotName(next.ballot, options)} at once.`;
+  return waits
+    ? `Its own ${ballotName(waits.ballot, options)} is lower, so it waits before it tries again.`
+    : "";
+}
+
+/** @param {Step} step @returns {Telling | null} */
+function promised(step) {
+  const { moment, id, view, body, sent, uses, context } = step;
+  const { options } = moment;
+  const reply = sent().find(({ kind }) => kind === "Promise");
+  if (!reply) return null;
+  const [report] = Object(reply.body).reports;
+  const value = report && quoted(report.value);
+  const vote = report?.chosen
+    ? `It has learnt that ${value} is chosen, and says so.`
+    : report
+      ? `It has accepted ${value}${inBallot(view.accepted?.ballot ?? null, options)}, and must say so.`
+      : "It has accepted nothing yet.";
+  const mark = { ...markOf([`node ${id}`], body.ballot), messages: [{ id: reply.id }] };
+  if (!hasPromises(options))
+    return {
+      name: `Node ${id} answers`,
+      headline: `Node ${id} reports ${value || "no vote"}`,
+      why: `${vote} In this design it promises nothing, so its answer can go out of date.`,
+      mark,
+    };
+  const own = ownBallotWords(step);
+  const round = historyOf(moment).byBallot.get(body.ballot);
+  // A promise beyond the quorum is news only if it changes something.
+  const isNeeded = Number(round?.promised.length) <= view.quorums[0];
+  const isFirstReport = report && round?.firstReporters.get(report.value) === id;
+  if (!isNeeded && !isFirstReport && !own && !context.isByUser) return null;
+  const again = uses("promise_again") ? " again" : "";
+  return {
+    name: report ? `Node ${id} reports ${brief(report.value)}` : `Node ${id} promises`,
+    headline: `Node ${id} promises ${ballotName(body.ballot, options)}${again}${report ? `, and reports ${value}` : ""}`,
+    why: joined(
+      options.mutant !== "accept_below_promise" && "From now on, it refuses every lower ballot.",
+      vote,
+      own,
+    ),
+    mark: factIn(step, "prepared") ? { ...mark, focus: { ballot: null } } : mark,
+    claims: { promises: { id, ballot: body.ballot, report: report?.value ?? null } },
+  };
+}
+
+/** @param {Step} step @returns {Telling | null} */
+function refused({ moment, id, fact, message, body }) {
+  if (message?.kind !== "Prepare" && message?.kind !== "Accept") return null;
+  const { options } = moment;
+  const value = body.values?.[0];
+  return {
+    name: value ? `Node ${id} refuses ${brief(value)}` : `Node ${id} refuses`,
+    headline: `Node ${id} refuses ${value ? `to accept ${quoted(value)}` : `to promise ${ballotName(fact.ballot, options)}`}`,
+    why: whyRefused(fact.ballot, fact.promised, options),
+    mark: markOf([`node ${id}`]),
+    repeats: `refuses ${id} ${message.kind}`,
+    claims: { refuses: { id, ballot: fact.ballot, promised: fact.promised } },
+  };
+}
+
+/** @param {Step} step @returns {Telling | null} */
+function accepted({ moment, id, view, fact: { ballot, value }, uses, message, context }) {
+  if (message?.kind !== "Accept") return null;
+  const { options } = moment;
+  const { chosen, byBallot, acceptors } = historyOf(moment);
+  const tally = byBallot.get(ballot)?.tallies.find((each) => each.value === value);
+  const { needed } = ballotFacts(moment, ballot);
+  const count = tally?.nodes.length ?? 0;
+  if (!tally || (count > needed && !context.isByUser && !message.copy)) return null;
+  const [name, mark] = [quoted(value), markOf([`node ${id}`], ballot)];
+  const claims = { accepts: { id, ballot, value, count } };
+  const votes = `${count} of ${counted(acceptors, "acceptor")} ${count === 1 ? "has" : "have"} accepted it${inBallot(ballot, options)}`;
+  const isBelow = hasPromises(options) && view.promised && orderOf(view.promised) > orderOf(ballot);
+  const broken =
+    isBelow && `It had promised ${ballotName(view.promised, options)}, so the real rule refuses this.`;
+  if (uses("accept_again"))
+    return {
+      ...{ name: "Same vote again", headline: `Node ${id} accepts ${name} once more`, mark, claims },
+      why: `It has cast this vote before, so nothing changes. ${votes}.`,
+    };
+  if (count !== needed)
+    return {
+      ...{ name: `Node ${id} accepts ${brief(value)}`, headline: `Node ${id} accepts ${name}`, mark, claims },
+      why: joined(
+        broken || (hasPromises(options) && "It has promised no higher ballot."),
+        `${votes}.`,
+        count < needed && `It takes ${needed} to choose it.`,
+      ),
+    };
+  const isAgain = chosen.some((other) => other !== tally && other.value === value);
+  const isUnknown = moment.nodes.every((node) => !viewOf(moment, node.id).decided);
+  return {
+    name: `${brief(value)} is chosen${isAgain ? " again" : ""}`,
+    headline: `Node ${id} accepts ${name}, so ${name} is chosen${isAgain ? " again" : ""}`,
+    why: joined(
+      broken,
+      `${votes}${isUnknown ? ", though no node knows that yet" : ""}.`,
+      isAgain ? "That changes nothing: it is the same value." : laterBallots(moment, value),
+    ),
+    ...{ mark, claims: { ...claims, chosen: value } },
+  };
+}
+
+/** ", not B", if a node wanted another value. @param {PaxosView} view @param {string} value */
+const insteadOfWish = ({ wish }, value) => (wish && wish !== value ? `, not ${quoted(wish)}` : "");
+
+/** Whether a node is the last one to learn the value from the messages that are on their way. @param {Moment} moment */
+const isLastToLearn = (moment) =>
+  !moment.flights.some(
+    ({ id, to, flags }) =>
+      moment.nodes[to]?.status === "up" &&
+      !(flags & DOOMED) &&
+      ["Chosen", "Accepted"].includes(moment.message(id).kind) &&
+      !viewOf(moment, to).decided,
+  );
+
+/** @param {Step} step @returns {Telling | null} */
+function countedVotes({ moment, id, view, fact: { ballot, value, voters }, sent, reports }) {
+  if (!view.wish && !isLastToLearn(moment)) return null;
+  const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
+  const [name, instead] = [quoted(value), insteadOfWish(view, value)];
+  const isOneBallot = moment.options.mutant !== "counts_values";
+  return {
+    name: `Node ${id} ${reports("learned") ? "learns" : "gets"} ${brief(value)}`,
+    headline: reports("learned")
+      ? `Node ${id} ${isTrue ? "learns" : "wrongly concludes"} that ${name} is chosen${instead}`
+      : `Node ${id} gets the result ${name}${instead}`,
+    why: joined(
+      `It has the ${voters.length === 1 ? "vote" : "votes"} of ${nodesListed(voters)}${isOneBallot ? inBallot(ballot, moment.options) : ""}.`,
+      !isTrue && "They are not a quorum in one ballot.",
+      sent().some(({ kind }) => kind === "Chosen") && "It tells the other nodes.",
+    ),
+    mark: proposerMark(moment, id, ballot),
+    claims: { counts: { id, ballot, value, voters } },
+  };
+}
+
+/** @param {Step} step @returns {Telling | null} */
+function learnt({ moment, id, view, fact: { value }, from, message, context }) {
+  if (!view.wish && !isLastToLearn(moment) && !context.isByUser) return null;
+  const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
+  const running = moment.nodes.filter(({ status }) => status === "up");
+  const others = running.map((node) => node.id).filter((node) => viewOf(moment, node).decided !== value);
+  const isAll = others.length === 0 && running.length > 1 && !view.wish && isTrue;
+  const name = quoted(value);
+  return {
+    name: isAll ? `All know ${brief(value)}` : `Node ${id} learns ${brief(value)}`,
+    headline: isAll
+      ? `Every running node knows that ${name} is chosen`
+      : `Node ${id} ${isTrue ? "learns" : "is wrongly told"} that ${name} is chosen${insteadOfWish(view, value)}`,
+    why: joined(
+      isAll
+        ? `Node ${id} is the last to hear it, from node ${from}.`
+        : `Node ${from} has sent it the result${message?.kind === "Promise" ? " with a promise" : ""}.`,
+      view.wish ? "It stops proposing." : isTrue && laterBallots(moment, value),
+    ),
+    mark: view.wish ? proposerMark(moment, id) : markOf([`node ${id}`]),
+    claims: { learns: { id, value } },
+  };
+}
+
+/** @param {Step} step @returns {Telling} */
+const keepsVote = ({ id, view, body, uses }) => ({
+  name: `Node ${id} keeps ${brief(view.accepted?.value)}`,
+  headline: `Node ${id} ignores ${quoted(body.values[0])}, and keeps ${quoted(view.accepted?.value)}`,
+  why: uses("keep_first_value")
+    ? "In this design, an acceptor never changes its vote."
+    : "In this design, an acceptor ignores ballots below that of its vote.",
+  mark: markOf([`node ${id}`]),
+});
+
+/** @type {Decision["tell"]} */
+function restarted({ node: id }, moment, { common }) {
+  const words = isSingle(moment) && id !== null && moment.nodes[id].status === "up" && common();
+  if (!words) return null;
+  const { promised: ballot, accepted: vote, decided } = viewOf(moment, id);
+  const kept = said(
+    ballot && `Its disk has its promise of ${ballotName(ballot, moment.options)}.`,
+    vote && `It still has its vote for ${quoted(vote.value)}.`,
+    decided && `It knows that it has learnt ${quoted(decided)}.`,
+  );
+  const lost = historyOf(moment).proposers.has(id) && !decided && "It has forgotten which value it wanted.";
+  return { ...words, why: joined(kept.join(" ") || "Its disk has no promise and no vote.", lost) };
+}
+
+/** @type {Decision[]} */
+export const learnerStops = [
+  singleStop({ name: "chosen" }, countedVotes),
+  singleStop({ name: "learned" }, learnt),
+];
+
+/** @type {Decision[]} */
+export const acceptorStops = [
+  singleStop({ name: "accepted" }, accepted),
+  singleStop({ name: "refused", kind: "milestone" }, refused),
+  singleStop({ kind: "deliver", name: "Prepare" }, promised),
+  singleStop(
+    ["keep_first_value", "keep_later_ballot"].map((rule) => ({ kind: "deliver", rule })),
+    keepsVote,
+  ),
+  { when: { kind: "action", name: "restart" }, tell: restarted },
+];
