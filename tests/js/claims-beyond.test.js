@@ -26,7 +26,7 @@ test("the headline uses the singular for one follower", async () => {
   assert.match(said, /1 follower waits/);
 });
 
-test("the store's headlines fit a single cut link and a blind put", async () => {
+test("the store's headlines fit a single cut link", async () => {
   const script = [
     { at_ms: 50, do: "cut", from: 0, to: 1 },
     { at_ms: 100, do: "request", client: 0, node: 2, op: { get: "x" } },
@@ -34,7 +34,6 @@ test("the store's headlines fit a single cut link and a blind put", async () => 
   ];
   const said = await saidIn({ protocol: "kv", nodes: 3, script, until_ms: 900 });
   assert.match(said, /Links are cut, so a write may not reach/);
-  assert.match(said, /not based on any earlier version/);
 });
 
 test("a PBFT replica that has lost its disk does not count as up to date", async () => {

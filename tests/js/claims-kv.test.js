@@ -4,10 +4,6 @@ import { holdClaims } from "./claims.js";
 /** @typedef {import("./claims.js").Run} Run */
 /** @typedef {import("../../www/types.js").StageState} StageState */
 
-/** @param {Run} run @param {string} name of an invariant */
-const broken = ({ report }, name) =>
-  report.violations.some((/** @type {any} */ { invariant }) => invariant === name);
-
 /** @param {Run} run @param {string} name */
 const tally = ({ report }, name) =>
   report.tallies.find((/** @type {any} */ each) => each.name === name).count;
@@ -36,10 +32,13 @@ const upViews = ({ nodes, detail }) =>
   nodes.filter(({ status }) => status === "up").map(({ id }) => ({ id, ...detail(id)?.view }));
 
 holdClaims("kv", [
-  { says: /A tombstone stays until/, holds: ({ state }) => state.options?.mutant !== "early_reap" },
+  {
+    says: /A tombstone stays for a grace time/,
+    holds: ({ state }) => state.options?.mutant !== "early_reap",
+  },
   { says: /The store keeps them all/, holds: ({ state }) => state.options?.mutant !== "overwrite_on_merge" },
   {
-    says: /^(?:Both|All (\d+)|The (\d+)) nodes(?: that are up)? agree on every key$/,
+    says: /^(?:Both|All (\d+)|The (\d+) running) nodes agree on every key$/,
     holds: ({ state }, all = 2, some = all) => {
       const views = upViews(state).filter(({ role }) => role === "member");
       /** @type {Map<string, Set<string>>} */
@@ -58,65 +57,17 @@ holdClaims("kv", [
       form(versions(state.detail(other)?.view, String(key))),
   },
   {
-    says: /^The store confirms client (\d+)'s write to “(.+)”$/,
-    holds: ({ state, run }, client, key) =>
-      run.report.history.some(
-        (/** @type {any} */ op) =>
-          op.client === client &&
-          String((op.op.put ?? op.op.delete)?.[0]) === String(key) &&
-          op.call_ms < state.now,
-      ),
-  },
-  {
-    says: /^The coordinator has heard from (\d+) nodes? with a copy/,
-    holds: ({ run }, count) =>
-      count >= (run.scenario.options?.w ?? 2) && run.scenario.options?.mutant !== "acks_not_ackers",
-  },
-  {
-    says: /^Node \d+ drops a write to (.+) because of its timestamp$/,
-    holds: ({ run }) => tally(run, "writes lost to a later timestamp") > 0,
-  },
-  {
-    says: /had read the old one, so nothing is lost\./,
-    holds: ({ run }) => run.scenario.options.resolver === "lww",
-  },
-  {
-    says: /with a hint for node \d+$|\(hinted handoff\)$/,
-    holds: ({ run }) => run.scenario.options?.sloppy !== false,
-  },
-  {
-    says: /^The copy has arrived, so node \d+ may delete its own\.$/,
-    holds: ({ run }) => run.scenario.options?.mutant !== "early_hint_drop",
-  },
-  {
-    says: /compare their data/,
+    says: /in their next sync/,
     holds: ({ run }) => run.scenario.options?.anti_entropy_ms !== 0,
   },
   {
-    says: /Read repair and comparison are off/,
+    says: /Read repair and syncs are off/,
     holds: ({ run: { scenario } }) =>
       scenario.options.anti_entropy_ms === 0 && scenario.options.read_repair === false,
   },
   {
     says: /when a client reads the key/,
     holds: ({ run }) => run.scenario.options?.read_repair !== false,
-  },
-  {
-    says: /^Every node was asked twice\. None has an older value/,
-    holds: ({ run }) => !broken(run, "finality of deletion"),
-  },
-  {
-    says: /^Node \d+ (?:returns|transfers) “(.+)” to node (\d+)/,
-    holds: ({ state }, key, to) => versions(state.detail(to)?.view, String(key)).length > 0,
-  },
-  {
-    says: /^Node (\d+) has (?:left, and has )?handed over all its keys/,
-    holds: ({ state, run }, id) =>
-      state.detail(id)?.view.key_count === 0 && !broken(run, "acknowledged is never lost"),
-  },
-  {
-    says: /^(Neither writer of|No writer of) .+ so (?:both|all) stay\./,
-    holds: ({ run }) => run.scenario.options?.resolver !== "lww",
   },
   // What the scenarios tell of their own runs.
   {

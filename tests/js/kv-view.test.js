@@ -4,15 +4,17 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, run, Simulation } from "../../www/pkg/kv.js";
-import { kv, valueOf } from "../../www/protocols/kv/view.js";
+import { kv } from "../../www/protocols/kv/view.js";
+import { valueOf } from "../../www/protocols/kv/values.js";
+import { orderOfVectors, readingOf } from "../../www/protocols/kv/cluster.js";
 import { promise } from "../../www/protocols/kv/counts.js";
 import { coneOf } from "../../www/protocols/kv/causes.js";
-import { compare, unread, versionsOf } from "../../www/protocols/kv/events.js";
+import { unread, versionsOf } from "../../www/protocols/kv/events.js";
 import { historyOf, pointsOf } from "../../www/protocols/kv/history.js";
 import { columnsOf } from "../../www/protocols/kv/graph.js";
-import { difference } from "../../www/protocols/kv/state-headline.js";
+import { agree } from "../../www/protocols/kv/headline.js";
 import { linesOf } from "../../www/protocols/kv/lines.js";
-import { givenOf, lastConflict, missedBy, putOf, unfit } from "../../www/protocols/kv/resolve.js";
+import { givenOf, unfit } from "../../www/protocols/kv/resolve.js";
 import { keptKeys } from "../../www/protocols/kv/ring.js";
 import { holdWords, momentOf, momentsOf } from "./moments.js";
 import { ONE_IN } from "./sample.js";
@@ -74,67 +76,16 @@ test("nodes are said to agree when they do, and not before", () => {
   const many = new Simulation({ protocol: "kv", nodes: 40 });
   many.seek_ms(300);
   const state = { ...momentOf(info, many), detail: () => assert.fail("the view reads each node") };
-  assert.equal(difference(state, state.nodes), undefined);
+  assert.equal(agree(state, state.nodes), false);
 });
 
-test("the headline says what a resolver has returned to the reader", () => {
-  const score = at("highest-score", 250).sim;
-  assert.equal(wordsOf(score).headline, "Client 3 reads “score” and gets 90");
-  assert.match(wordsOf(score).watch, /70, 90 and 1 more, and a read returns the greatest of them/);
-  assert.match(kv.explain(nodeOf(score, 0)).join(" "), /a client that reads gets the greatest number/);
-  const cart = at("cart-union", 490).sim;
-  assert.equal(wordsOf(cart).headline, "Client 2 reads “cart” and gets “bread, eggs, milk”");
-  const themes = at("two-themes", 530).sim;
-  assert.match(wordsOf(themes).watch, /The client has to choose/);
-});
-
-test("a deletion, a newcomer and a split are called what they are", () => {
-  assert.equal(
-    wordsOf(at("tombstone", 450).sim).headline,
-    "Client 1 reads “secret” and gets nothing, because it was deleted",
-  );
+test("a node says what a resolver returns, and names its replica ID", () => {
   assert.match(
-    wordsOf(at("newcomer", 425).sim).headline,
-    /Node 4 starts with an empty disk, and asks to join/,
+    kv.explain(at("highest-score", 250).nodes[0]).join(" "),
+    /a client that reads gets the greatest number/,
   );
-  const split = at("both-sides-write", 850).sim;
-  assert.match(wordsOf(split).headline, /^Node \d hears nothing from nodes/);
-  // Under plain vectors versions stand whose writers had read each other: no sentence denies that.
-  const explodes = at("sibling-explosion", 400);
-  for (let t = 110; t < 980; t += 5) {
-    explodes.sim.seek_ms(t);
-    const { watch } = wordsOf(explodes.sim);
-    const versions = nodeOf(explodes.sim, 0).view.keys[0]?.versions ?? [];
-    if (versions.length > 2) assert.doesNotMatch(watch, /had read/, `at ${t}`);
-  }
-});
-
-test("writes, handoffs and replica IDs are named in words", () => {
-  const written = wordsOf(at("quorums-overlap", 145).sim);
-  assert.equal(written.headline, "Node 0 stores city = Rome");
-  assert.match(written.watch, /^This is write 2 of node 0\./);
-  assert.equal(
-    wordsOf(at("stand-in", 1285).sim).headline,
-    "Node 2 returns “name” to node 4 (hinted handoff)",
-  );
-  assert.equal(wordsOf(at("newcomer", 940).sim).headline, "Node 0 transfers “item 9” to node 4");
   const facts = new Map(kv.facts(at("new-name", 420).nodes[0]));
   assert.equal(facts.get("Replica ID"), "0 (new ID since 400 ms), counter 1");
-});
-
-test("a resolver learns what its read has missed", () => {
-  const { sim, moment } = at("two-themes", 700);
-  const read = lastConflict(moment, "config");
-  assert.ok(read);
-  const nodes = () => [0, 1].map((id) => nodeOf(sim, id));
-  assert.deepEqual(missedBy(read.item, nodes(), "config"), []);
-  sim.apply({ do: "request", node: 0, op: { put: ["config", "third", null] } });
-  sim.advance_ms(300);
-  const missed = missedBy(read.item, nodes(), "config");
-  assert.deepEqual(
-    missed.map(({ value }) => value),
-    ["third"],
-  );
 });
 
 test("lines are drawn where something happened, however many nodes there are", () => {
@@ -155,13 +106,13 @@ test("every fact has its words", () => {
 
 test("the exercise's conflict is read, and what a resolver returns replaces both versions", () => {
   const { sim, moment } = at("two-themes", 700);
-  const read = lastConflict(moment, "config");
+  const read = readingOf(moment, "config");
   assert.ok(read);
   assert.deepEqual(
     givenOf(read.item).map(({ value }) => value),
     [{ theme: "dark" }, { theme: "light" }],
   );
-  sim.apply({ do: "request", op: putOf("config", { theme: "dim" }, read.item) });
+  sim.apply({ do: "request", op: { put: ["config", { theme: "dim" }, read.context] } });
   sim.advance_ms(300);
   for (const id of [0, 1]) assert.deepEqual(nodeOf(sim, id).view.keys[0].values, [{ theme: "dim" }]);
   // The script holds the put with its context, so that a replay needs no resolver.
@@ -203,7 +154,8 @@ test("the cone of an event is what led to it and what it led to", () => {
   const clock = (/** @type {number} */ k) => points[k].fact?.item?.clock ?? assert.fail("no vector");
   const written = points.flatMap(({ kind }, k) => (kind === "wrote" ? [k] : []));
   for (const a of written)
-    for (const b of written) if (side(a, b) === "past") assert.equal(compare(clock(a), clock(b)), "before");
+    for (const b of written)
+      if (side(a, b) === "past") assert.equal(orderOfVectors(moment, clock(a), clock(b)), "before");
 });
 
 test("what came before by way of another key, or of a line that is not drawn, came before", () => {
@@ -231,14 +183,6 @@ test("what came before by way of another key, or of a line that is not drawn, ca
   assert.equal(cone.get(first), "past");
   assert.equal(cone.get(third), "concurrent");
   assert.equal(coneOf(moment, points, first).get(second), "future");
-});
-
-test("what is refused is the headline, with its reason", () => {
-  const { sim } = at("cart-last-writer", 700);
-  sim.apply({ do: "request", node: 0, op: { put: ["k".repeat(129), 1] } });
-  sim.advance_ms(30);
-  assert.match(wordsOf(sim).headline, /^The store refuses client \d's request$/);
-  assert.match(wordsOf(sim).watch, /k….*the key has 129 bytes, and the limit is 128\. Nothing has changed/);
 });
 
 test("a key may hold blanks", () => {

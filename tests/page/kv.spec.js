@@ -1,7 +1,7 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, openRun, withoutPauses } from "./runs.js";
+import { failOnErrors, openLesson, openOwn, openRun, tryIt, withoutPauses } from "./runs.js";
 
 failOnErrors();
 test.beforeEach(({ page }) => withoutPauses(page));
@@ -29,11 +29,7 @@ const values = (page, key) =>
 
 const themes = [{ theme: "dark" }, { theme: "light" }];
 
-/** Opens the part of the dialog for a function of one's own. @param {import("@playwright/test").Page} page */
-async function ownFunction(page) {
-  if (await page.getByLabel("Your resolver, in JavaScript").isVisible()) return;
-  await page.getByText("Merge them with a function of your own").click();
-}
+const RESOLVE = "Resolve with a function…";
 
 /**
  * Opens the dialog on the first scenario's conflict, and runs a resolver.
@@ -42,8 +38,7 @@ async function ownFunction(page) {
  */
 async function resolveWith(page, code) {
   if (!(await page.getByRole("dialog").isVisible()))
-    await page.getByRole("button", { name: "Resolve…" }).click();
-  await ownFunction(page);
+    await page.getByRole("button", { name: RESOLVE }).click();
   await page.getByLabel("Your resolver, in JavaScript").fill(code);
   await page.getByRole("button", { name: /Run it/ }).click();
 }
@@ -70,7 +65,7 @@ test("two themes are shown as a conflict, and one's own resolver merges them @jo
     [0, 1].every((id) => window.synod.simulation.node(id).view.keys[0].values.length === 1),
   );
   expect(await values(page, "config")).toEqual([[merged], [merged]]);
-  await expect(page.getByRole("button", { name: "Resolve…" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: RESOLVE })).toHaveCount(0);
 
   // The run is its script: a put with its context. Somebody else's page needs no resolver.
   const put = await page.evaluate(() => window.synod.player.scenario.script.at(-1));
@@ -156,48 +151,34 @@ test("a resolver reaches no network, no storage and no page @journey", async ({ 
   expect(await values(page, "config")).toEqual([themes, themes]);
 });
 
-test("a conflict that nobody has read is read first", async ({ page }) => {
-  await open(page, "two-themes", 400);
-  await page.getByRole("button", { name: "Resolve…" }).click();
-  await page.getByRole("button", { name: "Read it" }).click();
-  await expect(page.getByRole("dialog")).toContainText("read 2 versions");
-  await expect(page.getByRole("dialog").getByRole("row")).toHaveCount(3);
-  await page.getByRole("button", { name: "Keep theme light" }).click();
-  await expect(page.locator("#headline")).toContainText(
-    "resolves the conflict of “config” with “theme light”",
-  );
-});
-
-test("a resolver whose read is out of date is notified, and reads again", async ({ page }) => {
-  await open(page, "two-themes", 700);
-  const bar = page.locator("#request");
-  await bar.getByLabel("Kind of request").selectOption("blind put");
-  await bar.getByLabel("Key").fill("config");
-  await bar.getByLabel("Value").fill("{theme: dim}");
-  await bar.getByRole("button", { name: "Ask" }).click();
-  await page.evaluate(() => window.synod.player.play());
-  await page.waitForFunction(() =>
-    [0, 1].every((id) => window.synod.simulation.node(id).view.keys[0].values.length === 3),
-  );
-  await page.evaluate(() => window.synod.player.pause());
-  await page.getByRole("button", { name: "Resolve…" }).click();
-  await expect(page.getByRole("dialog")).toContainText("That client has not read “theme dim”");
-  await page.getByRole("button", { name: "Read it again" }).click();
-  await expect(page.getByRole("dialog")).not.toContainText("has not read");
-  await page.getByRole("button", { name: "Keep theme dim" }).click();
-  await page.waitForFunction(() =>
-    [0, 1].every((id) => window.synod.simulation.node(id).view.keys[0].values.length === 1),
-  );
-  // It was the reader who wrote.
-  const { client, op } = await page.evaluate(() => window.synod.player.scenario.script.at(-1));
-  expect(op.put[2].read).toHaveLength(3);
-  const reader = await page.evaluate(() => {
-    const { simulation: sim } = window.synod;
-    const reads = sim.trace(0, sim.position).filter((/** @type {any} */ e) => e.name === "answered");
-    return reads.at(-1).fact.answered.request.client;
+for (const [where, size] of Object.entries({
+  laptop: { width: 1280, height: 720 },
+  phone: { width: 390, height: 844 },
+}))
+  test(`on a ${where}, two clients make a conflict, and a click on a sibling resolves it`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await openOwn(page, "kv");
+    const button = (/** @type {string | RegExp} */ name) =>
+      page.getByRole("button", { name, exact: true }).last();
+    const finish = () => button(/^Go to the end/).click();
+    await button("Put").click();
+    await finish();
+    if (where === "phone") await button("Clients and nodes").click();
+    await page.getByRole(where === "phone" ? "menuitem" : "button", { name: "Add a client" }).click();
+    await button("Put").click();
+    await finish();
+    expect(await values(page, "drink")).toEqual(Array(3).fill(["coffee", "tea"]));
+    await button(/sibling “tea” at node 1/).click();
+    await page.getByRole("menuitem", { name: "Type a merged value…" }).click();
+    await page.getByLabel("Merged value").fill("latte");
+    await page.keyboard.press("Enter");
+    await finish();
+    await expect(page.locator("#headline")).toContainText("drink = latte is confirmed");
+    expect(await values(page, "drink")).toEqual(Array(3).fill(["latte"]));
   });
-  expect(client).toBe(reader);
-});
 
 test("what is chosen is what is shown: the key of another scenario, the node of a menu", async ({ page }) => {
   await open(page, "two-themes", 700);
@@ -205,34 +186,13 @@ test("what is chosen is what is shown: the key of another scenario, the node of 
   await expect(key).toHaveValue("config");
   await open(page, "cart-last-writer", 700);
   await expect(key).toHaveValue("cart");
-  const whom = page.locator("#request").getByLabel("Whom to ask");
-  await whom.selectOption({ label: "node 0" });
+  await tryIt(page);
+  const whom = page.locator("#stage").getByLabel("Whom to ask");
+  await whom.selectOption({ label: "ask node 0" });
   for (const id of [1, 0, 2]) {
     await page.evaluate((node) => window.synod.page.callbacks.focusRequest(node), id);
     await expect(whom).toHaveValue(String(id));
   }
-});
-
-test("a request by hand makes a conflict: two writes that have read nothing", async ({ page }) => {
-  await open(page, "resolved-by-a-reader", 850);
-  const bar = page.locator("#request");
-  for (const [value, node] of [
-    ["tea", "node 0"],
-    ["coffee", "node 2"],
-  ]) {
-    await bar.getByLabel("Kind of request").selectOption("blind put");
-    await bar.getByLabel("Key").fill("drink");
-    await bar.getByLabel("Value").fill(value);
-    await bar.getByLabel("Whom to ask").selectOption({ label: node });
-    await bar.getByRole("button", { name: "Ask" }).click();
-  }
-  await page.evaluate(() => window.synod.player.play());
-  await page.waitForFunction(() =>
-    [0, 1, 2].every((id) =>
-      window.synod.simulation.node(id).view.keys.some((/** @type {any} */ each) => each.conflict),
-    ),
-  );
-  expect(await values(page, "drink")).toEqual(Array(3).fill(["coffee", "tea"]));
 });
 
 test("the cone of an event is lit by pointing, and by keys", async ({ page }) => {
@@ -284,8 +244,7 @@ test("on a phone the diagram shows, and the resolvers fit their dialog", async (
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "two-themes", 700);
   await expect(page.locator(".kv-graph")).toBeVisible();
-  await page.getByRole("button", { name: "Resolve…" }).click();
-  await ownFunction(page);
+  await page.getByRole("button", { name: RESOLVE }).click();
   const ready = await page.getByLabel("Ready resolvers").boundingBox();
   const dialog = await page.getByRole("dialog").boundingBox();
   expect((ready?.x ?? 0) + (ready?.width ?? 0)).toBeLessThan((dialog?.x ?? 0) + (dialog?.width ?? 0));

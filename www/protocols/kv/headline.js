@@ -31,8 +31,8 @@ export function kvHeadline(state) {
       mark,
     };
   if (keys || !key) return { ...ofAllKeys(state, scene, up), calm: true, mark };
-  const { headline, watch } = ofKey(scene, up);
-  return { headline, watch: joined(watch, otherConflict(scene, up)), calm: true, mark };
+  const words = ofKey(scene, up);
+  return { ...words, watch: joined(words.watch, otherConflict(scene, up)), calm: true, mark };
 }
 
 /** What tells apart what two nodes have of a key. A node that has removed a tombstone counts as one that has it. @param {Held} held */
@@ -41,7 +41,7 @@ const formOf = ({ versions }) =>
     .map(({ id }) => id)
     .join(" ");
 
-/** @param {Scene} scene @param {NodeSummary[]} up */
+/** @param {Scene} scene @param {NodeSummary[]} up @returns {Headline} */
 function ofKey(scene, up) {
   const { key, replicas, holders, keptBy, options, moment } = scene;
   const name = keyWords(key);
@@ -51,6 +51,7 @@ function ofKey(scene, up) {
   const standIn = keepers.find((id) => isUp(id) && keptBy(id)?.owed.length);
   if (standIn !== undefined)
     return {
+      node: standIn,
       headline: `Node ${standIn} holds ${name} for ${nodesListed(keptBy(standIn)?.owed ?? [])}`,
       watch: "It offers the key again and again, until the handoff gets through.",
     };
@@ -82,13 +83,17 @@ function ofKey(scene, up) {
       ),
     };
   }
-  const whole = { 1: "Its one replica", 2: "Both replicas" }[all.length] ?? `All ${all.length} replicas`;
+  const whole = { 1: "The one replica", 2: "Both replicas" }[all.length] ?? `All ${all.length} replicas`;
   const who = running.length === all.length ? whole : capital(nodesListed(running.map(({ id }) => id)));
   const have = `${who} ${byCount(running, "has", "have")}`;
   if (standing.length === 1)
-    return { headline: `${have} ${assignment(key, standing[0].value)}`, watch: awayWords ?? idleText(scene) };
+    return {
+      node: first.id,
+      headline: `${have} ${assignment(key, standing[0].value)}`,
+      watch: awayWords ?? idleText(scene),
+    };
   if (running.every(({ id }) => !keptBy(id)))
-    return { headline: `${have} no value for ${name}`, watch: awayWords ?? idleText(scene) };
+    return { node: first.id, headline: `${have} no value for ${name}`, watch: awayWords ?? idleText(scene) };
   const grave =
     options.mutant === "early_reap"
       ? "A tombstone should stay until every node has been asked, but that rule is left out."
@@ -109,6 +114,7 @@ function differing({ key, options, moment }, first, other) {
           ? "The nodes find the difference when a client reads the key."
           : "Read repair and syncs are off, so only a new write can end the difference.";
   return {
+    node: first.id,
     headline: `The nodes differ on ${keyWords(key)}: ${has(first)}, ${has(other)}`,
     watch: moment.cuts.length > 0 ? "Links are cut, so the two may not hear of each other’s versions." : way,
   };
@@ -140,6 +146,7 @@ function ofAllKeys(state, scene, up) {
   const owing = up.filter((node) => node.glance.owed > 0);
   if (owing.length > 0)
     return {
+      node: owing[0].id,
       headline: `${subject(owing, "stores", "store")} keys for other nodes`,
       watch: "The other nodes get them as soon as they can be reached.",
     };

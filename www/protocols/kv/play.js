@@ -54,6 +54,6 @@ export const play = {
     invitation:
       "Nothing happens until you act. Put a value from your card. For a conflict, add a client and let it put another.",
     promise: (options) =>
-      kvOptions(options).resolver === "lww" ? undefined : "No confirmed write has been lost",
+      kvOptions(options).resolver === "lww" ? undefined : "No value has been overwritten unseen",
   },
 };

@@ -46,7 +46,9 @@ export function keptOf(moment, id, key) {
 /** The key of a step, of a recent violation, of the user's or the script's latest request, or else the first one. @param {Moment} moment @param {History} history @param {Flaw[]} flaws */
 function keyToShow({ mark, now, position, scenario, clientStates }, history, flaws) {
   const scripted = latest(history.scripted, position, RECENT);
-  const asked = scenario.script?.find((entry) => entry.do === "request");
+  // In free play, a later request must not change an earlier moment.
+  const isPlayed = clientStates().some(({ is_own }) => is_own);
+  const asked = isPlayed ? undefined : scenario.script?.find((entry) => entry.do === "request");
   const [first, record] = history.keys.entries().next().value ?? [];
   return /** @type {string} */ (
     mark.focus?.key ??

@@ -19,7 +19,9 @@ export const focusOnMove = (moment, key) => (hasManyKeys(moment) ? { key, keys: 
 /** Whether another merge of this step is about the key that is shown. @param {Step} step */
 function yieldsToShown({ context: { events, previous }, fact }) {
   const shown = previous?.mark.focus?.key;
-  return fact.item.key !== shown && events.some((each) => Object(each.fact?.took).item?.key === shown);
+  return (
+    shown && fact.item.key !== shown && events.some((each) => Object(each.fact?.took).item?.key === shown)
+  );
 }
 
 /** A node has got versions outside a write. @param {Step} step */

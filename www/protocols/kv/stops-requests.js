@@ -114,7 +114,7 @@ const got = {
       const what = missed.write.value === null ? "a delete" : quoted(missed.write.value);
       const cause = missed.isOvertaken
         ? "That write has lost to a later timestamp."
-        : "None of the nodes that responded had it.";
+        : "No node in the read quorum had it.";
       return {
         ...{ ...common, name: "Stale read", repeats: "stale read" },
         headline: `Stale read: ${reads.charAt(0).toLowerCase()}${reads.slice(1)}`,
