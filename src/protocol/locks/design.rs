@@ -20,14 +20,24 @@ pub(super) enum Design {
     SeparateStorage,
 }
 
+impl Design {
+    fn is_shared_log(&self) -> bool {
+        *self == Design::SharedLog
+    }
+}
+
 /// The options of Raft and the lock table, and those of the design.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct DesignedOptions {
+    #[serde(flatten)]
     pub(super) raft: Arc<raft::Options<Options>>,
+    #[serde(default, skip_serializing_if = "Design::is_shared_log")]
     pub(super) design: Design,
     /// A client that holds a lock or waits for one renews its session by itself.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) keep_alive: bool,
     /// The node that is the storage, once the size of the cluster is known.
+    #[serde(skip)]
     pub(super) storage: Option<NodeId>,
 }
 
