@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
+import { Pair } from "../../www/features/compare/pair.js";
 import { EXAMPLE } from "../../www/features/playlist/example.js";
 import { loadView, viewOf } from "../../www/protocols/index.js";
 import { Desk } from "../../www/run/controls/desk.js";
@@ -151,6 +152,22 @@ test("a link and a lecture show each stop as its author saw it", async () => {
       assert.deepEqual(screenOf(other), screenOf(run.director));
   }
   assert.ok(headlines.includes("You crashed node 1") && headlines.includes("You asked to write x = 42"));
+});
+
+test("a comparison stops at each side's own action", async () => {
+  const directors = [];
+  for (const node of [1, 0]) {
+    const run = await freePlay("raft");
+    run.act(write(42));
+    for (let k = 0; k < 2; k++) run.next();
+    run.act({ do: "crash", node });
+    run.stops(3);
+    directors.push(await receiverOf(run));
+  }
+  const pair = new Pair(directors, [false, false], 2000, 0);
+  pair.seek(pair.parting.at_ms);
+  const headlines = directors.map((director) => screenOf(director).headline);
+  assert.deepEqual(headlines, ["You crashed node 1", "You crashed node 0"]);
 });
 
 test("the receiver of a link plays on, and can undo only their own actions", async () => {

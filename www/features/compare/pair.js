@@ -132,7 +132,12 @@ export class Pair extends Tour {
     [this.last, this.trail] = [reached, []];
     if (reached >= 0 && isSame(this.stops[reached].place.now, now)) return;
     this.leave();
-    for (const player of this.players) player.seek(now);
+    for (const { player, free, isGuided } of this.directors) {
+      player.seek(now);
+      // Routine events at the same time would hide a stop of free play.
+      const stop = player.branch.shared && !isGuided && free.latest;
+      if (stop && isSame(stop.place.now, now)) player.seekPlace(stop.place);
+    }
   }
 
   /** Returns the index of the last stop up to a time, or -1. It does not go on to another future. @param {number} ms */

@@ -7,11 +7,14 @@ import { readStored } from "../../run/counterexamples.js";
 import { goToPlace, ruleIndex } from "../../run/links/place.js";
 import { parseRoute } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
+import { ownScenario } from "../../run/play/scenario.js";
+import { playOf } from "../../run/play/shared.js";
 import { scenarioOf } from "../../run/story/director.js";
 import { lessonsOf } from "../../run/story/lessons.js";
 import { sketch, thumbnail } from "../../run/thumbnail.js";
-import { TITLES } from "../../run/titles.js";
-import { loadProtocol } from "../../run/views.js";
+import { TITLES, hasOwnCluster } from "../../run/titles.js";
+import { loadProtocol, viewOf } from "../../run/views.js";
+import { protocolInfo } from "../../wasm/simulator.js";
 
 /** A later moment would keep the page busy for too long, in virtual milliseconds. */
 const TIME_MS_MAX = 60_000;
@@ -77,10 +80,20 @@ async function subjectOf(route) {
   }
   const protocol = isRun ? route.page : (route.protocol ?? "");
   if (!Object.hasOwn(TITLES, protocol)) return null;
+  if (route.cluster === "own") return ownSubject(protocol);
   const mutant = route.counterexample ?? route.mutant;
   if (mutant === null) return lessonSubject(protocol, route);
   const stored = /^[a-z_]+$/.test(mutant) ? await readStored(protocol, mutant) : null;
   return stored && subjectAt(stored, stored.until_ms ?? 0);
+}
+
+/** The own cluster as it first opens. @param {string} protocol @returns {Promise<Subject | null>} */
+async function ownSubject(protocol) {
+  if (!hasOwnCluster(protocol)) return null;
+  await loadProtocol(protocol);
+  const scenario = ownScenario(protocol, /** @type {Play} */ (viewOf(protocolInfo(protocol)).play));
+  const subject = subjectAt(scenario, scenario.open_ms ?? 0);
+  return subject && { ...subject, play: playOf({ scenario, isOwn: true }) };
 }
 
 /** @param {Scenario} scenario @param {number} ms @returns {Subject | null} */
