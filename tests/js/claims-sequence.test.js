@@ -37,12 +37,14 @@ holdClaims("sequence", [
   },
   {
     // Only a rule that is left out can cause that.
-    says: /^Yet they have the same edits/,
-    holds: ({ state, run }) => new Set(views(state).map(version)).size === 1 && run.scenario.options.mutant,
+    says: /^Yet no replica can find a missing edit/,
+    holds: ({ run }) => Boolean(run.scenario.options.mutant),
   },
   {
+    // With a rule left out, a version vector may not say which edits a node has.
     says: /^Node (\d+) lacks /,
-    holds: ({ state }, id) =>
+    holds: ({ state, run }, id) =>
+      run.scenario.options?.mutant ||
       state.nodes.some((other) => version(state.detail(other.id)?.view) !== version(state.detail(id)?.view)),
   },
   {
@@ -50,7 +52,7 @@ holdClaims("sequence", [
     holds: ({ state }, id) => state.detail(id)?.view.waiting > 0,
   },
   {
-    says: /It can catch up when it compares with/,
+    says: /A comparison with .* can bring it/,
     holds: ({ run }) => run.scenario.options?.anti_entropy_ms !== 0,
   },
   {

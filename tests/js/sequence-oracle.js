@@ -41,7 +41,7 @@ const sentenceChecks = ({ views, live, nodes, isCutOff, moment, sim }) => [
       ),
   ],
   [
-    /Node (\d+) lacks.* when it compares with (nodes? [^.]*)/,
+    /Node (\d+) lacks.* A comparison with (node [\d, or]*)/,
     (id, sources) =>
       numbersIn(sources).every(
         (other) => nodes[other].status === "up" && isBehind(views[id], [views[other]]),

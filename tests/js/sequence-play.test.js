@@ -138,12 +138,16 @@ test("a replica stays offline while another comes back, and an added one reaches
 });
 
 test("a branch is named after what was typed", async () => {
-  const { run, player, type } = await user();
+  const { run, player, type, typing } = await user();
   type(0, 0, "a");
   const { place } = player;
   run.stops();
   player.seek(2000);
   player.seekPlace(place);
-  type(2, 0, "hello");
-  assert.equal(player.branch.name, "You typed “hello” at node 2");
+  type(2, 0, "h");
+  player.amend(typing(2, 0, "hello"));
+  assert.deepEqual(
+    player.branches.map(({ name }) => name),
+    ["Your own cluster", "You typed “hello” at node 2"],
+  );
 });

@@ -59,17 +59,19 @@ function whyMissing(moment, id, operation, holders) {
     .filter((flight) => editsIn(moment.message(flight.id)).some((edit) => isPartOf(edit, operation)));
   const flying = carriers.find(({ flags }) => !(flags & FLAG.held));
   if (flying) return `A message from node ${flying.from} is on its way.`;
-  if (isOffline(moment, id)) return "Nothing reaches it while it is offline.";
+  if (isOffline(moment, id)) return `Nothing reaches node ${id} while it is offline.`;
   if (carriers.length > 0) return "The message is held: click it to deliver it.";
   if (holders.length === 0) return "No replica has that edit any more.";
   const sources = reachable(moment, id).flatMap((other) => (holders.includes(other.id) ? [other.id] : []));
   if (sources.length === 0) return whyUnreached(moment, id, holders);
   const source = `node ${listed(sources.map(String), "or")}`;
+  if (!sources.some((other) => knows(moment.detail(other).view, operation)))
+    return `Node ${sources[0]} has it, but does not count it in its version vector.`;
   if (moment.options.anti_entropy_ms === 0)
     return "The replicas never compare in this run, so nobody sends it again.";
   if (holdsAll(moment.scenario, moment.now))
-    return `It must compare with ${source}, but all messages are held.`;
-  return `It can catch up when it compares with ${source}.`;
+    return `A comparison with ${source} could bring it, but all messages are held.`;
+  return `A comparison with ${source} can bring it.`;
 }
 
 /** @param {Moment} moment @param {number} id @param {number[]} holders none of which the node reaches */

@@ -42,7 +42,7 @@ export function sequenceHeadline({ moment }) {
   if (texts > 1)
     return {
       headline: `The replicas show ${texts} different texts`,
-      watch: gap || "Yet they have the same edits, so no message will make the texts equal.",
+      watch: gap || "Yet no replica can find a missing edit, so no comparison repairs that.",
     };
   const [{ id, glance }] = live;
   const offline = live.filter((node) => isOffline(moment, node.id));

@@ -8,7 +8,8 @@ import { editStops } from "./stops-edits.js";
 import { mergeStops } from "./stops-merge.js";
 import { REQUEST_MAX, deedOf, opWords, typingActions, whyBlocked } from "./typing.js";
 
-const WORDS = ["sun ", "rain ", "wind ", "snow ", "fog ", "frost "];
+/** Traffic types these. They are equally long, so that it deletes whole words. */
+const WORDS = ["rain ", "wind ", "snow ", "hail ", "mist ", "heat "];
 
 /** @type {import("../../run/play/types").Play} */
 export const play = {
@@ -26,7 +27,10 @@ export const play = {
       client,
       // A client types and erases at the cursor that it has at this node.
       node: Math.floor(turn / 3) % nodes,
-      op: turn % 3 === 2 ? { delete: { len: 5 } } : { insert: { text: WORDS[random(WORDS.length)] } },
+      op:
+        turn % 3 === 2
+          ? { delete: { len: WORDS[0].length } }
+          : { insert: { text: WORDS[random(WORDS.length)] } },
     },
   ],
   card: () => null,

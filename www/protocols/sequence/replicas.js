@@ -104,7 +104,8 @@ export function waitingWords(moment, id) {
   const edit = waiting === 1 ? writtenAs(moment, first.id)?.edit : undefined;
   if (!edit) return [count];
   const { verb, what } = editWords(moment, edit);
-  return [`Waiting: ${verb.toLowerCase()} ${what}`.trim(), count];
+  const short = edit.kind === "insert" ? [`Waiting: ${what}`] : [];
+  return [`Waiting: ${verb.toLowerCase()} ${what}`.trim(), ...short, count];
 }
 
 /** Whether the user plays freely. A card then says what its replica lacks. @param {Moment} moment */

@@ -14,7 +14,7 @@ import { lettersWords } from "./words.js";
 /** @typedef {import("./document.js").Edit} Edit */
 
 /** A stop's name quotes so many letters. */
-export const NAMED = 12;
+export const NAMED = 10;
 
 /** Lets the picture show the first of some edits. @param {Edit[]} edits */
 export const focusOn = ([edit]) => ({ letters: edit.kind === "restore" ? [] : [edit.target ?? edit.id] });

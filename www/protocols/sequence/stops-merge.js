@@ -13,7 +13,16 @@ import {
   shifted,
   targetsOf,
 } from "./document.js";
-import { QUOTED, editWords, editsWords, gapsOf, holdersOf, operationWords, whyWaiting } from "./gaps.js";
+import {
+  QUOTED,
+  editWords,
+  editsWords,
+  gapsOf,
+  holdersOf,
+  isUsers,
+  operationWords,
+  whyWaiting,
+} from "./gaps.js";
 import { allWords, haveConverged } from "./headline.js";
 import { NAMED, focusOn, isAnyFollowed } from "./stops-edits.js";
 import { isContinuation } from "./typing.js";
@@ -155,6 +164,13 @@ function tellPlain(arrival) {
   };
 }
 
+/** Whether an edit only adds to the one before it: a piece of a long text, or a script's next letter. @param {Arrival} arrival */
+function goesOn({ moment, edits }) {
+  const [first] = edits;
+  const isNextLetter = first.len === 1 && first.left === shifted(first.id, -1);
+  return isContinuation(moment, first) || (isNextLetter && !isUsers(moment, edits));
+}
+
 /** The message whose arrival has caused a milestone. @param {Moment} moment @param {TraceEvent[]} events @param {TraceEvent} milestone */
 function causeOf(moment, events, milestone) {
   const arrival = events.findLast(({ id, message }) => id < milestone.id && message != null);
@@ -194,8 +210,7 @@ export const mergeStops = [
       const isFollowed = isByUser || isAnyFollowed(moment, arrival.edits);
       if (!special && !isFollowed && !arrival.isRepair) return undefined;
       const isEnd = haveConverged(moment);
-      if (!special && !isEnd && !isByUser && !arrival.isRepair && isContinuation(moment, arrival.edits[0]))
-        return undefined;
+      if (!special && !isEnd && !isByUser && !arrival.isRepair && goesOn(arrival)) return undefined;
       const told = special ?? tellPlain(arrival);
       const end = isEnd && (special || !arrival.isVisible) ? ` ${allWords(moment)} now agree.` : "";
       return {
@@ -228,7 +243,8 @@ export const mergeStops = [
     tell(event, moment, { isByUser }) {
       const message = moment.message(Number(event.message));
       const edits = editsIn(message);
-      if (!isByUser && !isAnyFollowed(moment, edits)) return undefined;
+      if (!isByUser && !isUsers(moment, edits) && !(message.copy && isAnyFollowed(moment, edits)))
+        return undefined;
       return {
         name: `Node ${event.node} ignores it`,
         headline: `Node ${event.node} already has ${editsWords(moment, edits)}`,

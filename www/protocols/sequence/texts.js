@@ -42,7 +42,7 @@ export const texts = {
 function cardSizes({ area, isNarrow, desk }, { nodes: { length } }) {
   const wide = length <= 2 ? [0.36, 0.56] : length <= 4 ? [0.34, desk ? 0.37 : 0.35] : [0.29, 0.27];
   const narrow =
-    length <= 2 ? [0.92, 0.3] : length <= 4 ? [0.45, desk ? 0.38 : 0.32] : [0.44, desk ? 0.26 : 0.22];
+    length <= 2 ? [0.92, 0.3] : length <= 4 ? [0.45, desk ? 0.38 : 0.32] : [0.44, desk ? 0.275 : 0.22];
   const [across, down] = isNarrow ? narrow : wide;
   return [1, 0.85, 0.7]
     .map((share) => ({

@@ -65,8 +65,9 @@ export function drawSteps(director, goTo) {
 export function drawStops({ free, player, hasStops }) {
   if (!hasStops) return nothing;
   const { reached, index, stops } = free;
-  // What leads up to the opening appears only if the user goes back there.
-  const opens = Math.min(player.scenario.open_ms ?? 0, player.now);
+  // What leads up to the opening appears only if the user goes back there, or has acted there.
+  const acted = player.scenario.script?.[player.branch.origins?.indexOf("user") ?? -1]?.at_ms ?? Infinity;
+  const opens = Math.min(player.scenario.open_ms ?? 0, player.now, acted);
   const first = firstWhere(stops.length, (k) => stops[k].place.now >= opens);
   const steps = stops.slice(first, free.finder.countUpTo(player.length));
   if (steps.length === 0)

@@ -8,6 +8,8 @@ import { changeBetween, changed, joinedChange, movedChange, movedPlace } from ".
 /** @typedef {import("../controls/edits.js").Shown & { colour?: Colour }} Shown */
 
 const SIZE = 18;
+/** Each key makes its whole burst again, so a burst ends at this length, in UTF-16 units. */
+const BURST_MAX = 200;
 
 /** @param {Box} box */
 export const placeStyle = ({ x, y, width, height }) =>
@@ -162,7 +164,8 @@ export class TextEditor {
     const joined = burst && burst.gesture === callbacks.openGesture && joinedChange(burst.change, change);
     const actions = refuse ? [] : edit(joined || change);
     const isMade = controls.perform(refuse ? { refuse } : joined ? { amend: actions } : actions, box, name);
-    const gesture = actions.length > 0 && callbacks.openGesture;
+    const isShort = (joined || change).insert.length < BURST_MAX;
+    const gesture = isShort && actions.length > 0 && callbacks.openGesture;
     if (isMade) this.burst = gesture ? { change: joined || change, gesture } : null;
     // The next change needs the replica's new letters, and may come before the next frame.
     drawNow();
