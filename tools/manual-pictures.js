@@ -17,8 +17,12 @@ import { withBrowser } from "./browser.js";
 /** @typedef {(studio: Studio) => Promise<string[]>} Picture Takes screenshots, and returns ImageMagick's arguments for them. */
 
 const LAPTOP = { width: 1280, height: 720 };
-/** Each step of the animation moves for this many frames, and then stands for reading. Times are in milliseconds. */
-const [FRAMES, FRAME_MS, READING_MS] = [8, 70, 2800];
+/** How long the animation shows a frame of a movement, a pointer before its click, and a stop, in milliseconds. */
+const [FRAME_MS, POINTING_MS, READING_MS] = [90, 700, 2400];
+/** A movement takes this many frames. */
+const FRAMES = 6;
+/** The animation gives up if a headline has not come after this many presses of Next. */
+const PRESSES_MAX = 10;
 /** A palette makes a screenshot about a third as large. */
 const PALETTE = ["+repage", "+dither", "-colors", "255", "-strip", "-define", "png:format=png8"];
 const NODE = "[data-node]:visible";
@@ -62,22 +66,116 @@ const still =
     return [await shoot(studio, page), ...PALETTE];
   };
 
-/** Presses Next through all steps, with a clock that moves only between screenshots. @type {Picture} */
+/** Draws the mouse pointer, which a screenshot lacks. Runs in the page. */
+function showPointer() {
+  const pointer = document.body.appendChild(document.createElement("div"));
+  pointer.style.cssText = `position: fixed; z-index: 1000; left: -50px; width: 26px; height: 26px; margin: -13px;
+    border: 3px solid #e07b00; border-radius: 50%; pointer-events: none`;
+  const follow = (/** @type {PointerEvent} */ { x, y }) =>
+    Object.assign(pointer.style, { left: `${x}px`, top: `${y}px` });
+  addEventListener("pointermove", follow, true);
+}
+
+/** @param {import("@playwright/test").Locator} target */
+async function boxOf(target) {
+  const box = await target.first().boundingBox();
+  if (!box) throw new Error(`The page does not show ${target}`);
+  return box;
+}
+
+/** Acts on a page whose clock moves only between screenshots. */
+class Film {
+  /** ImageMagick's arguments for the frames so far. @type {string[]} */
+  frames = [];
+
+  /** @param {Studio} studio @param {Page} page */
+  constructor(studio, page) {
+    this.studio = studio;
+    this.page = page;
+  }
+
+  /** Adds a frame. @param {number} shown_ms @param {number} [passed_ms] how far the page's clock moves first */
+  async take(shown_ms, passed_ms = FRAME_MS) {
+    await this.page.clock.runFor(passed_ms);
+    this.frames.push("-delay", String(shown_ms / 10), await shoot(this.studio, this.page));
+  }
+
+  /** Adds a frame for reading, once the page has stopped moving. */
+  rest() {
+    return this.take(READING_MS, FRAMES * FRAME_MS);
+  }
+
+  /** Points at a button, and clicks it. @param {string | RegExp} name */
+  async click(name) {
+    const { x, y, width, height } = await boxOf(this.page.getByRole("button", { name, exact: true }));
+    await this.page.mouse.move(x + width / 2, y + height / 2);
+    await this.take(POINTING_MS);
+    await this.page.mouse.down();
+    await this.page.mouse.up();
+  }
+
+  /** Draws a line between node 0 and the two nodes below it. */
+  async cutOffLeader() {
+    const { mouse } = this.page;
+    const [leader, right, left] = await Promise.all(
+      [0, 1, 2].map((id) => boxOf(this.page.locator(`#stage [data-node="${id}"]`))),
+    );
+    const y = (leader.y + leader.height + left.y) / 2;
+    await mouse.move(left.x, y);
+    await mouse.down();
+    for (let frame = 1; frame <= FRAMES; frame++) {
+      await mouse.move(left.x + ((right.x + right.width - left.x) * frame) / FRAMES, y);
+      await this.take(FRAME_MS);
+    }
+    await mouse.up();
+  }
+
+  /** Presses Next until a headline comes. @param {RegExp} headline @param {{ showsWay?: boolean }} [how] */
+  async goTo(headline, { showsWay = false } = {}) {
+    const { page } = this;
+    for (let presses = 0; !headline.test(await page.locator("#headline").innerText()); presses++) {
+      if (presses === PRESSES_MAX) throw new Error(`No headline matches ${headline}`);
+      await page.locator("#transport .next").click();
+      if (showsWay) for (let frame = 1; frame < FRAMES; frame++) await this.take(FRAME_MS);
+      await page.clock.runFor(FRAMES * FRAME_MS);
+    }
+    await this.rest();
+  }
+}
+
+/** Free play in Raft: one write is confirmed, and one is lost behind a wall. @type {Picture} */
 async function animation(studio) {
   await studio.context.clock.install();
-  const page = await open(studio, "raft?lesson=leader-crash", NODE);
+  const page = await open(studio, "raft?cluster=own", NODE);
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  const steps = await page.locator("[data-step]").count();
   await page.clock.pauseAt(Date.now() + 600_000);
-  const frames = [];
-  for (let step = 0; step < steps; step++) {
-    for (let frame = 1; frame <= FRAMES; frame++) {
-      await page.clock.runFor(FRAME_MS);
-      frames.push("-delay", String((frame < FRAMES ? FRAME_MS : READING_MS) / 10), await shoot(studio, page));
-    }
-    await page.keyboard.press("PageDown");
-  }
-  return [...frames, "+dither", "+remap", "-layers", "Optimize", "-loop", "0"];
+  await page.evaluate(showPointer);
+  const film = new Film(studio, page);
+  await film.rest();
+  await film.click("Write");
+  await film.rest();
+  await film.goTo(/has stored your x = 42/, { showsWay: true });
+  await film.goTo(/x = 42 is confirmed/);
+  await film.goTo(/now know that/);
+  await film.cutOffLeader();
+  await film.rest();
+  await film.click("Write");
+  await film.goTo(/x = 43 does not reach/);
+  await film.goTo(/is elected/);
+  await film.click(/heal/i);
+  await film.goTo(/x = 43 is lost/);
+  await film.rest();
+  return [...film.frames, "+dither", "+remap", "-layers", "Optimize", "-loop", "0"];
+}
+
+/** Follows one write, and opens the lesson's dialog at its commit. @param {Page} page */
+async function makeLesson(page) {
+  await press(page, "Write");
+  for (let presses = 0; presses < 4; presses++) await press(page, "Next step");
+  await press(page, "Make a lesson");
+  await page.getByLabel("Keep The leader stores it").uncheck();
+  await page.getByRole("radio", { name: "Node 1 stores it" }).check();
+  await page.getByLabel("Title").fill("How a write is committed");
 }
 
 /** Types a name and a text into an open editor. @param {Page} page @param {string} name @param {string} text */
@@ -131,6 +229,7 @@ const PICTURES = {
   "presentation.png": still("raft?lesson=leader-crash&step=4", NODE, {
     act: (page) => press(page, "Present"),
   }),
+  "lesson.png": still("raft?cluster=own", NODE, { act: makeLesson }),
   "stale-read.png": still("histories?lesson=stale", "#histories h1"),
   "write-skew.png": still("histories?lesson=write-skew", "#histories h1"),
   "recording.png": still("recording", ".recording-start", { act: openRecording }),
@@ -147,7 +246,7 @@ const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PICT
 const unknown = names.find((name) => !Object.hasOwn(PICTURES, name));
 if (unknown) throw new Error(`There is no picture ${unknown}. There are: ${Object.keys(PICTURES).join(" ")}`);
 
-const relay = await startRelay({ page: "dist" });
+const relay = await startRelay({ page: process.env.SYNOD_DIST ?? "dist" });
 const folder = mkdtempSync(join(tmpdir(), "synod-pictures-"));
 try {
   await withBrowser(async (browser) => {
