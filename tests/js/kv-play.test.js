@@ -111,6 +111,7 @@ test("the same actions give a stale read with R = W = 1, and none with R = W = 2
   run.player.seek(0);
   assert.match(wordsOf(run.stops()), /Stale read: you read “drink” and get nothing/);
   run.player.replayWith(press(dialog, dialog.buttons[0], { n: "5", r: "3", w: "3" }));
+  run.player.frame();
   assert.equal(valuesIn(run).filter(({ length }) => length > 0).length, 5);
 });
 

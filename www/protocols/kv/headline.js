@@ -78,8 +78,8 @@ function ofKey(scene, up) {
     return {
       headline: `${name} has ${kind}: ${values(standing)}`,
       watch: joined(
-        made ? `A read returns ${made}.` : "The store keeps them all.",
-        WRONG_MERGES[options.mutant ?? ""] ?? way,
+        made && `A read returns ${made}.`,
+        WRONG_MERGES[options.mutant ?? ""] ?? `The store keeps them all. ${way}`,
       ),
     };
   }

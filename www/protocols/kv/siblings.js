@@ -16,8 +16,7 @@ import { byCount, keyWords, values, withValue } from "./words.js";
 const KEPT_MAX = 4;
 
 /** What a read at a node would find if all nodes that it reaches responded. @param {Moment} moment @param {string} key @param {number} node */
-export const readingAt = (moment, key, node) =>
-  readingOf(moment, key, [node, ...reachedBy(moment, { node })]);
+const readingAt = (moment, key, node) => readingOf(moment, key, [node, ...reachedBy(moment, { node })]);
 
 /** The merged value that the dialog proposes, as one would type it. @param {Value[]} all */
 function mergedText(all) {

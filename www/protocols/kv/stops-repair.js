@@ -14,7 +14,7 @@ import { byCount, keyWords, values } from "./words.js";
 /** @typedef {import("./step.js").Step} Step */
 
 /** The picture of a key that moves. Among many keys, it shows them all. @param {Moment} moment @param {string} key */
-export const focusOnMove = (moment, key) => (hasManyKeys(moment) ? { key, keys: true } : focusOn(key));
+const focusOnMove = (moment, key) => (hasManyKeys(moment) ? { key, keys: true } : focusOn(key));
 
 /** Whether another merge of this step is about the key that is shown. @param {Step} step */
 function yieldsToShown({ context: { events, previous }, fact }) {

@@ -8,8 +8,18 @@ import { replicasOf } from "./cluster.js";
 import { operationOf, quoted } from "./events.js";
 import { historyOf, keyOf, notesOf } from "./history.js";
 import { keptOf } from "./scene.js";
-import { copiesOf, focusOn, isFollowed, isWatched, joined, milestone } from "./step.js";
-import { receiversOf, stopAt, writeWords, writesOf } from "./step.js";
+import {
+  copiesOf,
+  focusOn,
+  isFollowed,
+  isWatched,
+  joined,
+  milestone,
+  receiversOf,
+  stopAt,
+  writeWords,
+  writesOf,
+} from "./step.js";
 import { lacksQuorum } from "./waiting.js";
 import { MADE, byCount, inStoredOrder, keyWords, values } from "./words.js";
 

@@ -4,10 +4,20 @@ import { capital, counted, nodesListed } from "../../lib/format.js";
 import { readingOf } from "./cluster.js";
 import { historyOf, keyOf, notesOf } from "./history.js";
 import { whyBeside, whyGone, whySiblings } from "./reasons.js";
-import { copiesOf, focusOn, isFollowed, isWatched, joined, milestone } from "./step.js";
-import { receiversOf, stopAt, writeWords, writesOf } from "./step.js";
+import {
+  copiesOf,
+  focusOn,
+  isFollowed,
+  isWatched,
+  joined,
+  milestone,
+  receiversOf,
+  stopAt,
+  writeWords,
+  writesOf,
+} from "./step.js";
 import { lacksQuorum } from "./waiting.js";
-import { byCount, keyWords, values, withValue } from "./words.js";
+import { assignment, byCount, keyWords, values, withValue } from "./words.js";
 
 /** @typedef {import("./step.js").Step} Step */
 /** @typedef {import("./history.js").Write} Write */
@@ -15,7 +25,7 @@ import { byCount, keyWords, values, withValue } from "./words.js";
 /** @typedef {Pick<import("./step.js").Telling, "name" | "headline" | "why">} Words */
 
 /** The writes that made an item's versions. @param {Moment} moment @param {Item} item */
-export const keptIn = (moment, { versions }) =>
+const keptIn = (moment, { versions }) =>
   writesOf(
     moment,
     versions.map(({ id }) => id),
@@ -164,7 +174,8 @@ function writeBehind({ moment, from, message }, key) {
 /** "Nodes 0 and 1 have it now." @param {Moment} moment @param {Write} write */
 function holdersWords(moment, write) {
   const { holders } = copiesOf(moment, write);
-  return holders.length > 1 && `${capital(nodesListed(holders))} have ${values([write])} now.`;
+  const what = typeof write.value === "number" ? assignment(write.key, write.value) : values([write]);
+  return holders.length > 1 && `${capital(nodesListed(holders))} have ${what} now.`;
 }
 
 /** @param {Step} step */
