@@ -5,8 +5,14 @@ import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { usersOf } from "../../www/run/story/code.js";
 import { Attack } from "../../www/features/course/article/attack.js";
-import { figuresOf, requiredSteps, scenariosOf } from "../../www/features/course/article/parts.js";
+import {
+  figuresOf,
+  requiredSteps,
+  scenariosOf,
+  stepsInSight,
+} from "../../www/features/course/article/parts.js";
 import { GuidedRun } from "../../www/features/course/article/guided-run.js";
+import { SIZES, paintFigure } from "../../www/features/course/article/verify.js";
 import { resolveAddress } from "../../www/features/course/chapters.js";
 import { DataFile } from "../../www/lib/data/file.js";
 import { answersOf, recordAnswer, stepsDone } from "../../www/features/course/progress.js";
@@ -60,6 +66,50 @@ for (const { name, chapter } of listed) {
       assert.ok(existsSync(`www/content/puzzles/${puzzle}.json`), puzzle);
   });
 }
+
+for (const { name, chapter } of listed)
+  test(`${name}: a question draws a broadcast to all of its answers, or to none`, async () => {
+    const source = await sourceOf(chapterFile(name));
+    for (const { predict } of chapter.steps.filter((step) => step.predict)) {
+      const run = new GuidedRun(source, predict, []);
+      run.tour.goTo(run.tour.limit);
+      const { simulation: sim } = run.player;
+      const drawn = paintFigure(run, SIZES.wide).messages.map(({ id }) => sim.message(id));
+      const missing = run.player
+        .frame()
+        .everyFlight()
+        .map(({ id }) => sim.message(id))
+        .filter(
+          ({ id, to }) =>
+            !drawn.some((it) => it.id === id) &&
+            predict.guesses.some(({ part }) => part === `node ${to.node}`),
+        )
+        .filter(({ kind, sent_by }) => drawn.some((it) => it.kind === kind && it.sent_by === sent_by));
+      assert.deepEqual(
+        missing.map(({ text }) => text),
+        [],
+        predict.question,
+      );
+      run.close();
+    }
+  });
+
+test("an article ends with its first open question, unless the reader has been further", () => {
+  // "t" is a text, "?" an open question, "s" a skipped one, and "d" one that is done.
+  const inSight = (kinds, reached) =>
+    stepsInSight(
+      [...kinds].map((kind) => ({ isOpen: kind !== "?", isDone: kind === "d" })),
+      reached,
+    );
+  assert.deepEqual(
+    ["t?t?t", "tdt?t", "tst?t", "t?tdt?t", "tdtdt"].map((kinds) => inSight(kinds)),
+    [2, 4, 4, 6, 5],
+  );
+  assert.deepEqual(
+    [1, 2, 4, Infinity].map((reached) => inSight("t?t?t", reached)),
+    [2, 4, 5, 5],
+  );
+});
 
 test("the course goes through all six systems", () => {
   const protocols = listed.flatMap(({ chapter }) => scenariosOf(chapter).map(({ protocol }) => protocol));

@@ -68,7 +68,6 @@ async function answer(page, hand, section, { attack, choice, predict, puzzle, st
     await hand.press(page, button(section, name));
   }
   if (predict) {
-    await pressNext(page, hand, section, predict.stops.length - 1);
     const right = button(section, predict.guesses.find(({ why }) => !why).label);
     await hand.press(page, right.and(section.locator(".guess")));
   }
@@ -79,7 +78,7 @@ async function answer(page, hand, section, { attack, choice, predict, puzzle, st
 const SAMPLE = { mouse: "one-server", clicks: "paxos" };
 
 /** Presses the buttons that lead on, and gives no answer. */
-async function clickThrough(page, section, { watch, predict, puzzle, story }) {
+async function clickThrough(page, section, { watch, puzzle, story }) {
   if (story) return button(section, "Show me").click();
   if (puzzle) {
     await section.locator(".puzzle-task").waitFor();
@@ -87,7 +86,7 @@ async function clickThrough(page, section, { watch, predict, puzzle, story }) {
     while (!(await outcome(section).isVisible())) await page.keyboard.press("n");
     return;
   }
-  await pressNext(page, mouse, section, (watch ?? predict).stops.length - 1);
+  if (watch) await pressNext(page, mouse, section, watch.stops.length - 1);
   for (const label of ["Next", "One message on"]) await expect(button(section, label)).toBeDisabled();
 }
 
@@ -100,7 +99,10 @@ for (const name of read("index")) {
       test.slow();
       for (const step of steps.filter((each) => each.attack ?? each.choice ?? required.includes(each))) {
         const section = await visit(page, name, step.name);
-        if (step === required.at(-1)) await expect(page.locator(".article-standing li")).toHaveCount(1);
+        if (step === required.at(-1)) {
+          await button(page, "Show the whole chapter").click();
+          await expect(page.locator(".article-standing li")).toHaveCount(1);
+        }
         await test.step(step.name, () => answer(page, hand, section, step));
       }
       await expect(page.locator(".article-standing")).toContainText("You have finished this chapter.");
@@ -120,6 +122,7 @@ for (const name of read("index")) {
       await button(attack, "Show me").click();
       await attack.getByText("That is one way.").waitFor();
       expect(await page.evaluate(() => localStorage.getItem("synod.chapters"))).toBe(null);
+      for (const rest of await button(page, "Show the whole chapter").all()) await rest.click();
       await expect(page.locator(".article-standing li")).toHaveCount(required.length);
     },
   );
@@ -143,7 +146,6 @@ test("a wrong guess gets its explanation, and the right one lets the run go on @
 }) => {
   const section = await visit(page, "paxos", "overlap");
   const [wrong, right] = stepOf("overlap").predict.guesses;
-  await pressNext(page, keyboard, section, 1);
   await keyboard.press(page, button(section, wrong.label));
   await expect(section.locator(".figure-caption")).toContainText(wrong.why);
   await expect(button(section, "Next")).toBeDisabled();
@@ -157,9 +159,14 @@ test("a wrong choice is answered by its run, and opens no explanation", async ({
   await button(section, "At least half of them.").click();
   await expect(section.getByRole("status")).toContainText("That breaks too.");
   await expect(section.locator(".stage")).toContainText("Both chosen", { timeout: 20_000 });
-  await expect(section.locator(".article-then")).toBeHidden();
+  const [next, later] = ["split", "ask-first"].map((name) => page.locator(`[data-step="${name}"]`));
+  for (const text of [section.locator(".article-then"), next]) await expect(text).toBeHidden();
   await button(section, "More than half of them.").click();
-  await expect(section.locator(".article-then")).toBeVisible();
+  for (const text of [section.locator(".article-then"), next]) await expect(text).toBeVisible();
+  await expect(later).toBeHidden();
+  await button(page, "Skip it").click();
+  await expect(later).toBeFocused();
+  await expect(page.locator(".article-summary")).toHaveCount(0);
 });
 
 test("a figure starts when it comes near, steps over single messages, and opens with all tools", async ({
@@ -170,6 +177,7 @@ test("a figure starts when it comes near, steps over single messages, and opens 
   await button(section, "One message on").click();
   await expect(section.locator(".figure-caption")).toHaveText("Node 0 receives “Accept A” from node 3.");
   await expect(section.locator(".lit").last()).toHaveText(/accept the value.*node 0/s);
+  await button(page, "Show the whole chapter").click();
   await page.locator('[data-step="duel"]').scrollIntoViewIfNeeded();
   await expect(page.locator('[data-step="duel"] .stage')).toContainText("Ballot 1");
   await button(section, "Open with all tools").click();
@@ -302,7 +310,6 @@ for (const colorScheme of ["light", "dark"])
       async ({ page }) => {
         test.slow();
         const section = await visit(page, "paxos", "highest");
-        await button(section, "Next").tap();
         await button(section, "C, at node 2").tap();
         expect(await barriersIn(page)).toEqual([]);
         await button(section, "B, at node 1").tap();

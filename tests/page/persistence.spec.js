@@ -88,6 +88,7 @@ test("the course asks at its first finished step, and its list warns", async ({ 
   await decide(page, false);
   await page.goto("./#/learn");
   await page.getByRole("link", { name: "Invent Paxos" }).click();
+  await page.getByRole("button", { name: "Skip it" }).click();
   const option = page.getByRole("button", { name: "More than half of them." });
   await expect(option).toBeVisible();
   expect(await asked(page)).toBe(0);

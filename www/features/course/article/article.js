@@ -1,4 +1,5 @@
-// A chapter as one scrolling article. A figure starts when it comes near the window.
+// A chapter as one scrolling article. It ends with the first open question, and a figure starts when it comes near the
+// window.
 
 import { Check } from "lucide";
 import { html, nothing, render } from "../../../lib/dom.js";
@@ -7,7 +8,7 @@ import { errorWords, notice } from "../../../lib/notices.js";
 import { routeHash } from "../../../run/links/route.js";
 import { answersOf } from "../progress.js";
 import { drawEnding } from "./ending.js";
-import { requiredSteps, sectionOf } from "./parts.js";
+import { requiredSteps, sectionOf, stepsInSight } from "./parts.js";
 import { inline } from "./prose.js";
 import { AttackStep } from "./step-attack.js";
 import { ChoiceStep } from "./step-choice.js";
@@ -37,6 +38,8 @@ export class ArticleView {
     this.after = after;
     this.host = Object.assign(document.createElement("main"), { className: "article" });
     this.steps = context.source.chapter.steps.map((step, index) => new (classOf(step))(this.context, index));
+    /** The furthest step to which a link has led. */
+    this.reached = 0;
     /** @type {IntersectionObserver | null} */
     this.observer = null;
     // A link to the step that the address already names changes no address.
@@ -73,6 +76,8 @@ export class ArticleView {
   goTo(name) {
     const index = this.steps.findIndex(({ step }) => step.name === name);
     if (index < 0) return;
+    this.reached = Math.max(this.reached, index);
+    this.draw();
     // Figures that started later would move the step.
     for (const near of this.steps.slice(Math.max(0, index - 2), index + 1)) this.start(near);
     this.steps[index].host.scrollIntoView({ block: "start" });
@@ -81,6 +86,9 @@ export class ArticleView {
 
   /** Prepares all figures for paper. Returns a function that undoes that. */
   print() {
+    const { reached } = this;
+    this.reached = Infinity;
+    this.draw();
     const undo = this.steps.map((step) => step.print());
     const { dataset } = document.documentElement;
     const { theme } = dataset;
@@ -89,7 +97,25 @@ export class ArticleView {
     return () => {
       dataset.theme = theme;
       for (const each of undo) each();
+      this.reached = reached;
+      this.draw();
     };
+  }
+
+  /** Shows the answers of some steps, and moves the focus to the text that has appeared. @param {import("./step.js").StepView[]} steps */
+  skip(steps) {
+    const next = this.steps[this.steps.indexOf(steps[0]) + 1] ?? steps[0];
+    for (const step of steps) step.reveal();
+    next.host.focus({ preventScroll: true });
+  }
+
+  /** @param {number} index of the open question */
+  drawGate(index) {
+    return html`<p class="article-gate">
+      <span>The chapter goes on when you have solved this.</span>
+      <button class="link" @click=${() => this.skip([this.steps[index]])}>Skip it</button>
+      <button class="link" @click=${() => this.skip(this.steps.slice(index))}>Show the whole chapter</button>
+    </p>`;
   }
 
   drawContents() {
@@ -115,6 +141,9 @@ export class ArticleView {
 
   draw() {
     const { title, about } = this.context.source.chapter;
+    const count = stepsInSight(this.steps, this.reached);
+    const isReached = this.steps[count - 1].isOpen || this.reached === Infinity;
+    this.steps.forEach(({ host }, k) => (host.hidden = k >= count));
     render(
       html`<header>
           <p class="article-top">
@@ -125,8 +154,8 @@ export class ArticleView {
           <p class="article-about">${inline(about)}</p>
           ${this.drawContents()}
         </header>
-        ${this.steps.map(({ host }) => host)}
-        <footer>${drawEnding(this.context, this.after)}</footer>`,
+        ${this.steps.map(({ host }) => host)} ${isReached ? nothing : this.drawGate(count - 1)}
+        <footer>${drawEnding(this.context, this.after, isReached)}</footer>`,
       this.host,
     );
   }

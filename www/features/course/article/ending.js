@@ -4,6 +4,7 @@ import { Check } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { answersOf } from "../progress.js";
+import { isFinished } from "../standing.js";
 import { requiredSteps, rulesAt, sectionOf } from "./parts.js";
 import { inline } from "./prose.js";
 import { drawRule } from "../../../run/panels/code.js";
@@ -61,9 +62,11 @@ function drawStanding({ name, source: { chapter }, addressOf }) {
   </div>`;
 }
 
-/** @param {StepContext} context @param {{ label: string, href: string }} after the page's dark button */
-export function drawEnding(context, after) {
-  const { next = [], paper } = context.source.chapter;
+/** @param {StepContext} context @param {{ label: string, href: string }} after the page's dark button @param {boolean} isReached whether all answers may be seen */
+export function drawEnding(context, after, isReached) {
+  const { chapter } = context.source;
+  const { next = [], paper } = chapter;
+  if (!isReached && !isFinished(chapter, answersOf(context.name))) return nothing;
   return html`${drawSummary(context)} ${drawTerms(context)}
     <div class="article-onward">
       <h2>Where to go from here</h2>

@@ -11,6 +11,21 @@ export const KINDS = /** @type {const} */ (["watch", "attack", "choice", "predic
 export const requiredSteps = ({ steps }) =>
   steps.filter(({ predict, puzzle, story }) => predict ?? puzzle ?? story?.goal);
 
+/**
+ * How many steps of an article are in sight. The text after a question builds on its answer, so the article ends with
+ * the first open question. Questions that the reader has already passed do not count.
+ * @param {{ isOpen: boolean, isDone: boolean }[]} steps `isOpen`: whether the step asks nothing, or its answer may be seen
+ * @param {number} [reached] the furthest step to which a link has led
+ */
+export function stepsInSight(steps, reached = 0) {
+  const from = Math.max(
+    reached,
+    steps.findLastIndex(({ isDone }) => isDone),
+  );
+  const question = steps.findIndex(({ isOpen }, k) => k >= from && !isOpen);
+  return question < 0 ? steps.length : question + 1;
+}
+
 /** A run takes over the fields of the run that it is `like`, and adds to its options and script. @param {Article} chapter @param {string} name @returns {Scenario} */
 export function scenarioOf(chapter, name) {
   const { like, ...own } = chapter.runs[name];

@@ -60,10 +60,7 @@ export class AttackStep extends StepView {
   follow() {
     const { isWon, isShown } = this.attack;
     if (isWon && !isShown && !this.isDone) this.record(true);
-    if (isWon && !this.isOpen) {
-      this.isRevealed = true;
-      this.draw();
-    }
+    if (isWon && !this.isOpen) this.reveal();
     if (this.keepsFocus && document.activeElement === document.body)
       /** @type {HTMLElement | null} */ (
         this.box.querySelector(".figure-bar button:not([aria-disabled=true])")

@@ -1,4 +1,5 @@
-// A step that stops a run and asks what will happen. The reader answers by pointing in the picture.
+// A step that stops a run and asks what will happen. It opens at the question, below a list of what has led there. The
+// reader answers by pointing in the picture.
 
 import { html, nothing } from "../../../lib/dom.js";
 import { Figure } from "./figure.js";
@@ -10,6 +11,14 @@ import { targetStyle } from "./target.js";
 import { drawTourControls } from "./tour-controls.js";
 
 /** @typedef {import("./types").Guess} Guess */
+
+/** @param {import("./types").Stop[]} stops those before the question */
+const drawStory = (stops) =>
+  stops.length > 0
+    ? html`<ol class="article-so-far" aria-label="What has happened so far">
+        ${stops.map(({ say }) => html`<li>${inline(say)}</li>`)}
+      </ol>`
+    : nothing;
 
 export class PredictStep extends StepView {
   data = /** @type {import("./types").Prediction} */ (this.step.predict);
@@ -29,7 +38,8 @@ export class PredictStep extends StepView {
       bar: () => html`${this.drawOtherGuesses()} ${drawTourControls(figure)}`,
     }));
     const run = new GuidedRun(this.context.source, this.data, [...this.path, "predict"]);
-    if (this.isDone) run.unlock();
+    run.tour.goTo(run.tour.limit);
+    if (this.isOpen) run.unlock();
     figure.show(run, this.rulesOf(this.data));
   }
 
@@ -59,6 +69,12 @@ export class PredictStep extends StepView {
     /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-next"))?.focus({
       preventScroll: true,
     });
+  }
+
+  reveal() {
+    if (this.figure) this.run.unlock();
+    this.figure?.redraw();
+    super.reveal();
   }
 
   /** The targets come before the buttons that lead to them, so the Tab key alone would not find them. */
@@ -128,7 +144,7 @@ export class PredictStep extends StepView {
   drawFigure() {
     const { data } = this;
     this.reserve(data);
-    return html`${drawCaptions(data.stops.slice(0, -1))} ${this.drawTask("Predict", data.question)}
-    ${this.box} ${drawCaptions(data.after)}`;
+    return html`${drawStory(data.stops.slice(0, -1))} ${this.drawTask("Predict", data.question)} ${this.box}
+    ${drawCaptions(data.after)}`;
   }
 }

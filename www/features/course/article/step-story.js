@@ -39,8 +39,9 @@ export class StoryStep extends StepView {
   }
 
   showWay() {
-    this.isShown = this.isRevealed = true;
+    this.isShown = true;
     this.change(this.data.way ?? {});
+    this.reveal();
   }
 
   drawStanding() {

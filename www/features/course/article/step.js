@@ -12,7 +12,7 @@ import { inline, paragraphs } from "./prose.js";
  * @property {string} name the name under which the chapter's progress is stored
  * @property {import("./playback.js").Source} source
  * @property {(step: string) => string} addressOf
- * @property {() => void} answered called when the progress has changed
+ * @property {() => void} answered called when a step has been answered or revealed
  */
 
 export class StepView {
@@ -57,6 +57,13 @@ export class StepView {
   /** @param {boolean} isRight */
   record(isRight) {
     recordAnswer(this.context.name, this.step.name, isRight);
+    this.draw();
+    this.context.answered();
+  }
+
+  /** Shows the text after the figure, without counting the step as done. */
+  reveal() {
+    this.isRevealed = true;
     this.draw();
     this.context.answered();
   }
