@@ -117,7 +117,7 @@ function commonClaims({ sim, moment }, ledger, ballotOf) {
       (id, high, low) => order(view(id).promised) >= order(ballotOf(high)) && order(high) > order(low),
     ],
     [
-      `${NODES} ha(?:s|ve) promised ballot ([\\d.]+\\d|\\d)[,.] (?:and reported|From now|In each|Its quorum)`.replace(
+      `${NODES} ha(?:s|ve) promised ballot ([\\d.]+\\d|\\d)[,.] (?:and reported|From now|In each|In that|Its quorum)`.replace(
         "nodes?",
         "Nodes?",
       ),

@@ -128,6 +128,14 @@ test("a left-out rule shows in the pseudocode, and lets a second value be chosen
   nextUntil(run, /^Two values are chosen$/);
 });
 
+test("a shared ballot has one name in the picture and in the words of its violation", async () => {
+  const run = await freePlay("paxos", { options: { mutant: "shared_ballots" } });
+  click(run, "Let two compete");
+  nextUntil(run, /^One ballot has two values$/);
+  assert.match(run.story().watch, /both use ballot 1,/);
+  assert.ok(textsOf(run).includes("ballot 1"));
+});
+
 test("in Multi-Paxos, a write travels from the client's card to its slot", async () => {
   const run = await freePlay("paxos", { options: { mode: "multi" }, open_ms: 400 });
   const { id } = run.player

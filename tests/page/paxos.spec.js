@@ -48,6 +48,14 @@ test("two proposers that are asked by hand come to one value @journey", async ({
   expect(JSON.stringify((await late()).op)).toContain("water");
 });
 
+test("a click on a node's card as proposer opens the node's menu", async ({ page }) => {
+  await openOwn(page, "paxos");
+  const { x, y } = await page.getByRole("button", { name: "Propose at node 1" }).boundingBox();
+  await page.mouse.click(x, y - 30);
+  await page.getByRole("menuitem", { name: "Crash" }).click();
+  await expect(page.locator("#headline")).toHaveText("You crashed node 1");
+});
+
 test("what a proposer must propose is said, with the vote that binds it", async ({ page }) => {
   await open(page, "second-adopts");
   await page.evaluate(() => window.synod.player.seek(128));

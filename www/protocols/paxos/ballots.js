@@ -42,7 +42,7 @@ function drawTable(drawing, moment) {
     { area: head, gap: isNarrow ? 3 : 12, wallGap: 16 },
   );
   for (const [id, box] of seats)
-    drawCard(drawing, moment.nodes[id], box, {
+    drawCard(drawing, moment.nodes[id], drawing.part(`proposer ${id}`, box), {
       role: id < history.acceptors ? "Acceptor" : history.proposers.has(id) ? "Proposer" : "Learner",
     });
   const top = head.y + HEAD + 8;

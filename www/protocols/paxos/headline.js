@@ -46,7 +46,7 @@ export const isAtWork = ({ role }) => role === "preparing" || role === "proposin
 function single(state, up) {
   const { moment } = state;
   const { design, always_prepare: alwaysPrepares } = moment.options;
-  const { chosen } = historyOf(moment);
+  const { chosen } = historyOf(/** @type {Moment<PaxosView>} */ (moment));
   const learnt = up.filter(({ id }) => viewOf(moment, id).decided);
   const wrong = disagreement(moment, chosen, learnt);
   if (wrong) return wrong;
@@ -56,7 +56,10 @@ function single(state, up) {
   // A proposer that comes after the choice shows how Paxos finds the chosen value.
   const isRecovering = !design && working.length > 0 && (!vote || working[0].epoch > orderOf(vote.ballot));
   if (learnt.length > 0 && !(alwaysPrepares && isRecovering)) return decided(moment, up, learnt, vote.value);
-  if (design && !vote) return { headline: "No value is chosen yet", watch: RISKS.design };
+  if (design && !vote) {
+    const stuck = active.map(({ id }) => outOfReach(moment, id)).find(Boolean);
+    return { headline: "No value is chosen yet", watch: joined(tooFewVotes(moment), stuck ?? RISKS.design) };
+  }
   if (vote && !isRecovering) return unknownChoice(moment, vote);
   if (working.length > 1) return rivals(moment, working, Boolean(vote));
   if (working.length === 1) return alone(moment, working[0].id);
@@ -231,6 +234,13 @@ function giveWay(state, active) {
   };
 }
 
+/** Names the values that acceptors hold while none is chosen. @param {Moment} moment */
+function tooFewVotes(moment) {
+  const held = [...new Set(moment.nodes.flatMap(({ id }) => viewOf(moment, id).accepted?.value ?? []))];
+  const votes = `${listed(held.slice(0, 5).map((value) => quoted(value)))} ${held.length === 1 ? "has" : "have"} too few votes to be chosen.`;
+  return held.length > 0 && votes;
+}
+
 /** Nobody proposes. @param {Moment} moment */
 function idle(moment) {
   if (historyOf(moment).rounds.length === 0)
@@ -238,12 +248,10 @@ function idle(moment) {
       headline: "Nobody has proposed anything yet",
       watch: `Ask a node to propose a value. ${needs(moment)}.`,
     };
-  const held = [...new Set(moment.nodes.flatMap(({ id }) => viewOf(moment, id).accepted?.value ?? []))];
-  const votes = `${listed(held.slice(0, 5).map((value) => quoted(value)))} ${held.length === 1 ? "has" : "have"} too few votes to be chosen.`;
   return {
     headline: "No value is chosen, and no running node proposes one",
     watch: joined(
-      held.length > 0 && votes,
+      tooFewVotes(moment),
       "The next proposer first asks a quorum of acceptors what they have accepted.",
     ),
   };

@@ -61,9 +61,11 @@ export function quorumsOf(moment, history) {
   const first = chosen[0] ?? tallies.find(({ ballot }) => ballot === bound) ?? tallies.at(-1);
   if (!first)
     return rounds.slice(-2).map((round) => promises(round, round === latest ? "promises" : "other promises"));
+  // While only its proposer has voted in a ballot, its promises say more than the votes of an older one.
+  const rivals = first.nodes.length > 1 || chosen.includes(first) ? tallies : latest.tallies;
   const second =
     latest.tallies.find((tally) => tally !== first && chosen.includes(tally)) ??
-    (first.ballot === latest.ballot ? tallies.findLast(({ value }) => value !== first.value) : undefined);
+    (first.ballot === latest.ballot ? rivals.findLast(({ value }) => value !== first.value) : undefined);
   if (second) return [votes(first, "votes"), votes(second, "other votes")];
   if (first.ballot !== latest.ballot) return [votes(first, "votes"), promises(latest, "promises")];
   // One ballot needs one band: its promises, until another acceptor than its proposer has voted.

@@ -2,6 +2,7 @@
 
 import { counted, nodesListed } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
+import { tellViolation } from "../../run/story/teller.js";
 import { joined } from "../common/step.js";
 import { said } from "../common/words.js";
 import { ballotFacts } from "./cluster.js";
@@ -203,6 +204,18 @@ function restarted({ node: id }, moment, { common }) {
   const lost = historyOf(moment).proposers.has(id) && !decided && "It has forgotten which value it wanted.";
   return { ...words, why: joined(kept.join(" ") || "Its disk has no promise and no vote.", lost) };
 }
+
+/** The monitor's sentence gives a shared ballot a node number, which the picture leaves out. @type {Decision} */
+export const sharedBallotStop = {
+  when: { kind: "violation" },
+  tell(event, moment) {
+    const first = moment.violations.find(({ invariant }) => invariant === event.name);
+    if (moment.options.mutant !== "shared_ballots" || first?.event !== event.id) return null;
+    const ballot = first.subject.ballot ? ballotName(first.subject.ballot, moment.options) : "a ballot";
+    const why = `Two proposers can both use ${ballot}, because here it has no node number. The acceptors cannot tell them apart, so they accept both values.`;
+    return { ...tellViolation(first, markOf([])), why };
+  },
+};
 
 /** @type {Decision[]} */
 export const learnerStops = [

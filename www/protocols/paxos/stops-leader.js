@@ -78,7 +78,7 @@ function elected({ moment, id, fact: { ballot, promised: nodes, first, last }, c
   const plan =
     last < first
       ? "From now on, each command needs only one round of votes."
-      : "In each of these slots, it proposes the reported command with the highest ballot.";
+      : `In ${last === first ? "that slot" : "each of these slots"}, it proposes the reported command with the highest ballot.`;
   return {
     name: `Node ${id} leads`,
     headline:

@@ -148,7 +148,8 @@ function proposed(step) {
   const refusal = factIn(step, "refused");
   const after = joined(
     uses("count_old_promise") && "It has counted a promise for an older ballot, which the real rule ignores.",
-    refusal && `But its own acceptor has promised ${ballotName(refusal.promised, options)}, and refuses.`,
+    refusal &&
+      `But it has since promised ${ballotName(refusal.promised, options)}, so it refuses its own proposal.`,
     view.proposer && outOfReach(moment, id),
   );
   const about = {

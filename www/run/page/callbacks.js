@@ -139,7 +139,9 @@ export class Callbacks {
       notice(
         `The run was replayed. ${count === 1 ? "One of your actions does" : `${count} of your actions do`} not fit it any more.`,
       );
-    else if (settings.nodes) notice(`The run was replayed with ${counted(settings.nodes, "node")}.`);
+    // The notice would only cover the new node of a run in which no time has passed.
+    else if (settings.nodes && this.player.now > (this.player.scenario.open_ms ?? 0))
+      notice(`The run was replayed with ${counted(settings.nodes, "node")}.`);
   }
 
   /** @param {Extract<Intent, { show: string }>} intent @param {Point} at */

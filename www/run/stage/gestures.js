@@ -49,7 +49,8 @@ export class Gestures {
     // A second finger is a pinch, not a line.
     if (this.press) return this.end();
     const isButton =
-      event.target instanceof Element && event.target.closest(".target.node, .target.client, .controls");
+      event.target instanceof Element &&
+      event.target.closest(".target:is(.node, .second, .client), .controls");
     if (event.button !== 0 || !event.isPrimary || isButton) return;
     const from = this.stage.pointOf(event);
     const message = this.messageAt(from);

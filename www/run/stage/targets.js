@@ -98,7 +98,7 @@ export class Targets {
     });
     const cards = this.secondCards.map(
       ([id, { x, y, width, height }]) =>
-        svg`<rect class="target" aria-hidden="true" x=${x} y=${y} width=${width} height=${height} rx="10"
+        svg`<rect class="target second" aria-hidden="true" x=${x} y=${y} width=${width} height=${height} rx="10"
           @click=${() => this.stage.callbacks.openNode(id)}></rect>`,
     );
     render([cards, groups], this.root);
