@@ -531,6 +531,8 @@ export class RunPage {
 
   onJump() {
     this.panelsAt = 0;
+    // Another protocol's player may have reached the same version.
+    this.seen = -1;
   }
 
   /** @param {string} name */
