@@ -144,3 +144,19 @@ test("a committed write is not called lost at a wall, nor committed anew after a
   for (const name of ["crash", "restart"]) run.act([0, 1].map((node) => ({ do: name, node })));
   assert.match(until(run, /^Node \d commits/).headline, /its no-op/);
 });
+
+test("a new leader's response to a confirmed write does not read as a loss", async () => {
+  const run = await freePlay("raft");
+  run.act(write(42));
+  until(run, /is confirmed/);
+  run.act([
+    { do: "isolate", node: 0 },
+    { do: "cut_client", client: 0, nodes: [1, 2] },
+  ]);
+  until(run, /commits entry 3/);
+  const { messages } = run.paint("cluster", FREE_SIZES.laptop);
+  assert.deepEqual(
+    messages.map(({ label }) => label).filter((label) => /response/i.test(label)),
+    [],
+  );
+});

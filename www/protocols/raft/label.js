@@ -88,7 +88,7 @@ function refusalOf(message, moment) {
 }
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel} */
-function clientLabel({ reply, body, request }, moment) {
+function clientLabel({ reply, body, request, sent_ms }, moment) {
   const op = (reply ? operationOf(moment, request) : body) ?? {};
   const isFollowed = isFreePlay(moment) && request !== undefined && hasCard(moment, request.client);
   if (!reply) {
@@ -103,6 +103,10 @@ function clientLabel({ reply, body, request }, moment) {
       colour: "soft",
       routine: isRedirect,
     };
+  // A new leader also responds to the requests that an earlier one has answered.
+  const end_ms = moment.requestsOf(request.client).find(({ serial }) => serial === request.serial)?.end_ms;
+  if (end_ms !== null && (end_ms ?? 0) <= sent_ms)
+    return { text: "Late response", colour: "soft", routine: true };
   const { get: key } = /** @type {import("./values.js").Op} */ (op);
   const text = isRedirect ? capital(words) : key === undefined ? words : valueWords(key, body);
   return { text: body?.refused === undefined ? text : "Refused", colour: "soft", subject: "The response" };
