@@ -4,7 +4,6 @@ import { FIRST_KEY, card } from "./card.js";
 import { code } from "./code.js";
 import { kvOptions } from "./counts.js";
 import { keyOf } from "./history.js";
-import { SETTINGS } from "./settings.js";
 import { focusOn } from "./step.js";
 import { repairStops } from "./stops-repair.js";
 import { handled, requestStops, violated } from "./stops-requests.js";
@@ -31,7 +30,6 @@ export const play = {
     clients: { latency_ms: [10, 10], timeout_ms: 800, attempts: 1 },
   },
   focus: { free: true },
-  settings: SETTINGS,
   traffic: (random, { client, turn }) => [
     {
       do: "request",

@@ -4,7 +4,6 @@ import { kvOptions } from "./counts.js";
 
 /** @typedef {import("../../run/controls/types").Field} Field */
 
-export const SETTINGS = ["n", "w", "r", "sloppy", "read_repair", "resolver"];
 /** The dialog offers sizes up to this one, or up to the size of the cluster. */
 const SIZES_MAX = 5;
 /** More sizes than this stand in a list. */

@@ -20,8 +20,6 @@ export interface ClusterPlay {
   /** The average time between two turns of traffic, and between two random faults, in virtual milliseconds. */
   trafficEvery_ms?: number;
   faultEvery_ms?: number;
-  /** The options that the picture may change. */
-  settings?: string[];
 }
 
 /** Returns a seeded whole number from 0 to `count - 1`. */
