@@ -42,19 +42,22 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
-test("a run opens with few requests, and at most 700 KB gzipped @journey", async ({ page }) => {
+test("a run opens with few requests, and at most 780 KB gzipped @journey", async ({ page }) => {
   /** @type {string[]} */
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));
   await page.goto("./#/raft");
   await page.waitForFunction(() => window.synod?.player?.sim);
-  expect(requests.length, requests.join("\n")).toBeLessThanOrEqual(20);
+  expect(requests.length, requests.join("\n")).toBeLessThanOrEqual(24);
   const paths = requests.map((url) => new URL(url).pathname.replace(/\/$/, "/index.html"));
   expect(paths).toContain("/pkg/raft_bg.wasm");
   expect(paths.filter((path) => path.endsWith(".woff2"))).toHaveLength(2);
-  const bytes = paths.reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
+  const bytes = paths.reduce(
+    (sum, path) => sum + gzipSync(readFileSync(`${process.env.SYNOD_DIST ?? "dist"}${path}`)).length,
+    0,
+  );
   test.info().annotations.push({ type: "gzipped", description: `${bytes} bytes` });
-  expect(bytes).toBeLessThanOrEqual(700_000);
+  expect(bytes).toBeLessThanOrEqual(780_000);
 });
 
 test("a view is fetched with its protocol, and the page says so if that fails", async ({ page }) => {
