@@ -145,7 +145,7 @@ test("a committed write is not called lost at a wall, nor committed anew after a
   assert.match(until(run, /^Node \d commits/).headline, /its no-op/);
 });
 
-test("a new leader's response to a confirmed write does not read as a loss", async () => {
+test("a new leader's response to a confirmed write is named as late", async () => {
   const run = await freePlay("raft");
   run.act(write(42));
   until(run, /is confirmed/);
@@ -157,6 +157,6 @@ test("a new leader's response to a confirmed write does not read as a loss", asy
   const { messages } = run.paint("cluster", FREE_SIZES.laptop);
   assert.deepEqual(
     messages.map(({ label }) => label).filter((label) => /response/i.test(label)),
-    [],
+    ["Lost: Late response, from node 2 to client 0"],
   );
 });
