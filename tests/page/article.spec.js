@@ -248,6 +248,7 @@ test("a teacher's file opens without a build, its text stays text, and a mistake
   await expect(page.locator('[data-step="two-winners"] > p').first()).toContainText(markup);
   await expect(page.locator(".figure-caption").first()).toContainText(markup);
   await expect(page.locator("#learn img")).toHaveCount(0);
+  await button(page, "Skip it").click();
   await answer(page, mouse, page.locator('[data-step="winner"]'), JSON.parse(EXAMPLE).steps[1]);
   await expect(page.locator(".article-standing")).toContainText("You have finished this chapter.");
 });

@@ -28,7 +28,7 @@ test("two proposers that are asked by hand come to one value @journey", async ({
   await expect(page.locator("#headline")).toHaveText("Nobody has proposed anything yet");
   await propose(page, "tea", 0);
   await propose(page, "coffee", 2);
-  await page.evaluate(() => window.synod.player.seek(30));
+  await page.evaluate(() => window.synod.player.seek(15));
   await expect(page.locator("#headline")).toContainText(/propose|prepare/i);
   await seek(page, 1500);
   const values = await decided(page);
@@ -41,8 +41,7 @@ test("two proposers that are asked by hand come to one value @journey", async ({
   await expect(page.locator("#verdict")).toContainText("At most one value is chosen");
   // Whoever comes later hears of it.
   await propose(page, "water", 1);
-  // (Where the run was paused depends on how fast frames come: what is waited for is the answer.)
-  await page.evaluate(() => window.synod.player.play());
+  await seek(page, 2000);
   const late = () => page.evaluate(() => window.synod.simulation.report().history.at(-1));
   await expect.poll(async () => (await late()).result).toBe(values[0]);
   expect(JSON.stringify((await late()).op)).toContain("water");
@@ -138,10 +137,8 @@ test("Multi-Paxos asks for registers, and a node can be asked to lead", async ({
   await expect(page.locator("#headline")).toContainText("Node 1");
   await page.locator('[data-node="3"]').click();
   await page.getByRole("menuitem", { name: "Try to lead" }).click();
-  // (Asked for wherever the run was paused, so that what is waited for is the leader, and no moment.)
-  await page.evaluate(() => window.synod.player.play());
+  await seek(page, 360);
   await expect(page.locator('[data-node="3"]')).toHaveAttribute("aria-label", /leader/);
-  await page.evaluate(() => window.synod.player.pause());
   await expect(page.locator("#diagram")).toContainText("promised");
 });
 

@@ -18,6 +18,9 @@ import { multiStop, whyRefused } from "./step.js";
 /** @param {number} first @param {number} last */
 const slotsWords = (first, last) => stretch(["slot", "slots"], first, last);
 
+/** The slots that an Accept carries. @param {{ slot: number, values: string[] }} body */
+const slotsIn = ({ slot, values }) => values.map((value, k) => ({ slot: slot + k, value }));
+
 /** The picture shows the votes for a slot in a ballot. Slot 0 stands for the promises, and null for no quorum. @param {number | null} slot @param {string | null} [ballot] @returns {Mark} */
 const focusOn = (slot, ballot = null) => ({ focus: { slot, ballot } });
 
@@ -100,14 +103,18 @@ const steppedDown = ({ moment: { options }, id, fact }) => ({
 });
 
 /** @param {Step} step @returns {Telling | null} */
-function refused({ moment, id, fact, message, body }) {
+function refused({ moment, id, fact, message, body, context }) {
   if (message?.kind !== "Prepare" && message?.kind !== "Accept") return null;
+  const found = body.values && requestIn(moment, context.requests, slotsIn(body));
+  if (body.values && !found) return null;
   const name = ballotName(fact.ballot, moment.options);
   return {
     name: `Node ${id} refuses`,
-    headline: `Node ${id} refuses ${body.values ? `the command of ${name} for slot ${body.slot}` : `to promise ${name}`}`,
+    request: found?.request,
+    repeats: `refuses ${message.kind} ${fact.ballot}`,
+    headline: `Node ${id} refuses ${found ? `${ownedWords(moment, found.request)} for slot ${found.slot}` : `to promise ${name}`}`,
     why: whyRefused(fact.ballot, fact.promised, moment.options),
-    mark: focusOn(body.slot ?? null, fact.ballot),
+    mark: focusOn(found?.slot ?? null, fact.ballot),
     claims: { refuses: { id, ballot: fact.ballot, promised: fact.promised } },
   };
 }
@@ -158,11 +165,7 @@ function assigned({ moment, event, id, view }, request) {
 /** @param {Step} step @returns {Telling | null} */
 function accepted({ moment, id, view, body, message, context }) {
   if (message?.kind !== "Accept") return null;
-  const carried = body.values.map((/** @type {string} */ value, /** @type {number} */ k) => ({
-    slot: body.slot + k,
-    value,
-  }));
-  const found = requestIn(moment, context.requests, carried);
+  const found = requestIn(moment, context.requests, slotsIn(body));
   if (!found) return null;
   const { request, slot } = found;
   const { voters, needed, is_chosen: isChosen } = ballotFacts(moment, body.ballot, slot);
