@@ -1,7 +1,7 @@
 // What the views read of an event's `fact`, by the name of the fact. An event has one of them. The schemas do not
 // cover these enums; tests/js/views.test.js checks the names against `describe`.
 
-import type { KvContext, PaxosBallot, RequestId, StoredItem } from "../../pkg/types";
+import type { KvContext, RequestId, StoredItem } from "../../pkg/types";
 
 export type KvFacts = {
   wrote: {
@@ -31,10 +31,6 @@ export type PbftFacts = {
   conflict: { seq: number };
   view_entered: { view: number; primary: boolean; chosen: number; nulls: number };
   new_view_refused: { view: number };
-};
-
-export type PaxosFacts = {
-  value_chosen: { ballot: PaxosBallot; voters: number[] };
 };
 
 export type RaftFacts = {

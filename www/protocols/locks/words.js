@@ -77,14 +77,14 @@ export const locksWords = (names) =>
 
 /** The lock or the storage that an operation is about. @param {unknown} op */
 export function lockOfOp(op) {
-  const { acquire, try_acquire: attempt, release, write, read, inspect } = Object(op);
+  const { acquire, try_acquire: attempt, release, write, read, inspect, add, remove } = Object(op);
   return /** @type {string | undefined} */ ((acquire ?? attempt ?? release ?? write)?.[0] ?? read ?? inspect);
 }
 
 /** An operation as an imperative, the longest first. @param {any} op @returns {string[]} */
 export function opWords(op) {
   if (op === "renew") return ["renew the lease", "renew"];
-  const { acquire, try_acquire: attempt, release, write, read, inspect } = Object(op);
+  const { acquire, try_acquire: attempt, release, write, read, inspect, add, remove } = Object(op);
   const name = lockOfOp(op);
   const take = (acquire ?? attempt)?.[1]?.mode === "shared" ? "share" : "acquire";
   if (acquire) return [`${take} lock ${name}`, `${take} ${name}`];
@@ -92,6 +92,8 @@ export function opWords(op) {
   if (release) return [`release lock ${name}`, `release ${name}`];
   if (write) return [`write ${name} = ${write[2]}`, `${name} = ${write[2]}`];
   if (read !== undefined) return [`read ${name}`];
+  if (add !== undefined) return [`add node ${add}`];
+  if (remove !== undefined) return [`remove node ${remove}`];
   return inspect === undefined ? [] : [`inspect lock ${name}`, `inspect ${name}`];
 }
 

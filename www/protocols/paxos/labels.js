@@ -51,7 +51,7 @@ export function paxosLabel({ kind, body, from, to, request }, moment) {
     case "Accepted":
       return isSingle ? { text: "Accepted", cargo } : { text: `Accepted ${slots}`, routine: true };
     case "Refuse":
-      return { text: promised ? `No: I promised ${name(promised)}` : "No" };
+      return { text: promised ? `No, I promised ${name(promised)}` : "No" };
     case "Chosen":
       return {
         text: isSingle ? `${shortened(values[0] ?? "", 12)} is chosen` : `Chosen: ${slots}`,

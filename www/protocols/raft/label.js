@@ -35,10 +35,10 @@ const QUOTED_MAX = 20;
 
 /** What a refused vote says in free play, by the rule that refused it. @type {Record<string, string>} */
 const REFUSALS = {
-  refuse_vote_older_term: "No: that term is over",
-  refuse_vote_already_voted: "No: I have voted",
-  refuse_vote_later_last_term: "No: my log is newer",
-  refuse_vote_longer_log: "No: my log is longer",
+  refuse_vote_older_term: "No, that term is over",
+  refuse_vote_already_voted: "No, I have voted",
+  refuse_vote_later_last_term: "No, my log is newer",
+  refuse_vote_longer_log: "No, my log is longer",
 };
 
 /** The event in which a node has sent a message. @param {MessageDetail} message @param {Moment} moment */

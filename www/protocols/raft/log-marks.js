@@ -13,6 +13,8 @@ import { areSame } from "./scene.js";
 /** The leader compares its entry at `index` with the follower's. @typedef {{ leader: number, follower: number, index: number }} Comparison */
 
 const LABEL_GAP = 26;
+/** The widths that the legends take below the logs. */
+const LEGENDS = { left: 116, right: 230 };
 
 /** Draws a mark after the last entry that each node knows to be committed. @param {Drawing} drawing @param {Scene} scene @param {Table} table */
 export function drawCommitMarks(drawing, { nodes }, { rows }) {
@@ -129,6 +131,8 @@ export function drawQuorums(drawing, { rows, lane }, quorums) {
     }
     const rail = drawing.take(grown({ x, y: top, width: 0, height: bottom - top }, radius));
     const { area, isNarrow } = drawing;
+    // In free play, messages fill the lane.
+    if (drawing.hasCards && !isNarrow && quorums.length === 1) return drawLabelInFoot(drawing, label, colour);
     const half = area.width / quorums.length;
     const room = among ? pitch - 14 - LABEL_GAP : quorums.length === 1 ? lane.width - 14 - LABEL_GAP : 0;
     const below = { x: area.x + k * half, y: Math.max(area.y + area.height - 64, lane.y + lane.height + 26) };
@@ -157,4 +161,12 @@ function drawLabel(drawing, label, { x, y }, room, colour) {
     drawing.text(line, { x, y: top + 4 + small * 1.35 * (k + 1) }, { size: small, halo: true }),
   );
   return true;
+}
+
+/** Draws a quorum's label in one line, between the two legends. @param {Drawing} drawing @param {string} label @param {Colour} colour */
+function drawLabelInFoot(drawing, label, colour) {
+  const { x, y, width, height } = drawing.area;
+  const at = { x: x + LEGENDS.left, y: y + height - 10 };
+  const room = width - LEGENDS.left - LEGENDS.right;
+  drawing.text([label.replace("\n", ". "), label.split("\n")[0]], at, { size: 14, bold: true, colour, room });
 }
