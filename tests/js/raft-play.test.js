@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { centreOf, contains } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
+import { holdMessage } from "../../www/run/stage/frame.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
 import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
 import { guided, lessonsOf } from "./lessons.js";
@@ -159,4 +160,63 @@ test("a new leader's response to a confirmed write is named as late", async () =
     messages.map(({ label }) => label).filter((label) => /response/i.test(label)),
     ["Lost: Late response, from node 2 to client 0"],
   );
+});
+
+/** Writes 42, and returns the message that takes it to node 1. */
+function appendOf(run) {
+  run.act(write(42));
+  run.next();
+  const moment = momentOf(run.player);
+  return moment.flights.find(({ id, to }) => to === 1 && moment.message(id).body.entries?.length).id;
+}
+
+test("a follower stores a duplicated or late entry only once", async () => {
+  const copied = await freePlay("raft");
+  copied.act({ do: "duplicate", message: appendOf(copied) });
+  until(copied, /^Node 1 already has your x = 42$/);
+  assert.ok(litIn(copied).includes("store them, and say so"));
+
+  const late = await freePlay("raft");
+  const message = appendOf(late);
+  late.act(holdMessage(message));
+  assert.ok(!headlinesOf(late.stops()).some((headline) => headline.includes("already has")));
+  late.act({ do: "deliver", message });
+  assert.equal(late.story().headline, "Node 1 already has your x = 42");
+  assert.equal(late.player.simulation.node(1).view.log.last, 2);
+});
+
+test("a held entry of a crashed leader is refused in the next term", async () => {
+  const run = await freePlay("raft");
+  const message = appendOf(run);
+  run.act(holdMessage(message));
+  run.act({ do: "crash", node: 0 });
+  until(run, /is elected leader/);
+  run.act({ do: "deliver", message });
+  assert.match(run.story().watch, /from term 1, .* a late message cannot change its log/);
+});
+
+test("a split vote in a minority promises no winner", async () => {
+  const run = await freePlay("raft", { nodes: 5 });
+  for (const node of [2, 3, 4]) run.act({ do: "crash", node });
+  run.act([stand(0), stand(1)]);
+  assert.match(until(run, /is split$/).watch, /neither has .* cannot help\. Node \d reaches 2 of 5 nodes/);
+});
+
+test("a write that is lost with a disk names the disk", async () => {
+  const run = await freePlay("raft");
+  run.act({ do: "crash", node: 2 });
+  run.act(write(42));
+  run.stops();
+  run.act({ do: "disk_loss", node: 1 });
+  run.act({ do: "crash", node: 0 });
+  for (const node of [1, 2]) run.act({ do: "restart", node });
+  assert.match(until(run, /lacks a committed entry/).watch, /only if no voter loses its disk/);
+});
+
+test("followers that cannot reply store a write, and the words say why it waits", async () => {
+  const run = await freePlay("raft");
+  for (const from of [1, 2]) run.act({ do: "cut", from, to: 0, one_way: true });
+  run.act(write(42));
+  assert.match(until(run, /has stored/).watch, /its link to node 0 is cut/);
+  assert.match(until(run, /cannot finish/).watch, /Nodes 1 and 2 can hear it, but cannot reply\.$/);
 });

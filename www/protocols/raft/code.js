@@ -42,7 +42,7 @@ function logCode(options) {
     { code: "on entries from the leader:" },
     { code: "  if my log matches before them:" },
     or(at("    remove those that conflict", "truncated"), { truncate_always: "remove all after that" }),
-    or(by("    store them, and say so", "store_entry"), {
+    or(by("    store them, and say so", "store_entry", "add_commands"), {
       match_own_last: "confirm my whole log",
       acknowledge_before_durable: "say so, not on disk",
     }),

@@ -3,7 +3,7 @@
 import { capital, counted, nodesListed } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
 import { supportOf, viewOf } from "./cluster.js";
-import { leadersOf, whyCannotWin } from "./reach.js";
+import { leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined, stopAt } from "./step.js";
 
 /** @typedef {import("./step.js").Step} Step */
@@ -175,14 +175,16 @@ function undecided({ moment, id, view: { role, term } }) {
   if (isOpen || rivals.length < 2) return null;
   const ids = rivals.map((node) => node.id);
   const best = Math.max(...rivals.map(({ glance }) => glance.votes));
-  const next =
-    moment.options.mutant === "no_random_timeout"
+  const hopeless = whyNoLeader(moment);
+  const next = hopeless
+    ? `Another try cannot help. ${hopeless}`
+    : moment.options.mutant === "no_random_timeout"
       ? "All timers are equal here, so the tie can repeat for ever."
       : "Each waits for a random time, so one will probably try again alone.";
   return {
     name: "Split vote",
     headline: `The vote of term ${term} is split`,
-    why: `${capital(nodesListed(ids))} ${ids.length === 2 ? "both" : "all"} stand, and none has more than ${best} of the ${viewOf(moment, id).election?.needed} votes that it needs. ${next}`,
+    why: `${capital(nodesListed(ids))} ${ids.length === 2 ? "both stand, and neither" : "all stand, and none"} has more than ${best} of the ${viewOf(moment, id).election?.needed} votes that it needs. ${next}`,
     mark: votesFor(ids),
     repeats: "split vote",
     claims: { split: { term, nodes: ids } },
@@ -243,14 +245,15 @@ const forcedCampaign = {
   },
 };
 
-/** A refusal is news only while its receiver still leads. @param {Step} step */
-function outdated({ moment, id, from, body, view }) {
+/** A refusal is news while its receiver still leads, or if the user has delivered the message. @param {Step} step */
+function outdated({ moment, context, id, from, body, view }) {
   const { role, status, epoch } = moment.nodes[from];
-  if (role !== "leader" || status === "crashed" || epoch !== body.term) return null;
+  const stillLeads = role === "leader" && status !== "crashed" && epoch === body.term;
+  if (!stillLeads && !context.isByUser) return null;
   return {
     name: `Node ${id} refuses`,
     headline: `Node ${id} refuses node ${from}, the leader of an older term`,
-    why: `The message is from term ${body.term}, and node ${id} is in term ${view.term}. Its reply tells node ${from} of the later term.`,
+    why: `The message is from term ${body.term}, and node ${id} is in term ${view.term}. ${stillLeads ? `Its reply tells node ${from} of the later term.` : "So a late message cannot change its log."}`,
     mark: { focus: {} },
     repeats: `refuses leader ${from}`,
   };

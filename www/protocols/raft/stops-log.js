@@ -2,6 +2,7 @@
 
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { reachedBy } from "../../run/reach.js";
+import { tellViolation } from "../../run/story/teller.js";
 import { who } from "../common/telling.js";
 import { statusWords, stretch } from "../common/words.js";
 import { clusterOf, contentAt, copiesOf, entryFacts, supportOf } from "./cluster.js";
@@ -69,6 +70,8 @@ function afterStoring(step, { status, voters, outgoing }, { request }) {
     return `But node ${from} no longer leads, so only a later leader can commit it.`;
   if (status === "older_term")
     return "It is from an older term, so it is committed only together with a newer entry.";
+  if (moment.cuts.some((link) => link[0] === id && link[1] === from))
+    return `But its link to node ${from} is cut, so the leader does not learn that.`;
   const isLast = supportOf(moment, from, [...voters.confirmed, ...(outgoing?.confirmed ?? []), id]).is_quorum;
   const answers = isOpen(step, request) ? ` and answers ${who(moment, request.client)}` : "";
   return `When ${isLast ? "this reply arrives" : "their replies arrive"}, the leader commits it${answers}.`;
@@ -102,6 +105,22 @@ function stored(step) {
     request: command.request,
     mark: copiesMark(index, isSame ? from : id, command),
     claims: { entry: { node: id, index, op: command.op } },
+  };
+}
+
+/** Entries that the user has duplicated or delivered by hand arrive at a node that has them. @param {Step} step */
+function storedBefore(step) {
+  const { moment, context, id, body, message, uses } = step;
+  const command = followedIn(step, body).at(-1);
+  if (!command || !message || uses("store_entry") || moment.options.mutant) return null;
+  const isCopy = moment.trace(message.sent_by, message.sent_by + 1)[0]?.name === "duplicate";
+  if (!isCopy && !context.isByUser) return null;
+  return {
+    name: `Node ${id} has it`,
+    headline: `Node ${id} already has ${command.owned}`,
+    why: `It is entry ${command.index} of term ${command.term}. The node adds nothing, removes nothing, and confirms it again. So a late or repeated message does no harm.`,
+    request: command.request,
+    mark: { focus: { at: command.index, key: command.key } },
   };
 }
 
@@ -364,8 +383,20 @@ function mustWait({ moment, context, id, view }) {
   };
 }
 
+/** Names the cause of a bad election after a disk was lost. @type {import("./step.js").Decision} */
+const lostDisk = {
+  when: ["leader completeness", "election safety"].map((name) => ({ kind: "violation", name })),
+  tell(event, moment) {
+    const first = moment.violations.find(({ invariant }) => invariant === event.name);
+    if (clusterOf(moment).risk !== "lost_disk" || first?.event !== event.id) return null;
+    const told = tellViolation(first);
+    return { ...told, why: `${told.why} Raft is safe only if no voter loses its disk.` };
+  },
+};
+
 /** Stops that matter more than an election's in the same step. */
 export const decisiveStops = [
+  lostDisk,
   stopAt({ kind: "milestone", name: "truncated" }, overwritten),
   stopAt({ kind: "milestone", name: "committed" }, committed),
 ];
@@ -375,6 +406,7 @@ export const logStops = [
   stopAt({ kind: "deliver", rule: "append_command" }, appended),
   stopAt({ kind: "milestone", name: "committed" }, committedEmpty),
   stopAt({ kind: "deliver", rule: "store_entry" }, stored),
+  stopAt({ kind: "deliver", rule: "add_commands" }, storedBefore),
   stopAt({ kind: "milestone", name: "snapshot_installed" }, ({ id, from, fact: { index } }) => ({
     name: "Snapshot arrives",
     headline: `Node ${id} installs the snapshot of node ${from}`,

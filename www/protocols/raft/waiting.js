@@ -29,13 +29,23 @@ export function stuck(request, moment) {
   const isTaken = !moment.flights.some(({ from }) => from === -request.client - 1);
   if (!isTaken) return "";
   const lacks = asked && lacksQuorum(moment, asked.id);
-  if (lacks) return lacks;
+  if (lacks) return joined(lacks, oneWayWords(moment, asked.id));
   const old = holder && viewOf(moment, holder.id);
   if (old && old.log.last_term < old.term && !entryFacts(moment, holder.id, old.log.last)?.may_count)
     return `Node ${holder.id} may commit it only together with an entry of term ${old.term}. That takes a new write.`;
   if (asked && changeWords(request.op)) return whyNotJoined(moment, asked.id, request.op.add);
   if (asked && viewOf(moment, asked.id).reads_waiting > 0) return whyNoRead(moment, asked.id);
   return holder || leaders.length === 0 ? "" : whyForgotten(moment, request, copies, leaders[0].id);
+}
+
+/** Names the followers that hear a leader but cannot reply. @param {Moment} moment @param {number} leader */
+function oneWayWords({ nodes, cuts }, leader) {
+  /** @param {number} from @param {number} to */
+  const isCut = (from, to) => cuts.some((link) => link[0] === from && link[1] === to);
+  const ids = nodes.flatMap(({ id, status }) =>
+    status === "up" && isCut(id, leader) && !isCut(leader, id) ? id : [],
+  );
+  return ids.length > 0 && `${capital(nodesListed(ids))} can hear it, but cannot reply.`;
 }
 
 /** @param {Moment} moment @param {number} leader @param {number} [node] the one that is to get a vote */
@@ -58,7 +68,7 @@ function whyNoRead(moment, leader) {
 /** A request that an earlier leader took. @param {Moment} moment @param {OpenRequest} request @param {import("./cluster.js").Copy[]} copies @param {number} leader */
 function whyForgotten(moment, request, copies, leader) {
   const { owned } = commandOf(moment, request, request.op);
-  const again = `It takes effect only if ${who(moment, request.client)} ${request.client === moment.you ? "ask" : "asks"} again, after a timeout.`;
+  const again = `It takes effect only if ${request.client === moment.you ? "your client" : who(moment, request.client)} sends it again, after a timeout.`;
   if (copies.length > 0) return `The leader, node ${leader}, does not have ${owned}. ${again}`;
   const isLost = wasOverwritten(moment, request);
   const isRedirected = moment.flights.some(({ to }) => to === -request.client - 1);
