@@ -124,6 +124,7 @@ test("a left-out rule shows in the pseudocode, and lets a second value be chosen
   nextUntil(run);
   click(run, "proposer 1");
   nextUntil(run, /contradicts the chosen value/);
+  assert.match(run.story().watch, /Node 1 has ignored a reported vote/);
   assert.ok(run.director.code().lit.some(({ line }) => line.code.includes("(broken)")));
   nextUntil(run, /^Two values are chosen$/);
 });
@@ -177,4 +178,19 @@ test("each ballot that a step or a caption names is one of its run", async () =>
     }
   }
   assert.ok(count > 50);
+});
+
+test("an overtaken proposer says that its ballot goes on", async () => {
+  const run = await freePlay("paxos");
+  click(run, "Let two compete");
+  nextUntil(run, /^Node 0 promises ballot 1.2/);
+  assert.match(run.story().watch, /replies to it still count/);
+  assert.match(waitingWords(run.view, momentOf(run.player), 0), /still count/);
+  assert.match(run.next().headline, /^Node 0 has 2 promises/);
+});
+
+test("on a phone, an acceptor's words keep clear of its card's edge", async () => {
+  const { texts, parts } = drawn(await freePlay("paxos"), "phone");
+  const { box } = texts.find(({ text }) => text === "promised");
+  assert.ok(box.x - parts.get("node 0").x >= 5);
 });

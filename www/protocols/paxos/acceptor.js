@@ -10,6 +10,8 @@ import { ballotColour, ballotNumber, hasBallots, hasPromises } from "./names.js"
 
 /** A narrower card shows only its vote. */
 const WORDS_WIDTH_MIN = 66;
+/** A narrower card needs its margin for the words. */
+const MARGIN_WIDTH_MIN = 96;
 /** A narrower card has each value below its label. */
 export const ROWS_WIDTH_MIN = 128;
 
@@ -32,7 +34,8 @@ export function drawAcceptor(drawing, moment, history, id, box, isProposer = fal
   const role =
     decided && !isProposer ? [`Has learnt ${decided}`, `Learnt ${decided}`, "Acceptor"] : "Acceptor";
   drawCard(drawing, node, box, { role }, (body) => {
-    const [upper, lower] = rowsOf(grown(body, box.width < 170 ? 6 : 0, 1), 2);
+    const isTight = box.width < 170 && (box.width >= ROWS_WIDTH_MIN || box.width < MARGIN_WIDTH_MIN);
+    const [upper, lower] = rowsOf(grown(body, isTight ? 6 : 0, 1), 2);
     const size = box.width > 200 ? 15 : 13;
     /** Draws a row's label, and returns the room for its value. @param {string} label @param {Box} row */
     const labelled = (label, row) => {

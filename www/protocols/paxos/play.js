@@ -4,7 +4,7 @@ import { registerCard } from "../common/register-card.js";
 import { latestFirst } from "../common/telling.js";
 import { code } from "./code.js";
 import { quoted } from "./names.js";
-import { acceptorStops, learnerStops, sharedBallotStop } from "./stops-acceptor.js";
+import { acceptorStops, ignoredVoteStop, learnerStops, sharedBallotStop } from "./stops-acceptor.js";
 import { leaderStops } from "./stops-leader.js";
 import { askedStop, proposedStop, proposerStops, requestStop } from "./stops-proposer.js";
 import { addNode, nodeVerbs } from "./verbs.js";
@@ -48,6 +48,7 @@ export const play = {
   story: {
     decisions: [
       sharedBallotStop,
+      ignoredVoteStop,
       askedStop,
       requestStop,
       ...learnerStops,

@@ -19,9 +19,7 @@ function ownBallotWords(step) {
   const { options } = step.moment;
   const [waits, next] = [factIn(step, "backed_off"), factIn(step, "prepared")];
   if (next) return `Its own ballot is lower, so it prepares ${ballotName(next.ballot, options)} at once.`;
-  return waits
-    ? `Its own ${ballotName(waits.ballot, options)} is lower, so it waits before it tries again.`
-    : "";
+  return waits ? `Its own ${ballotName(waits.ballot, options)} is lower, but replies to it still count.` : "";
 }
 
 /** @param {Step} step @returns {Telling | null} */
@@ -214,6 +212,18 @@ export const sharedBallotStop = {
     const ballot = first.subject.ballot ? ballotName(first.subject.ballot, moment.options) : "a ballot";
     const why = `Two proposers can both use ${ballot}, because here it has no node number. The acceptors cannot tell them apart, so they accept both values.`;
     return { ...tellViolation(first, markOf([])), why };
+  },
+};
+
+/** A proposer's own acceptor votes at once, so the violation would hide its cause. @type {Decision} */
+export const ignoredVoteStop = {
+  when: { kind: "violation" },
+  tell(event, moment, { events }) {
+    const first = moment.violations.find(({ invariant }) => invariant === event.name);
+    const cause = events.find(({ rules }) => rules?.includes("ignore_reported_value"));
+    if (!cause || first?.event !== event.id || !isSingle(moment)) return null;
+    const told = tellViolation(first, markOf([]));
+    return { ...told, why: `Node ${cause.node} has ignored a reported vote. ${told.why}` };
   },
 };
 

@@ -42,7 +42,11 @@ function proposerWaits(moment, id) {
   const timer = moment.detail(id).timers.find(({ timer: name }) => name === "ballot" || name === "election");
   const retry = timer && `It tries again in ${duration(Math.max(0, timer.due_ms - now))}.`;
   if (backsOff)
-    return joined(`Node ${id} has heard of a higher ballot, and gives its rival time to finish.`, retry);
+    return joined(
+      `Node ${id} has heard of a higher ballot, and gives its rival time to finish.`,
+      "Replies to its own ballot still count.",
+      retry,
+    );
   const have = phase === 1 ? promised : accepted;
   const more = (/** @type {string} */ noun) => counted(needed - have.length, `more ${noun}`);
   const what =
