@@ -137,3 +137,31 @@ test("without the commit phase, no commit is sent, drawn or named", async () => 
   assert.ok(!simulation.trace(0, position).some(({ name }) => /^commit/i.test(name)));
   for (const picture of ["cluster", "phases"]) assert.doesNotMatch(textsOf(run, picture).join(), /commit/i);
 });
+
+test("a fault that leaves no quorum says so at once", async () => {
+  for (const second of [0, 2]) {
+    const run = await freePlay("pbft");
+    run.act({ do: "crash", node: 3 });
+    assert.doesNotMatch(run.story().watch, /PBFT needs/);
+    run.act({ do: "crash", node: second });
+    assert.match(run.story().watch, /^Only 2 of 4 replicas are running\. PBFT needs 3/);
+  }
+  const run = await freePlay("pbft");
+  run.act({
+    do: "partition",
+    groups: [
+      [0, 1],
+      [2, 3],
+    ],
+  });
+  assert.match(run.story().watch, /^No replica reaches more than 2 of the 4/);
+});
+
+test("a replaced primary restarts in its old view", async () => {
+  const run = await freePlay("pbft");
+  run.act({ do: "crash", node: 0 });
+  run.act(write(42));
+  run.stops();
+  run.act({ do: "restart", node: 0 });
+  assert.match(run.story().watch, /primary of view 0\. It does not know yet that node 1 has begun view 1/);
+});

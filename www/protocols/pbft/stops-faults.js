@@ -1,4 +1,4 @@
-// The stops about faults: a new liar, a lost primary, a refused message, and a guarantee that breaks.
+// The stops about faults: a new liar, a lost primary or quorum, a refused message, and a guarantee that breaks.
 
 import { counted } from "../../lib/format.js";
 import { clientDoes } from "../../run/story/requests.js";
@@ -17,6 +17,7 @@ import {
   stopAt,
   theyDo,
 } from "./step.js";
+import { whyNoQuorum } from "./waiting.js";
 import { toleranceWords } from "./words.js";
 
 /** @typedef {import("./step.js").Step} Step */
@@ -91,6 +92,28 @@ function madeLiar({ moment, id, context, cluster }) {
       toleranceWords(moment),
       context.requests.length === 0 && "Send a request to see what happens.",
     ),
+  };
+}
+
+/** A fault after which too few replicas work together. @type {import("../../run/story/types").Decision} */
+const lostQuorum = {
+  when: ["crash", "pause", "isolate", "partition", "cut"].map((name) => ({ kind: "action", name })),
+  tell(_, moment, { common }) {
+    const reason = whyNoQuorum(moment);
+    const words = reason && common();
+    return words ? { ...words, why: reason } : null;
+  },
+};
+
+/** A primary restarts after the others have replaced it. @param {Step} step @returns {Telling | null} */
+function formerPrimary({ moment, id, context }) {
+  const { role, glance } = moment.nodes[id];
+  const later = moment.nodes.find((node) => node.role === "primary" && node.glance.view > glance.view);
+  const common = context.common();
+  if (!common || role !== "primary" || !later) return null;
+  return {
+    ...common,
+    why: `Its disk says that it is the primary of view ${glance.view}. It does not know yet that node ${later.id} has begun view ${later.glance.view}. Replicas in that view ignore its proposals.`,
   };
 }
 
@@ -248,6 +271,8 @@ export const faultStops = [
   stopAt({ kind: "violation", name: "reply correctness" }, deceived),
   stopAt({ kind: "violation", name: "certificate validity" }, committedEarly),
   stopAt({ kind: "action", name: "conduct" }, madeLiar),
+  stopAt({ kind: "action", name: "restart" }, formerPrimary),
+  lostQuorum,
   stopAt(
     ["crash", "pause", "isolate"].map((name) => ({ kind: "action", name })),
     lostPrimary,

@@ -174,7 +174,7 @@ function accepted(step) {
     why: joined(
       groups.length > 1
         ? stories.join(" ")
-        : `${ids.length === 1 ? "It had no" : "None had an"}${ids.length === 1 ? " " : ""}other request for this number.`,
+        : `${ids.length === 1 ? "It" : "They"} had no other request for this number.`,
       lie
         ? `An honest backup tells all the others in a prepare. ${lie}`
         : `${each(ids)} tells all the others in a prepare.`,

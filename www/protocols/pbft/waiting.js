@@ -70,7 +70,7 @@ function spoils(moment, { id, conduct }, to) {
 }
 
 /** Why too few replicas work together, or "". @param {Moment} moment */
-function whyNoQuorum(moment) {
+export function whyNoQuorum(moment) {
   const { replicas, needed } = clusterOf(moment);
   const quorum = Math.min(needed.prepares, needed.commits || Infinity);
   const running = moment.nodes.filter(({ status }) => status === "up");
