@@ -227,3 +227,27 @@ test("the stops stay true when a rule is left out", async () => {
     if (promise) assert.doesNotMatch(wordsOf(stops), promise, file);
   }
 });
+
+test("the menu of a conflict names the client that writes, and the kept value is a new version", async () => {
+  const run = await freePlay("kv");
+  play(run, put("tea"), put("coffee", 2, 1));
+  assert.match(pressed(run, /^Resolve/).menu.text, /^Your write replaces/);
+  run.desk.opened = [1];
+  const { text, verbs } = pressed(run, /^Resolve/).menu;
+  assert.match(text, /^Client 1’s write replaces/);
+  assert.match(play(run, verbs[0].intent), /Nodes 0 and \d have the new version now/);
+});
+
+test("a get tells a report from its arrival, and is not said to take effect", async () => {
+  const run = await freePlay("kv");
+  assert.match(play(run, put("tea"), get()), /Its response has yet to reach node 0, which needs 1 more\./);
+  assert.match(play(run, isolate(0), get()), /no result\. Giving up does not cancel it/);
+});
+
+test("at rest, the store names the write that a timestamp has dropped", async () => {
+  const run = await freePlay("kv", { options: { resolver: "lww" } });
+  play(run, put("tea"), put("coffee", 2, 1));
+  assert.match(run.story().watch, /has dropped “tea” without telling its client/);
+  play(run, put("milk", 2, 1));
+  assert.doesNotMatch(run.story().watch, /has dropped/);
+});

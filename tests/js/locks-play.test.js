@@ -149,3 +149,44 @@ test("in the first ready scenario, healthy waiters outlast a frozen holder", asy
     [1],
   );
 });
+
+test("a wait at rest says whose release ends it, and names a deadlock's victim", async () => {
+  const run = await withWaiter();
+  assert.match(run.story().watch, /Client 1 is first in the queue\. Lock a passes on when you release it\.$/);
+  follow(run, 1, "Give up a");
+  follow(run, 1, "Acquire b");
+  follow(run, 1, "Acquire a");
+  follow(run, 0, "Acquire b");
+  assert.match(run.story().watch, /Lock b passes on when client 1, the deadlock’s victim, releases it\.$/);
+});
+
+test("at rest, a former holder's way to the storage is named, and so is the harm of its write", async () => {
+  const run = await withWaiter({ options: { machine: { ttl_ms: 3000, fencing: false } } });
+  choose(run, 0, "leave service");
+  run.stops();
+  assert.match(run.story().watch, /You reach the storage, and can still send a write with token 1\./);
+  follow(run, 1, "Write a");
+  follow(run, 0, "Write a");
+  assert.match(run.story().watch, /a = 20 was written late, with the old token 1\./);
+  assert.ok(textsOf(run, FREE_SIZES.laptop).includes("Token 1"));
+  assert.ok(textsOf(run, FREE_SIZES.phone).includes("a = 20 · token 1"));
+});
+
+test("a former holder that is paused is not said to reach the storage", async () => {
+  const run = await withWaiter();
+  choose(run, 0, "pause");
+  run.stops();
+  assert.match(run.story().watch, /you have not been told\. The cluster is at rest\.$/);
+});
+
+test("a change of the service's nodes ends with what has changed", async () => {
+  for (const [action, change] of [
+    [{ do: "join" }, "that node 4 has joined it"],
+    [{ do: "leave", node: 2 }, "that node 2 has left it"],
+    [{ do: "request", op: { transfer: 1 } }, "the handover to node 1"],
+  ]) {
+    const run = await freePlay("locks");
+    run.act(action);
+    assert.equal(run.stops().at(-1).headline, `The service confirms ${change}`);
+  }
+});

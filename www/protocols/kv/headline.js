@@ -3,6 +3,7 @@
 import { capital, counted, nodesListed } from "../../lib/format.js";
 import { subject } from "../common/words.js";
 import { versionsAt } from "./events.js";
+import { historyOf, latest } from "./history.js";
 import { showsKeys } from "./key-cards.js";
 import { WRONG_MERGES } from "./reasons.js";
 import { sceneOf } from "./scene.js";
@@ -90,7 +91,7 @@ function ofKey(scene, up) {
     return {
       node: first.id,
       headline: `${have} ${assignment(key, standing[0].value)}`,
-      watch: awayWords ?? idleText(scene),
+      watch: awayWords ?? lossWords(scene, standing[0].id) ?? idleText(scene),
     };
   if (running.every(({ id }) => !keptBy(id)))
     return { node: first.id, headline: `${have} no value for ${name}`, watch: awayWords ?? idleText(scene) };
@@ -99,6 +100,17 @@ function ofKey(scene, up) {
       ? "A tombstone should stay until every node has been asked, but that rule is left out."
       : "A tombstone stays for a grace time, and until every node has agreed that it may go.";
   return { headline: `${name} is deleted, and its tombstone stays`, watch: joined(awayWords, grave) };
+}
+
+/** Names the write that a timestamp has dropped unseen since the standing one was made. @param {Scene} scene @param {string} id of the standing version */
+function lossWords({ moment, key }, id) {
+  const { keys, writes } = historyOf(moment);
+  const [drop] = latest(keys.get(key)?.drops ?? [], moment.position, 1);
+  const winner = writes.get(id);
+  if (!drop || !winner || drop.at < winner.at || withValue([drop.write]).length === 0) return undefined;
+  const isOwn = drop.write.request.client === winner.request.client;
+  if (isOwn || values([drop.write]) === values([winner])) return undefined;
+  return `The write with the latest timestamp stays. The store has dropped ${values([drop.write])} without telling its client.`;
 }
 
 /** @param {Scene} scene @param {Held} first @param {Held} other */

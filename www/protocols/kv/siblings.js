@@ -3,6 +3,7 @@
 import { capital, shortened } from "../../lib/format.js";
 import { obstacleOf } from "../../run/controls/requests.js";
 import { reachedBy } from "../../run/reach.js";
+import { whose } from "../common/telling.js";
 import { VALUE_LENGTH_MAX, membersFor } from "./card.js";
 import { readingOf } from "./cluster.js";
 import { quoted, valueWords } from "./events.js";
@@ -46,7 +47,7 @@ export function resolveMenu(moment, { key, node, client, value }) {
     ({ id }) => !context.read?.includes(id),
   );
   const stays = ` ${capital(values(beyond))} ${byCount(beyond, "is", "are")} out of reach, and will stay.`;
-  const text = `Your write replaces ${values(item.versions)}.${beyond.length > 0 ? stays : ""}`;
+  const text = `${capital(whose(moment, client))} write replaces ${values(item.versions)}.${beyond.length > 0 ? stays : ""}`;
   const field = { name: "value", label: "Merged value", value: mergedText(all), maxLength: VALUE_LENGTH_MAX };
   const dialog = {
     ...{ title: `Merge the siblings of ${keyWords(key)}`, text, fields: [field] },

@@ -1,6 +1,6 @@
 // The stops of a get, and those that any request can have: forwarding, stand-ins, and a missed quorum.
 
-import { capital, counted, nodesListed } from "../../lib/format.js";
+import { capital, nodesListed } from "../../lib/format.js";
 import { clientDoes } from "../../run/story/requests.js";
 import { tellViolation } from "../../run/story/teller.js";
 import { who, whose } from "../common/telling.js";
@@ -162,7 +162,7 @@ function reported(step) {
   return {
     name: `Node ${id} reports`,
     headline: `Node ${id} reports ${values(versions)} for ${keyWords(body.key)}`,
-    why: `A node reports what it has, and cannot know whether that is the newest. Node ${from} needs ${counted(call.needed - call.heard.length, "more response")}.`,
+    why: `A node reports what it has, and cannot know whether that is the newest. Its response has yet to reach node ${from}, which needs ${call.needed - call.heard.length} more.`,
     request,
     mark: { focus: focusOn(body.key, request) },
     claims: { key: body.key, holds: { node: id, ids: versions.map((each) => each.id) } },

@@ -175,7 +175,11 @@ function writeBehind({ moment, from, message }, key) {
 function holdersWords(moment, write) {
   const { holders } = copiesOf(moment, write);
   const what = typeof write.value === "number" ? assignment(write.key, write.value) : values([write]);
-  return holders.length > 1 && `${capital(nodesListed(holders))} have ${what} now.`;
+  const isRepeated = writesOf(moment, write.replaces).some((old) => values([old]) === values([write]));
+  return (
+    holders.length > 1 &&
+    `${capital(nodesListed(holders))} have ${isRepeated ? "the new version" : what} now.`
+  );
 }
 
 /** @param {Step} step */

@@ -140,7 +140,7 @@ function contentOf(scene, name) {
 
 /** @param {Drawing} drawing @param {Scene} scene @param {string} name @param {Box} box */
 function drawValue(drawing, scene, name, box) {
-  const { text, token, harm, isSpoilt } = contentOf(scene, name);
+  const { text, token, harm, isSpoilt, lateToken } = contentOf(scene, name);
   drawing.rect(drawing.take(drawing.part(`storage ${name}`, box)), {
     fill: "panel",
     stroke: harm ? "bad" : "mark",
@@ -157,14 +157,15 @@ function drawValue(drawing, scene, name, box) {
   }
   if (harm && !isTall) return;
   const cell = boxAround(lines[isTall && !harm ? 2 : 1], { width: Math.min(80, style.room), height: 21 });
-  drawing.cell(cell, `Token ${token}`, { colour: colourOf(token), size: 14 });
+  const shown = lateToken ?? token;
+  drawing.cell(cell, `Token ${shown}`, { colour: colourOf(shown), size: 14 });
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {string} name @param {Box} line */
 function drawValueLine(drawing, scene, name, line) {
-  const { text, token, harm } = contentOf(scene, name);
+  const { text, token, harm, lateToken } = contentOf(scene, name);
   const colour = harm ? "bad" : token > 0 ? "ink" : "soft";
-  const texts = token > 0 ? [`${text} · token ${token}`, text] : text;
+  const texts = token > 0 ? [`${text} · token ${lateToken ?? token}`, text] : text;
   drawing.text(
     texts,
     { x: line.x, y: centreOf(line).y },

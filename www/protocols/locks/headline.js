@@ -2,7 +2,7 @@
 
 import { capital, counted } from "../../lib/format.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
-import { lockOf, sceneOf } from "./scene.js";
+import { harmOf, lockOf, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyOutOfReach } from "./waiting.js";
 import { circleWords, holdersWords, personOf, placeWords, queueWords, sentences } from "./words.js";
@@ -68,12 +68,28 @@ function whySilent(scene, { holders }) {
   return scene.moment.clientCuts.has(client) && whyOutOfReach(scene, client) ? "cut off from the leader" : "";
 }
 
-/** Names a client whose lease has ended without its knowledge. @param {Scene} scene */
-function strayWords({ moment, table, beliefs }) {
+/** Names a value that a former holder has spoilt, or a client whose lease has ended without its knowledge. @param {Scene} scene */
+function strayWords(scene) {
+  const { moment, table, beliefs, resources, storage } = scene;
+  for (const { name, value, token } of resources) {
+    const { lateToken } = harmOf(scene, name);
+    if (lateToken !== undefined && lateToken < token)
+      return `The storage has lost a newer value: ${name} = ${value} was written late, with the old token ${lateToken}.`;
+  }
   const stray = table.sessions.find(({ client, expired }) => expired && beliefs.has(client));
   if (!stray) return "";
-  const { whose, it, verb } = personOf(moment, stray.client);
-  return `${capital(whose)} lease has expired, and ${it} ${verb("have")} not been told.`;
+  const { client } = stray;
+  const { whose, it, verb, itDoes } = personOf(moment, client);
+  const token = beliefs.get(client)?.holds[0]?.token;
+  const canWrite =
+    token !== undefined &&
+    storage?.status === "up" &&
+    !moment.pausedClients.has(client) &&
+    !moment.clientCuts.get(client)?.includes(storage.id);
+  return sentences(
+    `${capital(whose)} lease has expired, and ${it} ${verb("have")} not been told.`,
+    canWrite && `${itDoes("reach")} the storage, and can still send a write with token ${token}.`,
+  );
 }
 
 /** @param {Scene} scene @param {Lock} lock @returns {Headline} */

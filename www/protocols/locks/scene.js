@@ -164,7 +164,7 @@ export function harmOf(scene, name) {
   const harm = isSpoilt
     ? ["Overwritten late"]
     : rejected && [`Rejects token ${rejected.fact.token}`, "Rejects"];
-  return { harm, isSpoilt };
+  return { harm, isSpoilt, lateToken: isSpoilt ? written?.fact.token : undefined };
 }
 
 /** A chapter hides leases and fencing with `focus.leases`, until it has explained them. @param {Scene} scene */

@@ -123,6 +123,20 @@ function responseHeard(scene, client, op, { granted, released, renewed, written,
   );
 }
 
+/** The confirmation of a change to the service's own nodes. @param {any} op @returns {Words | undefined} */
+function changeHeard(op) {
+  const { add, remove, transfer } = Object(op);
+  const why = "Holders and queues are in the log, so this change does not affect them.";
+  const words = (/** @type {string} */ name, /** @type {string} */ change) => ({
+    name,
+    headline: `The service confirms ${change}`,
+    why,
+  });
+  if (add !== undefined) return words(`Node ${add} has joined`, `that node ${add} has joined it`);
+  if (remove !== undefined) return words(`Node ${remove} has left`, `that node ${remove} has left it`);
+  return transfer === undefined ? undefined : words("Handover confirmed", `the handover to node ${transfer}`);
+}
+
 /** Where a request goes, and what is special about it. @param {Scene} scene @param {number} client @param {any} op */
 function whyAsked(scene, client, op) {
   const { moment, storage, beliefs } = scene;
@@ -133,7 +147,7 @@ function whyAsked(scene, client, op) {
   return sentences(
     `It goes ${storage ? "straight to the storage" : "through the lock service"}${token ? `, with token ${token}` : ""}.`,
     isLate &&
-      `By ${personOf(moment, client).its} own clock the lease has ended. But a check cannot prevent this write: a pause or a delay can follow it.`,
+      `By ${personOf(moment, client).its} own clock the lease has ended. A careful client would stop, but a pause after its check leads to the same late write.`,
   );
 }
 
@@ -251,7 +265,11 @@ export const clientStops = [
     when: { kind: "answer" },
     tell({ client, data }, moment, { requests }) {
       const request = requests.find((each) => each.client === client);
-      const words = request && responseHeard(sceneOf(moment), request.client, data?.op, Object(data?.result));
+      const words =
+        request &&
+        (data?.result === "ok"
+          ? changeHeard(data.op)
+          : responseHeard(sceneOf(moment), request.client, data?.op, Object(data?.result)));
       return words && { ...words, request, mark: markAt(request.client, lockOfOp(data?.op)) };
     },
   },

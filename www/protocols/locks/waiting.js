@@ -4,7 +4,8 @@ import { capital, counted, nodesListed } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
 import { awaitedLock, isForStorage, reachedService, sceneOf } from "./scene.js";
-import { circleWords, clientsWords, holdersWords, personOf, placeWords, sentences } from "./words.js";
+import { graphOf } from "./wait-graph.js";
+import { circleWords, clientsWords, personOf, placeWords, sentences } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -35,7 +36,12 @@ function whyQueued(scene, client) {
   if (!lock?.holders.length) return "";
   if (table.deadlock?.includes(client))
     return `${capital(circleWords(moment, table.deadlock))}. Nothing breaks this deadlock.`;
-  return `${holdersWords(moment, lock)} lock ${lock.name}. ${placeWords(moment, lock, client)}`;
+  const ids = lock.holders.map((holder) => holder.client).filter((id) => id !== client);
+  const place = placeWords(moment, lock, client);
+  if (ids.length === 0) return place;
+  const role = ids.length === 1 && ids[0] === graphOf(scene).victim ? ", the deadlock’s victim," : "";
+  const release = ids.length === 1 ? personOf(moment, ids[0]).verb("release") : "release";
+  return `${place} Lock ${lock.name} passes on when ${clientsWords(moment, ids)}${role} ${release} it.`;
 }
 
 /** @param {import("../../run/story/types").OpenRequest} request @param {Moment} moment */

@@ -77,7 +77,7 @@ export const locksWords = (names) =>
 
 /** The lock or the storage that an operation is about. @param {unknown} op */
 export function lockOfOp(op) {
-  const { acquire, try_acquire: attempt, release, write, read, inspect, add, remove } = Object(op);
+  const { acquire, try_acquire: attempt, release, write, read, inspect } = Object(op);
   return /** @type {string | undefined} */ ((acquire ?? attempt ?? release ?? write)?.[0] ?? read ?? inspect);
 }
 

@@ -4,6 +4,7 @@ import { brokenWords } from "../broken.js";
 import { LONG_WAIT_MS } from "../clients.js";
 import { html, nothing } from "../../lib/dom.js";
 import { capital, counted, inMs } from "../../lib/format.js";
+import { clientDoes } from "../story/requests.js";
 import { compareRule } from "./rules.js";
 
 const NOTES_SHOWN = 5;
@@ -36,7 +37,10 @@ export function drawVerdict(run) {
   return html`${heldWords(player.linear ? [...names, "linearizability"] : names, promise)}
   ${
     waits.ms >= LONG_WAIT_MS
-      ? html`<b>Client ${waits.client} has had no answer for ${(waits.ms / 1000).toFixed(1)} s.</b>
+      ? html`<b
+            >${clientDoes(player, waits.client, "have", "has")} had no answer for
+            ${(waits.ms / 1000).toFixed(1)} s.</b
+          >
           ${run.doom.isSilent ? drawFate(run) : nothing}`
       : nothing
   }

@@ -128,7 +128,7 @@ export function tellRequest(view, moment, event, requests) {
         ...about,
         name: `${does("give")} up`,
         headline: `${does("give")} up waiting`,
-        why: `${capital(what)} has got no result. It may still take effect.`,
+        why: `${capital(what)} has got no result. Giving up does not cancel it: a node may still carry it out.`,
       };
     case "refused":
       return {
