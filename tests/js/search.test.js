@@ -59,6 +59,9 @@ const QUESTIONS = {
   "a message arrives out of order": /sequence\/overtaken|bad-network/,
   "the old leader comes back": /raft\/(minority-leader|disruptive-returner|leader-crash|stale-read)/,
   "replicas never agree": /sequence\/two-orders|paxos\/duel|pbft\/two-liars/,
+  "why do we need a majority?": /paxos\/(shared-acceptor|quorums-that-miss)/,
+  zombie: /locks\/sleeper|raft\/minority-leader/,
+  "zombie leader": /raft\/minority-leader/,
   dedlock: /locks\/deadlock/,
 };
 

@@ -154,7 +154,7 @@ export class Scene {
     if (wrong || !director) return wrong;
     director.begin(lesson, rule);
     director.player.pause();
-    if (director.isGuided) director.goTo(0);
+    if (director.isGuided) director.start();
     this.restart = () => this.showLesson(lesson, { rule: place.rule });
     const missing = goToPlace(director, place);
     if (missing) notice(missing, { bad: true });

@@ -1,7 +1,7 @@
 // What a script would do, in the words that follow "It would": "crash node 3".
 
 import { isConnection } from "./clients.js";
-import { duration, nodesListed } from "../lib/format.js";
+import { counted, duration, nodesListed } from "../lib/format.js";
 import { isHold } from "./stage/frame.js";
 
 /** @param {Action} action @param {(op: unknown) => string} opWords "write x = 42", or "" */
@@ -83,7 +83,41 @@ function networkWords(action) {
       return isHold(action) ? "hold a message" : `delay a message by ${duration(action.by_ms)}`;
     case "bandwidth":
       return "change the bandwidth";
+    case "link": {
+      const from = action.from == null ? "" : ` from node ${action.from}`;
+      const to = action.to == null ? "" : ` to node ${action.to}`;
+      const isLatency =
+        action.latency_ms && [action.loss, action.duplicate, action.reorder].every((it) => it == null);
+      const links = from && to ? "the link" : "the links";
+      return `change ${isLatency ? "the latency of " : ""}${links}${from}${to}`;
+    }
     default:
       return "change how links carry messages";
   }
+}
+
+/** The status that an action gives a node. @type {Record<string, NodeSummary["status"]>} */
+const STATUS_AFTER = { crash: "crashed", restart: "up", pause: "paused", resume: "up" };
+
+/**
+ * One sentence about the rest of a script, or "". It leaves out what the user has already done, such as the crash of a
+ * crashed node.
+ * @param {import("./play/types").RemainingScript} script
+ * @param {Pick<NodeSummary, "status">[]} nodes
+ */
+export function scriptSentence({ isOn, count, entries }, nodes) {
+  if (count === 0) return "";
+  const statuses = nodes.map(({ status }) => status);
+  const telling = entries.filter(({ action }) => {
+    const after = STATUS_AFTER[action.do];
+    if (!after || !("node" in action) || action.node == null) return true;
+    const before = statuses[action.node];
+    statuses[action.node] = after;
+    return before !== after;
+  });
+  const first = telling.slice(0, 2).map(({ text }) => text);
+  if (first[0] === first[1]) first.length = Math.min(first.length, 1);
+  const rest = count - (entries.length - telling.length) - first.length;
+  const deeds = first.join(", then ") || "repeat what has already happened";
+  return `It ${isOn ? "will" : "would"} ${deeds}${rest > 0 ? `, and do ${counted(rest, "more thing")}` : ""}.`;
 }

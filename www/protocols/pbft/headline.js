@@ -255,13 +255,13 @@ function resting(state, up, details) {
       watch: `${log} Once a replica notices that it is behind, it asks the others for what it has missed.${lone}`,
     };
   const lies = liars.length > 0 ? ` ${misbehaviour(liars, details)} ${toleranceWords(state.moment)}` : "";
+  const isAsked = state.moment.clientStates().some(({ waiting, is_automatic }) => waiting || is_automatic);
+  const invitation = isAsked ? "" : " Send one to see that.";
   return {
     node: primary?.id ?? primaryOf(state.moment, view),
     headline: `View ${view}: ${who}`,
     watch:
-      log +
-      lone +
-      (primary ? lies : " The backups replace it once a request waits too long. Send one to see that."),
+      log + lone + (primary ? lies : ` The backups replace it once a request waits too long.${invitation}`),
     calm: Boolean(primary),
   };
 }

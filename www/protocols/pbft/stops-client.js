@@ -6,7 +6,7 @@ import { requestName } from "../common/operations.js";
 import { who } from "../common/telling.js";
 import { clientOf, viewTimerOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
-import { resultText } from "./record.js";
+import { knowledgeOf, resultText } from "./record.js";
 import {
   GROUP_MS,
   arriving,
@@ -99,12 +99,17 @@ function retried(step) {
   const request = requestAt(step, event.request);
   if (!request) return null;
   const does = clientDoes.bind(null, moment, request.client);
+  // Number 0 without a digest shows every open request that has no number yet.
+  const order = knowledgeOf(moment).said.findLast(
+    (each) => each.phase === "pre-prepare" && each.request === request.id,
+  );
+  const focus = order ? { number: order.seq, view: order.view, digest: order.digest } : { number: 0 };
   return {
     name: `${does("ask")} all replicas`,
     headline: `${does("have", "has")} no result yet, and ${request.client === moment.you ? "ask" : "asks"} all replicas`,
     why: `The primary may have failed, or may keep ${nounOf(moment, request)} to itself. A replica that has executed it replies again. Any other waits for it to be executed.`,
     request: followed(step, request),
-    mark: { outline: [`client ${request.client}`] },
+    mark: { outline: [`client ${request.client}`], focus },
     repeats: `retry ${request.id}`,
   };
 }

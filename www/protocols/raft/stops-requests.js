@@ -138,10 +138,15 @@ const asked = {
     const mark = { ...words.mark, focus: { key: keyOf(request.op) } };
     if (!changeWords(request.op)) return { ...words, mark };
     const { owned } = commandOf(moment, request, request.op);
+    const added = request.op.add ?? request.op.add_learner;
+    const rule =
+      added === undefined
+        ? "Only the leader can do that."
+        : `Node ${added} runs, but only the leader can make it a member.`;
     return {
       ...words,
       mark,
-      why: `Only the leader can do that. ${capital(owned)} is on its way to ${targetWords(moment, request)}.`,
+      why: `${rule} ${capital(owned)} is on its way to ${targetWords(moment, request)}.`,
     };
   },
 };

@@ -19,7 +19,7 @@ export async function openLessonLink(run, shared, route, isLeft) {
   if (wrong) return wrong;
   run.director.begin(lesson);
   run.state.set({ trying: false, face: "" });
-  run.director.goTo(0);
+  run.director.start();
   const missing = goToPlace(run.director, route);
   if (missing) notice(missing, { bad: true, stays: true });
   return "";

@@ -33,7 +33,7 @@ export function openLesson(run, name, turned = -1) {
   if (openScenario(run, scenario, { at_ms: openingOf(scenario), lesson: name, turned })) return;
   // The new scenario's steps choose the picture again.
   run.state.set({ trying: false, ...(run.shown.face !== TIMELINE && { face: "" }) });
-  if (run.director.isGuided) run.director.goTo(0);
+  if (run.director.isGuided) run.director.start();
   else run.player.play();
   document.querySelector(".run-page")?.scrollTo(0, 0);
 }

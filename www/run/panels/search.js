@@ -61,7 +61,7 @@ export class Search {
       ? hasFailed
         ? `The search could not be loaded. ${loadAdvice("try again")}`
         : "Searching…"
-      : `${isEmpty ? "No scenario answers that." : `${counted(found.length, "run")}, the best first.`}${words && ` No run mentions ${words}.`}`;
+      : `${isEmpty ? "No scenario answers that." : `${counted(found.length, "run")}${found.length > 1 ? ", the best first" : ""}.`}${words && ` No run mentions ${words}.`}`;
     return html`<form role="search" @submit=${onSubmit(() => found[0] && this.open(found[0]))}>
         <input
           id="question"

@@ -4,6 +4,7 @@ import { openDialog } from "../../lib/dialog.js";
 import { byId, html, nothing } from "../../lib/dom.js";
 import { tick } from "../../lib/fields.js";
 import { capital, counted, duration } from "../../lib/format.js";
+import { scriptSentence } from "../script-words.js";
 
 /** @typedef {{ label: string, help: string, isOn: boolean, set: (on: boolean) => void }} Switch */
 
@@ -49,11 +50,10 @@ export function drawSwitches(run) {
 
 /** @param {RunPage} run */
 function drawScript(run) {
-  const { isOn, count, entries, clients } = run.player.remainingScript;
+  const { remainingScript } = run.player;
+  const { count, clients } = remainingScript;
   if (count === 0 && clients === 0) return nothing;
-  const first = entries.slice(0, 2).map(({ text }) => text);
-  const more = count > 2 ? `, and do ${counted(count - 2, "more thing")}` : "";
-  const script = count > 0 ? `It ${isOn ? "will" : "would"} ${first.join(", then ")}${more}.` : "";
+  const script = scriptSentence(remainingScript, run.player.frame().everyNode());
   const asking = automaticClients(run).filter(({ is_paused }) => !is_paused).length;
   const traffic =
     asking > 0

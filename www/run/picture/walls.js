@@ -43,11 +43,14 @@ export function drawWalls(drawing, moment) {
   const { groups, newcomers } = sidesOf(moment);
   if (groups.length === 1 && moment.clientCuts.size === 0) return;
   const nodes = nodesOf(drawing, moment);
-  let members = [...nodes, ...clientsOf(drawing, moment)];
+  const clients = clientsOf(drawing, moment);
+  const isMixed = drawing.hasCards && areInterleaved(clients);
+  let members = [...nodes, ...(isMixed ? ofCommonestSide(clients) : clients)];
   // A client that stands among the cards of another side gets no wall. Its cut links are drawn instead.
   if (!planFor(drawing, members).isWhole) members = nodes;
   const plain = planFor(drawing, members);
-  const around = planFor(drawing, [...members, ...guestsOf(drawing, moment, members, plain.lines)]);
+  const guests = isMixed ? [] : guestsOf(drawing, moment, members, plain.lines);
+  const around = planFor(drawing, [...members, ...guests]);
   const { lines } = around.isWhole ? around : plain;
   if (lines.length === 0) return;
   for (const { part, side } of members) drawing.sides.set(part, side);
@@ -95,6 +98,18 @@ function clientsOf(drawing, moment) {
     return side === undefined ? [] : [{ part: `client ${id}`, side, boxes: [box] }];
   });
 }
+
+/** Whether a wall would have to wind in and out of a column of cards. @param {Member[]} clients */
+function areInterleaved(clients) {
+  const sides = clients.toSorted((a, b) => a.boxes[0].y - b.boxes[0].y).map(({ side }) => side);
+  return sides.filter((side, k) => k > 0 && side !== sides[k - 1]).length > 1;
+}
+
+/** @param {Member[]} clients */
+const ofCommonestSide = (clients) =>
+  clients
+    .map((client) => clients.filter(({ side }) => side === client.side))
+    .reduce((most, each) => (each.length > most.length ? each : most));
 
 /**
  * The user's cards that reach all sides, but that some walls would part from the largest group. They stand with that group.

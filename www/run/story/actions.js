@@ -140,8 +140,9 @@ function deedToLinks(action) {
  * The headline and the name of an action of a script, or of a random fault.
  * @param {TraceEvent} event
  * @param {Names} names
+ * @param {number} [sender] the client that has sent a request, if the action names none
  */
-export function scriptActionWords(event, names) {
+export function scriptActionWords(event, names, sender) {
   const action = actionOf(event);
   const node = `Node ${event.node}`;
   const words = (/** @type {string} */ headline, name = headline) => ({ headline, name });
@@ -165,7 +166,8 @@ export function scriptActionWords(event, names) {
       return words("All links work again", "Links heal");
     case "request": {
       const op = names.op?.(action.op);
-      const client = action.client == null ? "A client" : `Client ${action.client}`;
+      const id = action.client ?? sender;
+      const client = id === undefined ? "A client" : `Client ${id}`;
       return op ? words(`${client} asks to ${op}`, capital(op)) : words(event.text, "A request");
     }
     case "conduct":

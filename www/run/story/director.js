@@ -129,6 +129,12 @@ export class Director {
     this.tour.goTo(index);
   }
 
+  /** Goes to the first step of a run that has just been loaded. It may have been loaded at a later time, which nobody has seen. */
+  start() {
+    this.goTo(0);
+    this.player.shownTo = this.player.position;
+  }
+
   /** @param {import("./visit.js").Spot} spot */
   goToSpot(spot) {
     this.player.pause();

@@ -36,6 +36,9 @@ const EFFECTS = {
   pause_client: "Its clock goes on, but it sends nothing.",
 };
 
+/** Who has caused a fault or a repair that the user did not. @type {Record<string, string>} */
+const CAUSES = { script: "The script did this.", faults: "“Random faults” did this." };
+
 /** The parts at which an event happens. @param {Pick<TraceEvent, "node" | "client">} event */
 export const partsOf = ({ node, client }) => [
   ...(node === null ? [] : [`node ${node}`]),
@@ -107,6 +110,17 @@ export class Teller {
 
   /** @returns {Found | undefined} */
   tell() {
+    const found = this.find();
+    // Once the user acts, any other action could pass for a consequence of theirs.
+    const { touched, branch } = this.scout.player;
+    const isOthers =
+      found?.kind === "action" && this.action?.name !== "request" && (touched || branch.shared);
+    const cause = isOthers && CAUSES[this.origin ?? ""];
+    return cause ? { ...found, why: `${cause} ${found.why}`.trim() } : found;
+  }
+
+  /** @returns {Found | undefined} */
+  find() {
     const { events, view, origin } = this;
     const decided = view.play?.story ? this.decision() : undefined;
     const broken = events.find(({ kind }) => kind === "violation");
@@ -165,7 +179,9 @@ export class Teller {
     };
     if (action.do === "request" && request) {
       const isOthers = request.client !== moment.you;
-      const words = isOthers ? scriptActionWords(event, names) : userActionWords(action, names);
+      const words = isOthers
+        ? scriptActionWords(event, names, request.client)
+        : userActionWords(action, names);
       const way = `${capital(whose(moment, request.client))} request is on its way to ${targetWords(moment, request)}.`;
       const mark = { outline: [`client ${request.client}`] };
       const unheard = whyUnheard(moment, request);
@@ -254,7 +270,7 @@ export class Teller {
       const why = moment.clientStates()[request.client]?.waiting && whyStuck(view, moment, request);
       if (!why || why === this.lastReason(request)) return [];
       return {
-        name: "Request is stuck",
+        name: "Still waiting",
         headline: `${capital(requestWords(view, moment, request))} cannot finish yet`,
         why,
         reason: why,
