@@ -4,21 +4,26 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { TERMS } from "../../www/protocols/common/terms.js";
 import { saidIn } from "./claims.js";
+import { FreeRun } from "./free-play.js";
+import { directorOf } from "./lessons.js";
 
 const read = (/** @type {string} */ path) => JSON.parse(readFileSync(`www/content/${path}.json`, "utf8"));
 
-test("the headline blames a missing rule for removed entries only if that rule protects the log", async () => {
+/** Returns the words of all stops of a scenario. */
+async function toldIn(scenario) {
+  const stops = new FreeRun(await directorOf(scenario)).stops(200);
+  return stops.map(({ headline, why }) => `${headline}\n${why}`).join("\n");
+}
+
+test("the story blames a missing rule for removed entries only if that rule protects the log", async () => {
   const scenario = read("scenarios/raft/minority-leader");
   // The built-in clients send requests that fit the protocol.
   const script = scenario.script.filter((/** @type {any} */ entry) => entry.do !== "request");
-  for (const [protocol, mutant] of [
-    ["raft", "reused_read_token"],
-    ["locks", "pairs_only"],
-  ]) {
-    const said = await saidIn({ ...scenario, protocol, script, clients: { count: 3 }, options: { mutant } });
-    assert.match(said, /Raft removes only entries that were never committed/, protocol);
-    assert.doesNotMatch(said, /may remove even committed entries/, protocol);
-  }
+  const toldWithout = (mutant) => toldIn({ ...scenario, script, clients: { count: 3 }, options: { mutant } });
+  const told = await toldWithout("reused_read_token");
+  assert.match(told, /Raft removes only entries that were never committed/);
+  assert.doesNotMatch(told, /even committed entries/);
+  assert.match(await toldWithout("old_term_commit"), /even committed entries/);
 });
 
 test("the headline uses the singular for one follower", async () => {
@@ -42,7 +47,7 @@ test("a PBFT replica that has lost its disk does not count as up to date", async
     { at_ms: 200, do: "disk_loss", node: 2 },
   ];
   const said = await saidIn({ protocol: "pbft", nodes: 4, options: { auth: "macs" }, script, until_ms: 400 });
-  assert.match(said, /3 of 4 replicas have executed everything up to request number 1/);
+  assert.match(said, /3 of 4 replicas have executed everything up to number 1/);
 });
 
 test("a client that got its lock soon after it asked is no longer said to wait", async () => {
@@ -53,7 +58,7 @@ test("a client that got its lock soon after it asked is no longer said to wait",
     { at_ms: 310, do: "request", client: 0, node: 0, op: { release: ["a"] } },
   ];
   const said = await saidIn({ protocol: "locks", nodes: 3, script, until_ms: 450 });
-  const granted = said.indexOf("Lock a is granted to client 1");
+  const granted = said.indexOf("Client 1 holds lock a");
   assert.ok(granted >= 0);
   assert.doesNotMatch(said.slice(granted), /waits for lock a|no longer waits/);
 });

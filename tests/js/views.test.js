@@ -65,7 +65,7 @@ test("the facts that views read have the fields that their protocols describe", 
   const types = [
     ...readFileSync("www/protocols/common/facts.d.ts", "utf8").matchAll(/type (\w+)Facts = \{\n(.*?)\n\}/gs),
   ];
-  assert.equal(types.length, 5);
+  assert.equal(types.length, 3);
   for (const [, name, body] of types) {
     const protocol = name.toLowerCase();
     /** @type {ProtocolInfo} */

@@ -89,12 +89,26 @@ fn a_membership_change_does_not_go_through_a_client_that_is_cut_off() {
 fn a_cut_of_a_client_names_existing_nodes() {
     for (client, nodes, path) in [
         (0, json!([1, 3]), "script[1].nodes[1]"),
-        (0, json!([]), "script[1].nodes"),
+        (10_000, json!([]), "script[1].client"),
         (10_000, json!([1]), "script[1].client"),
     ] {
         let cut = json!({ "at_ms": 20, "do": "cut_client", "client": client, "nodes": nodes });
         assert_eq!(refusal(with_leader_0(&[cut])).path, path);
     }
+}
+
+#[test]
+fn a_cut_from_no_nodes_connects_a_client_and_a_mend_does_not() {
+    let notes = |first: Value| {
+        let pause = json!({ "at_ms": 30, "do": "pause_client", "client": 0 });
+        report(with_leader_0(&[first, pause])).notes
+    };
+    assert_eq!(
+        notes(json!({ "at_ms": 20, "do": "cut_client", "client": 0, "nodes": [] })),
+        [""; 0]
+    );
+    let mended = notes(json!({ "at_ms": 20, "do": "mend_client", "client": 0 }));
+    assert!(mended.iter().any(|note| note.contains("does not exist yet")), "{mended:?}");
 }
 
 #[test]
