@@ -177,7 +177,7 @@ export function leaseLeft({ leases }, client) {
 }
 
 /** Why no lease is counted: there is no leader, or a new one has not applied the grant yet. @param {Scene} scene */
-export const whyUncounted = ({ node }) => (node?.view.role === "leader" ? "starts anew" : "no leader");
+export const whyUncounted = ({ node }) => (node?.view.role === "leader" ? "restarts" : "no leader");
 
 /** The operation for whose response a client waits, if it waits. @param {Scene} scene @param {number} client */
 export const pendingOf = ({ pending }, client) =>

@@ -15,7 +15,7 @@ export function keepChangedRun(run) {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (
     performance.getEntriesByType("navigation")
   );
-  // A link that is followed anew opens as it was sent.
+  // A link that is followed again opens as it was sent.
   let kept = navigation?.type === "navigate" ? {} : fieldsOf(recall(KEPT));
   const store = () => {
     const { player, shown } = run;

@@ -26,7 +26,7 @@ export class Planner {
   }
 
   /**
-   * Plans anew from the player's place on. Returns nothing if the switches have never been on.
+   * Plans again from the player's place on. Returns nothing if the switches have never been on.
    * @param {Player} player
    * @param {Item[]} later the entries that were to follow
    * @param {Action[]} actions what the user has just done

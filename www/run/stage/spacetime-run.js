@@ -5,7 +5,7 @@ import { momentOf } from "../picture/moment.js";
 import { pastOf } from "./spacetime-story.js";
 import { Spacetime } from "./spacetime.js";
 
-/** The labels of more messages than this are made anew. */
+/** The cache of labels is emptied at this size. */
 const LABELS_KEPT = 5000;
 /** A protocol without roles still shows which nodes have crashed. */
 const NO_ROLES = {};
