@@ -16,7 +16,7 @@ const STATES_MAX = 50_000;
 class KnownStates extends Tree {
   constructor() {
     super();
-    /** Whether the simulator has asked for a state that is not known yet. */
+    /** Whether the simulator has asked for a state that is not known yet, in its latest call. */
     this.lacks = false;
     this.sandbox = new Sandbox();
     /**
@@ -114,7 +114,9 @@ export function shownRun(Simulation, scenario) {
     get: (_, name) => {
       const owner = name in run ? run : run.inner;
       const found = Reflect.get(owner, name);
-      return typeof found === "function" ? found.bind(owner) : found;
+      if (typeof found !== "function") return found;
+      if (owner === run) return found.bind(run);
+      return (/** @type {unknown[]} */ ...args) => run.watch(() => found.apply(owner, args));
     },
   });
 }
@@ -123,8 +125,9 @@ class ShownRun {
   /** @param {new (scenario: Scenario) => Simulation} Simulation @param {Scenario} scenario */
   constructor(Simulation, scenario) {
     this.Simulation = Simulation;
-    known.lacks = false;
-    this.inner = new Simulation(scenario);
+    /** Whether this run has used a state that is not known yet. Its hidden copies share the states, but not this. */
+    this.lacks = false;
+    this.inner = this.watch(() => new Simulation(scenario));
     /** The virtual time up to which the states are known. */
     this.until = (scenario.until_ms ?? 5000) + AHEAD_MS;
     this.learning = false;
@@ -133,7 +136,17 @@ class ShownRun {
     this.gone = false;
     /** @type {(corrected: boolean) => void} */
     this.notify = () => {};
-    if (known.lacks) this.learnMore();
+    if (this.lacks) this.learnMore();
+  }
+
+  /** Calls the simulator, and notes whether it lacks a state. @template T @param {() => T} call @returns {T} */
+  watch(call) {
+    known.lacks = false;
+    try {
+      return call();
+    } finally {
+      this.lacks ||= known.lacks;
+    }
   }
 
   /** @param {ShownRun["notify"]} listener */
@@ -156,31 +169,31 @@ class ShownRun {
   /** @param {number} ms */
   advance_ms(ms) {
     const { now_ms } = this.inner;
-    if (this.failure && (known.lacks || now_ms >= this.until)) throw this.failure;
+    if (this.failure && (this.lacks || now_ms >= this.until)) throw this.failure;
     if (now_ms + ms > this.until - AHEAD_MS / 2) this.learnMore();
-    if (!known.lacks) this.inner.advance_ms(Math.max(0, Math.min(ms, this.until - now_ms)));
-    if (known.lacks) this.learnMore();
+    if (!this.lacks) this.watch(() => this.inner.advance_ms(Math.max(0, Math.min(ms, this.until - now_ms))));
+    if (this.lacks) this.learnMore();
   }
 
   /** @param {number} ms */
   seek_ms(ms) {
-    this.inner.seek_ms(Math.min(ms, this.until));
-    if (known.lacks) this.learnMore();
+    this.watch(() => this.inner.seek_ms(Math.min(ms, this.until)));
+    if (this.lacks) this.learnMore();
   }
 
   step() {
-    if (this.inner.now_ms >= this.until || known.lacks) {
+    if (this.inner.now_ms >= this.until || this.lacks) {
       this.learnMore();
       return true;
     }
-    const moved = this.inner.step();
-    if (known.lacks) this.learnMore();
+    const moved = this.watch(() => this.inner.step());
+    if (this.lacks) this.learnMore();
     return moved;
   }
 
   /** @param {Action} action */
   apply(action) {
-    const cut = this.inner.apply(action);
+    const cut = this.watch(() => this.inner.apply(action));
     this.until = this.inner.now_ms;
     this.failure = null;
     this.learnMore();
@@ -203,15 +216,15 @@ class ShownRun {
     if (this.gone) return;
     // The user may have acted meanwhile. Those actions are in the script, and the next call computes their states.
     const now = this.inner.scenario();
-    const corrected = known.lacks;
+    const corrected = this.lacks;
     const next = new this.Simulation(now);
-    known.lacks = false;
+    this.lacks = false;
     next.explain();
-    next.seek_ms(this.inner.now_ms);
+    this.watch(() => next.seek_ms(this.inner.now_ms));
     this.inner.free();
     this.inner = next;
     this.until = until;
-    if (known.lacks) setTimeout(() => this.learnMore()); // after this call has finished
+    if (this.lacks) setTimeout(() => this.learnMore()); // after this call has finished
     this.notify(corrected);
   }
 }
