@@ -37,11 +37,7 @@ export function drawVerdict(run) {
   return html`${heldWords(player.linear ? [...names, "linearizability"] : names, promise)}
   ${
     waits.ms >= LONG_WAIT_MS
-      ? html`<b
-            >${clientDoes(player, waits.client, "have", "has")} had no answer for
-            ${(waits.ms / 1000).toFixed(1)} s.</b
-          >
-          ${run.doom.isSilent ? drawFate(run) : nothing}`
+      ? html`<b>${unansweredWords(player, waits)}</b> ${run.doom.isSilent ? drawFate(run) : nothing}`
       : nothing
   }
   ${watched ? "" : html`<span class="soft">This run does not check the invariants.</span>`} ${history}
@@ -108,3 +104,7 @@ function drawFate(run) {
     ${before.tried} did.
   </span>`;
 }
+
+/** @param {Player} player @param {{ client: number, ms: number }} wait */
+const unansweredWords = (player, { client, ms }) =>
+  `${clientDoes(player, client, "have", "has")} had no answer for ${(ms / 1000).toFixed(1)} s.`;

@@ -27,6 +27,8 @@ const PIECE_MIN = 6;
 const TARGET = { width: 26, height: 26 };
 /** About the size of the wall's label. */
 const LABEL = { width: 84, height: 38 };
+/** In a larger cluster, the wall has a label only if there is room near it. */
+const NAMED_NODES_MAX = 20;
 /** A port of at least this height is a second card of its node. */
 const CARD_MIN = 28;
 /** Half the width of a bridge, in pixels. */
@@ -68,7 +70,11 @@ export function drawWalls(drawing, moment) {
     else for (const point of pointsAlong(straight(from, to), 16)) drawing.take(dot(point));
   }
   drawing.part("wall", grown(boundsOf(lines.flat().map(dot)), 3));
-  nameWall(drawing, pieces.length > 0 ? pieces : lines, moment.isStep);
+  nameWall(
+    drawing,
+    pieces.length > 0 ? pieces : lines,
+    moment.isStep || moment.nodes.length > NAMED_NODES_MAX,
+  );
 }
 
 /** @param {Drawing} drawing @param {Moment} moment @returns {Member[]} */
@@ -149,8 +155,8 @@ function planFor({ width, height, wallRooms }, members) {
   return plan;
 }
 
-/** Labels the wall near an end that has room. The label is the button that heals it. @param {Drawing} drawing @param {import("./geometry.js").Segment[]} pieces @param {boolean} isStep */
-function nameWall(drawing, pieces, isStep) {
+/** Labels the wall near an end that has room. The label is the button that heals it. @param {Drawing} drawing @param {import("./geometry.js").Segment[]} pieces @param {boolean} isOptional whether a full picture may leave the label out */
+function nameWall(drawing, pieces, isOptional) {
   const ends = pieces.flat().sort((a, b) => Math.round(a.y - b.y) || b.x - a.x);
   const middles = pieces.map(([from, to]) => pointOn(straight(from, to), 0.5));
   const spots = [...ends, ...middles].slice(0, 12).map((point) => boxAround(point, { width: 8, height: 8 }));
@@ -169,7 +175,7 @@ function nameWall(drawing, pieces, isStep) {
   drawing.note(drawing.canAct ? "Partition\nClick to heal" : "Partition", near ?? spots[0], {
     colour: "bad",
     // Between full rows, the label needs a line to the wall.
-    optional: Boolean(near) || isStep || drawing.isNarrow,
+    optional: Boolean(near) || isOptional || drawing.isNarrow,
     onPlace: (box) => (button.box = grown(box, 3)),
   });
 }
