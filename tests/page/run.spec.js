@@ -236,7 +236,7 @@ test("an address that names no scenario opens the first one, and says so", async
 
 test("a stale read is reported by the verdict and the headline, and can be gone to", async ({ page }) => {
   await open(page, "./#/raft?lesson=stale-read");
-  await expect(page.locator("#verdict")).toContainText("hold so far");
+  await expect(page.locator("#verdict")).toContainText("No confirmed write has been lost");
   await playUntil(page, () => window.synod.player.violations.length > 0);
   await expect(page.locator("#verdict")).toContainText("Stale read");
   await page.locator("#verdict").getByRole("button", { name: "Show it" }).click();

@@ -78,10 +78,10 @@ test("the first headline after a change is about that change, and the steps can 
   await page.getByRole("menuitem", { name: "Crash", exact: true }).click();
   await expect(page.locator("#headline")).toHaveText("You crashed node 2");
   expect(await page.evaluate(() => window.synod.page.shown.node)).toBe(2);
-  await expect(page.getByRole("slider", { name: "Steps" })).toHaveCount(0);
-  await expect(page.locator("#timeline")).toBeVisible();
+  const slider = page.getByRole("slider", { name: "Steps" });
+  await expect(slider).toHaveAttribute("aria-valuetext", /You crashed node 2/);
   await page.getByRole("button", { name: "Back to the steps" }).click();
-  await expect(page.getByRole("slider", { name: "Steps" })).toBeVisible();
+  await expect(slider).not.toContainText("You crashed");
   const scripts = await page.evaluate(() =>
     window.synod.player.branches.map(({ scenario }) => scenario.script),
   );

@@ -93,7 +93,7 @@ test("a rule that is not there, or whose run cannot be fetched, is said to be so
   await page.goto("./#/raft?counterexample=no_such_rule");
   const notices = page.locator("#notices");
   await expect(notices).toContainText("Raft has no rule “no_such_rule” to break.");
-  await expect(page.locator("#verdict")).toContainText("hold so far");
+  await expect(page.locator("#verdict")).toContainText("No confirmed write has been lost");
   await page.route("**/counterexamples/**", (route) => route.abort());
   await page.goto("./#/raft?counterexample=half_quorum");
   await expect(notices).toContainText("The run that is stored for “half_quorum” cannot be fetched.");

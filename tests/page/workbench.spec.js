@@ -134,7 +134,7 @@ test("words about a failure leave the choice of pictures free", async ({ page })
     player.pause();
     player.seek(player.scenario.until_ms);
   });
-  await expect(frame.locator("#watch")).toContainText("✕");
+  await expect(frame.locator("#watch")).toHaveClass("broken");
   const words = await frame.locator("#watch").boundingBox();
   const faces = await frame.locator("#faces").boundingBox();
   expect(faces.y + faces.height).toBeLessThanOrEqual(words.y);
