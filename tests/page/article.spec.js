@@ -102,6 +102,8 @@ for (const name of read("index")) {
         if (step === required.at(-1)) {
           await button(page, "Show the whole chapter").click();
           await expect(page.locator(".article-standing li")).toHaveCount(1);
+          // That button has moved the focus on to the next step.
+          await section.focus();
         }
         await test.step(step.name, () => answer(page, hand, section, step));
       }

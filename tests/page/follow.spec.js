@@ -177,7 +177,7 @@ test(
     await page
       .locator("#playlist-links")
       .fill("#/raft?lesson=figure-8&step=3&view=time\n#/compare?protocol=raft&mutant=half_quorum");
-    await page.locator(".playlist-add button").first().click();
+    await page.locator(".playlist-add > button").click();
     await press(page, "Present");
     await expect(student.locator("#follow .spacetime-diagram")).toBeVisible();
     await expectSame(page, student);

@@ -111,7 +111,7 @@ const PAGES = {
     await go("#/playlist");
     await browser.click("#playlist-links");
     await browser.evaluate(() => document.execCommand("insertText", false, "#/raft?lesson=leader-crash"));
-    await browser.click(".playlist-add button");
+    await browser.click(".playlist-add > button");
     await browser.shows(".playlist-items li", /Open/);
   },
   async lab() {
