@@ -44,8 +44,10 @@ function unreadable(sizeMin) {
       bottom: middle + 0.35 * size,
     };
   });
+  // The browser rounds the width of each letter, and a letter's box has a margin that grows with its size.
+  const slack = (a, b) => Math.max(1, Math.min(a.size, b.size) / 12);
   const overlap = (a, b) =>
-    a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom && b.top < a.bottom;
+    a.left < b.right - slack(a, b) && b.left < a.right - slack(a, b) && a.top < b.bottom && b.top < a.bottom;
   const isInside = ({ left, right, top, bottom }) =>
     left >= stage.left - 1 && right <= stage.right + 1 && top >= stage.top - 1 && bottom <= stage.bottom + 1;
   return texts.flatMap((text, k) => [
