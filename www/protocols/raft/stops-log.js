@@ -132,7 +132,11 @@ function committedRequests(step) {
 
 /** Puts the band around the nodes that the leader has counted. @param {Step} step @param {Command} [command] @returns {Mark} */
 const commitMark = ({ event, id, fact }, command) => ({
-  focus: { ...copiesMark(fact.index, id, command).focus, counted: event.notes?.committed?.[0] },
+  focus: {
+    ...copiesMark(fact.index, id, command).focus,
+    at: command?.index,
+    counted: event.notes?.committed?.[0],
+  },
 });
 
 /** Why a leader may commit. @param {Step} step */
