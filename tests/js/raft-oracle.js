@@ -255,7 +255,7 @@ function checkCards(truth, drawing) {
     if (!kind && texts.some((text) => /\bLeader\b/.test(text)))
       assert.ok(truth.leads(Number(id)), `Node ${id} is drawn as the leader`);
     if (kind === "value")
-      for (const [, key, value] of texts.join().matchAll(/(\w+) is (-?\d+|empty)(?![\d…])/g))
+      for (const [, key, value] of texts.join(", ").matchAll(/(?<=^|, )([^,…]+?) is (-?\d+|empty)(?![\d…])/g))
         assert.equal(String(truth.view(id).machine[key] ?? "empty"), value, `Node ${id} shows a wrong value`);
     const shown = kind === "entry" && /^(\w+) ?= ?(-?\d+)$/.exec(texts[0] ?? "");
     if (shown) assert.equal(entry?.text, `put ${shown[1]} ${shown[2]}`, `The cell “${part}” is wrong`);
@@ -302,7 +302,7 @@ function checkSubject(truth, { headline }, stop, drawing) {
   const [, key, value] = /^put (\w+) (-?\d+)$/.exec(entry.text) ?? [];
   // A commit's band is about its last entry, which commits those before it.
   const last = truth.entry(node, stop?.claims?.commits?.index ?? index);
-  const names = [`entry ${last?.index}`, last?.text.replace(/^put (\S+) /, "$1 = ")];
+  const names = [`entry ${last?.index}`, last?.text.replace(/^put (.+) (?=\S+$)/, "$1 = ")];
   for (const { label } of drawing.quorums.filter(
     (each) => / (stores?|confirmed(?! that)) /.test(each.label) && !each.label.includes("…"),
   ))

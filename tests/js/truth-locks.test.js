@@ -69,11 +69,12 @@ function holds({ lockOf }, client, lock, token) {
 function checkWords({ story, stop, player, assert }, model) {
   const valueOf = (word) => {
     if (/^you$/i.test(word)) return player.you;
-    return /^(client )?-?\d+$/i.test(word) ? Number(word.replace(/client /i, "")) : word;
+    return /^(client )?-?\d+$/i.test(word) ? Number(word.replace(/client /i, "")) : word.replace("_", " ");
   };
   // Between two stops, the headline of the earlier one stays.
   const texts = stop || story.calm ? [story.headline, story.watch] : [story.watch];
-  for (const text of texts)
+  // The patterns take a lock's name as one word. This is the only name with a space that the random player types.
+  for (const text of texts.map((each) => each.replaceAll("two words", "two_words")))
     for (const [pattern, check] of SAID)
       for (const [words, ...groups] of text.matchAll(pattern))
         assert.ok(check(model, ...groups.map(valueOf)), `“${words}” is false`);

@@ -1,5 +1,5 @@
 // Plays seeded random actions of a user. At each stop it checks the words and the picture, and calls the system's oracle.
-// SYNOD_SEED=N plays one run, and SYNOD_RUNS=N so many. SYNOD_SAVE=FOLDER saves each stop as a slide with its link.
+// SYNOD_SEED=3,17 plays those runs, and SYNOD_RUNS=N so many. SYNOD_SAVE=FOLDER saves each stop as a slide with its link.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -13,13 +13,14 @@ import { isAll } from "./sample.js";
 
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG, SYNOD_SAVE } = process.env;
 const RUNS = Number(SYNOD_RUNS ?? (SYNOD_LONG ? 1000 : isAll ? 24 : 8));
-const SEEDS = SYNOD_SEED ? [Number(SYNOD_SEED)] : Array.from({ length: RUNS }, (_, k) => k + 1);
+const SEEDS = SYNOD_SEED ? SYNOD_SEED.split(",").map(Number) : Array.from({ length: RUNS }, (_, k) => k + 1);
 /** How many moves a run has, and how often Next is pressed after one at most. */
 const MOVES = 6;
 const PRESSES_MAX = 6;
 /** One run in so many begins at a step of a ready scenario. */
 const READY_ONE_IN = 4;
-const REPORTED_MAX = 5;
+/** The test ends after this many failed runs. */
+const REPORTED_MAX = 40;
 
 /** What no sentence may contain. A user's own text stands in quotation marks, and is not checked. */
 const MALFORMED = [
@@ -44,7 +45,7 @@ export function assertWellFormed(text, what) {
   // Braces around a version vector are its notation.
   const own = text.replaceAll(/“[^”]*”/g, "“”").replaceAll(/\{[\d@.]+:\d+(?:, [\d@.]+:\d+)*\}/g, "V");
   for (const pattern of MALFORMED) assert.doesNotMatch(own, pattern, `${what} is malformed: ${text}`);
-  assert.match(text, /^[^a-z]|^[a-z]\w* =/, `${what} is empty, or begins with a small letter: ${text}`);
+  assert.match(text, /^[^a-z]|^[^=.]+ = /, `${what} is empty, or begins with a small letter: ${text}`);
 }
 
 /** The nodes that a headline names. */
