@@ -69,7 +69,7 @@ function holds({ lockOf }, client, lock, token) {
 function checkWords({ story, stop, player, assert }, model) {
   const valueOf = (word) => {
     if (/^you$/i.test(word)) return player.you;
-    return /^(client )?-?\d+$/i.test(word) ? Number(word.replace(/client /i, "")) : word.replace("_", " ");
+    return /^(client )?-?\d+$/i.test(word) ? Number(word.replace(/client /i, "")) : word?.replace("_", " ");
   };
   // Between two stops, the headline of the earlier one stays.
   const texts = stop || story.calm ? [story.headline, story.watch] : [story.watch];
