@@ -177,7 +177,8 @@ function multiClaims({ sim }, ledger, ballotOf) {
   const view = (id) => sim.node(Number(id)).view;
   const slotAt = (id, slot) => view(id).slots.find((each) => each.slot === +slot);
   const holds = (id, slot, key, value) =>
-    +slot <= view(id).snapshot || slotAt(id, slot)?.value === `put ${key} ${value}`;
+    +slot <= view(id).snapshot ||
+    new RegExp(`^(put ${key}|cas ${key} \\S+) ${value}$`).test(slotAt(id, slot)?.value);
   return [
     [
       "^Node (\\d+) (?:accepts|learns that) \\S+(?: \\S+)? (\\w+) = (-?\\d+) .*slot (\\d+)$",

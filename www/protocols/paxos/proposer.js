@@ -1,7 +1,7 @@
 // The card of a proposer in single-decree Paxos: its ballot, its value, and what it waits for.
 
 import { capital } from "../../lib/format.js";
-import { drawCard } from "../../run/picture/cards.js";
+import { NAMED, drawCard } from "../../run/picture/cards.js";
 import { centreOf } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { FORM_HEIGHT, drawProposeForm, isFree } from "./controls.js";
@@ -28,6 +28,7 @@ export function drawProposer(drawing, moment, history, id, box) {
     if (box.width < VALUE_WIDTH_MIN) return;
     const body = { ...room, height: room.height - (drawing.desk ? FORM_HEIGHT - 2 : 0) };
     const pairs = pairsOf(moment, history, id);
+    if (drawing.desk && box.width < NAMED) return drawValueBelow(drawing, pairs.at(-1), box);
     const x = drawPairs(drawing, pairs, body);
     const { y } = centreOf(body);
     if (node.status === "crashed") return;
@@ -62,6 +63,17 @@ function pairsOf(moment, history, id) {
   const words = proposer && !proposer.backs_off ? "proposes" : "proposed";
   if (proposal) return afterWish({ words, value: proposal.value, style: { colour } });
   return wish ? [{ words: "wants", value: wish, style: { colour, look: "dashed" } }] : [];
+}
+
+/** A narrow card has its number in the middle, so the value stands at its foot. @param {Drawing} drawing @param {Pair | undefined} pair @param {Box} box */
+function drawValueBelow(drawing, pair, { x, y, width, height }) {
+  const side = Math.min(24, height / 2 - 14);
+  if (pair && side >= 16)
+    drawing.cell(
+      { x: x + 3, y: y + height - side - 3, width: width - 6, height: side },
+      pair.value,
+      pair.style,
+    );
 }
 
 /** Draws as much of the pairs as fits, and returns where they end. @param {Drawing} drawing @param {Pair[]} pairs @param {Box} body */
