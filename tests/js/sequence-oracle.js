@@ -97,8 +97,11 @@ function checkStop(stop, { views, isCutOff, sim, isMutant }) {
     if (order.by === "name" && !isMutant && !names.join().includes("@"))
       assert.ok(Number(names[0]) < Number(names[1]));
   }
-  if (meeting)
-    assert.ok(view.text.includes(meeting.word.text) && view.deleted > 0, "No word stands beside a tombstone");
+  if (meeting) {
+    assert.ok(view.text.includes(meeting.word.text), "The word has not stayed");
+    // A mutant may drop its tombstones. The sentence must then name none.
+    if (!isMutant || stop.why.includes("tombstone")) assert.ok(view.deleted > 0, "There is no tombstone");
+  }
   for (const id of released ?? []) assert.ok(has(view, id), `${id} still waits`);
   if (waits) assert.ok(!has(view, waits.id) && !has(view, waits.needs), "The edit does not wait for that");
   if (knew)

@@ -130,7 +130,7 @@ function committedRequests(step) {
   return followedAmong(step, step.event.notes?.committed?.[1] ?? []).filter(({ index }) => index > known);
 }
 
-/** Puts the band around the nodes that the leader has counted. @param {Step} step @param {Command} [command] @returns {Mark} */
+/** Puts the band around the nodes that the leader has counted. @param {Step} step @param {Command & { index: number }} [command] @returns {Mark} */
 const commitMark = ({ event, id, fact }, command) => ({
   focus: {
     ...copiesMark(fact.index, id, command).focus,
