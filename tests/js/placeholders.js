@@ -32,7 +32,11 @@ export function withoutSentences(player) {
     message(id) {
       const message = hideIn(player.simulation.message(id), "text", "why");
       const request = message.request && hideIn(message.request, "words");
-      return { ...message, body: hideTexts(message.body), request };
+      const body = hideTexts(message.body);
+      // Multi-Paxos carries each command in the words of its request.
+      const hasCommands = player.info.name === "paxos" && player.scenario.options.mode !== "single";
+      if (hasCommands && body?.values) body.values = body.values.map(hide);
+      return { ...message, body, request };
     },
     cluster_facts: (query) => hideTexts(player.simulation.cluster_facts(query)),
     clients: () => player.simulation.clients(),
