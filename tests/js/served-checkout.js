@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { basename, delimiter, join } from "node:path";
+import { basename, delimiter, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { compiledLibrary } from "../../www/grader/python-library.js";
 import { copyCheckout } from "./checkout-copy.js";
@@ -32,7 +32,7 @@ echo "export let Hunt, initSync, run, setProgram, shrink, Simulation, profile = 
 const REAL_BINDGEN = `#!/bin/sh
 shift $(($# - 2))
 name=$(basename "$2" .wasm)
-cp "www/pkg/$name.js" "www/pkg/$name"_bg.wasm "$1"`;
+cp "${resolve("www/pkg")}/$name.js" "${resolve("www/pkg")}/$name"_bg.wasm "$1"`;
 
 /** With real modules the server bundles the page. At the lowest priority, the other tests would starve that build. */
 const KEEP_PRIORITY = `require("os").setPriority = () => {};`;
@@ -56,6 +56,8 @@ class Queue {
 
 export async function servedCheckout({ hasRealModules = false } = {}) {
   const root = copyCheckout();
+  // A fresh clone has no built modules, so the server must not need them.
+  rmSync(join(root, "www/pkg"), { recursive: true });
   const [, version] = /"wasm-bindgen"\nversion = "(.*)"/.exec(readFileSync("Cargo.lock", "utf8")) ?? [];
   const bin = join(root, "cache", `wasm-bindgen-${version}`, "bin");
   for (const folder of [bin, join(root, "src")]) mkdirSync(folder, { recursive: true });
@@ -85,7 +87,7 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
   /** @type {Queue<string>} */
   const lines = new Queue();
   const printed = (/** @type {string} */ text) => lines.take((line) => line.includes(text));
-  let [address, stop] = ["", async () => {}];
+  let [address, errors, stop] = ["", "", async () => {}];
   /** Starts the server, and waits for its first compilation. @param {string} what */
   async function launch(what) {
     await stop();
@@ -97,6 +99,7 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
     });
     const ended = once(server, "exit");
     stop = async () => void (server.kill(), await ended);
+    server.stderr.on("data", (data) => (errors += data));
     createInterface(server.stdout).on("line", (line) => lines.push(line));
     const first = await compilers.take(() => true);
     assert.equal(first.what, what);
@@ -104,8 +107,11 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
   }
   /** @param {string} what */
   async function start(what) {
-    (await launch(what)).first.end();
-    return (address = (await printed("Synod is at ")).split(" ")[3]);
+    const { ended, first } = await launch(what);
+    first.end();
+    const line = await Promise.race([printed("Synod is at "), ended.then(() => "")]);
+    assert.ok(line, `The server has ended.\n${errors}`);
+    return (address = line.split(" ")[3]);
   }
   async function remove() {
     await stop();

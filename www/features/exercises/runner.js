@@ -3,8 +3,9 @@
 import { programsOf } from "../../protocols/custom/options.js";
 import { run } from "../../wasm/nodes.js";
 import { FLOOD } from "./judge.js";
-import { LiveRun, RunEnded } from "./search/live-run.js";
+import { LiveRun } from "./search/live-run.js";
 import { playPlan } from "./search/plan.js";
+import { RunEnded } from "./search/run-ended.js";
 import { strategyOf } from "./search/strategies/index.js";
 import { playScript } from "./search/waits.js";
 

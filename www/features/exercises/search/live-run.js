@@ -8,6 +8,7 @@ import { StepReader } from "../rules/steps.js";
 import { Flights } from "./flights.js";
 import { Random } from "./random.js";
 import { Request } from "./request.js";
+import { RunEnded } from "./run-ended.js";
 
 /** @typedef {import("../rules/steps.js").Json} Json */
 /** @typedef {import("../rules/steps.js").Step} Step */
@@ -23,9 +24,6 @@ import { Request } from "./request.js";
 const SLICE_MS = 1;
 /** The delay that holds a message. */
 const HOLD_MS = 1e9;
-
-/** Ends a run early: the code of a node has failed, or the adversary has found a failure. */
-export class RunEnded extends Error {}
 
 export class LiveRun {
   /** Decides the fate of each new message between nodes. @type {((packet: Packet) => Fate) | null} */

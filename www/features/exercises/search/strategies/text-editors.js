@@ -2,7 +2,7 @@
 
 import { duration } from "../../../../lib/format.js";
 import { range } from "../../generators/script.js";
-import { RunEnded } from "../live-run.js";
+import { RunEnded } from "../run-ended.js";
 
 /** @typedef {import("../live-run.js").LiveRun} LiveRun */
 /** @typedef {import("../live-run.js").Packet} Packet */
