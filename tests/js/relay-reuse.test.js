@@ -41,6 +41,8 @@ function releasedRelay() {
 test("a reconnect to an unchanged long text transfers under 10 KB, with the longest tail and after a snapshot", async (t) => {
   const { open, relay } = await setUp(t);
   const [ann, bob] = [await open("owner"), await open("edit")];
+  // An automatic snapshot is new to the other editor, who would download it during a measured reconnect.
+  for (const { sync } of [ann, bob]) sync.room.threshold = Infinity;
   ann.type(LONG);
   await converged(ann, bob);
   const { connection } = ann.sync.room;
