@@ -73,7 +73,6 @@ export const HARMLESS_IN_PAXOS_CLASS = {
   "Only a repeated prepare is refused, and the proposer retries.": [
     "handle_prepare: proposal_number «< → <=» self.promised_proposal",
   ],
-  "None counts as a refusal.": ["handle_accept: «return False → pass»"],
   "The numbers still rise and belong to one node.": [
     "next_number: highest // count + «1 → 2»",
     "next_number: «max(self.proposal_number, self.promised_proposal) → self.proposal_number»",
