@@ -1,7 +1,7 @@
 // How fast the editor's page is: a large paste until it shows, and a key until it is painted, with a
-// long text and four tabs open. Needs a built dist/ and Chromium ($CHROMIUM).
-import { chromium } from "@playwright/test";
+// long text and four tabs open. Needs a built dist/ and Chromium.
 import { spawn } from "node:child_process";
+import { launchChromium } from "../tools/browser.js";
 
 const TABS = 4;
 const KEYS = 60;
@@ -11,10 +11,7 @@ const server = spawn("node", ["tools/serve.js", "dist"], { env: { ...process.env
 const address = await new Promise((resolve) => {
   server.stdout.on("data", (data) => resolve(/http:\S+/.exec(String(data))?.[0]));
 });
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
 
 /** @param {string} doc */

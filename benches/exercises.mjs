@@ -1,11 +1,11 @@
 // How fast the exercises are: loading Python from the browser's cache, the time from the last key to the first verdicts and to
 // all, the time of tools/grade.js, how many messages per second reach nodes in JavaScript, and the steps per second of each
-// solution (exercise-steps.mjs). Needs a built dist/ and Chromium ($CHROMIUM).
-import { chromium } from "@playwright/test";
+// solution (exercise-steps.mjs). Needs a built dist/ and Chromium.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { launchChromium } from "../tools/browser.js";
 import { textOf } from "../www/features/exercises/format.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -56,10 +56,7 @@ process.on("exit", () => {
 const address = await new Promise((resolve) => {
   server.stdout.on("data", (data) => resolve(/http:\S+/.exec(String(data))?.[0]));
 });
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 
 /** Opens the first exercise in a new browser profile that holds the solutions of all. @param {string[]} ids @param {typeof STYLES[number]} style */
 async function open(ids, { language, file }) {

@@ -1,7 +1,7 @@
 // How soon each experiment shows its first point and its full chart, and the longest task that blocks the page meanwhile.
-// `node benches/experiments.mjs ["scaling&failure=crash" ...]`. Needs a built dist/ and Chromium ($CHROMIUM).
-import { chromium } from "@playwright/test";
+// `node benches/experiments.mjs ["scaling&failure=crash" ...]`. Needs a built dist/ and Chromium.
 import { spawn } from "node:child_process";
+import { launchChromium } from "../tools/browser.js";
 import { experiments } from "../www/features/experiments/index.js";
 
 /** The settings that take the most work. */
@@ -29,10 +29,7 @@ function watch() {
   }).observe(document, { childList: true, subtree: true });
 }
 
-const browser = await chromium.launch({
-  executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 const server = spawn("node", ["tools/serve.js", "dist"], { env: { ...process.env, PORT: "0" } });
 try {
   const address = await new Promise((resolve) => {

@@ -1,6 +1,6 @@
 // What the preview adds to typing in a text of 400 KB: the page's CPU time for each key, with the preview closed and open.
-// Needs Chromium ($CHROMIUM) and a built page: dist/, or the folder that the argument names.
-import { chromium } from "@playwright/test";
+// Needs Chromium and a built page: dist/, or the folder that the argument names.
+import { launchChromium } from "../tools/browser.js";
 import { serveFolder } from "../www/system/serve.js";
 
 const KEYS = 20;
@@ -11,7 +11,7 @@ const TEXT = Array.from({ length: 2000 }, (_, k) => paragraph(k)).join("");
 
 const stop = new AbortController();
 const address = await serveFolder(process.argv[2] ?? "dist", { signal: stop.signal });
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM || "/usr/bin/chromium" });
+const browser = await launchChromium();
 const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
 await page.goto(`${address}#/editor?doc=long`);
 await page.waitForFunction(() => window.synod?.editor?.view);

@@ -1,5 +1,6 @@
-// Page tests run against the built page (dist, or $SYNOD_DIST) in the Chromium that build.sh found ($CHROMIUM).
+// Page tests run against the built page (dist, or $SYNOD_DIST), in the Chromium that build.sh finds.
 import { defineConfig } from "@playwright/test";
+import { findChromium } from "../tools/needs.js";
 import { LATE_OPTIMISER } from "../tools/test-plan.js";
 
 export default defineConfig({
@@ -21,7 +22,7 @@ export default defineConfig({
     // It answers before a test could. The tests of offline use allow it.
     serviceWorkers: "block",
     launchOptions: {
-      executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
+      executablePath: await findChromium(),
       args: [
         "--no-sandbox",
         "--disable-gpu",

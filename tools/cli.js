@@ -1,8 +1,8 @@
 // The verbs of ./build.sh.
 import { existsSync, rmSync } from "node:fs";
 import { Failure } from "../www/system/script.js";
-import { needNode, needRust } from "./needs.js";
-import { endCommands, follow, say } from "./run.js";
+import { needChromium, needNode, needRust } from "./needs.js";
+import { Steps, endCommands, follow, say } from "./run.js";
 
 const BENCHES = [
   "raft",
@@ -25,6 +25,7 @@ const BENCHES = [
   "relay",
   "released",
 ];
+const BENCHES_IN_BROWSER = ["exercises", "experiments", "frames", "relay"];
 
 /** @type {Record<string, { help: string, run: (args: string[]) => Promise<void> }>} */
 const verbs = {
@@ -97,6 +98,8 @@ async function bench(kinds) {
   for (const kind of wanted)
     if (!BENCHES.includes(kind)) throw new Failure(`There is no benchmark of kind “${kind}”.`);
   await verbs.build.run([]);
+  if (wanted.some((kind) => BENCHES_IN_BROWSER.includes(kind)))
+    await new Steps(1).take("Looking for Chromium", needChromium);
   for (const kind of wanted) {
     if (existsSync(`benches/${kind}.rs`))
       await must("cargo", ["bench", "--quiet", "--bench", kind], { SYNOD_PAGE: "none" });

@@ -172,15 +172,17 @@ async function playwrights() {
   return existsSync(path) ? path : undefined;
 }
 
+/** Returns the path of an installed Chromium or Chrome. $CHROMIUM comes first. */
+export const findChromium = async () =>
+  process.env.CHROMIUM || ((await firstThatRuns(BROWSERS)) ?? (await playwrights()));
+
 /** A Chromium for the page's tests, whose path goes into $CHROMIUM. @param {Step} step */
 export async function needChromium(step) {
-  if (process.env.CHROMIUM) return;
-  const find = async () => (await firstThatRuns(BROWSERS)) ?? (await playwrights());
-  let found = await find();
+  let found = await findChromium();
   if (!found && isDebian()) {
     // Older releases of Debian have only the whole browser.
     await apt(step, SHELL, FONTS).catch(() => apt(step, "chromium", FONTS));
-    found = await find();
+    found = await findChromium();
   }
   if (!found)
     throw new Failure(
