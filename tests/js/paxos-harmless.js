@@ -112,9 +112,5 @@ export const HARMLESS_IN_LEARNERS = {
     "handle_learn: «self.decided = proposal → pass»",
   ],
   "Equal numbers have equal values.": ["propose: earlier.number «> → >=» best.number"],
-  "None counts as a refusal.": [
-    'handle_prepare: «return {"promised": False, "round": self.promised_proposal[0]} → pass»',
-    "handle_accept: «return False → pass»",
-  ],
   "It only costs calls.": ["_send_prepare: «self.is_quorum(promises) → False»"],
 };

@@ -80,15 +80,6 @@ export const HARMLESS_IN_PBFT_PAPER = {
     "announce: (kind, «0 → 1», self._compute_digest(payload))",
     "announce: (kind, «0 → (-1)», self._compute_digest(payload))",
   ],
-  "None counts as False.": [
-    "is_sealed: «return False → pass»",
-    "is_proposal: «return False → pass»",
-    "is_prepare: «return False → pass»",
-    "is_certificate: «return False → pass»",
-    "is_certificate: «return False → pass» again",
-    "is_certificate: «return False → pass» again again",
-    "is_view_change: «return False → pass»",
-  ],
   "A vote of another phase shows the same acceptance, and other messages lack the payload.": [
     "is_sealed: «message.type != kind or not self._verify_signature(message) → not self._verify_signature(message)»",
     "is_proposal: «message.type != MessageType.PRE_PREPARE or message.node_id != self.leader(message.view) → message.node_id != self.leader(message.view)»",

@@ -365,6 +365,12 @@ export const WRONG = {
     "Hundreds of entries",
     /waits for node \d to store entry/,
   ],
+  // The check must stop while the log is short: this leader sends without a pause.
+  "a leader repeats its first batch": [
+    batches("self.next_index[peer] = self.match_index[peer] + 1", "pass"),
+    "Hundreds of entries",
+    /waits for node \d to store entry 9 of \d\d\./,
+  ],
   "a former leader of handlers never stands": [
     handlers(['if (role === "leader") wait();', ""]),
     "Term after term",

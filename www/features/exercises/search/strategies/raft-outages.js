@@ -100,7 +100,10 @@ function commitMany(cluster, group, count) {
     if (leader === undefined) break;
     const requests = cluster.write(leader, BURST);
     cluster.flush(400);
-    cluster.replicate(leader, 2 * BURST, () => requests.every(({ replies }) => replies.length > 0));
+    const haveReplies = () => requests.every(({ replies }) => replies.length > 0);
+    cluster.replicate(leader, 2 * BURST, haveReplies);
+    // A leader that is stuck fails here. With more bursts, its failure would take minutes to compute.
+    if (!haveReplies()) cluster.settle(group);
   }
   cluster.settle(group, BURST);
   for (const node of absent) run.act({ do: "resume", node });
