@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { exerciseFor } from "../../www/features/exercises/format.js";
-import { exerciseOf, startPython } from "./exercise-run.js";
+import { exerciseOf, startPython, withHandlerTime } from "./exercise-run.js";
 import { SOLUTIONS } from "./exercise-solutions.js";
 import { mutate } from "./exercise-survival.js";
 import { LONG } from "./sample.js";
@@ -20,7 +20,11 @@ for (const solution of SOLUTIONS) {
     async (context) => {
       if (language === "python") await startPython();
       const exercise = exerciseFor(await exerciseOf(id), language, code);
-      const { quick, plan, deep, missed, dead, harmless, unknown, survival } = mutate(exercise, solution);
+      // The tests' clock advances with each reading, so JavaScript's loops over long texts would reach the time limit.
+      const stopsClock = id === "text" && language === "javascript";
+      const timed = (work) => (stopsClock ? withHandlerTime(0, work) : work());
+      const results = timed(() => mutate(exercise, solution));
+      const { quick, plan, deep, missed, dead, harmless, unknown, survival } = results;
       assert.deepEqual(unknown, [], "the solution has changed");
       // A mutant of a line that never runs is harmful too, unless it is listed.
       const survivors = [...missed, ...dead];
@@ -35,7 +39,7 @@ for (const solution of SOLUTIONS) {
       // These come last, so they also show that no mutant has damaged the interpreter.
       const sample = harmless.filter((_, at) => at % Math.ceil(harmless.length / HARMLESS_RUN) === 0);
       assert.deepEqual(
-        sample.filter((mutant) => survival.catcherOf(mutant)).map((mutant) => mutant.name),
+        sample.filter((mutant) => timed(() => survival.catcherOf(mutant))).map((mutant) => mutant.name),
         [],
       );
     },

@@ -21,10 +21,6 @@ export const HARMLESS_IN_LOCKS_HANDLERS = {
     "write: newest[resource] ?? «0 → 1»",
     "write: newest[resource] ?? «0 → (-1)»",
   ],
-  "A millisecond does not matter to a lease.": [
-    "top level: const lease = «1000 → 1001»;",
-    "top level: const lease = «1000 → (999)»;",
-  ],
   "No result counts as null.": [
     "execute: «locks[op.held]?.owner ?? null → locks[op.held]?.owner»",
     "answer_at_once: «return null; → ;»",
