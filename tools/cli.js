@@ -1,7 +1,7 @@
 // The verbs of ./build.sh.
 import { existsSync, rmSync } from "node:fs";
 import { Failure } from "../www/system/script.js";
-import { needChromium, needNode, needRust } from "./needs.js";
+import { needChromium, needNode, needPackages, needRust } from "./needs.js";
 import { Steps, endCommands, follow, say } from "./run.js";
 
 const BENCHES = [
@@ -117,6 +117,7 @@ async function lint() {
 
 async function format() {
   await needRust({ wasm: false });
+  await needPackages();
   await must("cargo", ["fmt", "--all"]);
   await must("prettier", ["--log-level", "warn", "--write", "."]);
 }

@@ -109,6 +109,11 @@ export async function installPackages(step) {
   copyFileSync("package-lock.json", "node_modules/.installed.json");
 }
 
+/** Installs the npm packages, if they are missing or outdated. */
+export async function needPackages() {
+  if (!hasPackages()) await new Steps(1).take("Installing the npm packages", installPackages);
+}
+
 /** Whether a program is wasm-bindgen in the version of the modules. @param {string} path */
 const isMatchingBindgen = (path) =>
   spawnSync(path, ["--version"], { encoding: "utf8" }).stdout?.split(/\s+/)[1] === bindgen;

@@ -12,6 +12,7 @@ import {
   needFirefox,
   needNginx,
   needNodeLanguages,
+  needPackages,
   needPostgres,
   needPython,
   needRust,
@@ -188,7 +189,9 @@ export async function test(words) {
   const wants = (/** @type {string[]} */ ...kinds) => kinds.some((kind) => plan.kinds.includes(kind));
   const needsBuild = lints || wants("js", "page", "nginx");
   await needRust({ wasm: needsBuild || wants("wasm", "library", "api") });
-  // This comes first, so that no progress line hides sudo's question for a password.
+  // The search for Chromium asks Playwright, and some kinds import packages without a build.
+  if (wants("page", "nginx", "packages", "postgres")) await needPackages();
+  // This comes before the builds, so that no progress line hides sudo's question for a password.
   await new Steps(1).take("Looking for the programs that the tests need", async (step) => {
     for (const kind of plan.kinds) await KINDS[kind].prepare?.(step, plan);
   });
