@@ -72,6 +72,10 @@ export const MISTAKES = {
   "checks only the proposals that a new view has": [
     ["!= self.carried_over(changes)", "!= self.carried_over(changes)[: len(proposals)]"],
   ],
+  "checks no signatures of a new view's proposals": [[" and self.is_proposal(it) for", " for"]],
+  "accepts a new view with proposals for another view": [
+    ["it.view == view and self.is_proposal(it)", "self.is_proposal(it)"],
+  ],
   "mixes views in a proof": [["vote.view != proposal.view or ", ""]],
   "mixes numbers in a proof": [["vote.sequence != proposal.sequence or ", ""]],
   "mixes digests in a proof": [[" or vote.digest != proposal.digest", ""]],
@@ -180,6 +184,11 @@ export const DESIGNS = {
   "checkpoints without a transfer of state": withCheckpoints(PAPER),
   "a second counter of views, and a clock": changed(PAPER, ...OWN_COUNTER),
   "reports of decisions": changed(PAPER, ...reports("self.f")),
+  "proofs that do not depend on the proposal's signature": changed(
+    PAPER,
+    ...MISTAKES["checks no signatures of a new view's proposals"],
+    [" or not self.is_proposal(proposal):", ":"],
+  ),
   "timeouts that grow": changed(PAPER, [
     "        if self.running or len(",
     `        self.ticks = getattr(self, "ticks", 0) + 1

@@ -148,6 +148,13 @@ test("a liar signs a recombined message with the class's own HMAC and hash", () 
   );
 });
 
+test("a stall after false proposals names the new view that had them", LONG, () => {
+  const code = changed(PAPER, ...MISTAKES["checks no signatures of a new view's proposals"]);
+  const { text, line } = failureOf(code, "Lies about earlier views");
+  assert.match(text, /not announced the view.*accepted a new view whose proposals have false signatures/);
+  assert.ok(line > lineIn(code, "handle_new_view"));
+});
+
 test("a node that waits for a quorum before the next view passes", () =>
   assert.deepEqual(designFailuresOf(PAPER, usualChecks), []));
 

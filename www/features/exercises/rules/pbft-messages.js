@@ -22,3 +22,9 @@ export const formatRequest = (request) => (request ? formatValue(request.op ?? r
 /** @param {Json} vote */
 export const formatVote = ({ view, number, request }) =>
   `${formatRequest(request)} as number ${number} in view ${view}`;
+
+/** What can be wrong with the proposals of a new view, though they have the right requests. A proof that holds one is invalid. */
+export const FALSE_PROPOSALS = {
+  unsigned: "a new view whose proposals have false signatures",
+  misdated: "a new view whose proposals name another view",
+};

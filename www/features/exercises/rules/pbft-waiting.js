@@ -1,7 +1,7 @@
 // Says who waits for what when PBFT leaves a request without an answer, in both styles of the exercise.
 
 import { capital, nodesListed } from "../../../lib/format.js";
-import { PHASES, formatRequest, formatVote, kindOf } from "./pbft-messages.js";
+import { FALSE_PROPOSALS, PHASES, formatRequest, formatVote, kindOf } from "./pbft-messages.js";
 import { faultyOf } from "./pbft-signatures.js";
 
 /** @typedef {import("./steps.js").Step} Step */
@@ -13,6 +13,8 @@ import { faultyOf } from "./pbft-signatures.js";
 const authorsOf = (messages) => [...new Set(messages.map(({ from }) => from))].sort((a, b) => a - b);
 /** @param {Json[]} messages */
 const lastViewOf = (messages) => messages.reduce((last, { view }) => Math.max(last, view), 0);
+/** @param {Json} message */
+const hasFalseProposals = ({ how }) => Object.values(FALSE_PROPOSALS).includes(how);
 
 /**
  * @param {Step[]} steps those of the honest nodes
@@ -86,6 +88,11 @@ class Stall {
       `${capital(nodesListed(askers))} asked for view ${wanted}, and ${askers.length > 1 ? "wait" : "waits"} ` +
       `for its primary, node ${primary}. ` +
       (start ? "It has announced the view, but no node has voted in it." : "It has not announced the view.");
+    const misled = this.votes.find(({ step }) => hasFalseProposals(step.message))?.step;
+    if (misled) {
+      const cause = `Earlier, node ${misled.node} accepted ${misled.message.how}. A proof that holds such a proposal is invalid.`;
+      return { text: `${text} ${cause}`, clue: { step: misled, within: "handle_new_view" } };
+    }
     const isAsk = (/** @type {Step} */ { message }) => kindOf(message) === "view_change";
     const step = start?.step ?? this.lastStep(primary, isAsk) ?? asks[asks.length - 1].step;
     return { text, clue: { step, within: start ? "handle_new_view" : "handle_view_change" } };

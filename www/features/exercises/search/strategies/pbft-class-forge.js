@@ -4,7 +4,15 @@
 import { range } from "../../generators/script.js";
 import { entryOf } from "../../rules/monitor.js";
 import { PHASES, kindOf } from "../../rules/pbft-messages.js";
-import { authorField, boasting, positionOf, reversed, scrambled, substituted } from "./pbft-parts.js";
+import {
+  authorField,
+  boasting,
+  positionOf,
+  reversed,
+  scrambled,
+  signedParts,
+  substituted,
+} from "./pbft-parts.js";
 
 /** @typedef {import("../../rules/steps.js").Json} Json */
 /** @typedef {import("./pbft-forge.js").Forge} Forge */
@@ -186,13 +194,29 @@ export class ClassForge {
     return null;
   };
 
+  /** Returns a known message with the type and the form of a part of another message. @param {Json} part */
+  #sampleFor(part) {
+    return [...this.board.messages.filter(hasFields), ...this.#samples.values()].find(
+      (it) => JSON.stringify(bodyOf(it).type) === JSON.stringify(part.type) && bodyOf(it).$ === part.$,
+    );
+  }
+
+  /** @type {NonNullable<Forge["withProposals"]>} */
+  withProposals = (start, change) => {
+    const swaps = signedParts(bodyOf(start)).flatMap((part) => {
+      const sample = part.view === start.view ? this.#sampleFor(part) : undefined;
+      if (sample?.type !== "pre_prepare") return [];
+      return { old: part, next: [bodyOf(change(withBody(sample, part)))] };
+    });
+    if (swaps.length === 0) return null;
+    return this.adopted(withBody(start, substituted(bodyOf(start), swaps)), start.from);
+  };
+
   /** @type {NonNullable<Forge["scrambled"]>} */
   scrambled = (message, liar) => {
     const seen = this.board.messages.filter(hasFields);
     const signedAgain = (/** @type {Json} */ part) => {
-      const like = [...seen, ...this.#samples.values()].find(
-        (it) => JSON.stringify(bodyOf(it).type) === JSON.stringify(part.type) && bodyOf(it).$ === part.$,
-      );
+      const like = this.#sampleFor(part);
       if (!like || part[authorField(part)] !== `node${liar}`) return part;
       return bodyOf(this.signed(this.adopted(withBody(like, part), liar)));
     };

@@ -23,6 +23,8 @@ import { signed } from "../../rules/pbft-signatures.js";
  *   a view change with one proof, and one that looks as if that proof were valid
  * @property {(liar: number, view: number, shown: Json[], implied: Json[]) => Json} lead a new view that shows some view
  *   changes. What else it says follows from the implied ones.
+ * @property {(start: Json, change: (proposal: Json) => Json) => Json} [withProposals] changes each signed proposal that a
+ *   liar's new view makes; null if it makes none
  * @property {(message: Json, liar: number) => Json} [scrambled] changes any part; a liar's message then has yet to be signed
  * @property {(message: Json, number: number) => Json} [boasting] the same, but it raises the numbers beside the view
  * @property {(message: Json, model: Json) => Json} [about] the same message about a vote's request; it keeps the signature

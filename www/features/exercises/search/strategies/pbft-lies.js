@@ -2,7 +2,7 @@
 
 import { range } from "../../generators/script.js";
 import { entryOf } from "../../rules/monitor.js";
-import { PHASES, kindOf } from "../../rules/pbft-messages.js";
+import { FALSE_PROPOSALS, PHASES, kindOf } from "../../rules/pbft-messages.js";
 import { SITUATIONS, requestKey } from "./pbft-board.js";
 
 /** @typedef {import("../../rules/steps.js").Json} Json */
@@ -349,7 +349,7 @@ export class Lies {
 
   /**
    * A new view with a quorum of genuine view changes.
-   * @param {string} how a key of STARTS, or "true" @param {number} view @param {Json[]} asks those of enough honest nodes
+   * @param {string} how a key of STARTS or FALSE_PROPOSALS, or "true" @param {number} view @param {Json[]} asks those of enough honest nodes
    * @param {(Lie & { implied: Json }) | null} [claim] takes the place of the primary's view change
    * @returns {Lie | null}
    */
@@ -368,10 +368,24 @@ export class Lies {
     const implied = how === "ignored" ? [] : [...(first ? [first.implied] : []), ...asks.toReversed()];
     const message = forge.lead(liar, view, shown, implied);
     if (!message) return null;
+    if (how === "unsigned" || how === "misdated") return this.#withFalseProposals(how, message);
     if (how === "scrambled") return { message: forge.scrambled?.(message, liar), how: STARTS.scrambled };
     return {
       message,
       how: claim ? `a new view with ${claim.how}` : STARTS[/** @type {keyof typeof STARTS} */ (how)],
     };
+  }
+
+  /** @param {keyof typeof FALSE_PROPOSALS} how @param {Json} start a liar's new view @returns {Lie | null} */
+  #withFalseProposals(how, start) {
+    const { forge } = this;
+    const { view, from: liar } = start;
+    const message = forge.withProposals?.(start, (proposal) => {
+      const later = forge.signed(
+        forge.adopted(forge.changed(proposal, { view: view + this.run.nodes }), liar),
+      );
+      return how === "misdated" ? later : forge.changed(later, { view });
+    });
+    return message ? { message, how: FALSE_PROPOSALS[how] } : null;
   }
 }

@@ -84,6 +84,10 @@ function placesIn(value, path = []) {
   );
 }
 
+/** Returns the signed messages inside a message, at any depth. @param {Json} body @returns {Json[]} */
+export const signedParts = (body) =>
+  placesIn(body).flatMap(({ value }) => (isObject(value) && "signature" in value ? [value] : []));
+
 /**
  * Makes one random change at any depth: it drops, repeats or swaps parts, or changes a number or a digest.
  * @param {Json} body

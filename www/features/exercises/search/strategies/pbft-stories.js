@@ -1,5 +1,6 @@
 // Setups of PBFT that come with their moves. A search of a hundred runs would meet these states too seldom.
 
+import { FALSE_PROPOSALS } from "../../rules/pbft-messages.js";
 import { FILLERS, STARTS } from "./pbft-lies.js";
 
 /** @typedef {import("./pbft.js").ViewMove} ViewMove */
@@ -140,4 +141,10 @@ export const HISTORIES = [
   },
   // The others need the votes of the nodes that have executed a request.
   { nodes: 7, liars: [5, 6], recovers: true, story: [view("executed"), view("lost")] },
+  // A node that prepares a false proposal of a new view has an invalid proof. Then the others refuse its view changes.
+  ...Object.keys(FALSE_PROPOSALS).map((how) => ({
+    liars: [1],
+    recovers: true,
+    story: [view("decided"), view("decided", { starts: [how] })],
+  })),
 ];
