@@ -35,3 +35,9 @@ export async function classExercise(id) {
 
 /** Applies pairs of an old text and a new one. */
 export const changed = (code, ...pairs) => replaced(code, ...pairs.flat());
+
+/** The starter, with the reference's code for the parts up to `last`. */
+export const solvedUpTo = (source, last) =>
+  source.replaceAll(/^ *(?:#|\/\/) ---- solution\n.*?---- end$/gms, (section) =>
+    textOf(section, Number(/Part (\d+):/.exec(section)?.[1] ?? 1) <= last ? "solution" : "starter"),
+  );

@@ -4,24 +4,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runCheck } from "../../www/features/exercises/checks.js";
 import { beats, checkOfTarget } from "../../www/features/exercises/cost.js";
-import { textOf } from "../../www/features/exercises/format.js";
 import { outlineOf, partCommentsIn } from "../../www/features/exercises/outline.js";
 import { linkedPart, partsOf } from "../../www/features/exercises/parts.js";
 import { CLASSES } from "../../www/protocols/custom/classes.js";
 import * as pbft from "./class-pbft-variants.js";
-import { changed, classExercise } from "./class-variants.js";
+import { changed, classExercise, solvedUpTo } from "./class-variants.js";
 import { FASTER_CLASSES } from "./exercise-faster-classes.js";
 import { exerciseOf, run } from "./exercise-run.js";
 import { LONG } from "./sample.js";
 import * as paxos from "./sheet-paxos.js";
 import * as raft from "./sheet-raft.js";
 import { NEEDS_SHEET, lineIn, starterOf, withBodies } from "./sheet.js";
-
-/** The starter, with the reference's code for the parts up to `last`. */
-const solvedUpTo = (source, last) =>
-  source.replaceAll(/^ *# ---- solution\n.*?---- end$/gms, (section) =>
-    textOf(section, Number(/Part (\d+):/.exec(section)?.[1] ?? 1) <= last ? "solution" : "starter"),
-  );
 
 /** The method of the sheet at which the editor opens. */
 const FIRST_METHOD = {

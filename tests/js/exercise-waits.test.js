@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { runCheck } from "../../www/features/exercises/checks.js";
 import { scenarioOf } from "../../www/features/exercises/format.js";
 import { MONITORS } from "../../www/features/exercises/rules/index.js";
+import { solvedUpTo } from "./class-variants.js";
 import { exerciseOf, run } from "./exercise-run.js";
 
 const echo = await exerciseOf("echo");
@@ -106,3 +107,36 @@ test("a monitor's condition can name a node", (t) => {
   );
   assert.match(verdictOf(asking("a king", 0), code(0)).failure.text, /invalid: .* no condition “a king”/);
 });
+
+test("a node that repeats its message is not said to have heard replies to the last one", () => {
+  const code = `function on_request() { on_timer(); }
+function on_timer() { broadcast({ type: "ask" }); set_timer("again", 100); }
+function on_message() {}`;
+  const check = structuredClone(WRITE_THEN_READ);
+  check.scenario.clients = { timeout_ms: 60_000 };
+  assert.match(verdictOf(check, code).failure.text, /has sent "ask" several times/);
+});
+
+for (const [id, part, name, words] of [
+  [
+    "paxos",
+    3,
+    "handle_promise",
+    /A majority has promised ballot \d+ to node \d, but that node has sent no "accept"/,
+  ],
+  ["raft", 1, "handle_vote", /waits for the reply of node 2/],
+  ["raft", 2, "handle_append", /waits for the reply of node 0/],
+  ["raft", 4, "advance", /waits to commit entry \d.*Its commit index is 0/],
+])
+  test(`${id}: while part ${part} is not written, its failure points at ${name}`, async () => {
+    const exercise = await exerciseOf(id);
+    const code = solvedUpTo(exercise.source.javascript, part - 1);
+    const check = exercise.checks.find((it) => it.part === part);
+    const { text, line } = runCheck(run, exercise, check, "javascript", code).failure;
+    assert.match(text, words);
+    const head = code
+      .split("\n")
+      .slice(0, line)
+      .findLast((it) => it.startsWith("function "));
+    assert.ok(head.startsWith(`function ${name}(`), head);
+  });

@@ -32,6 +32,8 @@ class Cluster {
   proposed = new Set();
   /** @type {Set<string>} */
   chosen = new Set();
+  /** @type {Step | undefined} the first step in which a proposer had a majority of promises for its latest ballot */
+  firstMajority;
 
   /** @param {import("./monitor.js").Setup} setup */
   constructor({ nodes, responds }) {
@@ -43,6 +45,14 @@ class Cluster {
   addAcceptor(node, { ballot, value }) {
     const acceptors = entryOf(this.acceptors, keyOf([ballot, value]), () => new Set()).add(node);
     if (acceptors.size >= this.majority) this.chosen.add(keyOf(value));
+  }
+
+  /** Explains a run that never reaches the second phase. @returns {import("./monitor.js").Waiting | null} */
+  waiting() {
+    const step = this.firstMajority;
+    if (!step || this.values.size > 0) return null;
+    const text = `A majority has promised ballot ${step.message.ballot} to node ${step.node}, but that node has sent no "accept".`;
+    return { text, clue: { step, within: "handle_promise" } };
   }
 }
 
@@ -71,8 +81,7 @@ class PaxosNode {
     if (step.kind === "start") this.isInformed = false;
     this.isInformed ||= [message, ...step.sent.map((it) => it.message)].some(({ type }) => type === "chosen");
     if (op.propose !== undefined) this.cluster.proposed.add(keyOf(op.propose));
-    if (message.type === "promise")
-      entryOf(this.reports, message.ballot, () => new Map()).set(from, message.accepted ?? null);
+    if (message.type === "promise") this.countPromise(step);
     if (message.type === "accepted") this.cluster.addAcceptor(from, message);
     if (message.type === "prepare" || message.type === "accept") this.checkAnswer(step);
     for (const sent of step.sent) {
@@ -84,6 +93,14 @@ class PaxosNode {
     for (const { result, command } of step.replies.filter(isResult)) this.checkChosen(result, command);
     for (const { ballot, promised } of [message, ...step.sent.map((sent) => sent.message)])
       this.seen = Math.max(this.seen, ballot || 0, promised || 0);
+  }
+
+  /** @param {Step} step */
+  countPromise(step) {
+    const { ballot, accepted = null } = step.message;
+    const { size } = entryOf(this.reports, ballot, () => new Map()).set(step.from, accepted);
+    const count = size + Number(this.ownReports.has(ballot));
+    if (ballot >= this.seen && count >= this.cluster.majority) this.cluster.firstMajority ??= step;
   }
 
   /** Judges the acceptor's answer to a prepare or an accept. @param {Step} step */
@@ -187,5 +204,9 @@ class PaxosNode {
 /** @type {import("./monitor.js").Monitor} */
 export function watchPaxos(setup) {
   const cluster = new Cluster(setup);
-  return { take: perNode(() => new PaxosNode(cluster)), told: toldOneValue };
+  return {
+    take: perNode(() => new PaxosNode(cluster)),
+    told: toldOneValue,
+    waiting: () => cluster.waiting(),
+  };
 }

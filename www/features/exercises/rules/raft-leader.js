@@ -29,6 +29,8 @@ export class RaftLeader {
   due = { index: 0, since_ms: 0 };
   /** The commit index that the node last learned as a follower. */
   learned = 0;
+  /** The commit index in the node's last append. */
+  announced = 0;
   /** Whether the node may have added entries that it has not sent to anybody. */
   mayHaveMore = false;
   /** @type {Map<string, import("./steps.js").Json>} the writes that clients have sent to this node */
@@ -90,6 +92,7 @@ export class RaftLeader {
       throw new BrokenRule(RULES.follow, action, { within: "handle_append" });
     }
     this.checkCommit(commit);
+    this.announced = commit;
     if (this.responds && commit < this.due.index && step.at_ms > this.due.since_ms + COMMIT_MS) {
       const action = `still has the commit index ${commit}, although ${log.copiesOf(this.due.index)} nodes have entry ${this.due.index}`;
       throw new BrokenRule(RULES.advance, action, { within: "advance" });

@@ -11,6 +11,7 @@ import { majorityOf } from "./monitor.js";
  * @property {string} role
  * @property {number} term
  * @property {number} commit
+ * @property {number} [announced] a leader's own commit index, where `commit` says only what it may commit
  * @property {number} length that of its log
  * @property {(index: number) => number} termAt the term of an entry, counted from 1; 0 if there is none
  */
@@ -126,15 +127,16 @@ export class Progress {
         clue: this.#clue(id, `append_reply ${peer}`, "leader"),
       };
     }
-    if (leader.commit < leader.length && leader.termAt(leader.length) === leader.term)
+    const commit = leader.announced ?? leader.commit;
+    if (commit < leader.length && leader.termAt(leader.length) === leader.term)
       return {
-        text: `${leads}, and waits to commit entry ${leader.length}, although ${nodesListed(live)} have it. Its commit index is ${leader.commit}.`,
+        text: `${leads}, and waits to commit entry ${leader.length}, although ${nodesListed(live)} have it. Its commit index is ${commit}.`,
         clue: this.#clue(id, "append_reply", "commit"),
       };
-    const unaware = live.find((other) => states[other].commit < leader.commit);
+    const unaware = live.find((other) => states[other].commit < commit);
     if (unaware !== undefined)
       return {
-        text: `${leads}, and has committed entry ${leader.commit}. Node ${unaware} has that entry, but still has the commit index ${states[unaware].commit}.`,
+        text: `${leads}, and has committed entry ${commit}. Node ${unaware} has that entry, but still has the commit index ${states[unaware].commit}.`,
         clue: this.#clue(unaware, "append", "follower"),
       };
     return {

@@ -63,7 +63,14 @@ class RaftNode {
   /** @returns {import("./raft-progress.js").State} */
   get state() {
     const { role, seen: term, log } = this;
-    return { role, term, commit: log.commit, length: log.entries.length, termAt: log.termAt.bind(log) };
+    return {
+      role,
+      term,
+      commit: log.commit,
+      announced: this.leader.announced,
+      length: log.entries.length,
+      termAt: log.termAt.bind(log),
+    };
   }
 
   /** @param {Step} step */

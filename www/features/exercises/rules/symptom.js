@@ -4,7 +4,7 @@ import { floodError } from "../../../protocols/custom/limits.js";
 import { programsOf } from "../../../protocols/custom/options.js";
 import { lineOf } from "./line.js";
 import { StepReader } from "./steps.js";
-import { isOf, whoWaits } from "./waiting.js";
+import { arrivalOf, isOf, whoWaits } from "./waiting.js";
 
 /** @typedef {import("../judge.js").Symptom} Symptom */
 /** @typedef {import("./steps.js").Step} Step */
@@ -25,10 +25,7 @@ export function explainSymptom(symptom, run, watcher, code) {
   if (kind === "error") return explainError(symptom, run, code);
   const { report, scenario } = run;
   const steps = [...new StepReader(scenario).read(report.states)];
-  const waiting =
-    kind === "progress"
-      ? (watcher.waiting?.(operation) ?? whoWaits(steps, Number(scenario.nodes), operation))
-      : null;
+  const waiting = kind === "progress" ? explainWait(steps, Number(scenario.nodes), watcher, operation) : null;
   const clue = symptom.clue ?? waiting?.clue ?? answerClue(steps, symptom);
   const step = clue.step ?? steps.findLast(({ isTest }) => !isTest);
   // An empty handler runs no line, but the missing answer belongs there.
@@ -39,6 +36,14 @@ export function explainSymptom(symptom, run, watcher, code) {
   const detail = waiting ? `${text} ${waiting.text}` : text;
   const whole = `${detail} Broken rule: ${rule}${line ? ` See line ${line}.` : ""}`;
   return { kind, rule, detail, text: whole, at_ms, line, ...(step && { node: step.node }) };
+}
+
+/** @param {Step[]} steps @param {number} nodes @param {import("./monitor.js").Watcher} watcher @param {Symptom["operation"]} operation */
+function explainWait(steps, nodes, watcher, operation) {
+  const plain = whoWaits(steps, nodes, operation);
+  // A test node waits for the reply to its message, whatever state the protocol is in.
+  if (plain && operation && arrivalOf(steps, operation)?.isTest) return plain;
+  return watcher.waiting?.(operation) ?? plain;
 }
 
 /** The command that has given a request its answer, or else the last message. @param {Step[]} steps @param {Symptom} symptom @returns {import("./monitor.js").Clue} */

@@ -14,6 +14,15 @@ const nameOf = (message) =>
 export const isOf = ({ client, call_ms, return_ms }, id, at_ms) =>
   id.startsWith(`c${client}#`) && at_ms >= call_ms && at_ms <= (return_ms ?? Infinity);
 
+/** Returns the step in which a request last reached a node. @param {Step[]} steps @param {Asked} operation */
+export function arrivalOf(steps, operation) {
+  const arrivals = steps.filter(
+    ({ kind, client, at_ms }) => kind === "request" && isOf(operation, client, at_ms),
+  );
+  // A client that has given up may have sent further requests.
+  return arrivals.findLast(({ client }) => client === arrivals[0].client);
+}
+
 /**
  * @param {Step[]} steps all steps of the run, also those of test nodes
  * @param {number} nodes
@@ -28,11 +37,7 @@ export function whoWaits(steps, nodes, operation) {
     if (!last) return { text: "No node has sent anything.", clue: { step: own.at(-1) } };
     return { text: `Node ${last.node} ${traffic(later, nodes)}.`, clue: { step: last } };
   }
-  const arrivals = steps.filter(
-    ({ kind, client, at_ms }) => kind === "request" && isOf(operation, client, at_ms),
-  );
-  // A client that has given up may have sent further requests.
-  const asked = arrivals.findLast(({ client }) => client === arrivals[0].client);
+  const asked = arrivalOf(steps, operation);
   if (!asked) return { text: "The request has reached no node.", clue: { step: own.at(-1) } };
   if (asked.isTest) {
     const arrival = own.find(
@@ -79,5 +84,8 @@ function traffic(steps, nodes) {
     (answer) =>
       `${answer ?? "nothing"} from ${nodesListed(peers.filter((peer) => answers.get(peer) === answer))}`,
   );
-  return `last sent ${name}${heard.length > 0 ? `, and has since received ${listed(heard)}` : ""}`;
+  if (heard.length === 0) return `last sent ${name}`;
+  return since.filter((step) => sendsOf(step).length > 0).length > 1
+    ? `has sent ${name} several times, and last received ${listed(heard)}`
+    : `last sent ${name}, and has since received ${listed(heard)}`;
 }
