@@ -234,3 +234,24 @@ test("the position of a run gets its typed names back, also with more or fewer n
   assert.deepEqual((await namesIn(["Ann", "Bob", "Cy"])).slice(0, 3), ["Ann", "Bob", "Cy"]);
   assert.equal(withNames("1\n1\n1\n", ["", "", ""]), "1\n1\n1\n");
 });
+
+const PAPER = { width: 450, height: 212 };
+
+test("terms and ballots that are six apart have different colours", () => {
+  for (const [look, lines] of [
+    [LOOKS.raft, ["1 7", "1 2", "1"]],
+    [LOOKS.paxos, ["7 A@1", "7 A@7", "2 A@2"]],
+  ]) {
+    const svg = positionSvg({ look, sheet: typed(look, lines) }, PAPER);
+    assert.equal(new Set(svg.match(/--t\d/g)).size, 3);
+  }
+});
+
+test("a short note leaves the names beside their logs on paper", () => {
+  const sheet = typed(LOOKS.raft, ["1", "-", "1 2 3 3 3"]);
+  const mark = { notes: { "node 0": "Candidate" } };
+  const { spots, drawing } = paintPosition({ look: LOOKS.raft, sheet, mark }, PAPER);
+  const [name, cell] = ["name", "cell"].map((kind) => spots.find((it) => it.kind === kind).box);
+  assert.ok(name.x + name.width <= cell.x);
+  assert.ok(drawing.texts.some(({ text }) => text === "Candidate"));
+});

@@ -1,7 +1,7 @@
 // Reads the colours of the style sheet for canvas drawing, which cannot use CSS variables.
 
 /** The number of colours that epochs cycle through. */
-const TONES = 6;
+export const TONES = 6;
 
 /** Returns an epoch's colour index: 1 to TONES, or 0 for the neutral colour. @param {number} epoch */
 export function toneOf(epoch) {

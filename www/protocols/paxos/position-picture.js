@@ -2,6 +2,7 @@
 
 import { centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
+import { distinctColours } from "../../run/position/colours.js";
 import { findingOf } from "../../run/position/marks.js";
 import { OUTCOME, columnWidth, drawBelow, drawBeside, heightBelow } from "../../run/position/quorums.js";
 import {
@@ -15,7 +16,7 @@ import {
   drawRow,
   namesWidth,
 } from "../../run/position/rows.js";
-import { ballotColour } from "./names.js";
+import { orderOf } from "./names.js";
 
 /** @import { Answers, BoardPicture, PositionScene, Sheet } from "../../run/position/types" */
 /** @typedef {ReturnType<typeof planOf> & { height: number }} Table */
@@ -37,6 +38,14 @@ const [LANE, VALUES] = [140, 40];
 const FREE = "any";
 const TITLE = ["What each quorum forces on the next proposer", "What each quorum forces", "Quorums"];
 const CAN_BE_CHOSEN = "Can still be chosen:";
+
+/** Returns a function that gives each ballot of a position its colour. @param {Sheet["rows"]} rows */
+function ballotColours(rows) {
+  const colourOf = distinctColours(
+    rows.flatMap(({ cells: [promise = "", , ballot = ""] }) => [promise, ballot].map(orderOf)),
+  );
+  return (ballot = "") => colourOf(orderOf(ballot));
+}
 
 /** How many smallest quorums a cluster has. @param {number} nodes */
 function quorumCount(nodes) {
@@ -139,6 +148,7 @@ function drawAcceptor(picture, scene, { left, right, lane, pitch, height }, node
     );
     drawing.cell(boxes[k], text, { size, ...style });
   };
+  const ballotColour = ballotColours(scene.sheet.rows);
   const promised = promise === "-" ? "none" : promise || "?";
   if (/\d/.test(promise)) cell(0, promise, { colour: ballotColour(promise), look: "open" });
   else cell(0, promised, { look: "empty", size: 16 });
@@ -183,6 +193,7 @@ function drawChosen(drawing, sheet, { possible, chosen, maybe_chosen }, box) {
 
 /** The quorums, in the order of the values that they force. @param {Sheet} sheet @param {Answers} answers @returns {import("../../run/position/quorums.js").Column[]} */
 function columnsOf({ rows }, { findings, forces }) {
+  const ballotColour = ballotColours(rows);
   const columns = findings.flatMap(({ question, title, brief, cells }) => {
     if (question.ask !== "force") return [];
     const value = forces?.[question.quorum.join(" ")] ?? null;

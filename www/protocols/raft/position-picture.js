@@ -1,9 +1,9 @@
 // The picture of a position of Raft: the logs, who can win, and which entries are safe.
 
 import { Check } from "lucide";
-import { colourOf } from "../../run/picture/drawing.js";
 import { centreOf, clamp } from "../../run/picture/geometry.js";
 import { fitText, textWidth } from "../../run/picture/measure.js";
+import { distinctColours } from "../../run/position/colours.js";
 import { findingOf } from "../../run/position/marks.js";
 import {
   HEAD,
@@ -36,9 +36,12 @@ function planOf({ sheet, answers, expectsAnswers, isEditable, mark }, width) {
   const columns = Math.max(1, longest + (isEditable ? 1 : 0));
   const kept = isEditable ? Math.max(columns, COLUMNS_MIN) : columns;
   const hasAnswers = Boolean(answers || expectsAnswers);
-  const wanted = hasAnswers || mark?.notes ? clamp(width * 0.24, LANE.min, LANE.max) : 0;
+  const notes = Object.values(mark?.notes ?? {}).map((note) => textWidth(note, 17, true) + 20);
+  const needed = hasAnswers ? Infinity : Math.max(0, ...notes);
+  const wanted = Math.min(needed, clamp(width * 0.24, LANE.min, LANE.max));
   const names = namesWidth(sheet, width);
-  const isStacked = wanted > 0 && (width < NARROW || width - 2 * MARGIN - names - wanted < kept * COLUMN.min);
+  const isCramped = width - 2 * MARGIN - names - wanted < kept * COLUMN.min;
+  const isStacked = wanted > 0 && (isCramped || (width < NARROW && needed > wanted));
   const [left, lane] = isStacked ? [MARGIN + 8, 0] : [MARGIN + names, wanted];
   const room = width - left - lane - MARGIN;
   return { columns, kept, longest, names, isStacked, left, lane, room, foot: hasAnswers ? FOOT : 4 };
@@ -97,13 +100,14 @@ function drawLog(picture, scene, table, node) {
   drawRow(picture, scene, node, boxes, remarkOn(scene, node));
   const side = Math.min(isStacked ? height - LINE : height, pitch * 1.25);
   const top = y + (isStacked ? LINE : (height - side) / 2);
+  const colourOf = distinctColours(scene.sheet.rows.flatMap((row) => row.cells.map(Number)));
   picture.fields[node] = [...cells, ...(scene.isEditable ? [""] : [])].map((term, k) => {
     const box = cellIn({ x: left + k * pitch, y: top, width: pitch, height: side });
     if (k === cells.length) return drawPlus(drawing, box);
     const part = `entry ${k + 1} at ${node}`;
     const { look, words } = fateOf(scene, k + 1, term);
     const size = Math.min(box.height * 0.52, box.width / (0.65 * term.length + 0.4));
-    const draw = () => drawEntry(drawing, box, term, look, size);
+    const draw = () => drawEntry(drawing, box, term, { look, size, colour: colourOf(Number(term)) });
     if (isDown) drawing.faded(0.55, draw);
     else draw();
     spots.push({
@@ -117,14 +121,10 @@ function drawLog(picture, scene, table, node) {
   });
 }
 
-/** The stroke is pale, because the term must stay legible. @param {Drawing} drawing @param {Box} box @param {string} term @param {CellLook} look @param {number} [size] */
-function drawEntry(drawing, box, term, look, size) {
+/** The stroke is pale, because the term must stay legible. @param {Drawing} drawing @param {Box} box @param {string} term @param {{ look: CellLook, size?: number, colour?: Colour }} style */
+function drawEntry(drawing, box, term, { look, ...style }) {
   const { x, y, width, height } = box;
-  drawing.cell(box, term, {
-    colour: colourOf(Number(term)),
-    look: look === "struck" ? "dashed" : look,
-    size,
-  });
+  drawing.cell(box, term, { ...style, look: look === "struck" ? "dashed" : look });
   if (look === "struck")
     drawing.line(
       { x: x + 2, y: y + height - 2 },
@@ -185,6 +185,6 @@ function drawFates(drawing, scene, { left, pitch, longest, bottom, isStacked }) 
   const key = "cannot be committed";
   const start = drawing.width - MARGIN - textWidth(key, 13) - 22;
   if (!looks.includes("struck") || start < x + 12) return;
-  drawEntry(drawing, { x: start, y: y - 8, width: 16, height: 16 }, "", "struck");
+  drawEntry(drawing, { x: start, y: y - 8, width: 16, height: 16 }, "", { look: "struck" });
   drawing.text(key, { x: start + 22, y }, { size: 13, colour: "soft" });
 }
