@@ -200,3 +200,11 @@ test("on a phone, an acceptor's words keep clear of its card's edge", async () =
   const { box } = texts.find(({ text }) => text === "promised");
   assert.ok(box.x - parts.get("node 0").x >= 5);
 });
+
+test("in Multi-Paxos, your card asks the leader that you reach", async () => {
+  const { view } = await freePlay("paxos");
+  const nodes = [1, 2].map((epoch, id) => ({ id, epoch, role: "leader", status: "up" }));
+  const asked = (cut) =>
+    view.play.card({ mode: "multi" }).node({ nodes, clientCuts: new Map([[0, cut]]) }, 0);
+  assert.deepEqual([asked([]), asked([1])], [1, 0]);
+});

@@ -218,3 +218,30 @@ test("followers that cannot reply store a write, and the words say why it waits"
   assert.match(until(run, /has stored/).watch, /its link to node 0 is cut/);
   assert.match(until(run, /cannot finish/).watch, /Nodes 1 and 2 can hear it, but cannot reply\.$/);
 });
+
+/** A cluster in which your client reaches only node 0, which has been replaced as the leader. */
+async function behindPartition() {
+  const run = await freePlay("raft");
+  run.act([
+    { do: "isolate", node: 0 },
+    { do: "cut_client", client: 0, nodes: [1, 2] },
+  ]);
+  run.stops();
+  const moment = momentOf(run.player);
+  assert.equal(moment.nodes.filter(({ role }) => role === "leader").length, 2);
+  return { run, moment };
+}
+
+test("your card asks the leader that you reach", async () => {
+  const { run, moment } = await behindPartition();
+  assert.equal(run.view.play.card().node(moment, 0), 0);
+});
+
+test("with two leaders, each card shows its term, also in the presentation view", async () => {
+  const { run, moment } = await behindPartition();
+  for (const height of [320, 360, 400]) {
+    const drawing = run.paint("cluster", { width: 800, height });
+    for (const { id, epoch } of moment.nodes)
+      assert.match(textsIn(drawing, `node ${id}`)[1], new RegExp(`term ${epoch}$`, "i"));
+  }
+});

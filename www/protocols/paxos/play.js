@@ -13,8 +13,10 @@ import { stuck, waitsFor } from "./waiting.js";
 /** The client's card in Multi-Paxos. @type {import("../../run/controls/types").ClientCard} */
 const card = {
   ...registerCard,
-  node: ({ nodes }) =>
-    latestFirst(nodes.filter(({ role, status }) => role === "leader" && status === "up")).at(0)?.id,
+  node({ nodes, clientCuts }, client) {
+    const leaders = latestFirst(nodes.filter(({ role, status }) => role === "leader" && status === "up"));
+    return (leaders.find(({ id }) => !clientCuts.get(client)?.includes(id)) ?? leaders.at(0))?.id;
+  },
 };
 
 /** @type {import("../../run/play/types").Play} */

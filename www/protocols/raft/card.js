@@ -20,8 +20,8 @@ export function membership(detail) {
   return voters.length === 0 ? "not a member yet" : "has left";
 }
 
-/** @param {Pick<Scene, "moment">} scene @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
-export function cardLook({ moment }, { id, role, epoch }) {
+/** @param {Pick<Scene, "moment"> & { isFree?: boolean }} scene @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
+export function cardLook({ moment, isFree }, { id, role, epoch }) {
   if (moment.nodes.length === 1 && !showsTerms(moment)) return {};
   const word = capital(role === "learner" ? membership(moment.detail(id)) : role);
   const short = { "Not a member yet": "New", "Pre-candidate": "Pre-vote" }[word] ?? word;
@@ -29,6 +29,10 @@ export function cardLook({ moment }, { id, role, epoch }) {
     epoch > 0 && showsTerms(moment) && role !== "learner"
       ? [word, short].map((each) => `${each} · term ${epoch}`)
       : [];
+  // The crown tells a leader from a follower. So while the terms differ, a narrow card keeps its term.
+  const termsDiffer =
+    isFree && moment.nodes.some((node) => node.status !== "crashed" && node.epoch !== epoch);
+  if (withTerm.length > 0 && termsDiffer && !role.endsWith("candidate")) withTerm.push(`Term ${epoch}`);
   return { role: [...withTerm, word, short], leads: role === "leader", active: role.endsWith("candidate") };
 }
 

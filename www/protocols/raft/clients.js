@@ -28,13 +28,15 @@ export const card = {
     changeWords(request.op)
       ? { text: "ok", colour: "good" }
       : { text: "", ...registerCard.result?.(request) },
-  node({ nodes, clientStates }, client) {
+  node({ nodes, clientStates, clientCuts }, client) {
     const leaders = latestFirst(
       nodes.filter(({ role, status }) => role === "leader" && status !== "crashed"),
     );
     // A client that waits for an old leader still points at it.
     const asked = clientStates()[client]?.waiting?.target;
-    return (leaders.find(({ id, status }) => id === asked && status === "up") ?? leaders.at(0))?.id;
+    const awaited = leaders.find(({ id, status }) => id === asked && status === "up");
+    const reached = leaders.find(({ id }) => !clientCuts.get(client)?.includes(id));
+    return (awaited ?? reached ?? leaders.at(0))?.id;
   },
   partName,
 };

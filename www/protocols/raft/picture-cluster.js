@@ -47,6 +47,7 @@ const FREE_SIZES = [
   { width: 224, height: 122 },
   { width: 190, height: 118 },
   { width: 156, height: 126 },
+  { width: 168, height: 104 },
   { width: 172, height: 88 },
   { width: 126, height: 104 },
   { width: 108, height: 100 },
