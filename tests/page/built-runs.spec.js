@@ -21,6 +21,18 @@ test("edit the position of a run, watch a built run through a reload, and return
   await expect(page).toHaveURL(/#\/position\?protocol=raft&text=1\+2\+4/);
 });
 
+test("the steps from a position become a lesson without an action", async ({ page }) => {
+  await page.goto("./#/position?protocol=raft&text=1+1+3/1+2/1+1+3/1/1+1");
+  await button(page, "Play from here").click();
+  await expect(page.locator("#transport .next")).toBeVisible();
+  await expect(button(page, "Make a lesson")).toHaveCount(0);
+  await page.locator("#transport .next").click();
+  await button(page, "Make a lesson").click();
+  await button(page, "Save and open").click();
+  await expect(page.locator("#steps .steps span")).toHaveText([/Node \d times out/]);
+  await expect(button(page, "Edit the lesson")).toBeVisible();
+});
+
 test("a position replaces one's own cluster with a notice that brings it back", async ({ page }) => {
   await openOwn(page, "raft");
   await chooseOnNode(page, 2, "Crash");

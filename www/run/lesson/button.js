@@ -6,7 +6,9 @@ import { noticeError } from "../../lib/notices.js";
 /** @param {RunPage} run @param {string} [kind] its CSS class */
 export function drawLessonButton(run, kind = "") {
   const { player, director, info } = run;
-  const isPlayed = player.touched || player.branch.shared;
+  // A cluster that starts from a position has steps before the user's first action.
+  const hasMoved = player.isOwn && player.end > (player.scenario.open_ms ?? 0);
+  const isPlayed = player.touched || player.branch.shared || hasMoved;
   if (!isPlayed || info.name === "custom") return nothing;
   const open = () =>
     import("./editor.js").then(({ openEditor }) => run.isShown && openEditor(run)).catch(noticeError);
