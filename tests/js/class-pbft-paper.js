@@ -76,6 +76,9 @@ export const MISTAKES = {
   "accepts a new view with proposals for another view": [
     ["it.view == view and self.is_proposal(it)", "self.is_proposal(it)"],
   ],
+  "accepts a new view with proposals for an earlier view": [
+    ["it.view == view and self.is_proposal(it)", "it.view <= view and self.is_proposal(it)"],
+  ],
   "mixes views in a proof": [["vote.view != proposal.view or ", ""]],
   "mixes numbers in a proof": [["vote.sequence != proposal.sequence or ", ""]],
   "mixes digests in a proof": [[" or vote.digest != proposal.digest", ""]],

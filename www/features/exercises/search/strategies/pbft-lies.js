@@ -380,11 +380,11 @@ export class Lies {
   #withFalseProposals(how, start) {
     const { forge } = this;
     const { view, from: liar } = start;
+    // The liar also leads this other view. It is an earlier one if there is one.
+    const other = view + (view < this.run.nodes ? 1 : -1) * this.run.nodes;
     const message = forge.withProposals?.(start, (proposal) => {
-      const later = forge.signed(
-        forge.adopted(forge.changed(proposal, { view: view + this.run.nodes }), liar),
-      );
-      return how === "misdated" ? later : forge.changed(later, { view });
+      const misdated = forge.signed(forge.adopted(forge.changed(proposal, { view: other }), liar));
+      return how === "misdated" ? misdated : forge.changed(misdated, { view });
     });
     return message ? { message, how: FALSE_PROPOSALS[how] } : null;
   }

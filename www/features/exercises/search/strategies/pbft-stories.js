@@ -147,4 +147,9 @@ export const HISTORIES = [
     recovers: true,
     story: [view("decided"), view("decided", { starts: [how] })],
   })),
+  {
+    liars: [0],
+    recovers: true,
+    story: [view("decided"), view("decided", { to: "liar", starts: ["misdated"] })],
+  },
 ];
