@@ -18,7 +18,9 @@ const OUTPUT = join(METADATA.target_directory, "tmp", "released-api");
 const DEPENDENCIES = ["axum", "clap", "schemars", "serde", "serde_json"];
 
 const FEATURES = {
-  synod: "default runs parts paxos raft pbft kv locks sequence custom text check hunt cli".split(" "),
+  synod: "default runs parts paxos raft pbft kv locks sequence custom text check hunt position cli".split(
+    " ",
+  ),
   "synod-check": ["schemas"],
   "synod-types": ["schemas"],
 };

@@ -62,7 +62,9 @@ function addUse(item, path, writer, outer) {
     const parameters = inputs.map(([, type], k) => `a${k}: ${writer.type(type)}`).join(", ");
     const call = `${path}::<${writer.typeNames(it.generics)}>(${inputs.map((_, k) => `a${k}`).join(", ")})`;
     const output = it.sig.output ? writer.type(it.sig.output, true) : "()";
-    return `${writer.head("f", [...outer, it.generics], parameters)} { let _: ${output} = ${call}; }`;
+    const [prefix, suffix] = it.header.is_async ? ["async ", ".await"] : ["", ""];
+    const head = writer.head("f", [...outer, it.generics], parameters);
+    return `${prefix}${head} { let _: ${output} = ${call}${suffix}; }`;
   });
 }
 

@@ -9,8 +9,13 @@ export const variantOf = (value) =>
 
 /** The types of dependencies that are not public at their crate's root, by their private path. */
 const FOREIGN = {
+  "axum_core::response::Response": "axum::response::Response",
+  "bytes::bytes::Bytes": "axum::body::Bytes",
+  "clap_builder::builder::arg::Arg": "clap::Arg",
   "clap_builder::builder::command::Command": "clap::Command",
   "clap_builder::parser::matches::arg_matches::ArgMatches": "clap::ArgMatches",
+  "http::header::map::HeaderMap": "axum::http::HeaderMap",
+  "http::uri::Uri": "axum::http::Uri",
 };
 
 /** The manual hides these items of `synod::base`, so rustdoc has no path for them. Public items name them. */
