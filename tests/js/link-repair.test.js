@@ -120,7 +120,7 @@ test("free text stays as it is", () => {
 });
 
 test("released links stay as they are", () => {
-  const files = ["cb12141/links.json", "27b35a5c/links.json", "d60f3611/links.json"];
+  const files = ["cb12141", "27b35a5c", "d60f3611", "debd4afc"].map((release) => `${release}/links.json`);
   const links = files.flatMap(
     (name) => readFileSync(`tests/data/released/${name}`, "utf8").match(/#\/[^"]+/g) ?? [],
   );

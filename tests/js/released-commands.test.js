@@ -11,14 +11,15 @@ import { copyOf, pathOf, read, readJson } from "./released-samples.js";
 const PROGRAM = await findProgram();
 const RELEASE = "d60f3611";
 const [expected, cli] = ["expected.json", "cli.json"].map((name) => readJson(RELEASE, name));
+const api = readJson("debd4afc", "api.json");
 
 /** Only the long tests give the grader's deep search its whole budget. */
 const env = { ...process.env, SYNOD_DEPTH: process.env.SYNOD_LONG ? "1" : "0.01" };
 
-function run(command, args, cwd) {
+function run(command, args, cwd, variables = {}) {
   const { status, stdout, stderr } = spawnSync(command, args, {
     cwd,
-    env,
+    env: { ...env, ...variables },
     encoding: "utf8",
     maxBuffer: Infinity,
   });
@@ -30,9 +31,16 @@ const npxSynod = (args, cwd) => run(process.execPath, [resolve("www/package/syno
 /** The program reads the words before `--help`, and does nothing else. */
 const accepts = (...words) => synod([...words, "--help"]).status === 0;
 
-for (const release of ["27b35a5c", RELEASE])
+const flagsIn = (release) =>
+  Object.entries(readJson(release, "cli.json").commands).map(([command, { flags }]) => [command, flags]);
+
+for (const [release, commands] of Object.entries({
+  "27b35a5c": flagsIn("27b35a5c"),
+  [RELEASE]: flagsIn(RELEASE),
+  debd4afc: Object.entries(api.commands),
+}))
   test(`the program accepts each flag of ${release}`, () => {
-    for (const [command, { flags }] of Object.entries(readJson(release, "cli.json").commands)) {
+    for (const [command, flags] of commands) {
       assert.equal(accepts(command, "--no-such-flag"), false, command);
       for (const [flag, value] of Object.entries(flags))
         assert.ok(accepts(command, flag, ...(value === null ? [] : [value])), `${command} ${flag}`);
@@ -63,12 +71,14 @@ test("the program's JSON has the released keys", () => {
   }
 });
 
-for (const { args, exit, prints = "" } of expected.commands)
-  test(`synod ${args.join(" ")} ends with ${exit}`, (t) => {
-    const { status, stdout, all } = synod(args, copyOf(t, RELEASE));
-    assert.equal(status, exit, all);
-    assert.ok(stdout.includes(prints), all);
-  });
+for (const release of [RELEASE, "debd4afc"])
+  for (const { args, exit, prints = "", keys = [] } of readJson(release, "expected.json").commands)
+    test(`synod ${args.join(" ")} ends with ${exit}`, (t) => {
+      const { status, stdout, all } = synod(args, copyOf(t, release));
+      assert.equal(status, exit, all);
+      assert.ok(stdout.includes(prints), all);
+      for (const key of keys) assert.ok(key in JSON.parse(stdout), key);
+    });
 
 test("a released plan, which has no version, gives the history that was stored with it", (t) => {
   const folder = copyOf(t, RELEASE);
@@ -104,18 +114,19 @@ test("the trace of a run has the form that 27b35a5c wrote", () => {
   );
 });
 
-test("released scenarios keep their results", () => {
-  for (const { file, exit, results, violated } of expected.scenarios) {
-    const { status, stdout } = synod(["run", file, "--json"]);
-    const { history, violations } = JSON.parse(stdout);
-    const names = [...new Set(violations.map(({ invariant }) => invariant))].sort();
-    assert.deepEqual(
-      [status, history.map(({ result }) => result), names],
-      [exit, results, violated.toSorted()],
-      file,
-    );
-  }
-});
+for (const release of [RELEASE, "debd4afc"])
+  test(`scenarios of ${release} keep their results`, () => {
+    for (const { file, exit, results, violated } of readJson(release, "expected.json").scenarios) {
+      const { status, stdout } = synod(["run", file, "--json"], pathOf(release, ""));
+      const { history, violations } = JSON.parse(stdout);
+      const names = [...new Set(violations.map(({ invariant }) => invariant))].sort();
+      assert.deepEqual(
+        [status, history.map(({ result }) => result), names],
+        [exit, results, violated.toSorted()],
+        file,
+      );
+    }
+  });
 
 test("a node reads its released journal", async (t) => {
   const { folder, key, value } = expected.node;
@@ -149,10 +160,28 @@ for (const { file, as, flags, exit } of expected.grading)
     assert.ok(passed > 0 && passed === checks, row);
   });
 
+test("a student's folder of debd4afc reaches today's grader, and replays its recording", (t) => {
+  const { file, folder, work, check, keys } = readJson("debd4afc", "expected.json").workspace;
+  const copy = copyOf(t, "debd4afc");
+  assert.equal(run("tar", ["-xzf", file], copy).status, 0);
+  const python = (...args) => run("python3", args, join(copy, folder), { SYNOD_PACKAGE: resolve(".") });
+  // The folder's tests for pytest pass these arguments.
+  const grade = (flag) => python("-m", "synod", "grade", work, "--for-tests", "--exercise", "echo", flag);
+  const checkIn = ({ stdout }) => JSON.parse(stdout)[0].checks.find(({ name }) => name === check);
+  assert.ok(checkIn(grade("--list")), check);
+  const graded = grade(`--check=${check}`);
+  assert.equal(graded.status, 1, graded.all);
+  const verdict = checkIn(graded);
+  for (const key of keys) assert.ok(key in verdict, key);
+  assert.equal(verdict.result, "fails");
+  const { status, stdout, all } = python(".synod/replay.py");
+  assert.ok(status === 0 && stdout.includes(check), all);
+});
+
 test("the npm package and build.sh offer their released commands", () => {
   const released = ["27b35a5c", RELEASE].map((release) => readJson(release, "package-api.json"));
   const assertNames = (text, names) => {
-    const words = text.split(/[\s,:()]+/);
+    const words = text.split(/[\s,:()[\]]+/);
     for (const name of names) assert.ok(words.includes(name), `${name} is not in: ${text}`);
   };
   const [, { bin, grade_flags }] = released;
@@ -160,7 +189,8 @@ test("the npm package and build.sh offer their released commands", () => {
     npxSynod(["no-such-command"]).all,
     bin.map((usage) => usage.split(" ")[1]),
   );
-  assertNames(npxSynod(["grade", "--help"]).stdout, grade_flags);
+  for (const [command, flags] of [["grade", grade_flags], ...Object.entries(api.package.commands)])
+    assertNames(npxSynod([command, "--help"]).stdout, [command, ...flags]);
   const help = run(process.execPath, ["tools/cli.js", "help"]).stdout.split("\n");
   const helpOn = (verb) => help.find((line) => line.startsWith(`  ${verb} `)) ?? "";
   for (const { build_verbs, test_kinds, bench_kinds } of released) {

@@ -1,4 +1,4 @@
-// The course, the exercises and the viewer of recordings open what d60f3611 stored, and keep the names that its links carry.
+// The course, the exercises and the viewer of recordings open what the releases stored, and keep the names that their links carry.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -21,7 +21,7 @@ import { parseRoute } from "../../www/run/links/route.js";
 import { startRuns } from "../../www/wasm/simulator.js";
 import { playChapter } from "./chapter-player.js";
 import { viewFor } from "./modules.js";
-import { pathOf, read, readJson } from "./released-samples.js";
+import { linkOf, pathOf, read, readJson, useStorage } from "./released-samples.js";
 
 const RELEASE = "d60f3611";
 const expected = readJson(RELEASE, "expected.json");
@@ -38,23 +38,18 @@ async function loadPuzzle(path) {
   return { file, puzzle, view };
 }
 
-/** Gives the page's code a storage with these items. */
-function useStorage(items) {
-  const value = { getItem: (key) => items[key] ?? null, setItem: (key, text) => (items[key] = text) };
-  Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
-}
-
 function assertShows(value, words) {
   for (const each of words) assert.ok(JSON.stringify(value).includes(each), each);
 }
 
-test("the released link to each puzzle's solution, which has no version, still solves it", async () => {
-  const links = readJson(RELEASE, "course/solutions.json").map(
+test("each released link to a puzzle's solution, without a version or of version 1, still solves it", async () => {
+  const { hash } = linkOf("debd4afc", "a solution of a puzzle");
+  const links = [...readJson(RELEASE, "course/solutions.json"), hash].map(
     (hash) => new URLSearchParams(parseRoute(hash).query),
   );
   assert.deepEqual(
     links.map((fields) => fields.get("puzzle")),
-    names.puzzles,
+    [...names.puzzles, "done-twice"],
   );
   for (const fields of links) {
     const { puzzle } = await loadPuzzle(`www/content/puzzles/${fields.get("puzzle")}.json`);

@@ -6,6 +6,13 @@ import { join } from "node:path";
 export const pathOf = (release, name) => join("tests/data/released", release, name);
 export const read = (release, name) => readFileSync(pathOf(release, name), "utf8");
 export const readJson = (release, name) => JSON.parse(read(release, name));
+export const linkOf = (release, kind) => readJson(release, "links.json").find((link) => link.kind === kind);
+
+/** Gives the page's code a storage with these items. */
+export function useStorage(items) {
+  const value = { getItem: (key) => items[key] ?? null, setItem: (key, text) => (items[key] = text) };
+  Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
+}
 
 /** Returns a copy of a release's files for a program that writes beside them. The copy ends with the test. */
 export function copyOf(t, release) {

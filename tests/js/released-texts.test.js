@@ -1,4 +1,4 @@
-// The editor opens the text that d60f3611 saved as a file, and the same text in the data of its relay.
+// The editor opens the texts that the releases saved as files, and the text in the data of a released relay.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -40,6 +40,22 @@ test("a released file has its text, people, comments, conflict and named version
     stored: await unpackText(readFileSync(pathOf(RELEASE, expected.file))),
   });
   assertWhole(text);
+});
+
+test("the journals in a file of debd4afc keep its conflicts, its choice and a comment on a moved line", async (t) => {
+  const { file, text: whole, conflicts, wordings, commented } = readJson("debd4afc", "expected.json").text;
+  const { open } = await setUp(t);
+  const { text } = await open("owner", { stored: await unpackText(readFileSync(pathOf("debd4afc", file))) });
+  assert.equal(text.replica.text(), whole);
+  const wordsAt = ({ from, to }) => whole.slice(from, to);
+  // The settled conflict is not among them.
+  const found = conflictsOf(text);
+  assert.deepEqual(
+    found.flatMap(({ places }) => places.map(wordsAt)),
+    conflicts,
+  );
+  assert.deepEqual(found[0].sides.map(({ words }) => words).sort(), wordings);
+  assert.deepEqual(commentsOf(text).map(wordsAt), commented);
 });
 
 test("a relay serves its released data to the released links", async (t) => {

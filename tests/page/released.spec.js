@@ -69,6 +69,27 @@ test("links of d60f3611 open their pictures, frames and comparisons @journey", a
   }
 });
 
+test("links of debd4afc open their runs, lessons, positions, sheets and failures @journey", async ({
+  page,
+}) => {
+  // No run plays by itself.
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  for (const { kind, hash, run, shows = [], cells = {}, has_code } of read("debd4afc", "links.json"))
+    await test.step(kind, async () => {
+      await page.goto("about:blank");
+      await page.goto(`./${hash}`);
+      if (has_code) await page.getByRole("button", { name: "Run the code" }).click();
+      if (run)
+        await expect
+          .poll(() => page.evaluate(() => window.synod?.player?.sim && window.synod.player.now))
+          .toBe(run.now_ms);
+      for (const words of shows)
+        await expect(page.getByText(words).filter({ visible: true }).first()).toBeVisible();
+      for (const [name, value] of Object.entries(cells))
+        await expect(page.getByRole("textbox", { name, exact: true })).toHaveValue(value);
+    });
+});
+
 test("scripts of d60f3611 find their members of window.synod.exercises", async ({ page }) => {
   await page.goto("./#/exercises");
   await page.waitForFunction(() => window.synod?.exercises?.exercise);
