@@ -101,6 +101,8 @@ test("crash the leader, see another; go back, branch, and share the very event @
 test("a bad scenario is refused with its place, and the run stays", async ({ page }) => {
   await open(page);
   await page.getByRole("button", { name: "Share" }).click();
+  await expect(page.locator("#paste")).toBeHidden();
+  await page.getByRole("button", { name: "Paste or edit JSON" }).click();
   const before = await page.evaluate(() => window.synod.simulation.trace_hash());
   for (const [text, words] of [
     ["{", "not JSON"],

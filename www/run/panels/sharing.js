@@ -24,7 +24,7 @@ export async function openSharing(run) {
       lesson ? JSON.stringify(lesson, null, 2) : json,
     );
   // `pasted`: the scenario to open.
-  const state = new Store({ pasted: "", error: "" }, redrawDialog);
+  const state = new Store({ showsJson: false, pasted: "", error: "" }, redrawDialog);
   const load = async (/** @type {string} */ text, /** @type {() => void} */ close, name = "The text") => {
     const error = await openText(run, text, name);
     if (error) state.set({ error });
@@ -32,7 +32,7 @@ export async function openSharing(run) {
   };
   const drawLink = linkSharing(bare, scenario.title ?? "");
   openDialog("Share this run", (close) => {
-    const { pasted, error } = state.now;
+    const { showsJson, pasted, error } = state.now;
     return html`<h1>Share this run</h1>
       <p class="soft">The link opens this run at the current moment, with the same picture.</p>
       ${location.protocol === "file:" ? html`<p class="note">Synod is open as a file, so this link works only on this computer. To share the run, save it as a file.</p>` : nothing}
@@ -43,7 +43,18 @@ export async function openSharing(run) {
       )}
       <section>
         <h2>Open a scenario or a lesson</h2>
-        <form @submit=${onSubmit(() => load(pasted, close))}>
+        <div class="actions">
+          <input
+            type="file"
+            accept=".json,application/json"
+            aria-label="Scenario file"
+            @change=${onFile(async (file) => load(await fileText(file), close, file.name))}
+          />
+          <button aria-expanded=${showsJson} @click=${() => state.set({ showsJson: !showsJson, error: "" })}>
+            Paste or edit JSON
+          </button>
+        </div>
+        <form ?hidden=${!showsJson} @submit=${onSubmit(() => load(pasted, close))}>
           <label for="paste">Scenario as JSON</label>
           <textarea
             id="paste"
@@ -52,20 +63,14 @@ export async function openSharing(run) {
             .value=${pasted}
             @input=${(/** @type {Event} */ event) => state.set({ pasted: valueOf(event) })}
           ></textarea>
-          ${error ? html`<p class="wrong" role="alert" id="paste-error">${error}</p>` : nothing}
           <div class="actions">
             <button type="submit">Run it</button>
             <button type="button" @click=${() => state.set({ pasted: json })}>
               Fill in this run's scenario
             </button>
-            <input
-              type="file"
-              accept=".json,application/json"
-              aria-label="Scenario file"
-              @change=${onFile(async (file) => load(await fileText(file), close, file.name))}
-            />
           </div>
         </form>
+        ${error ? html`<p class="wrong" role="alert" id="paste-error">${error}</p>` : nothing}
       </section>`;
   });
 }
