@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cutAlong } from "../../www/run/picture/drawn-line.js";
-import { centreOf, crossingsOf, distanceToLine, straight } from "../../www/run/picture/geometry.js";
+import { between, centreOf, crossingsOf, distanceToLine, straight } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../www/run/picture/paint.js";
+import { groupsOf } from "../../www/run/picture/sides.js";
 import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "./lessons.js";
 import { LONG } from "./sample.js";
 
@@ -56,10 +57,29 @@ test("a line in any direction leaves each card in its place, and a wall parts wh
         actions[0].groups.filter((group) => group.includes(cut[0])),
       );
       for (const id of cut) assert.ok(wallsBetween(after, "client 0", `node ${id}`) > 0);
+      run.player.act({ do: "heal" });
     }
-    run.player.act({ do: "heal" });
     assert.deepEqual(run.draw(size).walls, []);
   }
+});
+
+test("a second line adds a wall and says so, and the cuts that are there stay", async () => {
+  const run = await cluster();
+  const drawing = run.draw();
+  /** A line that cuts off one node of the ring. */
+  const lineAround = (id) => {
+    const centres = cardsOf(drawing).map(([, box]) => centreOf(box));
+    const [from, to] = [1, 4].map((k) => between(centres[id], centres[(id + k) % 5], 0.5));
+    return cutAlong(drawing, run.moment(), from, to);
+  };
+  run.player.act({ do: "cut", from: 3, to: 4, one_way: true });
+  assert.equal(lineAround(0).words, "cut off node 0 from nodes 1, 2, 3 and 4");
+  run.player.act(lineAround(0).actions);
+  assert.equal(lineAround(0), null);
+  assert.match(lineAround(2).words, /^add a wall: cut off node 2 from .*\. That makes 3 groups$/);
+  run.player.act(lineAround(2).actions);
+  assert.deepEqual(groupsOf(run.moment()), [[0], [1, 3, 4], [2]]);
+  assert.ok(run.moment().cuts.some(([from, to]) => from === 3 && to === 4));
 });
 
 for (const [protocol, options] of [

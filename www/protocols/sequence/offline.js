@@ -23,7 +23,7 @@ const PRESENCE = {
       presence.offline = new Set([...before].filter((id) => id !== action.from && id !== action.to));
     else if (action.do === "partition") {
       const alone = action.groups.filter(({ length }) => length === 1).flat();
-      presence.offline = new Set(alone.length === scenario.nodes ? [] : alone);
+      presence.offline = new Set(alone.length === scenario.nodes ? before : alone);
     } else return;
     presence.last = { event: event.id, before };
   },
@@ -40,7 +40,7 @@ export function cameOnline(moment, event) {
 }
 
 /**
- * The actions that bring a node online. If they can, they name no single links. They then also fit a replay with more nodes.
+ * The actions that bring a node online. If they can, they name no single links.
  * @param {Moment} moment
  * @param {number} id
  * @returns {Action[]}

@@ -2,10 +2,11 @@
 
 import { listed, nodesListed } from "../../lib/format.js";
 import { centreOf } from "./geometry.js";
+import { sidesAlong, sidesOf } from "./sides.js";
 
 /**
- * Returns the actions that put a wall along a line, and the same in words; null if the line parts nobody. The line has no
- * ends. A wall between nodes replaces the one that is there.
+ * Returns the actions that put a wall along a line, and the same in words; null if the line parts nobody who is still
+ * together. The line has no ends. The walls and cuts that are there stay.
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {Point} from
@@ -26,21 +27,35 @@ export function cutAlong({ parts, wallsClients, hasCards }, moment, from, to) {
     return sides.map((ids) => ids.sort((a, b) => a - b));
   };
   const groups = split("node");
-  const isPartition = groups.every(({ length }) => length > 0);
-  const clients = isPartition && !wallsClients ? [[], []] : split("client");
+  const isBetweenNodes = groups.every(({ length }) => length > 0);
+  const clients = isBetweenNodes && !wallsClients ? [[], []] : split("client");
+  const { groups: old } = sidesOf(moment);
+  const sides = sidesAlong(moment, [...moment.nodes.keys()]);
+  // The groups that the line divides come first, so that the story names them.
+  const pieces = old
+    .map((_, k) =>
+      groups.map((ids) => ids.filter((id) => sides[id] === k)).filter(({ length }) => length > 0),
+    )
+    .sort((a, b) => b.length - a.length);
+  const isPartition = pieces[0].length > 1;
   /** @type {Action[]} */
   const cuts = [0, 1].flatMap((side) => {
     const nodes = groups[1 - side];
-    return nodes.length > 0 ? clients[side].map((client) => ({ do: "cut_client", client, nodes })) : [];
+    const parted = clients[side].filter((id) =>
+      nodes.some((node) => !moment.clientCuts.get(id)?.includes(node)),
+    );
+    return parted.map((client) => ({ do: "cut_client", client, nodes }));
   });
   if (!isPartition && cuts.length === 0) return null;
-  /** @type {Action[]} */
-  const mends = clients
-    .flat()
-    .flatMap((client) => (moment.clientCuts.has(client) ? [{ do: "mend_client", client }] : []));
+  const all = pieces.flat();
+  const groupOf = (/** @type {number} */ id) => all.find((group) => group.includes(id));
+  /** A partition heals the links within its groups, so they are cut again. @type {Action[]} */
+  const again = moment.cuts.flatMap(([a, b]) =>
+    groupOf(a) === groupOf(b) ? [{ do: "cut", from: a, to: b, one_way: true }] : [],
+  );
   /** @param {number} side */
   const wordsFor = (side) => {
-    const named = isPartition || groups[side].length === 0 ? clients[side] : [];
+    const named = isBetweenNodes || groups[side].length === 0 ? clients[side] : [];
     const others = named.filter((id) => !hasCards || id !== moment.you);
     return [
       ...(others.length < named.length ? ["you"] : []),
@@ -49,8 +64,9 @@ export function cutAlong({ parts, wallsClients, hasCards }, moment, from, to) {
     ];
   };
   const [few, many] = groups[0].length <= groups[1].length ? [0, 1] : [1, 0];
+  const words = `cut off ${listed(wordsFor(few))} from ${listed(wordsFor(many))}`;
   return {
-    actions: isPartition ? [{ do: "partition", groups }, ...mends, ...cuts] : cuts,
-    words: `cut off ${listed(wordsFor(few))} from ${listed(wordsFor(many))}`,
+    actions: isPartition ? [{ do: "partition", groups: all }, ...again, ...cuts] : cuts,
+    words: isPartition && old.length > 1 ? `add a wall: ${words}. That makes ${all.length} groups` : words,
   };
 }

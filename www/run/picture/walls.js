@@ -74,6 +74,7 @@ export function drawWalls(drawing, moment) {
     drawing,
     pieces.length > 0 ? pieces : lines,
     moment.isStep || moment.nodes.length > NAMED_NODES_MAX,
+    groups.length > 2 ? "Click to heal all" : "Click to heal",
   );
 }
 
@@ -155,8 +156,8 @@ function planFor({ width, height, wallRooms }, members) {
   return plan;
 }
 
-/** Labels the wall near an end that has room. The label is the button that heals it. @param {Drawing} drawing @param {import("./geometry.js").Segment[]} pieces @param {boolean} isOptional whether a full picture may leave the label out */
-function nameWall(drawing, pieces, isOptional) {
+/** Labels the wall near an end that has room. The label is the button that heals all walls. @param {Drawing} drawing @param {import("./geometry.js").Segment[]} pieces @param {boolean} isOptional whether a full picture may leave the label out @param {string} advice */
+function nameWall(drawing, pieces, isOptional, advice) {
   const ends = pieces.flat().sort((a, b) => Math.round(a.y - b.y) || b.x - a.x);
   const middles = pieces.map(([from, to]) => pointOn(straight(from, to), 0.5));
   const spots = [...ends, ...middles].slice(0, 12).map((point) => boxAround(point, { width: 8, height: 8 }));
@@ -172,7 +173,7 @@ function nameWall(drawing, pieces, isOptional) {
   /** @type {Drawing["breaks"][number]} */
   const button = { box: boxAround(middles[0], TARGET), label: "Heal the partition", action: { do: "heal" } };
   drawing.breaks.push(button);
-  drawing.note(drawing.canAct ? "Partition\nClick to heal" : "Partition", near ?? spots[0], {
+  drawing.note(drawing.canAct ? `Partition\n${advice}` : "Partition", near ?? spots[0], {
     colour: "bad",
     // Between full rows, the label needs a line to the wall.
     optional: Boolean(near) || isOptional || drawing.isNarrow,
