@@ -4,6 +4,7 @@ import { FIRST_KEY, card } from "./card.js";
 import { code } from "./code.js";
 import { kvOptions } from "./counts.js";
 import { keyOf } from "./history.js";
+import { replay } from "./replay.js";
 import { sceneOf } from "./scene.js";
 import { focusOn } from "./step.js";
 import { repairStops } from "./stops-repair.js";
@@ -42,6 +43,7 @@ export const play = {
   card: () => card,
   keyInSight: (moment) => sceneOf(moment).key,
   nodeVerbs,
+  replay,
   story: {
     decisions: [violated, ...writeStops, ...requestStops, ...repairStops, ...ringStops, handled],
     code,

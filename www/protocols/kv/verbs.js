@@ -28,7 +28,11 @@ export function syncOf(moment, a, b) {
     return {
       refuse: `Nodes ${a} and ${b} treat each other as down. They sync once a heartbeat has got through.`,
     };
-  const { node, turns, others } = best;
+  return syncActions(best.node, best);
+}
+
+/** @param {number} node @param {ReturnType<typeof syncPlan>} plan @returns {Action[]} */
+export function syncActions(node, { turns, others }) {
   /** @type {Action[]} */
   const drops = others.map((to) => ({ do: "drop", from: node, to, kind: "Compare" }));
   return [...Array(turns).fill({ do: "timeout", node, timer: "anti_entropy" }), ...drops];

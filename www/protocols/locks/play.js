@@ -1,6 +1,7 @@
 // Free play with the lock manager: one's own cluster, its controls and its story.
 
 import { code } from "./code.js";
+import { replay } from "./replay.js";
 import { clientStops } from "./stops-clients.js";
 import { serviceStops } from "./stops-service.js";
 import { tableStops } from "./stops-table.js";
@@ -36,6 +37,7 @@ export const play = {
   card: () => card,
   clientVerbs,
   nodeVerbs,
+  replay,
   story: {
     decisions: [...tableStops, ...clientStops, ...serviceStops],
     code,

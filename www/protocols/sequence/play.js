@@ -4,6 +4,7 @@ import { localRequest } from "../../run/play/local-requests.js";
 import { code } from "./code.js";
 import { waitsFor } from "./gaps.js";
 import { presenceVerb } from "./offline.js";
+import { replay } from "./replay.js";
 import { editStops } from "./stops-edits.js";
 import { mergeStops } from "./stops-merge.js";
 import { REQUEST_MAX, gestureWords, opWords, typingActions, whyBlocked } from "./typing.js";
@@ -35,6 +36,7 @@ export const play = {
   ],
   card: () => null,
   nodeVerbs,
+  replay,
   story: {
     decisions: [...editStops, ...mergeStops],
     code,

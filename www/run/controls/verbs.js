@@ -9,7 +9,7 @@ import { requestForm } from "./asks.js";
 /** @typedef {import("./types").Verb} Verb */
 /** @typedef {import("./types").Intent} Intent */
 /** @typedef {{ moment: Moment, view: View, info: ProtocolInfo }} Context */
-/** @typedef {{ nodes: { id: number }[], cuts: Moment["cuts"] }} Network */
+/** @typedef {{ nodes: { id: number }[], cuts: Moment["cuts"], scenario?: Scenario, now?: number }} Network */
 
 const DELAY_MS = 20;
 const SKEW_MS = 100;
@@ -46,11 +46,28 @@ export const cutFrom = (cuts, id) =>
 const isIsolated = ({ nodes, cuts }, id) =>
   cuts.filter((cut) => cut.includes(id)).length === 2 * (nodes.length - 1);
 
-/** The actions that reconnect a node. Another node that is isolated stays so, unless all are. @param {Network} network @param {number} id @returns {Action[]} */
+/** Whether an action has isolated a node, and none has mended a link of it since. @param {Network} network @param {number} id */
+const wasSingledOut = ({ scenario, now = 0 }, id) =>
+  scenario?.script?.findLast((entry) => {
+    if (entry.at_ms > now) return false;
+    if (entry.do === "mend") return entry.from === id || entry.to === id;
+    return entry.do === "isolate" ? entry.node === id : entry.do === "heal" || entry.do === "partition";
+  })?.do === "isolate";
+
+/**
+ * The actions that reconnect a node. Another node that is isolated stays so. If all are, the node returns to those that
+ * were only left alone, or else to all.
+ * @param {Network} network
+ * @param {number} id
+ * @returns {Action[]}
+ */
 export function reconnection(network, id) {
   const cut = [...cutFrom(network.cuts, id)];
-  const reachable = cut.filter((other) => !isIsolated(network, other));
-  const others = reachable.length === 0 && isIsolated(network, id) ? cut : reachable;
+  let others = cut.filter((other) => !isIsolated(network, other));
+  if (others.length === 0 && isIsolated(network, id)) {
+    const left = cut.filter((other) => !wasSingledOut(network, other));
+    others = left.length > 0 ? left : cut;
+  }
   return others.map((to) => ({ do: "mend", from: id, to }));
 }
 

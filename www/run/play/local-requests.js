@@ -26,5 +26,18 @@ export function* entriesOf(actions, { info, simulation: sim }) {
   }
 }
 
+/** The reverse of `entriesOf`: the actions of a gesture, each with the index of its entry. @param {Action[]} entries */
+export function withLocalRequests(entries) {
+  const isDelivery = (/** @type {number} */ k) => entries[k]?.do === "deliver" && entries[k].message != null;
+  /** @type {Map<number, Action>} */
+  const actions = new Map();
+  for (let k = 0; k < entries.length; k++) {
+    const isLocal = entries[k].do === "request" && isDelivery(k + 1);
+    actions.set(k, isLocal ? Object.assign({ isLocal }, entries[k]) : entries[k]);
+    while (isLocal && isDelivery(k + 1)) k++;
+  }
+  return actions;
+}
+
 /** The most entries that a gesture adds to the script. @param {Action[]} actions */
 export const entryCount = (actions) => actions.reduce((sum, each) => sum + ("isLocal" in each ? 3 : 1), 0);

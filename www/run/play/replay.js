@@ -1,45 +1,51 @@
-// Plays the script of a run again under other settings.
+// Plays the script of a run again under other settings. Each gesture waits until the new run has caught up with what the
+// user saw, and all that follows it comes that much later.
 
+import { firstWhere } from "../../lib/search.js";
 import { isRecord } from "../../lib/unchecked.js";
 import { errorKind, simulate } from "../../wasm/simulator.js";
-import { isByUser, isScripted, itemsFrom } from "../script.js";
-import { Frame } from "../stage/frame.js";
+import { seekExactly } from "../places.js";
+import { actionIn, actorOf, itemsFrom } from "../script.js";
+import { entriesOf, withLocalRequests } from "./local-requests.js";
+import { Translator } from "./translator.js";
 
-/** @import { Origin } from "../script.js" */
+/** @import { Item, Origin } from "../script.js" */
 
 /** An entry with this `after` comes after all other events of its time. */
 const AFTER_ALL = 2 ** 32 - 1;
+/** A gesture waits at most this long, in virtual milliseconds. */
+const WAIT_MS = 5000;
 
 /**
- * Returns a new simulation at the player's time. Throws if the settings are invalid. It leaves out the entries that name a
- * node or a message that the new run does not have.
+ * Returns a new simulation at the player's place in the script. Throws if the settings are invalid.
  * @param {Player} player
  * @param {import("./types").RunSettings} settings
- * @returns {{ sim: Simulation, origins: Origin[], leftOut: number }}
+ * @returns {{ sim: Simulation, origins: Origin[], leftOut: number }} `leftOut`: how many gestures and scripted entries do
+ *   not fit the new run, wholly or in part
  */
-export function replay({ info, branch, simulation: old, now }, settings) {
+export function replay({ info, branch, simulation, now, edits }, settings) {
   const scenario = /** @type {Scenario} */ (merged(branch.scenario, settings));
   const sim = simulate(info.name, { ...scenario, script: [], expect: undefined });
-  const messages = new MessageMatcher(info, old, sim);
-  /** @type {Origin[]} */
-  const origins = [];
-  let [leftOut, lacksFirst] = [0, false];
+  const old = simulation.copy();
+  const { played } = simulation.progress();
+  const items = itemsFrom(branch, 0);
+  let [leftOut, delayNow, isDead] = [0, 0, false];
   try {
-    for (const item of itemsFrom(branch, 0)) {
-      const { entry, origin } = item;
-      // The old number of earlier events means nothing here. The user acted after an event of that time.
-      const moved = messages.translate(entry.after ? { ...entry, after: AFTER_ALL } : entry);
-      const isAdded = moved !== undefined && append(sim, origins.length, moved);
-      if (isAdded) origins.push(origin === "gesture" && lacksFirst ? "user" : origin);
-      else if (isByUser(item) || isScripted(item)) leftOut++;
-      lacksFirst = !isAdded && (origin === "user" || lacksFirst);
+    const run = new Rerun(new Translator(info, old, sim, edits.planner?.play.replay));
+    for (let first = 0, end = 1; first < items.length; first = end++) {
+      while (items[end]?.origin.endsWith("gesture")) end++;
+      if (!run.add(items.slice(first, end), first)) leftOut++;
+      if (first < played) delayNow = run.delay;
     }
-    sim.seek_ms(now);
+    sim.seek_ms(now + delayNow);
+    return { sim, origins: run.origins, leftOut };
   } catch (error) {
-    if (errorKind(error) !== "panic") sim.free();
+    isDead = errorKind(error) === "panic";
+    if (!isDead) sim.free();
     throw error;
+  } finally {
+    if (!isDead) old.free();
   }
-  return { sim, origins, leftOut };
 }
 
 /** @param {unknown} old @param {unknown} change @returns {unknown} */
@@ -49,47 +55,113 @@ function merged(old, change) {
   return { ...old, ...Object.fromEntries(changed) };
 }
 
-/** Returns whether the simulation has accepted an entry at the end of its script. @param {Simulation} sim @param {number} index @param {ScriptEntry} entry */
-function append(sim, index, entry) {
-  try {
-    sim.replace_script(index, [entry]);
+/** Writes the script of the new run. */
+class Rerun {
+  /** @type {Origin[]} */
+  origins = [];
+  /** How long all gestures have waited, and the time of the last one. */
+  delay = 0;
+  actedAt = -1;
+
+  /** @param {Translator} translator */
+  constructor(translator) {
+    this.translator = translator;
+  }
+
+  /** Adds a gesture, or one other entry. Returns whether all of it fits. @param {Item[]} items @param {number} first its index in the old script */
+  add(items, first) {
+    const { translator, origins } = this;
+    const { old, sim } = translator;
+    const [{ entry, origin }] = items;
+    const at_ms = Math.round((entry.at_ms + this.delay) * 1000) / 1000;
+    const after = entry.after || at_ms === this.actedAt ? AFTER_ALL : 0;
+    const append = (/** @type {Action} */ action) =>
+      this.write(origin, () => sim.replace_script(origins.length, [{ ...action, at_ms, after }]));
+    if (origin === "traffic" || origin === "faults") {
+      const action = translator.renumbered(actionIn(entry));
+      if (action) append(action);
+      return true;
+    }
+    const gesture = items.map((item) => actionIn(item.entry));
+    const start = origins.length;
+    const apply = (/** @type {Action} */ action) => {
+      const further = origin === "author" ? "author gesture" : "gesture";
+      for (const each of entriesOf([action], { info: translator.info, simulation: sim }))
+        if (!this.write(origins.length > start ? further : origin, () => sim.apply(each))) return false;
+      return true;
+    };
+    const isGesture = actorOf(origin) === "user";
+    let fits = true;
+    for (const [k, action] of withLocalRequests(gesture)) {
+      if (old.event_of_entry(first + k) === undefined) old.seek_ms(entry.at_ms);
+      old.seek_event(Math.max(0, Number(old.event_of_entry(first + k)) - 1));
+      const translate = () => translator.translate(action, gesture);
+      if (!isGesture) sim.seek_ms(at_ms);
+      else if (k === 0) this.catchUp(entry, at_ms, translate);
+      for (const each of translate()) {
+        if (!each || !(isGesture ? apply : append)(each)) fits = false;
+        else translator.remember(action, each);
+      }
+    }
+    return fits;
+  }
+
+  /** Returns whether the simulation has accepted a further entry. @param {Origin} origin @param {() => unknown} add */
+  write(origin, add) {
+    try {
+      add();
+    } catch (error) {
+      if (errorKind(error) === "refused") return false;
+      throw error;
+    }
+    this.origins.push(origin);
     return true;
-  } catch (error) {
-    if (errorKind(error) === "refused") return false;
-    throw error;
-  }
-}
-
-/** Messages have other numbers in the new run. This finds those of the same kind, between the same ends. */
-class MessageMatcher {
-  /** The new number of each old message that an entry has named. @type {Map<number, number>} */
-  known = new Map();
-
-  /** @param {ProtocolInfo} info @param {Simulation} old @param {Simulation} sim */
-  constructor({ glance, roles }, old, sim) {
-    this.frame = new Frame(glance, roles);
-    this.old = old;
-    this.sim = sim;
   }
 
-  /** Returns the entry for the new run, or nothing if its message is not in flight there. @param {ScriptEntry} entry @returns {ScriptEntry | undefined} */
-  translate(entry) {
-    if (!("message" in entry) || entry.message == null) return entry;
-    const { old, sim, known } = this;
-    const wanted = old.message(entry.message);
-    if (!wanted) return undefined;
-    sim.seek_ms(entry.at_ms);
-    const sort = (/** @type {MessageDetail} */ { kind, from, to }) => JSON.stringify([kind, from, to]);
-    const distance = (/** @type {MessageDetail} */ { id, sent_ms, text }) =>
-      id === known.get(wanted.id) ? -1 : Math.abs(sent_ms - wanted.sent_ms) + Number(text !== wanted.text);
-    const [match] = this.frame
-      .read(sim.frame())
-      .everyFlight()
-      .map(({ id }) => sim.message(id))
-      .filter((message) => sort(message) === sort(wanted))
-      .sort((a, b) => distance(a) - distance(b));
-    if (!match) return undefined;
-    known.set(wanted.id, match.id);
-    return { ...entry, message: match.id };
+  /**
+   * Goes to the first place at which a gesture fits best, and at which the new run lacks least of what the old one had.
+   * @param {ScriptEntry} entry its first
+   * @param {number} at_ms its time if it does not wait
+   * @param {() => (Action | null)[]} translate its first action
+   */
+  catchUp(entry, at_ms, translate) {
+    const { sim } = this.translator;
+    let best = { position: 0, now: at_ms, misfits: Infinity, lacking: 0 };
+    for (const now of this.visit(entry, at_ms)) {
+      const lacking = this.translator.lag();
+      if (best.misfits === 0 && lacking >= best.lacking) continue;
+      const misfits = translate().filter((each) => !each).length;
+      if ((misfits - best.misfits || lacking - best.lacking) < 0)
+        best = { position: sim.position, now, misfits, lacking };
+      if (misfits + lacking === 0) break;
+    }
+    if (sim.position !== best.position || sim.now_ms !== best.now) seekExactly(sim, best);
+    this.delay += Math.round(best.now - at_ms);
+    this.actedAt = sim.now_ms;
+  }
+
+  /** Moves the new run to each place at which a gesture might happen, and yields the time. @param {ScriptEntry} entry @param {number} at_ms */
+  *visit(entry, at_ms) {
+    const { translator } = this;
+    const { old, sim } = translator;
+    const frame = translator.frameOf(old);
+    const dues = [
+      ...frame.everyFlight().map(({ due }) => due),
+      ...frame.everyNode().map((it) => it.timerDue),
+    ];
+    // The user has acted between two events of one time. As many events of that time come first again.
+    if (entry.after && dues.includes(entry.at_ms)) {
+      const startOf = (/** @type {Simulation} */ run, /** @type {number} */ ms) =>
+        firstWhere(run.position, (id) => run.trace(id, id + 1)[0].at_ms >= ms);
+      sim.seek_ms(at_ms);
+      const position = startOf(sim, at_ms) + old.position - startOf(old, entry.at_ms);
+      if (position < sim.position) sim.seek_event(position - 1);
+      if (sim.now_ms === at_ms && sim.progress().played === this.origins.length) yield at_ms;
+    }
+    for (let [wait, tried] = [0, -1]; wait <= WAIT_MS; wait += 1 + Math.floor(wait / 4)) {
+      sim.seek_ms(at_ms + wait);
+      if (sim.position !== tried) yield sim.now_ms;
+      tried = sim.position;
+    }
   }
 }

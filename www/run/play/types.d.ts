@@ -23,6 +23,33 @@ export interface ClusterPlay {
   /** The average time between two turns of traffic, and between two random faults, in virtual milliseconds. */
   trafficEvery_ms?: number;
   faultEvery_ms?: number;
+  replay?: Meaning;
+}
+
+/** What a system's actions mean, where a replay would change that. */
+export interface Meaning {
+  /** How many of the first nodes have a job of their own. They are the last ones in a cluster of any size. */
+  lastNodes?: (options: ProtocolOptions) => number;
+  /** Counts what a node has received. A gesture waits until each node has as much as it had in the old run. */
+  received?: (node: NodeSummary) => number;
+  /** Gets an action with the new numbers of its nodes. Returns nothing if it stays as it is. */
+  translate?: (action: Action, runs: Runs) => Translation | undefined;
+}
+
+/** The actions that replace one. Each null stands for a part of its meaning that the new run cannot keep now. */
+export type Translation = (Action | null)[];
+
+/** The old and the new run, just before an action. */
+export interface Runs {
+  info: ProtocolInfo;
+  old: Simulation;
+  sim: Simulation;
+  /** The action as the old run has it, and its gesture there. */
+  was: Action;
+  gesture: Action[];
+  /** The new number of a node, or -1 if it is gone. */
+  nodeOf: (id: number) => number;
+  nodesOf: (run: Simulation) => number[];
 }
 
 /** Returns a seeded whole number from 0 to `count - 1`. */
