@@ -352,7 +352,7 @@ holdClaims("paxos", [
     holds: (moment) => calm(moment, "prepared"),
   },
   {
-    says: /[Nn]ode (\d+)(?:'s election timer runs out first| tries a higher ballot in)/,
+    says: /[Nn]ode (\d+)(?:'s election timer runs out first| tries a higher ballot next)/,
     holds: standsFirst,
   },
   {

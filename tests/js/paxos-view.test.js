@@ -120,7 +120,7 @@ test("a proposer without a quorum in reach is not said to wait for it", () => {
   assert.match(headlineOf("minority", 80).watch, /^Node 0 reaches 2 of 5 acceptors/);
   // Node 1 has promised and crashed: its promise is under way all the same.
   assert.doesNotMatch(headlineOf("crash-between", 45).watch, /Node 2 reaches/);
-  assert.match(headlineOf("flexible", 800).watch, /reaches 2 of 6 acceptors\. It needs 5/);
+  assert.match(headlineOf("flexible", 800).watch, /It takes 5 promises .* has to wait/);
 });
 
 test("quorums that meet and quorums that can miss each other are distinguished", () => {

@@ -79,7 +79,7 @@ test("two liars work together, and the second request breaks agreement", async (
 
 test("a crashed primary is replaced once a request waits", async () => {
   const run = await freePlay("pbft");
-  assert.match(run.act({ do: "crash", node: 0 }).watch, /only when a request waits/);
+  assert.match(run.act({ do: "crash", node: 0 }).watch, /once a request waits too long/);
   run.act(write(42));
   const headlines = headlinesOf(run);
   assert.ok(headlines.includes("Nodes 1, 2 and 3 time out and ask for view 1"), headlines.join("\n"));

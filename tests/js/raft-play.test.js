@@ -215,8 +215,8 @@ test("followers that cannot reply store a write, and the words say why it waits"
   const run = await freePlay("raft");
   for (const from of [1, 2]) run.act({ do: "cut", from, to: 0, one_way: true });
   run.act(write(42));
-  assert.match(until(run, /has stored/).watch, /its link to node 0 is cut/);
-  assert.match(until(run, /cannot finish/).watch, /Nodes 1 and 2 can hear it, but cannot reply\.$/);
+  assert.match(until(run, /has stored/).watch, /the link from node \d to node 0 is cut/);
+  assert.match(until(run, /cannot finish/).watch, /Nodes 1 and 2 hear it, but cannot reply\.$/);
 });
 
 /** A cluster in which your client reaches only node 0, which has been replaced as the leader. */

@@ -84,7 +84,7 @@ test("entries that were under way when the leader crashed are safe only once the
 test("nobody is named as the next candidate while heartbeats on their way can reset the timers", () => {
   const first = "The first follower whose election timer runs out asks for votes.";
   assert.ok(headlineOf("leader-crash", 710).watch.endsWith(first));
-  assert.match(headlineOf("leader-crash", 10).watch, /^Node \d's election timer runs out first, in /);
+  assert.match(headlineOf("leader-crash", 10).watch, /^Node \d's election timer runs out first\.$/);
 });
 
 test("a node that is cut off and stands does not hide who leads", () => {

@@ -1,6 +1,7 @@
 // What the headlines of several protocols tell alike.
 
-import { counted, duration } from "../../lib/format.js";
+import { counted } from "../../lib/format.js";
+import { statusWords } from "./words.js";
 
 export { who, whose } from "../../run/story/requests.js";
 
@@ -28,11 +29,17 @@ export function reachWords(moment, id, needed, among = moment.nodes.map((node) =
     : `Node ${id} reaches ${reached} of ${counted(among.length, noun)}. It needs ${needed}.`;
 }
 
-/** The node whose timer goes off next, and how long that takes, in words. @param {StageState} state @param {NodeSummary[]} nodes */
-export function nextTimer({ now }, nodes) {
-  const [node] = nodes.filter((each) => each.timerDue >= 0).sort((a, b) => a.timerDue - b.timerDue);
-  return node && { id: node.id, left: duration(Math.max(0, node.timerDue - now)) };
+/** "But node 2 has crashed." Returns "" if one node can act on a message from another. @param {Pick<Moment, "cuts" | "nodes">} moment @param {number} from @param {number} to */
+export function obstacleWords({ cuts, nodes }, from, to) {
+  const down = [nodes[from], nodes[to]].find(({ status }) => status !== "up");
+  if (down) return `But node ${down.id} ${statusWords(down)}.`;
+  const isCut = cuts.some((link) => link[0] === from && link[1] === to);
+  return isCut ? `But the link from node ${from} to node ${to} is cut.` : "";
 }
+
+/** The node whose timer goes off next. @param {NodeSummary[]} nodes @returns {NodeSummary | undefined} */
+export const nextTimer = (nodes) =>
+  nodes.filter((each) => each.timerDue >= 0).sort((a, b) => a.timerDue - b.timerDue)[0];
 
 /**
  * Names the next candidate, if there is no leader. During an election, messages in flight can still reset the timers,
@@ -43,12 +50,12 @@ export function nextTimer({ now }, nodes) {
  * @param {string} stands what it does to become one
  */
 export function nextElection(state, up, who, stands) {
-  const next = nextTimer(state, up);
+  const next = nextTimer(up);
   if (!next) return "";
   if (up.length > 1 && up.every(({ timerDue }) => timerDue === up[0].timerDue))
-    return `All election timers run out at the same moment, in ${next.left}.`;
+    return "All election timers run out at the same moment.";
   return state.nodes.every((node) => node.epoch === 0)
-    ? `Node ${next.id}'s election timer runs out first, in ${next.left}.`
+    ? `Node ${next.id}'s election timer runs out first.`
     : `The first ${who} whose election timer runs out ${stands}.`;
 }
 

@@ -1,6 +1,8 @@
 // Says how things stand with the key that the picture shows, or with all keys if it shows them all.
 
 import { capital, counted, nodesListed } from "../../lib/format.js";
+import { DOOMED } from "../../run/picture/chosen-messages.js";
+import { reachable } from "../common/telling.js";
 import { subject } from "../common/words.js";
 import { versionsAt } from "./events.js";
 import { historyOf, latest } from "./history.js";
@@ -17,6 +19,8 @@ import { MADE, assignment, byCount, keyWords, values, withValue } from "./words.
 const COMPARED_MAX = 12;
 /** Nodes that sync less often than this seem to do it only when asked, in virtual milliseconds. */
 const RARELY_MS = 60_000;
+const HINT_DROPPED =
+  "A stand-in should keep its copy until the handoff is confirmed, but that rule is left out.";
 
 /** @param {StageState<KvView>} state @returns {Headline} */
 export function kvHeadline(state) {
@@ -54,7 +58,10 @@ function ofKey(scene, up) {
     return {
       node: standIn,
       headline: `Node ${standIn} holds ${name} for ${nodesListed(keptBy(standIn)?.owed ?? [])}`,
-      watch: "It offers the key again and again, until the handoff gets through.",
+      watch:
+        options.mutant === "early_hint_drop"
+          ? HINT_DROPPED
+          : "It offers the key again and again, until the handoff gets through.",
     };
   const all = replicas.toSorted((a, b) => a - b).map(heldBy);
   const running = all.filter(({ id }) => isUp(id));
@@ -125,10 +132,18 @@ function differing({ key, options, moment }, first, other) {
         : repairs
           ? "The nodes find the difference when a client reads the key."
           : "Read repair and syncs are off, so only a new write can end the difference.";
+  const copy = moment.flights
+    .filter(({ to, flags }) => (to === first.id || to === other.id) && !(flags & DOOMED))
+    .map(({ id }) => moment.message(id))
+    .find(({ kind, body }) => kind === "Store" && Object(body).item.key === key);
+  const obstacle = !reachable(moment, first.id).some(({ id }) => id === other.id)
+    ? "Links are cut, so the two may not hear of each other’s versions."
+    : ["overwrite_on_merge", "reused_replica_id"].includes(options.mutant ?? "") &&
+      "Here a rule is left out, so a sync may not end the difference.";
   return {
     node: first.id,
     headline: `The nodes differ on ${keyWords(key)}: ${has(first)}, ${has(other)}`,
-    watch: moment.cuts.length > 0 ? "Links are cut, so the two may not hear of each other’s versions." : way,
+    watch: copy ? `A copy has yet to reach node ${copy.to.node}.` : obstacle || way,
   };
 }
 
@@ -160,12 +175,15 @@ function ofAllKeys(state, scene, up) {
     return {
       node: owing[0].id,
       headline: `${subject(owing, "stores", "store")} keys for other nodes`,
-      watch: "The other nodes get them as soon as they can be reached.",
+      watch:
+        scene.options.mutant === "early_hint_drop"
+          ? HINT_DROPPED
+          : "The other nodes get them as soon as they can be reached.",
     };
   if (state.nodes.every(({ glance }) => glance.keys === 0))
     return {
       headline: "Nothing is stored yet",
-      watch: scene.moment.cuts.length > 0 ? idleText(scene) : "Any node accepts a write.",
+      watch: idleText(scene, "Any node accepts a write."),
     };
   const members = up.filter(({ role }) => role === "member").length;
   const isWhole = members === state.nodes.filter(({ role }) => role === "member").length;
@@ -181,9 +199,16 @@ function ofAllKeys(state, scene, up) {
   return { headline, watch: idleText(scene) };
 }
 
-/** @param {Scene} scene */
-function idleText({ moment, options }) {
+/** @param {Scene} scene @param {string} [usual] for a store without faults */
+function idleText({ moment, options, key, replicas }, usual) {
+  const asked = moment.nodes.filter(({ id, role }) =>
+    key && !options.sloppy ? replicas.includes(id) : role === "member",
+  );
+  const running = asked.filter(({ status }) => status === "up").length;
+  if (running < asked.length && running < Math.max(options.w, options.r))
+    return `Only ${running} of ${asked.length} replicas ${running === 1 ? "is" : "are"} running. A put needs W = ${options.w}, and a get needs R = ${options.r}.`;
   if (moment.cuts.length > 0) return "Links are cut, so a write may not reach all nodes that store its key.";
+  if (usual) return usual;
   if (options.resolver === "lww")
     return "The write with the latest timestamp stays. The store drops all others, even if it had confirmed them.";
   return "There is no leader: any node takes any request.";

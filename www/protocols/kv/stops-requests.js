@@ -7,6 +7,7 @@ import { who, whose } from "../common/telling.js";
 import { replicasOf } from "./cluster.js";
 import { operationOf, quoted } from "./events.js";
 import { historyOf, keyOf, notesOf } from "./history.js";
+import { WRONG_MERGES } from "./reasons.js";
 import { keptOf } from "./scene.js";
 import {
   copiesOf,
@@ -148,7 +149,8 @@ const got = {
               ? "The key was deleted."
               : "No node that responded has a value for this key.",
           ];
-    return { ...common, name, why, headline: reads };
+    const isKept = moment.options.mutant === "keep_dominated" && found.values.length > 0;
+    return { ...common, name, why: (isKept && WRONG_MERGES.keep_dominated) || why, headline: reads };
   },
 };
 
@@ -241,7 +243,10 @@ export const handled = {
     if (!words) return null;
     const why = {
       drop: "Its sender is not told.",
-      duplicate: "Both copies travel on their own. Merging the same versions twice changes nothing.",
+      duplicate: joined(
+        "Both copies travel on their own.",
+        !moment.options.mutant && "Merging the same versions twice changes nothing.",
+      ),
       delay: "Other messages can overtake it. A coordinator waits only until its timeout.",
       deliver: "It arrives at once.",
     }[name];

@@ -73,7 +73,7 @@ function suspected({ moment, id, view, options, context: { previous } }) {
 /** The response to a request that changes the ring. @type {import("./step.js").Decision} */
 const changed = {
   when: { kind: "answer" },
-  tell(event, _, { common }) {
+  tell(event, { options }, { common }) {
     const { join, leave, remove } = operationOf(event);
     const words = (join ?? leave ?? remove) !== undefined && common();
     if (!words) return null;
@@ -84,7 +84,7 @@ const changed = {
         join === undefined
           ? `The ring goes on without node ${leave ?? remove}`
           : `Node ${join} belongs to the ring`,
-      why: "One node has made the change, without a vote. The others learn of it by heartbeats, and then move the keys.",
+      why: `One node has made the change, without a vote. The others learn of it by heartbeats${options.mutant === "no_handover" ? "" : ", and then move the keys"}.`,
     };
   },
 };

@@ -5,7 +5,15 @@ import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
 import { harmOf, lockOf, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyLeaseLasts, whyOutOfReach } from "./waiting.js";
-import { circleWords, holdersWords, personOf, placeWords, queueWords, sentences } from "./words.js";
+import {
+  deadlockWords,
+  endsEarly,
+  holdersWords,
+  personOf,
+  placeWords,
+  queueWords,
+  sentences,
+} from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("../../pkg/types.js").LockView} Lock */
@@ -18,8 +26,15 @@ export function locksHeadline({ moment }) {
   const { table } = scene;
   if (table.deadlock)
     return {
-      headline: "Deadlock: none of these clients can continue",
-      watch: `${capital(circleWords(moment, table.deadlock))}. This lasts until one of them gives up or its lease ends.`,
+      headline:
+        moment.options.mutant === "stale_edges"
+          ? "The service’s table shows a deadlock"
+          : "Deadlock: none of these clients can continue",
+      watch: deadlockWords(
+        moment,
+        table.deadlock,
+        "This lasts until one of them gives up or its lease ends.",
+      ),
     };
   const held = table.locks.filter(({ holders }) => holders.length > 0);
   const lock =
@@ -95,7 +110,9 @@ function strayWords(scene) {
 /** @param {Scene} scene @param {Lock} lock @returns {Headline} */
 function heldLock(scene, lock) {
   const { moment, table } = scene;
-  const { name, holders, waiting, queue } = lock;
+  const { name, holders, queue } = lock;
+  // Without one of the rules, a client can be in the queue several times.
+  const waiting = lock.waiting - queue.length + new Set(queue.map(({ client }) => client)).size;
   const holds = `${holdersWords(moment, lock)} lock ${name}`;
   const silence = whySilent(scene, lock);
   const lasts = whyLeaseLasts(scene, lock);
@@ -120,6 +137,8 @@ function heldLock(scene, lock) {
         : others.length > 1 && `${counted(table.lock_count - 1, "more lock is", "more locks are")} held.`,
       strayWords(scene) ||
         lasts ||
+        ((endsEarly(moment) || moment.options.mutant === "release_unchecked") &&
+          "Here a rule is left out, so a client can lose its lock too early.") ||
         (moment.options.keep_alive
           ? "A healthy client renews its lease, so it keeps a lock until it releases it."
           : "A client holds a lock until it releases it or its lease ends."),

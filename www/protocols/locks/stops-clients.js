@@ -4,7 +4,7 @@ import { capital, duration, listed } from "../../lib/format.js";
 import { awaitedLock, heldBy, isCutFromService, isForStorage, lockOf, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyOutOfReach } from "./waiting.js";
-import { lockOfOp, locksWords, personOf, sentences } from "./words.js";
+import { endsEarly, lockOfOp, locksWords, personOf, sentences } from "./words.js";
 
 /** @import { Decision, Telling } from "../../run/story/types" */
 /** @import { Scene } from "./scene.js" */
@@ -27,7 +27,7 @@ function grantHeard(scene, client, { lock, token, ttl_ms, mode }) {
     name: `Token ${token} arrives`,
     headline: `${does(mode === "shared" ? "share" : "hold")} lock ${lock} with token ${token}`,
     why: sentences(
-      `Each write carries the token. The lease lasts ${duration(ttl_ms)}.`,
+      `Each write carries the token. The lease ${endsEarly(moment) ? "should last" : "lasts"} ${duration(ttl_ms)}.`,
       moment.options.keep_alive
         ? `${isYou ? "Your" : "The"} client renews it automatically.`
         : `Each of ${its} requests renews it.`,
@@ -44,7 +44,10 @@ function refusalHeard(scene, client, lock, error) {
   const refusedRelease = (/** @type {string} */ why) => ({
     name: "Release refused",
     headline: `${does("are")} not allowed to release lock ${lock}`,
-    why: `${why} Only its holder may release a lock.`,
+    why: sentences(
+      why,
+      moment.options.mutant !== "release_unchecked" && "Only its holder may release a lock.",
+    ),
   });
   if (error.deadlock)
     return {
@@ -105,13 +108,16 @@ function responseHeard(scene, client, op, { granted, released, renewed, written,
     return {
       name: "Release confirmed",
       headline: `The service confirms ${whose} release of lock ${lock}`,
-      why: released.left > 0 ? `${does("keep")} ${its} token.` : "The lock’s next holder gets a new token.",
+      why:
+        released.left > 0
+          ? `${does("keep")} ${its} token.`
+          : `The lock’s next holder ${scene.moment.options.mutant === "forgets_tokens" ? "should get" : "gets"} a new token.`,
     };
   if (renewed)
     return {
       name: "Lease renewed",
       headline: `The service confirms ${whose} lease`,
-      why: `It lasts ${duration(renewed.ttl_ms)} from this request.`,
+      why: `It ${endsEarly(scene.moment) ? "should last" : "lasts"} ${duration(renewed.ttl_ms)} from this request.`,
     };
   return (
     value && {
@@ -238,7 +244,10 @@ function clientFault({ client, name }, moment, { common, events, isByUser }) {
 
 /** @type {Record<string, [phrase: string, why: string]>} */
 const STORAGE_FAULTS = {
-  crash: ["crashed the storage", "Its values and tokens are on its disk. Locks and leases go on without it."],
+  crash: [
+    "crashed the storage",
+    "Its values and tokens are on its disk. Locks and leases do not depend on it.",
+  ],
   restart: ["restarted the storage", "It continues with the values and tokens on its disk."],
   disk_loss: [
     "erased the storage’s disk",

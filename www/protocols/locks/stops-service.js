@@ -2,11 +2,11 @@
 
 import { capital, duration } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
-import { lacksQuorum, leadersOf, whyCannotWin } from "../raft/reach.js";
+import { lacksQuorum, lacksReplies, leadersOf, whyCannotWin } from "../raft/reach.js";
 import { awaitedLock, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyLeaseLasts, whyOutOfReach, whyServiceStands } from "./waiting.js";
-import { lockOfOp, opWords, personOf, sentences } from "./words.js";
+import { endsEarly, lockOfOp, opWords, personOf, sentences } from "./words.js";
 
 /** @import { Decision, StepContext } from "../../run/story/types" */
 
@@ -27,7 +27,7 @@ function appended(event, moment, context) {
   const request = deliveredRequest(event, moment, context);
   if (!request || event.node === null) return undefined;
   const [words = ""] = opWords(request.op);
-  const lacking = lacksQuorum(moment, event.node);
+  const lacking = lacksReplies(moment, event.node);
   return {
     request,
     name: `Node ${event.node} logs it`,
@@ -78,8 +78,7 @@ function leaseRunsOut({ node, notes }, moment) {
     name: "Lease runs out",
     headline: `${capital(whose)} lease runs out by node ${node}’s clock`,
     why: sentences(
-      !moment.options.mutant?.startsWith("expires_") &&
-        `No renewal has taken effect for ${duration(session.ttl_ms)}.`,
+      !endsEarly(moment) && `No renewal has taken effect for ${duration(session.ttl_ms)}.`,
       cause,
       lacksQuorum(moment, node) || "The leader writes the end into the log, so that all nodes agree on it.",
     ),

@@ -5,6 +5,7 @@ import { awaitedLock, isCutFromService, lockOf, pendingOf, sceneOf } from "./sce
 import {
   circleWords,
   clientsWords,
+  endsEarly,
   holdersWords,
   lockOfOp,
   locksWords,
@@ -44,7 +45,7 @@ function granted({ lock, client, serial, token, mode }, { scene, moment, all }) 
     why: sentences(
       hasWaited
         ? `It is ${whose} turn in the queue.`
-        : "A majority has stored the request, and nobody is in the way.",
+        : `A majority has stored the request${lockOf(scene, lock)?.waiting && moment.options.mutant === "readers_overtake" ? "" : ", and nobody is in the way"}.`,
       `The grant has fencing token ${token}${order}.`,
       isUnwanted && `${does("have")} given up this request, so the answer will be ignored.`,
     ),
@@ -120,20 +121,25 @@ function expired({ client }, { moment, all }) {
   const next =
     heir && `${personOf(moment, heir.client).does("get")} lock ${heir.lock} with token ${heir.token}.`;
   const about = { client, lock, claims: { expired: ids, holds: heir } };
+  const stays = moment.options.mutant === "expired_keeps_waiting";
+  const loss = locks.length > 0 ? locksWords(locks) : !stays && `${its} place in the queue`;
   if (ids.length > 1)
     return {
       ...about,
       name: "Leases expire",
       headline: `The leases of ${clientsWords(moment, ids)} have expired`,
-      why: sentences("The service takes back their locks, and removes them from the queues.", next),
+      why: sentences(
+        `The service takes back their locks${stays ? "" : ", and removes them from the queues"}.`,
+        next,
+      ),
     };
   return {
     ...about,
     name: "Lease expires",
-    headline: `${capital(whose)} lease has expired, so ${it} ${verb("lose")} ${locks.length > 0 ? locksWords(locks) : `${its} place in the queue`}`,
+    headline: `${capital(whose)} lease has expired${loss ? `, so ${it} ${verb("lose")} ${loss}` : ""}`,
     why: sentences(
       next,
-      moment.options.mutant?.startsWith("expires_")
+      endsEarly(moment)
         ? "One rule about the end of a lease is left out."
         : "The service cannot tell a silent client from a dead one.",
       locks.length > 0 && `${does("have")} not been told.`,

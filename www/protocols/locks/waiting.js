@@ -5,7 +5,7 @@ import { statusWords } from "../common/words.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
 import { awaitedLock, isForStorage, reachedService, sceneOf } from "./scene.js";
 import { graphOf } from "./wait-graph.js";
-import { circleWords, clientsWords, personOf, placeWords, sentences } from "./words.js";
+import { clientsWords, deadlockWords, personOf, placeWords, sentences } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -59,7 +59,7 @@ function whyQueued(scene, client) {
   const lock = awaitedLock(scene, client);
   if (!lock?.holders.length) return "";
   if (table.deadlock?.includes(client))
-    return `${capital(circleWords(moment, table.deadlock))}. Nothing breaks this deadlock.`;
+    return deadlockWords(moment, table.deadlock, "Nothing breaks this deadlock.");
   const ids = lock.holders.map((holder) => holder.client).filter((id) => id !== client);
   const place = placeWords(moment, lock, client);
   if (ids.length === 0) return place;

@@ -12,6 +12,7 @@ import {
   adoptedBy,
   ballotOf,
   heldWords,
+  lacksQuorum,
   laterBallots,
   needs,
   outOfReach,
@@ -63,8 +64,7 @@ function single(state, up) {
   if (vote && !isRecovering) return unknownChoice(moment, vote);
   if (working.length > 1) return rivals(moment, working, Boolean(vote));
   if (working.length === 1) return alone(moment, working[0].id);
-  if (active.length > 0) return giveWay(state, active);
-  return tooFew(moment, "no new ballot can succeed") ?? idle(moment);
+  return tooFew(moment, "no new ballot can succeed") ?? (active.length > 0 ? giveWay(active) : idle(moment));
 }
 
 /** Describes choices and learnt values that contradict each other. @param {Moment} moment @param {Tally[]} chosen @param {NodeSummary[]} learnt @returns {Headline | null} */
@@ -124,7 +124,11 @@ function decided(moment, up, learnt, value) {
       ? "Every running node knows it."
       : `${subject(learnt, "knows", "know")} it; ${nodesListed(ids)} ${ids.length === 1 ? "does" : "do"} not know it yet.`;
   const stuck = others.filter(isAtWork).map(({ id }) => outOfReach(moment, id));
-  const invites = moment.options.always_prepare && staysChosen(moment) && !tooFew(moment, "");
+  const needed = Math.max(...viewOf(moment, 0).quorums);
+  const invites =
+    moment.options.always_prepare &&
+    staysChosen(moment) &&
+    up.some(({ id }) => !lacksQuorum(moment, id, needed));
   const next = invites
     ? `Propose another value, and see why ${quoted(value)} stays.`
     : laterBallots(moment, value);
@@ -222,14 +226,14 @@ function rivals(moment, working, isChosen) {
   );
 }
 
-/** All that propose wait. @param {StageState} state @param {NodeSummary[]} active */
-function giveWay(state, active) {
-  const next = nextTimer(state, active);
+/** All that propose wait. @param {NodeSummary[]} active */
+function giveWay(active) {
+  const next = nextTimer(active);
   return {
     node: active[0].id,
     headline: `${subject(active, "waits", "wait")} before trying again`,
     watch: next
-      ? `Node ${next.id} tries a higher ballot in ${next.left}, unless a value is chosen first. The waits are random, so one proposer usually has time to finish.`
+      ? `Node ${next.id} tries a higher ballot next, unless a value is chosen first. The waits are random, so one proposer usually has time to finish.`
       : "",
   };
 }

@@ -17,10 +17,12 @@ export function leaderHeadline(state, up) {
     epoch > leader.epoch && !outOfReach(moment, id);
   const candidates = leader ? preparing.filter(isRival) : preparing;
   if (older) return twoLeaders(moment, leader, older);
+  const few = !leader && tooFew(moment, "the cluster has to wait");
+  if (few) return few;
   if (candidates.length > 0) return takingOver(state, candidates, leader);
   if (leader) return leading(moment, leader);
   const watch = joined(lostLeader(state), nextElection(state, up, "node", "prepares a ballot"));
-  return tooFew(moment, "the cluster has to wait") ?? { headline: "Nobody leads", watch };
+  return { headline: "Nobody leads", watch };
 }
 
 /** @param {Moment} moment @param {NodeSummary} newer @param {NodeSummary} older */

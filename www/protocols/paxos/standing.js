@@ -46,6 +46,13 @@ export function laterBallots(moment, value) {
  */
 export const adoptedBy = (proposer) => (proposer?.phase === 2 ? proposer.must : null);
 
+/** What an acceptor's promise is worth. @param {ProtocolOptions} options */
+export function promiseWords({ mutant }) {
+  if (mutant === "accept_below_promise") return "";
+  const isForgotten = mutant === "acceptor_forgets" || mutant === "promise_not_persisted";
+  return `${isForgotten ? "Until it crashes" : "From now on"}, it refuses every lower ballot.`;
+}
+
 /** What the promises so far mean for the value of a proposer in phase 1. @param {PaxosView} view @param {ProtocolOptions} [options] */
 export function reportedSoFar({ proposer, wish }, options) {
   if (options?.mutant === "keeps_own_value")

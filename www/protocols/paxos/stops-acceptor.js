@@ -8,7 +8,7 @@ import { said } from "../common/words.js";
 import { ballotFacts } from "./cluster.js";
 import { historyOf } from "./history.js";
 import { ballotName, hasPromises, inBallot, orderOf, quoted } from "./names.js";
-import { laterBallots, viewOf } from "./standing.js";
+import { laterBallots, promiseWords, viewOf } from "./standing.js";
 import { factIn, isSingle, singleStop, whyRefused } from "./step.js";
 import { brief, markOf, proposerMark } from "./stops-proposer.js";
 
@@ -30,11 +30,16 @@ function promised(step) {
   if (!reply) return null;
   const [report] = Object(reply.body).reports;
   const value = report && quoted(report.value);
+  const cast = historyOf(moment)
+    .rounds.flatMap(({ tallies }) => tallies)
+    .findLast(({ nodes }) => nodes.includes(id));
   const vote = report?.chosen
     ? `It has learnt that ${value} is chosen, and says so.`
     : report
       ? `It has accepted ${value}${inBallot(view.accepted?.ballot ?? null, options)}, and must say so.`
-      : "It has accepted nothing yet.";
+      : cast
+        ? `It had accepted ${quoted(cast.value)}, but it has forgotten that vote.`
+        : "It has accepted nothing yet.";
   const mark = { ...markOf([`node ${id}`], body.ballot), messages: [{ id: reply.id }] };
   if (!hasPromises(options))
     return {
@@ -53,11 +58,7 @@ function promised(step) {
   return {
     name: report ? `Node ${id} reports ${brief(report.value)}` : `Node ${id} promises`,
     headline: `Node ${id} promises ${ballotName(body.ballot, options)}${again}${report ? `, and reports ${value}` : ""}`,
-    why: joined(
-      options.mutant !== "accept_below_promise" && "From now on, it refuses every lower ballot.",
-      vote,
-      own,
-    ),
+    why: joined(promiseWords(options), vote, own),
     mark: factIn(step, "prepared") ? { ...mark, focus: { ballot: null } } : mark,
     claims: { promises: { id, ballot: body.ballot, report: report?.value ?? null } },
   };
@@ -82,7 +83,7 @@ function refused({ moment, id, fact, message, body }) {
 function accepted({ moment, id, view, fact: { ballot, value }, uses, message, context }) {
   if (message?.kind !== "Accept") return null;
   const { options } = moment;
-  const { chosen, byBallot, acceptors } = historyOf(moment);
+  const { chosen, rounds, byBallot, acceptors } = historyOf(moment);
   const tally = byBallot.get(ballot)?.tallies.find((each) => each.value === value);
   const { needed } = ballotFacts(moment, ballot);
   const count = tally?.nodes.length ?? 0;
@@ -90,9 +91,14 @@ function accepted({ moment, id, view, fact: { ballot, value }, uses, message, co
   const [name, mark] = [quoted(value), markOf([`node ${id}`], ballot)];
   const claims = { accepts: { id, ballot, value, count } };
   const votes = `${count} of ${counted(acceptors, "acceptor")} ${count === 1 ? "has" : "have"} accepted it${inBallot(ballot, options)}`;
-  const isBelow = hasPromises(options) && view.promised && orderOf(view.promised) > orderOf(ballot);
+  const higher = rounds.findLast(
+    (round) => round.promised.includes(id) && orderOf(round.ballot) > orderOf(ballot),
+  )?.ballot;
+  const promise = view.promised && orderOf(view.promised) > orderOf(ballot) ? view.promised : higher;
   const broken =
-    isBelow && `It had promised ${ballotName(view.promised, options)}, so the real rule refuses this.`;
+    hasPromises(options) &&
+    promise &&
+    `It had promised ${ballotName(promise, options)}, ${promise === view.promised ? "so the real rule refuses this" : "but it has forgotten that promise"}.`;
   if (uses("accept_again"))
     return {
       ...{ name: "Same vote again", headline: `Node ${id} accepts ${name} once more`, mark, claims },

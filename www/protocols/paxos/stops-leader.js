@@ -3,13 +3,13 @@
 import { capital, counted, nodesListed } from "../../lib/format.js";
 import { clientDoes } from "../../run/story/requests.js";
 import { joined } from "../common/step.js";
-import { who } from "../common/telling.js";
+import { obstacleWords, who } from "../common/telling.js";
 import { stretch } from "../common/words.js";
 import { ballotFacts } from "./cluster.js";
 import { ownedWords, requestIn } from "./commands.js";
 import { recordOf } from "./history.js";
 import { ballotName } from "./names.js";
-import { lacksQuorum, outOfReach, staysChosen, whyLeadersChange } from "./standing.js";
+import { lacksQuorum, outOfReach, promiseWords, staysChosen, whyLeadersChange } from "./standing.js";
 import { multiStop, whyRefused } from "./step.js";
 
 /** @import { Decision, Step, Telling } from "./step.js" */
@@ -56,9 +56,7 @@ function promised({ moment, id, view, fact, message, reports, context }) {
       fact.slots === 0
         ? "It has no vote in the slots that were asked for."
         : `It reports what it has in ${counted(fact.slots, "slot")}.`,
-      !reports("prepared") &&
-        moment.options.mutant !== "accept_below_promise" &&
-        "From now on, it refuses every lower ballot.",
+      !reports("prepared") && promiseWords(moment.options),
     ),
     mark: focusOn(0, fact.ballot),
     claims: { promises: { id, ballot: fact.ballot } },
@@ -82,7 +80,9 @@ function elected({ moment, id, fact: { ballot, promised: nodes, first, last }, c
   const plan =
     last < first
       ? "From now on, each command needs only one round of votes."
-      : `In ${last === first ? "that slot" : "each of these slots"}, it proposes the reported command with the highest ballot.`;
+      : ["keeps_own_value", "lowest_accepted", "most_frequent"].includes(moment.options.mutant ?? "")
+        ? "It should propose the reported commands with the highest ballots, but that rule is left out."
+        : `In ${last === first ? "that slot" : "each of these slots"}, it proposes the reported command with the highest ballot.`;
   return {
     name: `Node ${id} leads`,
     headline:
@@ -164,7 +164,7 @@ function assigned({ moment, event, id, view }, request) {
 }
 
 /** @param {Step} step @returns {Telling | null} */
-function accepted({ moment, id, view, body, message, context }) {
+function accepted({ moment, id, from, view, body, message, context }) {
   if (message?.kind !== "Accept") return null;
   const found = requestIn(moment, context.requests, slotsIn(body));
   if (!found) return null;
@@ -176,7 +176,7 @@ function accepted({ moment, id, view, body, message, context }) {
     name: isChosen ? `Slot ${slot} is chosen` : `Node ${id} accepts it`,
     headline: `Node ${id} accepts ${ownedWords(moment, request)} for slot ${slot}`,
     why: isChosen
-      ? `${count}, so it is chosen. The leader knows that when the votes arrive.`
+      ? `${count}, so it is chosen. ${obstacleWords(moment, id, from) || "The leader knows that when the votes arrive."}`
       : `${count}. It takes ${needed} to choose it.`,
     request,
     mark: focusOn(slot, body.ballot),

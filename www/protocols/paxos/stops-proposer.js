@@ -176,7 +176,8 @@ function proposed(step) {
       `Node ${id} sends ${quoted(value)} to the acceptors`,
       "In this design, a proposer does not ask first.",
     );
-  const replies = hasPromises(options) ? `promised ${ballotName(ballot, options)}` : "answered";
+  const isStrict = hasPromises(options) && options.mutant !== "stale_promises";
+  const replies = isStrict ? `promised ${ballotName(ballot, options)}` : "answered";
   return words(
     name,
     `Node ${id} has ${counted(quorum.length, hasPromises(options) ? "promise" : "answer")}, and proposes ${quoted(value)}`,
@@ -213,7 +214,9 @@ function triesAgain({ moment, id, fact, message, body, context }) {
       cause,
       outOfReach(moment, id) ||
         heldWords(moment) ||
-        (hasPromises(options) && "Earlier promises do not count for the new ballot."),
+        (hasPromises(options) &&
+          options.mutant !== "stale_promises" &&
+          "Earlier promises do not count for the new ballot."),
     ),
     mark: proposerMark(moment, id),
   };

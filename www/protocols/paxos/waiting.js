@@ -2,7 +2,7 @@
 
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { joined } from "../common/step.js";
-import { statusWords } from "../common/words.js";
+import { obstacleWords } from "../common/telling.js";
 import { commandWords } from "./commands.js";
 import { ballotName, hasPromises, inBallot, quoted } from "./names.js";
 import { acceptorsOf, lacksQuorum, outOfReach, proposerOf, viewOf } from "./standing.js";
@@ -79,11 +79,11 @@ function followerWaits(moment, { id, timerDue }) {
   const { leader } = viewOf(moment, id);
   const timer = `If nothing comes in ${duration(Math.max(0, timerDue - moment.now))}, it tries to lead.`;
   if (leader == null) return `Node ${id} waits to hear from a leader. ${timer}`;
-  const obstacle =
-    moment.nodes[leader].status !== "up"
-      ? `But node ${leader} ${statusWords(moment.nodes[leader])}.`
-      : moment.cuts.some(([from, to]) => from === leader && to === id) && "But the link is cut.";
-  return joined(`Node ${id} waits for a command or a heartbeat from node ${leader}.`, obstacle, timer);
+  return joined(
+    `Node ${id} waits for a command or a heartbeat from node ${leader}.`,
+    obstacleWords(moment, leader, id),
+    timer,
+  );
 }
 
 /** @param {NodeSummary} node a running one @param {Moment} moment */

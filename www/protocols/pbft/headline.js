@@ -1,11 +1,13 @@
 // How things stand among the replicas of PBFT, in one sentence, and what to watch for, in another. The mark makes the
 // picture show the number or the view that the words name.
 
-import { capital, counted, duration, nodesListed } from "../../lib/format.js";
+import { capital, counted, nodesListed } from "../../lib/format.js";
 import { clusterOf, primaryOf, viewTimerOf } from "./cluster.js";
 import { recordOf } from "./record.js";
 import { nounOf, nounOfDigest } from "./step.js";
-import { ENDLESS_MS, actionsOf, replicasOf, toleranceWords } from "./words.js";
+import { replacementWords, whyNoQuorum } from "./waiting.js";
+import { ENDLESS_MS, actionsOf, replicasOf, toleranceWords, voteNoun } from "./words.js";
+import { joined } from "../common/step.js";
 import { statusWords, subject } from "../common/words.js";
 
 /** After this long without a milestone, the words name the next timeout; in virtual milliseconds. */
@@ -43,9 +45,10 @@ function awaited({ nodes, recent, options, moment }, wanted, there) {
   const primary = primaryOf(moment, wanted);
   const runs = nodes.filter((node) => node.glance.replica === primary);
   const leads = runs.find((node) => node.status === "up");
-  const next = `After a timeout, the replicas ask for view ${wanted + 1}.`;
+  const hopeless = whyNoQuorum(moment, true);
+  const next = hopeless || `After a timeout, the replicas ask for view ${wanted + 1}.`;
   if (!leads)
-    return `Its primary, node ${primary}, ${statusWords(runs[0])}. ${there.length >= quorum ? next : `A view needs ${quorum} replicas that ask for it.`}`;
+    return `Its primary, node ${primary}, ${statusWords(runs[0])}. ${hopeless || there.length >= quorum ? next : `A view needs ${quorum} replicas that ask for it.`}`;
   const refusals = recent.filter((event) => factOf(event)?.new_view_refused?.view === wanted);
   const refused = there.filter(({ id }) => refusals.some((event) => event.node === id));
   if (refused.length > 0) return `${subject(refused, "refused", "refused")} the new view. ${next}`;
@@ -55,8 +58,10 @@ function awaited({ nodes, recent, options, moment }, wanted, there) {
   const have = isIn ? leads.glance.view_changes : 0;
   if (have >= quorum)
     return `Enough replicas want it. Node ${primary}, its primary, ${options?.auth === "macs" ? "still needs their acknowledgements" : "can begin it"}.`;
-  const up = replicasOf(nodes.filter((node) => node.status === "up"));
-  return `Node ${primary} is to lead view ${wanted}. It has received ${have} of the ${quorum} view-change messages that it needs.${up < quorum ? ` Only ${counted(up, "replica is", "replicas are")} running.` : ""}`;
+  return joined(
+    `Node ${primary} is to lead view ${wanted}. It has received ${have} of the ${quorum} view-change messages that it needs.`,
+    hopeless,
+  );
 }
 
 /** What is said besides of replicas that have left a view in which the others go on. @param {StageState} state @param {NodeSummary[]} up */
@@ -119,7 +124,7 @@ function disagreement({ moment }, number) {
   return {
     headline: `Replicas have different requests for number ${number}`,
     watch: cluster.prepares_once
-      ? "Any two certificates share an honest replica. It votes only once, so only one of the requests can get a certificate."
+      ? "Any two certificates share an honest replica. It votes only once in a view. So in one view, only one of the requests can get a certificate."
       : `${cluster.too_many_faults ? "With this many liars" : "With one rule left out"}, both requests can get a certificate.`,
   };
 }
@@ -142,12 +147,12 @@ function progress(state, number, digest, waits) {
   if (prepared > 0)
     return {
       headline: `${request} is prepared as number ${number}`,
-      watch: `${counted(prepared, "honest replica has", "honest replicas have")} ${needed.prepares} matching votes for it. ${preparesOnce ? "No other request can be prepared for this number in this view." : "Another replica may prepare a different request for this number."} A replica executes it after ${needed.commits} commits.`,
+      watch: `${counted(prepared, "honest replica has", "honest replicas have")} ${counted(needed.prepares, voteNoun(moment))} for it. ${preparesOnce ? "No other request can be prepared for this number in this view." : "Another replica may prepare a different request for this number."} A replica executes it after ${needed.commits} commits.`,
     };
   const best = Math.max(...waits.map(({ from }) => from.length));
   return {
     headline: `${request} is proposed as number ${number}`,
-    watch: `The backups compare what the primary sent them. A replica needs ${needed.prepares} matching votes to ${hasCommits ? "prepare" : "execute"} it, and no honest, active one has more than ${best} yet.`,
+    watch: `The backups compare what the primary sent them. A replica needs ${counted(needed.prepares, voteNoun(moment))} to ${hasCommits ? "prepare" : "execute"} it, and no honest, active one has more than ${best} yet.`,
   };
 }
 
@@ -185,17 +190,19 @@ function unordered(state, up, some) {
   };
 }
 
-/** When the first waiting replica times out, if nothing moves any more. @param {StageState} state @param {NodeSummary[]} waiting */
+/** Why the replicas are stuck, or which one times out first, if nothing moves any more. @param {StageState} state @param {NodeSummary[]} waiting */
 function nextTimeout({ moment, recent, now }, waiting) {
   const moved = recent.findLast((event) => event.kind === "milestone");
   if (moved && now - moved.at_ms < QUIET_MS) return "";
+  const reason = whyNoQuorum(moment);
+  if (reason) return ` ${reason}`;
   const timers = waiting.flatMap(({ id }) => {
     const timer = viewTimerOf(moment, id);
     return timer ? [{ id, left: Math.max(0, timer.due_ms - now) }] : [];
   });
   const [first] = timers.sort((a, b) => a.left - b.left);
   return first && first.left < ENDLESS_MS
-    ? ` If nothing changes, node ${first.id} asks for another primary in ${duration(first.left)}.`
+    ? ` If nothing changes, node ${first.id} asks for another primary.`
     : "";
 }
 
@@ -259,13 +266,12 @@ function resting(state, up, details) {
       watch: `${log}${asks}${lone}`,
     };
   const lies = liars.length > 0 ? ` ${misbehaviour(liars, details)} ${toleranceWords(state.moment)}` : "";
-  const isAsked = state.moment.clientStates().some(({ waiting, is_automatic }) => waiting || is_automatic);
-  const invitation = isAsked ? "" : " Send one to see that.";
   return {
     node: primary?.id ?? primaryOf(state.moment, view),
     headline: `View ${view}: ${who}`,
-    watch:
-      log + lone + (primary ? lies : ` The backups replace it once a request waits too long.${invitation}`),
+    watch: primary
+      ? joined(log + lone + lies, liars.length === 0 && whyNoQuorum(state.moment))
+      : joined(replacementWords(state.moment), log + lone),
     calm: Boolean(primary),
   };
 }

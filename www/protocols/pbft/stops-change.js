@@ -103,6 +103,8 @@ function carriedOver(step, chosen) {
   const kept = chosen.filter(({ digest }) => digest !== "null");
   const empty = chosen.flatMap(({ seq, digest }) => (digest === "null" ? seq : []));
   if (kept.length === 0) return "None of them reports a prepared request.";
+  if (moment.options.mutant === "lowest_view_wins")
+    return "For each number, it keeps the request of the lowest reported view. Correct PBFT takes the highest.";
   const { seq, digest } =
     kept.findLast((claim) => followed(step, record.digests.get(claim.digest))) ?? kept[kept.length - 1];
   return joined(

@@ -153,7 +153,10 @@ const repliedAtOnce = (note) => (step) => {
       : {
           name: "Reply again",
           headline: `Node ${id} has executed ${noun} already, and replies again`,
-          why: "A replica remembers its last reply to each client. So a repeated request takes effect only once.",
+          why: joined(
+            "A replica remembers its last reply to each client.",
+            moment.options.mutant !== "executes_twice" && "So a repeated request takes effect only once.",
+          ),
         };
   return { ...words, ...aboutReply(step, request.known, [`node ${id}`]), repeats: `${note} ${request.id}` };
 };

@@ -17,7 +17,7 @@ import {
   stopAt,
   theyDo,
 } from "./step.js";
-import { whyNoQuorum } from "./waiting.js";
+import { replacementWords, whyNoQuorum } from "./waiting.js";
 import { toleranceWords } from "./words.js";
 
 /** @typedef {import("./step.js").Step} Step */
@@ -130,7 +130,7 @@ function lostPrimary({ moment, id, context, cluster }) {
   if (!common || role !== "primary" || isReplaced || !isIdle || moment.nodes.length === 1) return null;
   return {
     ...common,
-    why: "It is the primary, but PBFT has no heartbeats. The backups suspect it only when a request waits too long. Send one to see the view change.",
+    why: `It is the primary, but PBFT has no heartbeats. ${replacementWords(moment)}`,
   };
 }
 

@@ -3,11 +3,13 @@
 import { capital, counted } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
-import { whose } from "../common/telling.js";
+import { reachable, whose } from "../common/telling.js";
 import { primaryOf, viewOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
 import { GROUP_MS, aboutNumber, arriving, digestOf, each, followed, liesAbout, milestone } from "./step.js";
 import { alike, nodesWhere, nounOf, nounOfDigest, some, stopAt, theyDo } from "./step.js";
+import { whyNoQuorum } from "./waiting.js";
+import { voteNoun } from "./words.js";
 
 /** @typedef {import("./step.js").Step} Step */
 /** @typedef {import("../../run/story/types").Telling} Telling */
@@ -110,10 +112,12 @@ function ordered(step) {
   const request = record.withId(requestName(fact.request));
   if (!followed(step, request)) return null;
   const place = { view: fact.view, seq: fact.seq, digest: digestOf(step, request) };
+  const isAlone = moment.nodes.length > 1 && reachable(moment, id).length === 1;
+  const obstacle = whyNoQuorum(moment) || (isAlone && "But it is cut off from all running backups.");
   return {
     name: `It gets number ${place.seq}`,
     headline: `Node ${id}, the primary, proposes ${nounOf(moment, request)} as number ${place.seq}`,
-    why: "It sends each backup a pre-prepare. The primary may be a liar, so the backups will compare what it has told them.",
+    why: `It sends each backup a pre-prepare. ${obstacle || "The primary may be a liar, so the backups will compare what it has told them."}`,
     ...falseOrder(step, request),
     ...aboutNumber(step, place, "pre-prepare", [id]),
     claims: { primary: { node: id, view: place.view }, accepted: [{ ...place, nodes: [id] }] },
@@ -165,7 +169,9 @@ function accepted(step) {
     why: joined(
       groups.length > 1
         ? stories.join(" ")
-        : `${ids.length === 1 ? "It" : "They"} had no other request for this number.`,
+        : moment.options.mutant === "second_pre_prepare"
+          ? "Here a backup accepts even a second request for one number."
+          : `${ids.length === 1 ? "It" : "They"} had no other request for this number${view > 0 ? " in this view" : ""}.`,
       lie
         ? `An honest backup tells all the others in a prepare. ${lie}`
         : `${each(ids)} tells all the others in a prepare.`,
@@ -206,7 +212,7 @@ function prepared(step) {
     name: ids.length === 1 ? `Node ${ids[0]} prepares` : "It is prepared",
     headline: `${theyDo(moment, ids, "has", "have")} prepared ${nounOfDigest(moment, place.digest)} as number ${place.seq}${isLate ? " too" : ""}`,
     why: joined(
-      `${each(ids)} has ${counted(prepares, "matching vote")}, with the pre-prepare as the primary’s.`,
+      `${each(ids)} has ${counted(prepares, voteNoun(moment))}, with the pre-prepare as the primary’s.`,
       isSafe && `No other request can be prepared as number ${place.seq} in this view.`,
       short,
       cluster.has_commit_phase

@@ -9,7 +9,7 @@ import { statusWords } from "../common/words.js";
 import { clusterOf, primaryOf, viewTimerOf } from "./cluster.js";
 import { recordOf } from "./record.js";
 import { nodesWhere, nounOf, nounOfDigest, some } from "./step.js";
-import { ENDLESS_MS } from "./words.js";
+import { ENDLESS_MS, voteNoun } from "./words.js";
 
 /** The ways in which a liar spoils its votes. */
 const SPOILERS = ["silent", "forge", "wrong_digest", "equivocate"];
@@ -35,7 +35,7 @@ function needOf(moment, id, wait) {
     case "state":
       return `It is behind, and waits for a copy of the state after number ${wait.seq}.`;
     case "prepares":
-      return `It waits to prepare ${nounOfDigest(moment, wait.digest)} as number ${wait.seq}. ${count(wait.from, needed.prepares, "matching vote")}`;
+      return `It waits to prepare ${nounOfDigest(moment, wait.digest)} as number ${wait.seq}. ${count(wait.from, needed.prepares, voteNoun(moment))}`;
     case "commits":
       return `It has prepared ${nounOfDigest(moment, wait.digest)} as number ${wait.seq}. ${count(wait.from, needed.commits, "commit")}`;
     case "gap":
@@ -70,15 +70,15 @@ function spoils(moment, { id, conduct }, to) {
   return id !== to && ways.length > 0 && (audience?.includes(to) ?? true);
 }
 
-/** Why too few replicas work together, or "". @param {Moment} moment */
-export function whyNoQuorum(moment) {
+/** Why too few replicas work together, or "". @param {Moment} moment @param {boolean} [isChange] whether they are to change the view */
+export function whyNoQuorum(moment, isChange = false) {
   const { replicas, needed } = clusterOf(moment);
-  const quorum = Math.min(needed.prepares, needed.commits || Infinity);
+  const quorum = isChange ? needed.view_changes : Math.min(needed.prepares, needed.commits || Infinity);
   const running = moment.nodes.filter(({ status }) => status === "up");
   const down = moment.nodes
     .filter(({ status }) => status !== "up")
     .map((node) => `node ${node.id} ${statusWords(node)}`);
-  const need = `PBFT needs ${quorum} for each step.`;
+  const need = `PBFT needs ${quorum} for ${isChange ? "a view change" : "each step"}.`;
   if (running.length < quorum)
     return `Only ${running.length} of ${counted(replicas, "replica")} ${running.length === 1 ? "is" : "are"} running. ${need}`;
   const hears = (/** @type {number} */ id) =>
@@ -87,6 +87,8 @@ export function whyNoQuorum(moment) {
     const most = Math.max(...running.map(({ id }) => reachable(moment, id).length));
     return `No replica reaches more than ${most} of the ${replicas}, counting itself. ${need}`;
   }
+  // A liar may spoil its votes, and still help to change the view.
+  if (isChange) return "";
   const isServed = (/** @type {NodeSummary} */ { id }) =>
     hears(id).filter((node) => !spoils(moment, node, id)).length >= quorum;
   const liars = nodesWhere(
@@ -106,6 +108,16 @@ export function whyNoQuorum(moment) {
   return isPartial
     ? `${capital(faults)} from some replicas. So too few can commit in this view.`
     : `Too few replicas vote honestly: ${faults}. ${need}`;
+}
+
+/** Whether and when the backups replace a primary that has failed. @param {Moment} moment */
+export function replacementWords(moment) {
+  const reason = whyNoQuorum(moment, true);
+  if (reason) return `The backups cannot replace it. ${reason}`;
+  const isAsked = moment.clientStates().some(({ waiting, is_automatic }) => waiting || is_automatic);
+  const isHeard = !moment.pausedClients.has(moment.you) && !moment.clientCuts.get(moment.you)?.length;
+  const invitation = isHeard && !isAsked && !whyNoQuorum(moment) && "Send one to see the view change.";
+  return joined("The backups ask for another primary once a request waits too long.", invitation);
 }
 
 /** @param {import("../../run/story/types").OpenRequest} request @param {Moment} moment */

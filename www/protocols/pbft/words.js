@@ -25,6 +25,9 @@ export function liarWords(node) {
   return node.glance.replica === node.id ? "has a twin" : `twin of ${node.glance.replica}`;
 }
 
+/** What a replica counts to prepare a request. @param {Moment} moment */
+export const voteNoun = ({ options }) => (options.mutant === "digest_unchecked" ? "vote" : "matching vote");
+
 /** Names a few nodes, and counts many. @param {number[]} ids */
 export const few = (ids) =>
   ids.length > 7 ? `${ids.length} nodes` : listed(ids.toSorted((a, b) => a - b)) || "none";

@@ -1,10 +1,10 @@
 // How things stand in a Raft cluster, in one sentence, and what to watch for, in another. The stops say what has just happened.
 
-import { capital, counted, duration, listed, nodesListed } from "../../lib/format.js";
+import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { statusWords, stretch, subject } from "../common/words.js";
-import { fallenLeader, latestFirst, nextElection, reachable } from "../common/telling.js";
+import { fallenLeader, latestFirst, nextElection, obstacleWords, reachable } from "../common/telling.js";
 import { contentAt, entryFacts } from "./cluster.js";
-import { lacksQuorum, reachOf, whyCannotWin, whyNoLeader } from "./reach.js";
+import { lacksQuorum, lacksReplies, reachOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined } from "./step.js";
 import { changeOf } from "./stops-members.js";
 import { effectOf, keyOf, showsTerms } from "./values.js";
@@ -39,6 +39,14 @@ function standing(state) {
     const story = leading(state, leader);
     return { ...story, watch: `${story.watch} ${aside(apart)}` };
   }
+  // Elections that nobody can win follow each other for ever, so they share one headline.
+  if (up.some(isStanding) && up.every(({ id }) => lacksQuorum(state.moment, id)))
+    return leader
+      ? leading(state, leader)
+      : {
+          headline: "No node reaches a majority",
+          watch: `${whyNoLeader(state.moment)} So each new election fails.`,
+        };
   const [candidate, rival] = candidates;
   if (candidate && (!leader || term > leader.epoch))
     return rival ? rivals(state, candidates) : election(state, candidate, leader);
@@ -111,7 +119,7 @@ function twoLeaders(state, leaders) {
 
 /** Says that a leader cannot commit, if it reaches too few. @param {StageState} state @param {NodeSummary} leader */
 function cannotCommit({ moment }, { id }) {
-  const lacks = lacksQuorum(moment, id);
+  const lacks = lacksReplies(moment, id);
   return lacks && `${lacks} So it cannot commit new requests.`;
 }
 
@@ -186,7 +194,7 @@ function leading(state, leader) {
     return {
       node: id,
       headline: `Node ${id} hands its leadership over to node ${heir}`,
-      watch: `It takes no new writes. When node ${heir} has the whole log, it will start an election at once.`,
+      watch: `It takes no new writes. ${obstacleWords(state, id, heir) || `When node ${heir} has the whole log, it will start an election at once.`}`,
     };
   const special = changing(state, leader) ?? oldOnMajority(state, leader);
   if (special) return special;
@@ -308,9 +316,7 @@ function leaderless(state, up, term) {
 function lostLeader(state, candidate) {
   const gone = fallenLeader(state);
   if (!gone || gone.id === candidate) return "";
-  const when = state.recent.findLast((e) => e.node === gone.id && e.kind === "action" && e.name === "crash");
-  const ago = when ? ` ${duration(state.now - when.at_ms)} ago` : "";
-  return `Node ${gone.id}, leader of term ${gone.epoch}, ${gone.status === "paused" ? "was paused" : "crashed"}${ago}.`;
+  return `Node ${gone.id}, leader of term ${gone.epoch}, ${statusWords(gone)}.`;
 }
 
 /** Who votes, as a node knows it: all, where it has not learnt of any. @param {StageState} state @param {number} id */

@@ -1,8 +1,9 @@
 // Whom a node reaches, and whether that is enough to commit or to win an election.
 
-import { nodesListed } from "../../lib/format.js";
+import { counted, nodesListed } from "../../lib/format.js";
 import { reachedBy } from "../../run/reach.js";
 import { latestFirst, reachWords } from "../common/telling.js";
+import { subject } from "../common/words.js";
 import { supportOf } from "./cluster.js";
 
 /** The nodes that run and think that they lead, the newest first. @param {Moment} moment */
@@ -20,6 +21,20 @@ export function lacksQuorum(moment, id) {
   const isNew = voters.among.length < voters.needed;
   const { among, members, needed } = isNew ? voters : outgoing;
   return `Node ${id} reaches ${among.length} of the ${members.length} ${isNew ? "new" : "old"} members. It needs ${needed}.`;
+}
+
+/** As `lacksQuorum`, but it does not deny that a node's messages arrive where only the replies are cut off. @param {Moment} moment @param {number} id */
+export function lacksReplies(moment, id) {
+  const lacks = lacksQuorum(moment, id);
+  const isCut = (/** @type {number[]} */ ...ends) =>
+    moment.cuts.some(([from, to]) => from === ends[0] && to === ends[1]);
+  const mute = moment.nodes.filter(
+    (node) => node.status === "up" && isCut(node.id, id) && !isCut(id, node.id),
+  );
+  if (!lacks || mute.length === 0) return lacks;
+  const { voters, outgoing } = reachOf(moment, id);
+  const { among, members, needed } = outgoing && voters.among.length >= voters.needed ? outgoing : voters;
+  return `Node ${id} needs ${needed} of ${counted(members.length, "node")}, and has only ${among.length}. ${subject(mute, "hears", "hear")} it, but cannot reply.`;
 }
 
 /** Why a node cannot win an election. Returns "" if it can. @param {Moment} moment @param {number} id */

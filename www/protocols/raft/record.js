@@ -16,6 +16,8 @@ class Past {
   atCrash = new Map();
   /** The voters of each node's last victory. @type {Map<number, number[]>} */
   voters = new Map();
+  /** Whom each node has voted for in each term, by "node term". More than one vote means that it forgot one. @type {Map<string, number[]>} */
+  votes = new Map();
   /** The register that each client has asked about last. @type {Map<number, string>} */
   keys = new Map();
   /** The names of the requests whose entry a node has overwritten. @type {Set<string>} */
@@ -34,6 +36,10 @@ class Past {
     if (kind === "action" && name === "crash") this.atCrash.set(node, this.highest);
     if (kind !== "milestone") return;
     if (name === "elected") this.voters.set(node, fact.elected.votes);
+    if (name === "voted" || name === "campaigned") {
+      const { term, candidate = node } = Object(fact)[name];
+      this.votes.set(`${node} ${term}`, [...(this.votes.get(`${node} ${term}`) ?? []), candidate]);
+    }
     if (name === "truncated")
       for (const [, , client, serial] of event.notes?.truncated ?? [])
         this.overwritten.add(requestName({ client, serial }));

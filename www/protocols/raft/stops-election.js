@@ -1,9 +1,11 @@
 // The stops of an election: timeouts, votes, refusals, its result, and the end of a leadership.
 
 import { capital, counted, nodesListed } from "../../lib/format.js";
-import { statusWords } from "../common/words.js";
-import { supportOf, viewOf } from "./cluster.js";
+import { obstacleWords } from "../common/telling.js";
+import { named, statusWords } from "../common/words.js";
+import { clusterOf, entryFacts, supportOf, viewOf } from "./cluster.js";
 import { leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
+import { pastOf } from "./record.js";
 import { joined, stopAt } from "./step.js";
 
 /** @typedef {import("./step.js").Step} Step */
@@ -39,7 +41,9 @@ function elected({ moment, id, fact: { term, votes }, view }) {
   );
   const next =
     moment.options.no_op === false
-      ? view.commit < view.log.last && "It commits nothing until it gets a new write."
+      ? view.commit < view.log.last &&
+        !entryFacts(moment, id, view.log.last)?.may_count &&
+        "It commits nothing until it gets a new write."
       : "It begins its term with a no-op: an entry that changes nothing.";
   return {
     name: `Node ${id} is elected`,
@@ -71,7 +75,7 @@ function steppedDown(step) {
           !vote && !isStranger && "A leader that hears of a later term becomes a follower.",
         )
       : fact.reason === "removed"
-        ? "The change that removes it is committed. The other nodes will elect a leader when their timers run out."
+        ? `The change that removes it is committed. ${whyNoLeader(moment) || "The other nodes will elect a leader when their timers run out."}`
         : "It has not heard from a majority for an election timeout. So it lets its clients look for another leader.";
   return {
     name: `Node ${id} steps down`,
@@ -115,11 +119,11 @@ function refusalOf({ id, from, view, body, uses }) {
 
 /** @param {Step} step @returns {Telling} */
 function refused(step) {
-  const { id, from, message, view } = step;
+  const { moment, id, from, message, view } = step;
   const { kind, reason, why } = refusalOf(step);
   const purpose = {
     log: "A leader without that entry could overwrite a committed write.",
-    voted: "So a term has at most one leader.",
+    voted: !clusterOf(moment).risk && "So a term has at most one leader.",
   }[kind];
   return {
     name: `Node ${id} says no`,
@@ -141,12 +145,15 @@ function voted({ moment, id, from, fact: { term } }) {
   if (voters.some((node) => node !== id && node !== from)) return null;
   const wins = candidate.role === "candidate" && candidate.status === "up" && candidate.epoch === term;
   const isEnough = wins && supportOf(moment, from, voters).is_quorum;
+  const forgotten = pastOf(moment).votes.get(`${id} ${term}`)?.at(-2);
   return {
     name: `Node ${id} votes`,
     headline: `Node ${id} votes for node ${from} in term ${term}`,
     why: joined(
-      `It had not voted in this term${moment.options.mutant ? "" : `, and node ${from}’s log is at least as new as its own`}.`,
-      isEnough && `When this vote arrives, node ${from} has enough.`,
+      forgotten !== undefined
+        ? `It had voted for ${named(forgotten, id, "")} in this term, but it has forgotten that vote.`
+        : `It had not voted in this term${moment.options.mutant ? "" : `, and node ${from}’s log is at least as new as its own`}.`,
+      obstacleWords(moment, id, from) || (isEnough && `When this vote arrives, node ${from} has enough.`),
     ),
     mark: votesFor([from], [id]),
     repeats: `votes for ${from}`,
@@ -253,7 +260,7 @@ function outdated({ moment, context, id, from, body, view }) {
   return {
     name: `Node ${id} refuses`,
     headline: `Node ${id} refuses node ${from}, the leader of an older term`,
-    why: `The message is from term ${body.term}, and node ${id} is in term ${view.term}. ${stillLeads ? `Its reply tells node ${from} of the later term.` : "So a late message cannot change its log."}`,
+    why: `The message is from term ${body.term}, and node ${id} is in term ${view.term}. ${stillLeads ? obstacleWords(moment, id, from) || `Its reply tells node ${from} of the later term.` : "So a late message cannot change its log."}`,
     mark: { focus: {} },
     repeats: `refuses leader ${from}`,
   };
@@ -284,10 +291,10 @@ export const electionStops = [
     mark: votesFor([id]),
   })),
   stopAt({ kind: "deliver", rule: "refuse_append_older_term" }, outdated),
-  stopAt({ kind: "milestone", name: "transfer_started" }, ({ id, fact: { to } }) => ({
+  stopAt({ kind: "milestone", name: "transfer_started" }, ({ moment, id, fact: { to } }) => ({
     name: `Handover to node ${to}`,
     headline: `Node ${id} hands its leadership over to node ${to}`,
-    why: `It takes no more writes. Once node ${to} has the whole log, it is told to start an election at once.`,
+    why: `It takes no more writes. ${obstacleWords(moment, id, to) || `Once node ${to} has the whole log, it is told to start an election at once.`}`,
   })),
   stopAt({ kind: "milestone", name: "transfer_aborted" }, ({ id, fact: { to } }) => ({
     name: "Handover fails",

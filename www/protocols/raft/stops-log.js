@@ -3,11 +3,11 @@
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { reachedBy } from "../../run/reach.js";
 import { tellViolation } from "../../run/story/teller.js";
-import { who } from "../common/telling.js";
+import { obstacleWords, who } from "../common/telling.js";
 import { statusWords, stretch } from "../common/words.js";
 import { clusterOf, contentAt, copiesOf, entryFacts, supportOf } from "./cluster.js";
 import { followed, followedAmong, followedAt, followedIn, isOpen, wasOverwritten } from "./commands.js";
-import { lacksQuorum } from "./reach.js";
+import { lacksReplies } from "./reach.js";
 import { pastOf } from "./record.js";
 import { joined, stopAt } from "./step.js";
 import { effectOf, valueAt, valueWords } from "./values.js";
@@ -51,7 +51,7 @@ function appended(step) {
     headline: `Node ${id} has added ${command.owned} to its log${isAgain ? " again" : ""}`,
     why: joined(
       `It is entry ${index}, and not committed yet.`,
-      lacksQuorum(moment, id) || `That takes ${needs}, so the leader sends it to the others.`,
+      lacksReplies(moment, id) || `That takes ${needs}, so the leader sends it to the others.`,
     ),
     request: command.request,
     mark: copiesMark(index, id, command),
@@ -70,11 +70,14 @@ function afterStoring(step, { status, voters, outgoing }, { request }) {
     return `But node ${from} no longer leads, so only a later leader can commit it.`;
   if (status === "older_term")
     return "It is from an older term, so it is committed only together with a newer entry.";
-  if (moment.cuts.some((link) => link[0] === id && link[1] === from))
-    return `But its link to node ${from} is cut, so the leader does not learn that.`;
+  const obstacle = obstacleWords(moment, id, from);
+  if (obstacle) return `${obstacle} So the leader does not learn of this copy yet.`;
   const isLast = supportOf(moment, from, [...voters.confirmed, ...(outgoing?.confirmed ?? []), id]).is_quorum;
   const answers = isOpen(step, request) ? ` and answers ${who(moment, request.client)}` : "";
-  return `When ${isLast ? "this reply arrives" : "their replies arrive"}, the leader commits it${answers}.`;
+  return (
+    (!isLast && lacksReplies(moment, from)) ||
+    `When ${isLast ? "this reply arrives" : "their replies arrive"}, the leader commits it${answers}.`
+  );
 }
 
 /** The first copy, the one that completes a quorum, and late ones are stops. @param {Step} step */
@@ -257,12 +260,17 @@ function fateOf(step, { request }) {
 
 /** @param {Step} step @returns {Telling} */
 function overwritten(step) {
-  const { moment, event, id, from, body, fact, reports } = step;
+  const { moment, context, event, id, from, body, fact, reports } = step;
   const commands = followedAmong(step, event.notes?.truncated ?? []);
   const [command] = commands;
   const removed = stretch(["entry", "entries"], fact.from, fact.to);
   const takes = reports("stepped_down") ? "steps down and takes" : "takes";
-  const replaces = `Node ${from}, leader of term ${body?.term}, has another entry ${fact.from}. So node ${id} ${takes} that one.`;
+  const isNeedless =
+    moment.options.mutant === "truncate_always" &&
+    context.events.some(({ rules }) => rules?.includes("left_out"));
+  const replaces = isNeedless
+    ? "Nothing conflicts, but the rule that keeps such entries is left out."
+    : `Node ${from}, leader of term ${body?.term}, has another entry ${fact.from}. So node ${id} ${takes} that one.`;
   const focus = { at: fact.from, key: command?.key };
   const claims = { removes: { node: id, from: fact.from } };
   if (!command)
@@ -364,7 +372,7 @@ function undelivered(step) {
     headline: `${capital(command.owned)} does not reach node ${id}`,
     why: joined(
       cause,
-      lacksQuorum(moment, from) || "The other nodes are enough, and the leader will try again.",
+      lacksReplies(moment, from) || "The other nodes are enough, and the leader will try again.",
     ),
     request: command.request,
     mark: copiesMark(command.index, from, command),

@@ -3,7 +3,7 @@
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { said } from "../common/words.js";
 import { supportOf } from "./cluster.js";
-import { lacksQuorum } from "./reach.js";
+import { lacksReplies } from "./reach.js";
 import { joined, stopAt } from "./step.js";
 import { copiesMark } from "./stops-log.js";
 
@@ -36,7 +36,7 @@ function proposed({ moment, id, view, context }) {
     repeats: `members ${index}`,
     claims: { members: { node: id, config } },
   };
-  const stuck = lacksQuorum(moment, id);
+  const stuck = lacksReplies(moment, id);
   if (outgoing)
     return {
       ...about,

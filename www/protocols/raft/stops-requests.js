@@ -5,7 +5,7 @@ import { clientDoes, targetWords } from "../../run/story/requests.js";
 import { who } from "../common/telling.js";
 import { clusterOf, viewOf } from "./cluster.js";
 import { commandOf, followed, isOpen, wasOverwritten } from "./commands.js";
-import { lacksQuorum, leadersOf, whyNoLeader } from "./reach.js";
+import { lacksQuorum, lacksReplies, leadersOf, whyNoLeader } from "./reach.js";
 import { joined, stopAt } from "./step.js";
 import { changeWords, keyOf, valueAt, valueWords } from "./values.js";
 
@@ -84,7 +84,9 @@ function served(step) {
   const confirmed =
     others.length === 0
       ? "It needs no other node to know that it still leads."
-      : `${capital(nodesListed(others))} ${others.length === 1 ? "has" : "have"} confirmed that it still leads. A read adds no entry to the log.`;
+      : moment.options.mutant === "reused_read_token"
+        ? `It counts the reply of ${nodesListed(others)} as proof that it still leads. Here even a reply from before the read counts.`
+        : `${capital(nodesListed(others))} ${others.length === 1 ? "has" : "have"} confirmed that it still leads. A read adds no entry to the log.`;
   const why = {
     round: confirmed,
     lease: "By its own clock, its lease still runs. So it asks nobody.",
@@ -182,7 +184,7 @@ export const requestStops = [
     headline: `Node ${id} first checks that it still leads`,
     why: joined(
       "A newer leader could have changed the value without its knowledge.",
-      lacksQuorum(moment, id) || "So it asks the others, and waits for a majority.",
+      lacksReplies(moment, id) || "So it asks the others, and waits for a majority.",
     ),
   })),
   onRequest("read_waits_for_commit", ({ id, view }, { owned }) => ({

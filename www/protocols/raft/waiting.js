@@ -3,12 +3,11 @@
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { reachedBy } from "../../run/reach.js";
 import { clientDoes } from "../../run/story/requests.js";
-import { who } from "../common/telling.js";
-import { statusWords } from "../common/words.js";
+import { obstacleWords, who } from "../common/telling.js";
 import { membership } from "./card.js";
 import { contentAt, copiesOf, entryFacts, viewOf } from "./cluster.js";
 import { commandOf, wasOverwritten } from "./commands.js";
-import { lacksQuorum, leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
+import { lacksReplies, leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined } from "./step.js";
 import { changeWords, contentOf, keyOf } from "./values.js";
 
@@ -28,24 +27,14 @@ export function stuck(request, moment) {
   const asked = holder ?? leaders.find(({ id }) => id === request.node);
   const isTaken = !moment.flights.some(({ from }) => from === -request.client - 1);
   if (!isTaken) return "";
-  const lacks = asked && lacksQuorum(moment, asked.id);
-  if (lacks) return joined(lacks, oneWayWords(moment, asked.id));
+  const lacks = asked && lacksReplies(moment, asked.id);
+  if (lacks) return lacks;
   const old = holder && viewOf(moment, holder.id);
   if (old && old.log.last_term < old.term && !entryFacts(moment, holder.id, old.log.last)?.may_count)
     return `Node ${holder.id} may commit it only together with an entry of term ${old.term}. That takes a new write.`;
   if (asked && changeWords(request.op)) return whyNotJoined(moment, asked.id, request.op.add);
   if (asked && viewOf(moment, asked.id).reads_waiting > 0) return whyNoRead(moment, asked.id);
   return holder || leaders.length === 0 ? "" : whyForgotten(moment, request, copies, leaders[0].id);
-}
-
-/** Names the followers that hear a leader but cannot reply. @param {Moment} moment @param {number} leader */
-function oneWayWords({ nodes, cuts }, leader) {
-  /** @param {number} from @param {number} to */
-  const isCut = (from, to) => cuts.some((link) => link[0] === from && link[1] === to);
-  const ids = nodes.flatMap(({ id, status }) =>
-    status === "up" && isCut(id, leader) && !isCut(leader, id) ? id : [],
-  );
-  return ids.length > 0 && `${capital(nodesListed(ids))} can hear it, but cannot reply.`;
 }
 
 /** @param {Moment} moment @param {number} leader @param {number} [node] the one that is to get a vote */
@@ -86,7 +75,8 @@ function whyUnanswered(moment, request, isCommitted) {
   const state = isCommitted
     ? `${capital(owned)} is committed, but no response has reached ${who(moment, client)}.`
     : `No leader is working on ${owned}.`;
-  return `${state} ${clientDoes(moment, client, "ask")} again after a timeout.`;
+  const does = clientDoes.bind(null, moment, client);
+  return `${state} ${moment.scenario.clients?.attempts ? `${does("wait")} for` : `${does("ask")} again after`} a timeout.`;
 }
 
 /** @param {NodeSummary} node a running one @param {Moment} moment */
@@ -103,16 +93,15 @@ export function waitsFor(node, moment) {
   const timer = node.timerDue > node.timerSet && `If nothing comes in ${left}, it stands for election.`;
   if (view.leader == null)
     return joined(`Node ${id} waits to hear from a leader of term ${view.term}.`, timer);
-  const leader = moment.nodes[view.leader];
   const what =
     view.commit < view.log.last
       ? `to say that entry ${view.commit + 1} is committed`
       : "to send entries or a heartbeat";
-  const obstacle =
-    leader.status !== "up"
-      ? `But node ${leader.id} ${statusWords(leader)}.`
-      : moment.cuts.some(([from, to]) => from === leader.id && to === id) && "But the link is cut.";
-  return joined(`Node ${id} waits for node ${leader.id} ${what}.`, obstacle, timer);
+  return joined(
+    `Node ${id} waits for node ${view.leader} ${what}.`,
+    obstacleWords(moment, view.leader, id),
+    timer,
+  );
 }
 
 /** @param {Moment} moment @param {number} id @param {RaftView} view @param {NonNullable<RaftView["election"]>} election */
@@ -137,7 +126,7 @@ function candidateWaits(moment, id, { role, config }, { granted, refused, needed
 
 /** @param {Moment} moment @param {number} id @param {RaftView} view */
 function leaderWaits(moment, id, { commit, log, peers, term, reads_waiting: reads, transfer_to: heir }) {
-  const lacks = lacksQuorum(moment, id);
+  const lacks = lacksReplies(moment, id);
   if (heir != null) return `Node ${id} waits for node ${heir} to take over.`;
   const behind = (peers ?? []).filter(({ match }) => match < log.last).map(({ node }) => node);
   const facts = commit < log.last ? entryFacts(moment, id, log.last) : null;

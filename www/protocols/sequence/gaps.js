@@ -24,8 +24,10 @@ export const gapsOf = (moment, id) => moment.cluster({ gaps: id });
 /** "“hello”", "the deletion of “Monday”". @param {Moment} moment @param {Edit} edit @param {number} [most] letters */
 export function editWords(moment, edit, most = QUOTED) {
   if (edit.kind === "insert") return lettersWords(edit.text ?? "", most);
-  if (edit.kind !== "delete") return "an undone deletion";
-  const text = deletedText(historyOf(moment), edit);
+  // A node without causal delivery records a deletion that came too early as an edit of no effect.
+  const written = edit.kind === "restore" ? writtenAs(moment, edit.id)?.edit : edit;
+  if (written?.kind !== "delete") return "an undone deletion";
+  const text = deletedText(historyOf(moment), written);
   return text ? `the deletion of ${lettersWords(text, most)}` : "a deletion";
 }
 

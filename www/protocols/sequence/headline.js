@@ -42,7 +42,10 @@ export function sequenceHeadline({ moment }) {
   if (texts > 1)
     return {
       headline: `The replicas show ${texts} different texts`,
-      watch: gap || "Yet no replica can find a missing edit, so no comparison repairs that.",
+      watch:
+        moment.options.mutant === "applied_twice" && moment.violations.length > 0
+          ? "A rule is left out, so a replica has applied an edit twice."
+          : gap || "Yet no replica can find a missing edit, so no comparison repairs that.",
     };
   const [{ id, glance }] = live;
   const offline = live.filter((node) => isOffline(moment, node.id));

@@ -189,7 +189,7 @@ export const mergeStops = [
       );
       return {
         ...tellViolation(violation),
-        why: `${capital(a)}, and ${b}. Neither lacks an edit of the other, so no comparison repairs that.`,
+        why: `${capital(a)}, and ${b}. Neither can find a missing edit, so no comparison repairs that.`,
       };
     },
   },
@@ -245,10 +245,11 @@ export const mergeStops = [
       const edits = editsIn(message);
       if (!isByUser && !isUsers(moment, edits) && !(message.copy && isAnyFollowed(moment, edits)))
         return undefined;
+      const isUnsure = moment.options.mutant === "reused_name";
       return {
         name: `Node ${event.node} ignores it`,
-        headline: `Node ${event.node} already has ${editsWords(moment, edits)}`,
-        why: "It recognises an edit by its author and its number, and never applies one twice.",
+        headline: `Node ${event.node} ${isUnsure ? "ignores" : "already has"} ${editsWords(moment, edits)}`,
+        why: `It recognises an edit by its author and its number${isUnsure ? ". Here two different edits can share both" : ", and never applies one twice"}.`,
         mark: { messages: [{ id: message.id }] },
         claims: { knew: edits },
       };

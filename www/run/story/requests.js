@@ -67,9 +67,11 @@ export function followedRequests(view, moment, isOwn, events = []) {
     .sort((a, b) => a.event - b.event);
 }
 
-/** The messages of a request that its client has just sent. @param {Moment} moment @param {number} client */
-const sentBy = ({ flights, now }, client) =>
-  flights.filter(({ from, sent }) => from === -client - 1 && sent === now);
+/** The messages of a request that its client has just sent. @param {Moment} moment @param {OpenRequest} request */
+const sentFor = ({ flights, now, message }, { client, serial }) =>
+  flights.filter(
+    ({ id, from, sent }) => from === -client - 1 && sent === now && message(id).request?.serial === serial,
+  );
 
 /** Whether a client has sent a message to several nodes at once. Such messages have consecutive ids. @param {Moment} moment @param {MessageDetail} message */
 export const isOneOfSeveral = (moment, { id, from, sent_by }) =>
@@ -79,8 +81,9 @@ export const isOneOfSeveral = (moment, { id, from, sent_by }) =>
   });
 
 /** "node 0", "all nodes". @param {Moment} moment @param {OpenRequest} request that has just been sent */
-export function targetWords(moment, { client, node }) {
-  const nodes = [...new Set(sentBy(moment, client).map(({ to }) => to))];
+export function targetWords(moment, request) {
+  const { node } = request;
+  const nodes = [...new Set(sentFor(moment, request).map(({ to }) => to))];
   if (nodes.length > 1 && nodes.length === moment.nodes.length) return "all nodes";
   return nodesListed(nodes.length > 0 || node === null ? nodes : [node]);
 }
@@ -121,7 +124,7 @@ export function tellRequest(view, moment, event, requests) {
         ...about,
         name: does("try", "tries") + " again",
         headline: `${does("ask")} again, at ${targetWords(moment, request)}`,
-        why: `${capital(what)} has no result yet. It keeps its number, so a node can recognise the repetition.`,
+        why: `${capital(what)} has no result yet. It keeps its number${moment.options.mutant || moment.options.sessions === false ? "" : ", so a node can recognise the repetition"}.`,
       };
     case "give_up":
       return {
