@@ -19,6 +19,8 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${process.env.SYNOD_PORT}/`,
     // Playwright takes this screenshot after every test, also after one that passes. CI saves that time.
     screenshot: process.env.CI ? "off" : "only-on-failure",
+    // A cluster then opens paused, and Next arrives at once. The tests of motion ask for it.
+    reducedMotion: "reduce",
     // It answers before a test could. The tests of offline use allow it.
     serviceWorkers: "block",
     launchOptions: {

@@ -174,7 +174,7 @@ test("undo reaches every action of a long session", async () => {
   const [places, before] = [[], hashAt(player, 4000)];
   for (let k = 0; k < 130; k++) {
     places.push(player.place);
-    player.act(put(k));
+    player.act(put(k, { client: k % 8 }));
     if (k % 3 > 0) player.seek(player.now + 25);
   }
   const after = hashAt(player, 4000);
@@ -209,7 +209,7 @@ test("a new client can be paused before its first request, and lists its request
     [1, "gave_up", leader],
     [2, "answered", leader],
   ]);
-  for (let k = 3; k < 13; k++) player.act(put(k, { client: 3 }));
+  for (let k = 3; k < 13; k++) player.apply(put(k, { client: 3 }));
   assert.deepEqual(
     seen().map(([value]) => value),
     [5, 6, 7, 8, 9, 10, 11, 12],

@@ -153,7 +153,7 @@ test("a lock manager that lets owners wait for each other shows the cycle", asyn
 /** Plays until playback pauses. */
 function playOut(director) {
   for (let frame = 0; director.player.playing; frame++) {
-    assert.ok(frame < 400, "playback does not pause");
+    assert.ok(frame < 1200, "playback does not pause");
     director.tick(director.player.lastTick + 16);
   }
 }
@@ -164,7 +164,7 @@ test("a failing run stops at the broken rule, and Next plays on to the harm", as
     "Stress test",
     replacing("last ? last.value : proposal.value", "proposal.value"),
   );
-  director.tour.playOn();
+  director.player.play();
   playOut(director);
   const { headline, watch, mark } = director.story();
   assert.match(headline, /^Broken rule: A proposer takes the accepted value/);

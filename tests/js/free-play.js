@@ -11,8 +11,14 @@ import { OwnCluster } from "../../www/run/play/own-cluster.js";
 import { directorOf } from "./lessons.js";
 
 /** The room for the picture in free play. */
-export const FREE_SIZES = { laptop: { width: 970, height: 465 }, phone: { width: 366, height: 465 } };
+export const FREE_SIZES = { laptop: { width: 1232, height: 465 }, phone: { width: 366, height: 465 } };
 const FRAME_MS = 40;
+/** The variant that released versions have stored as a new Raft cluster. */
+export const RELEASED_RAFT = {
+  options: { heartbeat_ms: 50, election_timeout_ms: [150, 300] },
+  clients: { latency_ms: [10, 10], timeout_ms: 6000 },
+  open_ms: 300,
+};
 
 /** The user's own cluster of a system. `variant` replaces parts of `play.cluster`; its options are merged. */
 export async function freePlay(protocol, variant = {}) {

@@ -49,7 +49,9 @@ class Judge {
     if (stop && stop.kind !== "decision") return;
     const written = ops.flatMap(({ put }) => (put?.[0] === key ? textOf(put[1]) : []));
     const isMade = ["union", "max"].includes(this.moment.options.resolver);
-    for (const [, name] of isMade ? [] : story.headline.matchAll(/“([^”]*)”/g))
+    // The label of a message stands in quotation marks of its own.
+    const isOfMessage = /^You \w+ “.*” to (node|client|you)/.test(story.headline);
+    for (const [, name] of isMade || isOfMessage ? [] : story.headline.matchAll(/“([^”]*)”/g))
       assert.ok(
         [key, ...written].some((each) => abbreviates(name, each)),
         `The headline names “${name}”, and the picture shows the key “${key}”`,

@@ -120,7 +120,7 @@ test("both pictures show what a client has read", async () => {
   director.goTo(director.steps.findIndex(({ name }) => name === "Client gets Rome"));
   const replicas = painted(director, SIZES.presented);
   assert.deepEqual(
-    replicas.messages.map(({ label }) => label),
+    replicas.messages.flatMap(({ label }) => label || []),
     ["Result Rome, from node 4 to client 1"],
   );
   for (const { texts } of [replicas, painted(director, SIZES.presented, "vectors")])

@@ -40,7 +40,9 @@ function screenOf(director, picture = pictureOf(director), hasCards = director.p
   player.judgeNow();
   const story = director.story();
   const desk = hasCards ? new Desk(player.info, { isStill: true }) : null;
-  const drawing = paint(view, picture, momentOf(player, story), FREE_SIZES.laptop, { desk });
+  // A lesson has a request from the time at which its client sends it.
+  const moment = { ...momentOf(player, story), queued: [] };
+  const drawing = paint(view, picture, moment, FREE_SIZES.laptop, { desk });
   return { headline: story.headline, watch: story.watch, picture: markupOf(drawing) };
 }
 

@@ -176,7 +176,7 @@ test("a former holder that is paused is not said to reach the storage", async ()
   const run = await withWaiter();
   choose(run, 0, "pause");
   run.stops();
-  assert.match(run.story().watch, /you have not been told\. The cluster is at rest\.$/);
+  assert.match(run.story().watch, /you have not been told\.$/);
 });
 
 test("a change of the service's nodes ends with what has changed", async () => {

@@ -149,7 +149,8 @@ test("a proposer waits for replies while the band already counts the promises", 
 test("a presented comparison has each label between the proposers and the acceptors", async () => {
   const director = await guided(named("shared-acceptor"));
   director.goTo(4);
-  const { messages, parts } = painted(director, SIZES.compared);
+  const { messages: all, parts } = painted(director, SIZES.compared);
+  const messages = all.filter(({ label }) => label);
   const [above, below] = [parts.get("proposer 4"), parts.get("node 2")];
   assert.equal(messages.length, 2);
   for (const { box } of messages) assert.ok(box.y > above.y + above.height && box.y + box.height < below.y);

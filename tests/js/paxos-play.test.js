@@ -114,7 +114,8 @@ test("of three values at three acceptors, none is forced before a quorum has pro
   assert.match(judged(run).watch, /A, B and C have too few votes/);
   click(run, "proposer 0");
   run.player.seek(run.player.now + 1);
-  assert.match(judged(run).watch, /Another promise may still change the value/);
+  run.player.frame();
+  assert.match(run.director.narrator.tell(false).watch, /Another promise may still change the value/);
   assert.ok(nextUntil(run, /^Node 0 must propose C, not F$/).includes("Node 0 hears of B from node 1"));
 });
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { holdMessage } from "../../www/run/stage/frame.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
-import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
+import { FREE_SIZES, RELEASED_RAFT, FreeRun, freePlay } from "./free-play.js";
 import { guided, lessonsOf } from "./lessons.js";
 import { textsIn } from "./reading.js";
 
@@ -46,8 +46,8 @@ test("a write at a follower goes to the leader, and lands on every card", async 
     }
 });
 
-test("an unconfirmed write is lost, and the client's repetition is a stop of its own", async () => {
-  const run = await freePlay("raft");
+test("an unconfirmed write is lost, and a stored cluster's repetition is a stop of its own", async () => {
+  const run = await freePlay("raft", RELEASED_RAFT);
   run.act({ do: "isolate", node: 0 });
   run.act(write(42));
   assert.equal(until(run, /cannot finish/).watch, "Node 0 reaches 1 of 3 nodes. It needs 2.");

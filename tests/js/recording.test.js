@@ -102,7 +102,7 @@ test("the overview's arrow leads to the node of the headline", async () => {
   ]) {
     whole.failure.nodes = nodes;
     assert.deepEqual(
-      drawn(await open(whole)).messages.map(({ label }) => label),
+      drawn(await open(whole)).messages.flatMap(({ label }) => label || []),
       [`Lost: gossip 7, from n1 to ${name}`],
     );
   }

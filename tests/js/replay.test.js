@@ -181,7 +181,7 @@ test("random edits leave the same letters, each after the one that it was typed 
 });
 
 test("a message is dropped also if it is sent later, or is due at the very time of another", async () => {
-  const { player, act, replay, moment } = await user("sequence", 3);
+  const { player, act, replay, moment } = await user("sequence", 3, { anti_entropy_ms: 600 });
   act(ask(0, 0, { insert: { text: "a" } }), 15);
   while (moment().flights.some(({ to }) => to === 1)) player.step();
   act({ do: "drop", message: moment().flights.find(({ to }) => to === 2).id });

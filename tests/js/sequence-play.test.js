@@ -10,7 +10,8 @@ import { seeded } from "./truth.js";
 
 /** A user who works the controls of the picture. */
 async function user(variant) {
-  const run = await freePlay("sequence", variant);
+  // No comparison crosses an edit on its way.
+  const run = await freePlay("sequence", { options: { anti_entropy_ms: 600 }, ...variant });
   const { player } = run;
   const drawn = () => run.paint("texts", FREE_SIZES.laptop);
   const typing = (node, at, insert, remove = 0) => drawn().editors[node].edit({ at, remove, insert });

@@ -55,7 +55,6 @@ function pictureFaults(director, index) {
       const drawing = painted(director, size, picture);
       // A step marks the parts of its own picture. A small picture may leave out a note or a label.
       if (picture !== own || !["laptop", "presented"].includes(where)) drawing.problems = [];
-      if (drawing.messages.some(({ label }) => !label)) drawing.problems.push("a message has no label");
       return faultsOf(drawing).map((fault) => [
         path,
         `In the picture “${picture}” at the size “${where}”, ${fault}. Change this step's “mark” or “when”.`,

@@ -1,4 +1,4 @@
-// The story of a free run: its stops, its pace, its rest, and why a request cannot finish.
+// The story of a free run: its stops, its playback, and why a request cannot finish.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { momentOf } from "../../www/run/picture/moment.js";
@@ -25,24 +25,22 @@ const write = (run, value, node = leaderOf(run)) => ({
 const momentIn = (run) => momentOf(run.player, run.story());
 const summary = (stops) => stops.map(({ place, name, headline, why }) => ({ place, name, headline, why }));
 
-test("a write is followed from the action to the response, and then the cluster rests", async () => {
+test("a write is followed from the action to the response, and then Next shows how things stand", async () => {
   const run = await freePlay("raft");
   assert.equal(run.act(write(run, 42)).headline, "You asked to write x = 42");
   const stops = run.stops();
   assert.ok(stops.length >= 3, "the decisions on the way are stops");
   assert.equal(run.player.requestsOf(0).at(-1).status, "answered");
   assert.ok(stops.some(({ event }) => event.kind === "answer"));
-  assert.match(run.story().watch, /The cluster is at rest\.$/);
   const { now } = run.player;
-  run.next();
-  assert.equal(Math.round(run.player.now - now), 1000);
-  assert.match(run.story().watch, /Nothing has been decided for 1\.0 s\.$/);
+  assert.equal(run.next().headline, "Node 0 leads term 1");
+  assert.equal(Math.round(run.player.now - now), 100);
 });
 
 test("Back goes through the stops of Next, and finding them records no future", async () => {
   const run = await freePlay("raft");
   run.act(write(run, 42));
-  assert.equal(run.director.free.isResting, false);
+  assert.ok(run.director.free.nextTarget().stop);
   assert.equal(run.player.length, run.player.position);
   const stops = [run.stop, ...run.stops()];
   for (const stop of stops.toReversed()) assert.equal(run.back().headline, stop.headline);
@@ -75,14 +73,14 @@ test("a gesture of several actions is one stop", async () => {
   assert.equal(branchName(gesture), "You cut off node 2 from nodes 0 and 1");
 });
 
-test("elections without an end are told twice, and then the story says that they repeat", async () => {
+test("elections without an end are told twice, and then the story says why they fail", async () => {
   const run = await freePlay("raft");
   const leader = leaderOf(run);
   run.act([leader, (leader + 1) % 3].map((node) => ({ do: "crash", node })));
   const campaigns = run.stops().filter(({ event }) => event.name === "campaigned");
   assert.equal(campaigns.length, 2);
   run.next();
-  assert.match(run.story().watch, /This repeats until you change something\.$/);
+  assert.match(run.story().watch, /So each new election fails\.$/);
 });
 
 for (const [what, fault, words] of [
@@ -135,23 +133,14 @@ test("a held request says so, and so does the node that waits for it", async () 
   assert.match(waitingWords(run.view, momentIn(run), to), /1 message to it is held\.$/);
 });
 
-test("Play waits at each stop, rests without using up the run, and goes on with the next action", async () => {
+test("Play passes the stops of Next without waiting, and goes on after the last", async () => {
   const [run, stepped] = [await freePlay("raft"), await freePlay("raft")];
-  const { player } = run;
+  const { player, director } = run;
   for (const each of [run, stepped]) each.act(write(each, 42));
-  const read = new Set();
-  for (const _ of run.frames(1500)) if (player.held > 0 && run.stop) read.add(run.stop.headline);
-  assert.deepEqual(
-    [...read].slice(-3),
-    stepped
-      .stops()
-      .map(({ headline }) => headline)
-      .slice(-3),
-  );
-  assert.ok(player.playing && Math.abs(player.now - stepped.player.now) < 0.01);
-  run.act(write(run, 43));
-  Array.from(run.frames(1500));
-  assert.equal(player.requestsOf(0).at(-1).status, "answered");
+  const times = Array.from(run.frames(300), () => player.now);
+  assert.ok(player.playing && times.every((now, k) => k === 0 || now > times[k - 1]));
+  const stops = stepped.stops();
+  assert.deepEqual(summary(director.free.stops.slice(-stops.length)), summary(stops));
 });
 
 test("a glide ends where Next goes, also if Next is pressed on the way", async () => {

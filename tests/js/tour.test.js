@@ -5,42 +5,58 @@ import { test } from "node:test";
 import { guidesOf } from "../../www/features/compare/guides.js";
 import { Pair } from "../../www/features/compare/pair.js";
 import { GuidedRun } from "../../www/features/course/article/guided-run.js";
+import { setStopsAtSteps } from "../../www/run/pace.js";
 import { bothWays } from "../../www/run/story/rules.js";
 import { chapterFile, sourceOf } from "./chapter-player.js";
-import { directorOf, guided, lessonsOf } from "./lessons.js";
+import { Film } from "./film.js";
+import { FreeRun } from "./free-play.js";
+import { SIZES, directorOf, guided, lessonsOf } from "./lessons.js";
 
 const lessonNamed = (name) => lessonsOf("raft").find((lesson) => lesson.name === name);
 const upTo = (last) => Array.from({ length: last }, (_, k) => k + 1);
 
-/** Plays until playback pauses. Returns the stops at which it has waited. */
-function waits(ticker, tour = ticker.tour) {
+/** Plays until playback pauses. Returns the stops that it has passed. */
+function passes(ticker, tour = ticker.tour) {
   const { player } = tour;
-  const seen = [];
+  const seen = new Set([tour.reached]);
   player.play();
   for (let frame = 0; player.playing; frame++) {
     assert.ok(frame < 5000, "playback does not pause");
-    const { held } = player;
     ticker.tick(player.lastTick + 50);
-    if (held === 0 && player.held > 0) seen.push(tour.index);
+    seen.add(tour.reached);
   }
-  return seen;
+  return [...seen].slice(1);
 }
 
-test("playback waits at each step, also in another future, and pauses at the recap", async () => {
+test("playback passes each step, also in another future, and pauses at the last", async () => {
   const director = await guided(lessonNamed("figure-8"));
   assert.ok(director.steps.some(({ script }) => script));
   director.goTo(0);
-  assert.deepEqual(waits(director), upTo(director.steps.length - 1));
-  assert.deepEqual([director.isRecap, director.hasNext], [true, false]);
+  assert.deepEqual(passes(director), upTo(director.steps.length - 1));
   assert.deepEqual(director.player.place, director.steps.at(-1).place);
+  passes(director);
+  assert.deepEqual([director.isRecap, director.hasNext], [true, false]);
 });
 
-test("fast playback does not wait for reading", async () => {
+test("with “Stop at each step”, playback pauses at the next step", async (context) => {
   const director = await guided(lessonNamed("leader-crash"));
   director.goTo(0);
-  director.player.setSpeed(1);
-  assert.deepEqual(waits(director), []);
-  assert.ok(director.isRecap);
+  setStopsAtSteps(true);
+  context.after(() => setStopsAtSteps(false));
+  assert.deepEqual([passes(director), passes(director), director.index], [[1], [2], 2]);
+});
+
+test("Next glides to the next step, and no message goes back or appears on the way", async () => {
+  const run = new FreeRun(await guided(lessonNamed("leader-crash")));
+  const film = new Film(run, "cluster", SIZES.laptop);
+  run.director.goTo(0);
+  film.frame();
+  for (const step of upTo(run.director.steps.length - 1)) {
+    const { realNow } = film;
+    film.next();
+    assert.equal(run.director.index, step);
+    assert.ok(film.realNow - realNow > 100 || run.director.compare(step - 1) === 0);
+  }
 });
 
 test("between two steps, Back and Next go to the nearest ones", async () => {
@@ -66,14 +82,14 @@ test("a prediction plays up to its question, and on to its end once it is answer
   const { predict } = source.chapter.steps.find(({ name }) => name === "overlap");
   const run = new GuidedRun(source, predict, []);
   const question = predict.stops.length - 1;
-  waits(run);
+  passes(run);
   assert.deepEqual([run.tour.index, run.caption().say], [question, predict.stops[question].say]);
   run.unlock();
-  waits(run);
+  passes(run);
   assert.equal(run.caption().say, predict.after.at(-1).say);
 });
 
-test("a comparison plays both runs on one clock, and waits at each stop", async () => {
+test("a comparison plays both runs on one clock, and passes each stop", async () => {
   const lesson = lessonNamed("figure-8");
   const scenarios = bothWays(lesson.scenario, lesson.rules[0]);
   const guides = guidesOf(scenarios, [lesson]);
@@ -90,6 +106,6 @@ test("a comparison plays both runs on one clock, and waits at each stop", async 
     assert.equal(right.playing, left.playing);
   };
   pair.restart();
-  assert.deepEqual(waits({ tick }, pair), upTo(pair.stops.length - 1));
-  assert.ok(pair.isRecap);
+  assert.deepEqual(passes({ tick }, pair), upTo(pair.stops.length - 1));
+  assert.equal(pair.index, pair.stops.length - 1);
 });

@@ -1,4 +1,5 @@
 // Plays seeded random actions of a user. At each stop it checks the words and the picture, and calls the system's oracle.
+// Some further runs are filmed, and checked from frame to frame.
 // SYNOD_SEED=3,17 plays those runs, and SYNOD_RUNS=N so many. SYNOD_SAVE=FOLDER saves each stop as a slide with its link.
 
 import assert from "node:assert/strict";
@@ -6,6 +7,7 @@ import { test } from "node:test";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { picturesOf } from "../../www/run/picture/paint.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
+import { Film } from "./film.js";
 import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
 import { faultsOf, guided, lessonsOf } from "./lessons.js";
 import { randomMove } from "./random-moves.js";
@@ -14,6 +16,8 @@ import { isAll } from "./sample.js";
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG, SYNOD_SAVE } = process.env;
 const RUNS = Number(SYNOD_RUNS ?? (SYNOD_LONG ? 1000 : isAll ? 24 : 8));
 const SEEDS = SYNOD_SEED ? SYNOD_SEED.split(",").map(Number) : Array.from({ length: RUNS }, (_, k) => k + 1);
+/** A film costs as much as several other runs. */
+const FILMED = SYNOD_SEED ? SEEDS : SEEDS.slice(0, Math.max(4, RUNS / 6));
 /** How many moves a run has, and how often Next is pressed after one at most. */
 const MOVES = 6;
 const PRESSES_MAX = 6;
@@ -151,7 +155,7 @@ class Trial {
       return false;
     }
     this.log.push(`at ${player.now} ms, ${label}: ${JSON.stringify(actions ?? settings)}`);
-    if (actions) assert.ok(this.run.stop, "The user's action is no stop");
+    if (actions && player.queued.length === 0) assert.ok(this.run.stop, "The user's action is no stop");
     return true;
   }
 
@@ -172,6 +176,25 @@ class Trial {
       run.player.seek(run.player.now + 1 + this.below(12));
       this.log.push(`Play until ${run.player.now} ms`);
       await this.check();
+    }
+  }
+
+  /** Acts while the run moves, and films each action, a pause and a step. */
+  async film() {
+    const { run } = this;
+    const film = new Film(run, this.picture, FREE_SIZES[this.random() < 0.7 ? "laptop" : "phone"]);
+    for (let k = 0; k < MOVES; k++) {
+      this.drawing = film.frame().drawing;
+      this.move();
+      film.frame();
+      run.player.play();
+      film.take(200 + this.below(1500));
+      this.log.push(`Pause at ${run.player.now} ms`);
+      if (!run.director.isGuided) film.pause();
+      await this.check();
+      if (this.random() < 0.5 || !run.director.hasNext) continue;
+      this.log.push("Next");
+      film.next();
     }
   }
 }
@@ -195,30 +218,37 @@ async function open(protocol, seed, random, variants) {
  * @param {{ variants?: object[] }} [how] `variants` change the system's own cluster
  */
 export function testTruth(protocol, oracle, { variants = [] } = {}) {
-  test(`${protocol}: words and picture are true in ${SEEDS.length} runs of random actions`, async (context) => {
-    const failures = [];
-    let checked = 0;
-    for (const seed of SEEDS) {
-      const random = seeded(seed);
-      const [run, start] = await open(protocol, seed, random, variants);
-      const trial = new Trial(run, random, oracle, `${protocol}-${seed}`);
-      try {
-        await trial.play();
-      } catch (error) {
-        const cause = error instanceof assert.AssertionError ? error.message : error.stack;
-        const where = error.stack.split("\n").find((line) => line.includes(".test.js")) ?? "";
-        failures.push(`SYNOD_SEED=${seed}, ${start}\n${cause}\n${where}\n${await describe(run, trial)}`);
-        if (failures.length === REPORTED_MAX) break;
-      } finally {
-        checked += trial.checked;
-        run.director.free.finder.free();
-        if (!run.player.dead) run.player.close();
-      }
+  const runs = (seeds, way) => (context) => tryAll(context, { protocol, oracle, variants }, seeds, way);
+  test(
+    `${protocol}: words and picture are true in ${SEEDS.length} runs of random actions`,
+    runs(SEEDS, "play"),
+  );
+  test(`${protocol}: nothing jumps in ${FILMED.length} films of random actions`, runs(FILMED, "film"));
+}
+
+async function tryAll(context, { protocol, oracle, variants }, seeds, way) {
+  const failures = [];
+  let checked = 0;
+  for (const seed of seeds) {
+    const random = seeded(seed);
+    const [run, start] = await open(protocol, seed, random, variants);
+    const trial = new Trial(run, random, oracle, `${protocol}-${seed}`);
+    try {
+      await trial[way]();
+    } catch (error) {
+      const cause = error instanceof assert.AssertionError ? error.message : error.stack;
+      const where = error.stack.split("\n").find((line) => line.includes(".test.js")) ?? "";
+      failures.push(`SYNOD_SEED=${seed}, ${start}\n${cause}\n${where}\n${await describe(run, trial)}`);
+      if (failures.length === REPORTED_MAX) break;
+    } finally {
+      checked += trial.checked;
+      run.director.free.finder.free();
+      if (!run.player.dead) run.player.close();
     }
-    context.diagnostic(`${checked} moments checked`);
-    assert.ok(failures.length === 0, `\n\n${failures.join("\n\n")}\n`);
-    assert.ok(checked > 0);
-  });
+  }
+  context.diagnostic(`${checked} moments checked`);
+  assert.ok(failures.length === 0, `\n\n${failures.join("\n\n")}\n`);
+  assert.ok(checked > 0);
 }
 
 /** What a failing run shows, and how it got there. */

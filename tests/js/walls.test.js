@@ -170,13 +170,16 @@ test("a message that is under way dies at a new wall, and the loss of the user's
   const { player, draw, appends, own, leader } = await writing();
   const [{ id, to, due }] = appends;
   player.act({ do: "isolate", node: to });
-  for (const ms of [player.now, due + 5]) {
-    player.seek(ms);
-    const drawing = draw(laptop, "cluster", own);
-    const { label, box } = drawing.messages.find((message) => message.id === id);
-    assert.equal(label, `x = 42 is lost, from node ${leader} to node ${to}`);
-    assert.ok(drawing.walls.some(([a, , b]) => distanceToLine([a, b], centreOf(box)) < 90));
-  }
+  const isAtWall = ({ walls }, point, reach) =>
+    walls.some(([a, , b]) => distanceToLine([a, b], point) < reach);
+  player.seek(due - 0.01);
+  const flying = draw(laptop, "cluster", own);
+  assert.ok(isAtWall(flying, flying.discs.find((disc) => disc.id === id).at, 2));
+  player.seek(due + 5);
+  const drawing = draw(laptop, "cluster", own);
+  const { label, box } = drawing.messages.find((message) => message.id === id);
+  assert.equal(label, `x = 42 is lost, from node ${leader} to node ${to}`);
+  assert.ok(isAtWall(drawing, centreOf(box), 90));
 });
 
 test("the user's value has a label in each frame of its way, and moving labels cover nothing", async () => {
@@ -194,7 +197,7 @@ test("the user's value has a label in each frame of its way, and moving labels c
     }
 });
 
-test("each of a dozen held messages has a label of its own, also on a phone and at a live step", async () => {
+test("a dozen held messages are one stack for each receiver, also on a phone and at a live step", async () => {
   const { player, view, moment } = await cluster({ ms: 1 });
   player.act({ do: "manual", on: true });
   for (const node of [0, 1, 2]) player.act({ do: "timeout", node });
@@ -203,11 +206,12 @@ test("each of a dozen held messages has a label of its own, also on a phone and 
   for (const size of [laptop, phone])
     for (const story of [{}, { isStep: true, mark: { live: true } }]) {
       const drawing = paint(view, "cluster", moment(story), size);
+      const stacked = drawing.messages.flatMap(({ stack }) => stack.map(({ id }) => id));
       assert.deepEqual(
-        drawing.messages.map(({ id }) => id),
+        stacked.toSorted((a, b) => a - b),
         held,
       );
-      assert.equal(drawing.labels.filter(({ text }) => text.startsWith("Held: ")).length, 12);
+      assert.equal(drawing.labels.filter(({ text }) => text.startsWith("Held: ")).length, 5);
       assert.deepEqual(faultsOf(drawing), []);
     }
 });

@@ -1,43 +1,17 @@
-// In a run without named steps, playback waits at each stop, and keys go from one to the next.
+// In a run without named steps, playback passes the stops, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
-import {
-  chooseProtocol,
-  openLesson,
-  openOwn,
-  openPanels,
-  openWithoutSteps,
-  seek,
-  withoutPauses,
-} from "./runs.js";
+import { openLesson, openOwn, openWithoutSteps, seek } from "./runs.js";
 import { drawn } from "./tabs.js";
 
 /** Plays a ready scenario without its steps. */
 async function open(page, protocol, lesson) {
-  // Next does not glide.
-  await page.emulateMedia({ reducedMotion: "reduce" });
   await openWithoutSteps(page, protocol, lesson);
   await page.evaluate(() => window.synod.player.play());
 }
 const now = (/** @type {import("@playwright/test").Page} */ page) =>
   page.evaluate(() => window.synod.player.now);
 
-test("time stands still at a new headline until a key is pressed", async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
-  await open(page, "paxos", "one-proposer");
-  await expect(page.locator("#clock")).toContainText("Press Space to go on");
-  const before = await now(page);
-  await page.keyboard.press("Space");
-  await expect.poll(() => now(page)).toBeGreaterThan(before);
-  // It plays on, up to the next stop.
-  await page.waitForFunction(() => window.synod.page.director.free.isAtStop);
-  await expect(page.locator("#clock")).toContainText("Press Space to go on");
-  expect(await page.evaluate(() => window.synod.player.playing)).toBe(true);
-});
-
-test("a scenario waits at its opening with its lead-in, also after one that opens alike", async ({
-  page,
-}) => {
-  await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
+test("a scenario opens with its lead-in, also after one that opens alike", async ({ page }) => {
   await open(page, "raft");
   const passed = await page.evaluate(() => {
     const { page: run, player } = window.synod;
@@ -46,21 +20,27 @@ test("a scenario waits at its opening with its lead-in, also after one that open
       player.play();
       run.drawPanelsNow();
       const isRead = document.querySelector("#watch")?.textContent === scenario.watch;
-      return isRead && player.held === Infinity && player.now === (scenario.open_ms ?? 0) ? [] : [name];
+      return isRead && player.now === (scenario.open_ms ?? 0) ? [] : [name];
     });
   });
   expect(passed).toEqual([]);
 });
 
-test("playback that never stops to read does not", async ({ page }) => {
-  await open(page, "paxos", "one-proposer");
-  await page.getByLabel("At each new headline").selectOption("none");
-  await page.keyboard.press("Home");
-  await page.evaluate(() => window.synod.player.play());
-  await expect(page.locator("#headline")).toHaveText("A is chosen");
-  await expect(page.locator("#clock")).not.toContainText("Time to read");
+test("“Stop at each step” pauses playback until a key is pressed, and is remembered", async ({ page }) => {
+  await openWithoutSteps(page, "paxos", "one-proposer");
+  await page.getByLabel("Stop at each step").click();
+  for (let presses = 0; presses < 2; presses++) {
+    const before = await page.evaluate(() => window.synod.player.position);
+    await page.locator("#headline").click();
+    await page.keyboard.press("Space");
+    await page.waitForFunction(
+      (from) => !window.synod.player.playing && window.synod.player.position > from,
+      before,
+    );
+    expect(await page.evaluate(() => window.synod.page.director.free.isAtStop)).toBe(true);
+  }
   await page.reload();
-  await expect(page.getByLabel("At each new headline")).toHaveValue("none");
+  await expect(page.getByLabel("Stop at each step")).toBeChecked();
 });
 
 test("a clicker's keys go from headline to headline", async ({ page }) => {
@@ -94,21 +74,19 @@ test("a clicker tells how PBFT changes its view, and the inspector goes along", 
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 1");
 });
 
-test("Next glides to the next stop, which the timeline names and the pseudocode explains", async ({
-  page,
-}) => {
+test("Next goes to the next stop, which the timeline names and the pseudocode explains", async ({ page }) => {
   await openOwn(page, "raft");
   await page.getByRole("button", { name: "Write", exact: true }).click();
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
   await page.locator("#transport .next").click();
   await expect(page.locator("#steps .named")).toHaveCount(2);
-  await expect(page.locator("#code .lit").first()).toBeVisible();
+  await expect(page.locator("#lit-above")).toContainText("Leader:");
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
   await page.locator("#steps .named").first().click();
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
 });
 
-test("what a story has reported twice is passed over, and time does not wait there", async ({ page }) => {
+test("what a story has reported twice is passed over", async ({ page }) => {
   await open(page, "locks", "handover");
   await page.evaluate(() => window.synod.player.pause());
   const seen = [];
@@ -119,13 +97,6 @@ test("what a story has reported twice is passed over, and time does not wait the
   }
   expect(seen.length).toBeLessThan(12);
   expect(seen.slice(0, -1).filter((words) => /grants lock|gets it/.test(words))).toHaveLength(2);
-  await page.evaluate(() => {
-    const { player } = window.synod;
-    player.seek(1500);
-    player.play();
-  });
-  await page.waitForFunction(() => window.synod.player.now > 1700);
-  expect(await page.evaluate(() => window.synod.player.held)).toBeLessThanOrEqual(0);
 });
 
 test("the space bar plays and pauses after a click, and presses a button that was reached by Tab", async ({
@@ -150,7 +121,6 @@ test("the space bar plays and pauses after a click, and presses a button that wa
 
 test("playback stops at a violation, and goes on on request", async ({ page }) => {
   await open(page, "paxos", "shared-ballots");
-  await page.getByLabel("At each new headline").selectOption("none");
   await page.waitForFunction(() => !window.synod.player.playing);
   const [stopped, first] = await page.evaluate(() => {
     const { player } = window.synod;
@@ -174,23 +144,9 @@ test("playback stops at a stale read also if the end comes before the next check
   await expect(page.locator("#headline")).toHaveText(/^Stale read/);
 });
 
-test("time in which nothing happens is passed over, and that is seen", async ({ page }) => {
-  await withoutPauses(page);
+test("the clock speeds up during a long wait, and shows its factor", async ({ page }) => {
   await open(page, "raft", "quiet-election");
-  await expect(page.locator("#skipped")).toContainText(/\d+ ms later/);
-  // Another protocol has passed over nothing.
-  await page.getByLabel("At each new headline").selectOption("key");
-  await page.locator("#skipped").evaluate((label) => {
-    new MutationObserver(() =>
-      label.setAttribute("data-said", `${label.getAttribute("data-said")} ${label.textContent}`),
-    ).observe(label, { childList: true });
-    label.replaceChildren();
-  });
-  await chooseProtocol(page, "Paxos");
-  await page.waitForFunction(() => window.synod.page.info.name === "paxos" && window.synod.player.sim);
-  await page.keyboard.press("Space");
-  await page.waitForFunction(() => window.synod.player.held > 0);
-  await expect(page.locator("#skipped")).not.toHaveAttribute("data-said", / 0(\.0)? ms later/);
+  await expect(page.locator("#pace")).toContainText(/×[2-9]/);
 });
 
 test("a run that is played past its steps ends with its recap and one thing to try", async ({ page }) => {
@@ -237,7 +193,7 @@ test("the space bar plays and pauses whatever was clicked before", async ({ page
     expect(await playing(), String(target)).toBe(false);
   }
   // A list keeps the focus after a choice with the mouse.
-  await page.getByLabel("At each new headline").focus();
+  await page.getByLabel("Whom to ask").focus();
   await page.keyboard.press("Space");
   expect(await playing()).toBe(true);
   await page.keyboard.press("Space");
@@ -288,12 +244,10 @@ test("the inspector leaves a node that the user has chosen and crashed", async (
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 3");
 });
 
-test("a jump while playback waits shows the headline of the new moment", async ({ page }) => {
+test("a jump while playback has stopped at a step shows the headline of the new moment", async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem("synod-pace", "key"));
   await page.goto("./#/raft?counterexample=old_term_commit");
-  await page.waitForFunction(() => window.synod?.player?.playing);
-  await openPanels(page, "time");
-  await expect(page.locator("#clock")).toContainText("Press Space to go on");
+  await page.waitForFunction(() => window.synod?.player?.sim && window.synod.page.director.free.seen);
   await page.evaluate(() => window.synod.player.seek(1300));
   await expect(page.locator("#headline")).toContainText("Earlier in this run: a leader lacks");
 });

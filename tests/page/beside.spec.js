@@ -1,7 +1,7 @@
 // The comparison of two runs.
 import { expect, test } from "@playwright/test";
 import { barriersIn } from "./barriers.js";
-import { failOnErrors, openLesson, withoutPauses } from "./runs.js";
+import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
 
@@ -114,11 +114,12 @@ test("F presents a comparison with text of 20 px", async ({ page }) => {
   await expect(page.locator("#nav")).toBeVisible();
 });
 
-test("playback stops at the recap, and Play there starts again", async ({ page }) => {
-  await withoutPauses(page);
+test("playback stops at the last step and at the recap, and Play there starts again", async ({ page }) => {
   await page.goto(`${SLEEPER}&step=6`);
   await page.getByRole("button", { name: "Play" }).click();
-  await expect(count(page)).toHaveText("Recap", { timeout: 30_000 });
+  await expect(count(page)).toHaveText("7 of 7", { timeout: 30_000 });
+  await page.getByRole("button", { name: "Play" }).click();
+  await expect(count(page)).toHaveText("Recap");
   await page.getByRole("button", { name: "Play" }).click();
   await expect(count(page)).toHaveText(/of 7/);
 });

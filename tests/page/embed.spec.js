@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { packRun } from "../../www/run/links/share.js";
-import { failOnErrors, openLesson, withoutPauses } from "./runs.js";
+import { failOnErrors, openLesson } from "./runs.js";
 
 failOnErrors();
 
@@ -86,11 +86,12 @@ test("a frame keeps the picture of a changed run", async ({ page }) => {
   expect(new Set(lefts).size).toBe(1);
 });
 
-test("Play stops at the recap, and starts again from there", async ({ page }) => {
-  await withoutPauses(page);
+test("Play stops at the last step and at the recap, and starts again from there", async ({ page }) => {
   await page.goto("./#/embed?protocol=locks&lesson=sleeper&step=client-0-resumes");
   await page.getByRole("button", { name: "Play" }).click();
-  await expect(page.locator(".step-count")).toHaveText("Recap", { timeout: 30_000 });
+  await expect(page.locator(".step-count")).toHaveText("7 of 7", { timeout: 30_000 });
+  await page.getByRole("button", { name: "Play" }).click();
+  await expect(page.locator(".step-count")).toHaveText("Recap");
   const end = await state(page);
   expect(end.playing).toBe(false);
   await page.getByRole("button", { name: "Play" }).click();

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { DIST, findProgram, startRelay } from "../js/relay-program.js";
 import { barriersIn } from "./barriers.js";
 import { button } from "./controls.js";
-import { failOnErrors, openRun, withoutPauses } from "./runs.js";
+import { failOnErrors, openRun } from "./runs.js";
 
 const errors = failOnErrors();
 let relay;
@@ -176,7 +176,6 @@ test("a student sees the lecturer's board, and can change a copy", async ({ page
 });
 
 test("the class answers a prediction, with one vote for each browser @journey", async ({ page, browser }) => {
-  await withoutPauses(page);
   const link = await invite(page);
   const [ada, bo] = [await join(browser, link), await join(browser, link)];
   await press(page, "Ask the class");

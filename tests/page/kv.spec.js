@@ -1,10 +1,9 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, openOwn, openRun, tryIt, withoutPauses } from "./runs.js";
+import { failOnErrors, openLesson, openOwn, openRun, tryIt } from "./runs.js";
 
 failOnErrors();
-test.beforeEach(({ page }) => withoutPauses(page));
 
 /** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
 const open = (page, lesson, ms) => openLesson(page, "kv", lesson, ms);

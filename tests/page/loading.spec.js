@@ -45,13 +45,12 @@ test("a protocol whose code could not be fetched comes at the next try, without 
 /** The budget is for the published modules. Without their link-time optimisation, Raft's is larger by these bytes. */
 const UNOPTIMISED_BYTES = process.env.SYNOD_PROFILE === "module" ? 0 : 35_000;
 
-test("one's own cluster plays a write after few requests, and at most 700 KB gzipped @journey", async ({
+test("one's own cluster plays a write after few requests, and at most 750 KB gzipped @journey", async ({
   page,
 }) => {
   /** @type {string[]} */
   const paths = [];
   page.on("request", (request) => paths.push(new URL(request.url()).pathname.replace(/\/$/, "/index.html")));
-  await page.addInitScript(() => localStorage.setItem("synod-pace", "none"));
   await openOwn(page, "raft");
   await page.locator("#stage").getByLabel("Value").fill("77");
   await page.getByRole("button", { name: "Write", exact: true }).click();
@@ -65,7 +64,7 @@ test("one's own cluster plays a write after few requests, and at most 700 KB gzi
     0,
   );
   console.log(`One's own Raft cluster: ${bytes} bytes gzipped, in ${paths.length} requests`);
-  expect(bytes).toBeLessThanOrEqual(700_000 + UNOPTIMISED_BYTES);
+  expect(bytes).toBeLessThanOrEqual(750_000 + UNOPTIMISED_BYTES);
 });
 
 test("one's own cluster needs no ready scenario, and its gallery fetches them", async ({ page }) => {

@@ -44,7 +44,7 @@ test("write a value in one's own cluster, follow it, undo a crash, reload and st
     const before = await page.locator("#headline").textContent();
     await page.locator("#transport .next").click();
     await expect(page.locator("#headline")).not.toHaveText(before);
-    for (const line of await page.locator("#code .lit").allTextContents()) lit.add(line);
+    for (const line of await page.locator("#lit-above").allTextContents()) lit.add(line);
   }
   expect(lit.size).toBeGreaterThan(1);
 

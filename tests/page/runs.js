@@ -17,11 +17,6 @@ export function failOnErrors() {
   return errors;
 }
 
-/** Switches off the pauses at new headlines, before the page is opened. @param {import("@playwright/test").Page} page */
-export const withoutPauses = (page) =>
-  // A sandboxed frame has no storage.
-  page.addInitScript(() => origin !== "null" && localStorage.setItem("synod-pace", "none"));
-
 /**
  * Opens a ready scenario, or the first one, with the panels that an expert keeps open. It pauses at a time, or at the first step.
  * @param {import("@playwright/test").Page} page

@@ -64,13 +64,13 @@ test("the timeline names the steps, and a reload returns to the step and the pic
   await expect(page.locator('#faces [aria-pressed="true"]')).toHaveText("Cluster");
 });
 
-test("playback waits at each step, and ends at the recap", async ({ page }) => {
+test("playback can stop at each step, and ends at the recap", async ({ page }) => {
   await page.addInitScript(() => origin !== "null" && localStorage.setItem("synod-pace", "key"));
   const { steps } = guideOf("commit", "all-agree");
   await openRun(page, "commit?lesson=all-agree");
-  for (const [k, step] of steps.entries()) {
+  for (const step of steps) {
     await expect(page.locator("#headline")).toHaveText(step.headline);
-    if (k > 0) await page.waitForFunction(() => window.synod.player.held === Infinity);
+    await page.waitForFunction(() => !window.synod.player.playing);
     await page.keyboard.press("Space");
   }
   await expect(page.locator("#headline")).toHaveText(RECAP);

@@ -64,6 +64,8 @@ export function openMenu({ x, y, title, text, isAnswer = false, items, onClose }
   buttons()[0]?.focus();
 }
 
+export const isMenuOpen = () => host !== null;
+
 /** @param {MenuItem} item */
 function drawItem({ label, hint, danger, checked, run }) {
   const choose = () => {

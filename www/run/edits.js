@@ -6,6 +6,7 @@ import { mainAction } from "./clients.js";
 import { without } from "./branches.js";
 import { seekExactly, simulateAt } from "./places.js";
 import { entriesOf, entryCount } from "./play/local-requests.js";
+import { Queue } from "./play/queue.js";
 import { replay } from "./play/replay.js";
 import {
   SCRIPT_MAX,
@@ -57,6 +58,7 @@ export class Edits {
   /** @param {Player} player */
   constructor(player) {
     this.player = player;
+    this.queue = new Queue(player);
   }
 
   /** The player shows another run. */
@@ -67,7 +69,7 @@ export class Edits {
   /**
    * Makes a change now. Throws if it is impossible, and leaves the run as it was.
    * @param {Change} change
-   * @returns {{ cut: boolean, leftOut: number }} whether the old run remains as a branch; how many entries a replay has lost
+   * @returns {{ cut: boolean, leftOut: number }} whether the old run remains as a branch; how many gestures do not fit a replay
    */
   make(change) {
     const outcome = this.perform(change);
@@ -100,15 +102,20 @@ export class Edits {
     return outcome;
   }
 
-  /** Acts or sets switches. What the user did later is gone. Returns whether the old run remains as a branch. @param {Edit} edit */
+  /** Acts or sets switches. What the user did later is gone, but not the requests that wait. Returns whether the old run remains as a branch. @param {Edit} edit */
   changeFuture({ change, before, place, shownTo }) {
     const { player } = this;
-    const actions = "actions" in change ? change.actions : [];
+    const asked = "actions" in change ? change.actions : [];
+    const isQueued = "isQueued" in change;
+    const actions = isQueued ? [] : asked;
+    const { waiting } = this.queue;
     const count = this.apply(actions);
     const from = player.simulation.progress().played;
     const later = itemsFrom(before, from - count).filter((item) => !isByUser(item));
     if (!before.touched && isOnlyWorkload(later, actions)) player.branch.keepsScript = true;
     this.setFuture(later, actions, "switches" in change ? change.switches : undefined);
+    const joining = isQueued ? /** @type {import("./play/queue.js").Queued["action"][]} */ (asked) : [];
+    this.queue.plan([...waiting, ...joining.map((action) => ({ action, since_ms: place.now }))]);
     const action = mainAction(actions);
     if (action)
       player.acted = { action, actions, now: place.now, before: place.position, position: player.position };
@@ -118,7 +125,9 @@ export class Edits {
     if (isSeen)
       this.fork(
         before,
-        action ? branchName(actions, player.opWords, player.gestureWords) : "You changed the switches",
+        asked.length > 0
+          ? branchName(asked, player.opWords, player.gestureWords)
+          : "You changed the switches",
       );
     return isSeen;
   }
@@ -187,7 +196,7 @@ export class Edits {
     this.setFuture(later);
   }
 
-  /** Returns how many entries are left out. @param {RunSettings} settings */
+  /** Returns how many gestures do not fit the new run. @param {RunSettings} settings */
   replayWith(settings) {
     const { player } = this;
     const { sim, origins, leftOut } = replay(player, settings);

@@ -2,6 +2,7 @@
 
 import { duration } from "../lib/format.js";
 import { LONG_WAIT_MS } from "./clients.js";
+import { STEADY } from "./pace.js";
 import { Scene } from "./scene.js";
 
 /** The playing time of a whole run, in real milliseconds. */
@@ -24,7 +25,7 @@ export class FoundScene extends Scene {
   waitNote = "";
 
   constructor() {
-    super(document.createElement("div"), { moves: true, quiet: true, calm: true });
+    super(document.createElement("div"), { moves: true, quiet: true });
     this.host.classList.add("found-scene");
   }
 
@@ -41,7 +42,7 @@ export class FoundScene extends Scene {
     if (problem || !player) throw new Error(problem);
     if (isSilent) this.callbacks.followed = () => this.markWaiting(player);
     player.narrate();
-    player.setSpeed(until_ms / PLAYS_MS);
+    player.setSpeed(Math.max(STEADY, until_ms / PLAYS_MS));
     this.restart = () => {
       player.seek(0);
       player.play();

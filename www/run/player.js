@@ -1,10 +1,10 @@
 // Controls a run: time, speed and the user's actions. It draws nothing. Other files read its fields, and change them
 // only through its methods.
 
-import { Ahead } from "./ahead.js";
 import { LONG_WAIT_MS, connection, isConnection } from "./clients.js";
 import { Edits } from "./edits.js";
 import { LoadedRun } from "./loaded-run.js";
+import { STEADY } from "./pace.js";
 import { seekExactly, simulateAt } from "./places.js";
 import { receivedFields } from "./play/shared.js";
 import { restoreSnapshot, snapshotOf } from "./play/snapshot.js";
@@ -27,11 +27,6 @@ export const SPEED_MAX = 10;
 const FRAME_MS_MAX = 50;
 /** The playback duration of a run that was simulated in advance, in real milliseconds. */
 const AHEAD_PLAYS_MS = 15_000;
-/**
- * At `speed` or slower, playback skips idle time that would take more than `max_ms` of real time. It resumes `lead_ms`
- * before the next event.
- */
-const IDLE = { speed: 1 / 10, max_ms: 1600, lead_ms: 500 };
 /** Times that differ by less than this count as equal, in virtual milliseconds. */
 export const SAME_MS = 0.0005;
 /** During playback, checking the clients' history uses at most this share of real time. */
@@ -43,30 +38,29 @@ export class Player extends LoadedRun {
   constructor(info, listener) {
     super(info, listener);
     this.playing = false;
-    this.speed = 1 / 30;
+    this.speed = STEADY;
     /** The speed for runs that do not set their own. */
     this.usual = this.speed;
     /** @type {Float64Array | undefined} a buffer that each frame overwrites */
     this.numbers = undefined;
     this.lastTick = 0;
-    /** The remaining pause for reading a headline, in real milliseconds. */
+    /** How long time still stands still although the run plays, in real milliseconds. */
     this.held = 0;
+    /** Time also stands still while this returns true, such as during a gesture. */
+    this.isInterrupted = () => false;
     /** The scenario's end time, and whether the user has continued past it. */
     this.until = Infinity;
     this.goesOn = false;
-    /** Whether playback skips idle time and stops at a violation. */
+    /** Whether playback stops at a violation. */
     this.narrates = false;
-    /** The factor on the speed that `hurry` has set, and the factor of the last frame. */
-    this.haste = this.fastForward = 1;
+    /** The factor on the speed in the last frame. */
+    this.haste = 1;
     /**
      * The user's last gesture with its main action, its time, and the positions before and after it.
      * @type {{ action: Action, actions?: Action[], now: number, before: number, position: number } | null}
      */
     this.acted = null;
     this.edits = new Edits(this);
-    this.ahead = new Ahead(this);
-    /** The length and the end time of the last skipped interval. */
-    this.skipped = { ms: 0, to: -1 };
     /** How many events have been shown. */
     this.shownTo = 0;
     /** The earliest real time for the next check of the clients' history. */
@@ -119,7 +113,7 @@ export class Player extends LoadedRun {
     this.edits.clear();
     this.put(next);
     if (ahead_ms > 0) this.lookAhead(ahead_ms);
-    this.speed = ahead_ms > 0 ? clampSpeed(ahead_ms / AHEAD_PLAYS_MS) : this.usual;
+    this.speed = ahead_ms > 0 ? clampSpeed(Math.max(STEADY, ahead_ms / AHEAD_PLAYS_MS)) : this.usual;
     const { until_ms = 0 } = full;
     this.until = until_ms > this.now && !this.isOwn && !this.touched ? until_ms : Infinity;
     this.changed();
@@ -149,7 +143,7 @@ export class Player extends LoadedRun {
   /** Frees the run. */
   close() {
     this.pause();
-    this.ahead.copy.free();
+    this.edits.queue.copy.free();
     this.setSimulation(null);
   }
 
@@ -170,7 +164,7 @@ export class Player extends LoadedRun {
     restoreSnapshot(this, snapshot, true);
   }
 
-  /** From now on, playback skips idle time and stops at a violation. */
+  /** From now on, playback stops at a violation. */
   narrate() {
     this.narrates = true;
   }
@@ -181,15 +175,10 @@ export class Player extends LoadedRun {
     this.goesOn = false;
   }
 
-  /** Speeds up playback through routine work. @param {number} factor */
-  hurry(factor) {
-    this.haste = factor;
-  }
-
-  /** Plays or waits as another player does, which sets the time. @param {{ playing: boolean, held: number }} other */
-  follow({ playing, held }) {
-    const isNew = playing !== this.playing || held > 0 !== this.held > 0;
-    [this.playing, this.held] = [playing, held];
+  /** Plays or pauses as another player does, which sets the time. @param {{ playing: boolean, haste?: number }} other */
+  follow({ playing, haste = 1 }) {
+    const isNew = playing !== this.playing;
+    [this.playing, this.haste] = [playing, haste];
     if (isNew) this.changed();
   }
 
@@ -201,7 +190,7 @@ export class Player extends LoadedRun {
 
   /** Starts playback. At the scenario's end, it continues past the end. */
   play() {
-    this.held = 0;
+    [this.held, this.haste] = [0, 1];
     this.goesOn ||= this.isOver;
     // Do not catch up on the real time that passed during the pause.
     this.lastTick = performance.now();
@@ -216,10 +205,8 @@ export class Player extends LoadedRun {
     this.changed();
   }
 
-  /** Toggles playback. If playback is waiting for a key, it continues. */
   toggle() {
-    if (this.held === Infinity) this.hold(0);
-    else if (this.playing) this.pause();
+    if (this.playing) this.pause();
     else this.play();
   }
 
@@ -241,14 +228,14 @@ export class Player extends LoadedRun {
    * @param {number} realNow
    * @param {number} [speed] for this frame only
    */
-  playTo(place, realNow, speed = this.speed * this.haste) {
+  playTo(place, realNow, speed = this.speed) {
     const passed = Math.min(FRAME_MS_MAX, Math.max(0, realNow - this.lastTick));
     this.lastTick = realNow;
-    this.fastForward = speed / this.speed;
+    this.haste = speed / this.speed;
     if (this.held > 0) {
       this.held -= passed;
       if (this.held <= 0) this.hold(0);
-    } else if (this.playing && !this.dead) {
+    } else if (this.playing && !this.dead && !this.isInterrupted()) {
       this.advance(passed * speed, place.now);
     }
     this.frame();
@@ -261,14 +248,9 @@ export class Player extends LoadedRun {
    * @param {number} stop_ms a time that it does not pass
    */
   advance(ms, stop_ms) {
-    const { position, speed } = this;
+    const { position } = this;
     const rest = Math.max(0, Math.min(stop_ms, this.goesOn ? Infinity : this.until) - this.now);
-    this.guard(() => {
-      const idle = !this.narrates || speed > IDLE.speed ? 0 : this.ahead.idle();
-      const over = idle > IDLE.max_ms * speed ? Math.min(idle - IDLE.lead_ms * speed, rest) : 0;
-      this.simulation.advance_ms(over || Math.min(ms, rest));
-      if (over > 0) this.skipped = { ms: over, to: this.now };
-    });
+    this.guard(() => this.simulation.advance_ms(Math.min(ms, rest)));
     if (this.dead) return;
     this.readMarks();
     const [first] = this.violations;
@@ -362,12 +344,14 @@ export class Player extends LoadedRun {
 
   /**
    * Like `apply`, for one gesture: all of its actions happen or none, and one undo takes them back. It first connects
-   * the clients that they name, if those do not exist.
+   * the clients that they name, if those do not exist. A request waits for the open one of its client.
    * @param {Action | Action[]} gesture
    */
   act(gesture) {
     const actions = [gesture].flat();
     if (actions.length === 0) return { cut: false };
+    if (this.attempt(() => this.edits.queue.takes(actions)))
+      return { cut: this.edits.make({ actions, isQueued: true }).cut };
     let { length: count } = this.clients;
     const connected = actions.flatMap((action) => {
       const client = ("client" in action ? action.client : null) ?? -1;
@@ -376,6 +360,11 @@ export class Player extends LoadedRun {
       return isConnection(action) ? [action] : [connection(client), action];
     });
     return { cut: this.edits.make({ actions: connected }).cut };
+  }
+
+  /** The requests that wait for an earlier one of their client. */
+  get queued() {
+    return this.edits.queue.waiting;
   }
 
   /** Replaces the gesture `edits.open` by another, or by none. So a typed word grows as one action. @param {Action[]} gesture */
@@ -398,7 +387,7 @@ export class Player extends LoadedRun {
   /**
    * Plays the script again under other settings, up to the current time. Throws if they are invalid.
    * @param {import("./play/types").RunSettings} settings
-   * @returns {{ leftOut: number }} how many entries name a node or a message that the new run does not have
+   * @returns {{ leftOut: number }} how many gestures fit the new run only in part, or not at all
    */
   replayWith(settings) {
     return { leftOut: this.edits.make({ settings }).leftOut };

@@ -10,12 +10,13 @@ import { COMMON } from "../lib/keys.js";
 import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
 import { goToPlace, ruleIndex } from "./links/place.js";
+import { STEADY } from "./pace.js";
 import { speedSlider } from "./panels/clock.js";
 import { drawSteps, drawStops, drawTransport, nextMove } from "./panels/transport.js";
 import { errorWords, notice, noticeError } from "../lib/notices.js";
 import { Player } from "./player.js";
 import { Stage } from "./stage/stage.js";
-import { Caption } from "./story/caption.js";
+import { Caption, announce } from "./story/caption.js";
 import { Director, scenarioOf } from "./story/director.js";
 import { lessonsOf } from "./story/lessons.js";
 import { openingOf } from "./story/narrator.js";
@@ -42,8 +43,6 @@ const SPEED_MAX = 1;
  * @property {boolean} [cuts] whether the user can partition the cluster and lose messages by dragging
  * @property {boolean} [moves] whether the scene has Back, Next and Restart in place of the speed
  * @property {boolean} [quiet] whether Next is a plain button, because the page has another dark one
- * @property {boolean} [calm] whether a narrow picture leaves out the labels of messages, which would cover its cards
- * @property {boolean} [endless] whether playback continues past the scenario's end
  * @property {(realNow: number) => void} [tick] advances playback in place of the director
  * @property {() => boolean} [isAtStep] whether the page is at a step that this run does not have itself
  * @property {() => void} [followed] called after each frame
@@ -95,7 +94,7 @@ export class Scene {
       },
       () => this.player?.changed(),
     );
-    this.speed = 1 / 30;
+    this.speed = STEADY;
     this.caption = new Caption();
     /** The real time and the player's version at the last update of the controls. */
     this.writtenAt = 0;
@@ -106,7 +105,6 @@ export class Scene {
       openMessage: (id, at) => this.openMessage(id, at),
       openClient: (client, at) => this.openClient(client, at),
       act: callbacks.cuts ? (...actions) => this.act(...actions) && this.player?.play() : undefined,
-      hold: () => this.player?.pause(),
       redraw: () => this.redraw(),
       perform: (intent, at) => callbacks.intents?.perform(intent, at) ?? "",
       get desk() {
@@ -121,7 +119,7 @@ export class Scene {
   /**
    * Loads a scenario. Returns an error message, or "" on success.
    * @param {Scenario} scenario
-   * @param {{ at_ms?: number, position?: number, ahead_ms?: number, play?: SharedPlay }} [how]
+   * @param {Parameters<Player["load"]>[1]} [how]
    */
   async open(scenario, how) {
     const { protocol = "" } = scenario;
@@ -185,7 +183,7 @@ export class Scene {
       },
       onForgotten: () => {},
     });
-    this.director = new Director(this.player, this.view, { paces: Boolean(this.callbacks.moves) });
+    this.director = new Director(this.player, this.view);
   }
 
   /** Frees the run's memory. */
@@ -208,11 +206,9 @@ export class Scene {
   draw = (realNow) => {
     const { player, director } = this;
     if (!player || !director || !this.isSeen) return;
-    const played = player.playing;
     if (this.callbacks.tick) this.callbacks.tick(realNow);
     else director.tick(realNow);
     if (player.dead) return;
-    if (this.callbacks.endless && played && !player.playing) player.play();
     player.judge(realNow);
     this.callbacks.followed?.();
     // The callback may have moved the player.
@@ -225,23 +221,16 @@ export class Scene {
     }
     const { picture, notes, wrong, presents } = this.state.now;
     const { mark } = this.story;
-    // At a step, only the messages that it names get a label.
-    const isStep = this.story.isStep || Boolean(this.callbacks.calm && this.stage.drawing?.isNarrow);
     const own = {
       outline: [...(mark.outline ?? []), ...Object.keys(notes)],
       notes: { ...mark.notes, ...notes },
       wrong: [...(mark.wrong ?? []), ...wrong],
     };
     const hasDots = !this.story.isStep && !this.callbacks.isAtStep?.();
-    this.stage.draw(
-      director,
-      { mark: { ...mark, ...own, live: mark.live || !this.story.isStep }, isStep, hasDots },
-      realNow,
-      {
-        picture: picture || director.picture,
-        presents,
-      },
-    );
+    this.stage.draw(director, { mark: { ...mark, ...own }, isStep: this.story.isStep, hasDots }, realNow, {
+      picture: picture || director.picture,
+      presents,
+    });
     this.callbacks.drawn?.();
     if (player.playing || this.stage.isMoving) this.redraw();
   };
@@ -255,6 +244,7 @@ export class Scene {
     const watch = isPast
       ? `✕ Earlier, at ${inMs(past.at_ms)}, this run violated the property “${past.invariant}”.`
       : story.watch;
+    announce(/** @type {Element} */ (this.headline.parentElement), story, director.player);
     setWords(this.headline, story.headline, []);
     setWords(this.watch, watch, story.isStep ? [] : director.view.terms);
     this.headline.classList.toggle("broken", story.broken === true);
@@ -268,7 +258,7 @@ export class Scene {
     const more = this.callbacks.more?.() ?? nothing;
     if (this.callbacks.moves) {
       const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
-      const next = nextMove(director, () => director.move(1));
+      const next = nextMove(director);
       const steps = director.isGuided
         ? drawSteps(director, (index) => director.goTo(index))
         : drawStops(director);
@@ -310,7 +300,7 @@ export class Scene {
   openNode(id) {
     const { player, view, stage } = this;
     if (!player || !view) return;
-    this.openNote(nodeHead({ player, view, stage }, id), this.callbacks.actions?.(player.frame().node(id)));
+    showMenu(nodeHead({ player, view, stage }, id), this.callbacks.actions?.(player.frame().node(id)));
   }
 
   /** @param {number} id @param {{ x: number, y: number }} at */
@@ -323,10 +313,7 @@ export class Scene {
     const canGoBack = this.callbacks.actions && this.callbacks.moves;
     const back = canGoBack ? backToSending(player, message, () => this.openMessage(id, at)) : [];
     player.frame();
-    this.openNote({ ...at, ...messageHead(message, view, momentOf(player, this.story)) }, [
-      ...items,
-      ...back,
-    ]);
+    showMenu({ ...at, ...messageHead(message, view, momentOf(player, this.story)) }, [...items, ...back]);
   }
 
   /** @param {number} client @param {{ x: number, y: number }} at */
@@ -337,19 +324,7 @@ export class Scene {
     const { title, text } = clientHead(client, momentOf(player), stage);
     const waits = player.waiting.some((asked) => asked.client === client);
     const usual = waits ? "It is waiting for a response." : "It has no open request.";
-    this.openNote({ ...at, title, text: text || usual }, this.callbacks.clientActions?.(client));
-  }
-
-  /**
-   * Opens a menu, and pauses playback until it closes.
-   * @param {Parameters<typeof showMenu>[0]} note
-   * @param {import("../lib/menu.js").MenuItem[]} [items]
-   */
-  openNote(note, items = []) {
-    const { player } = this;
-    const plays = player?.playing;
-    player?.pause();
-    showMenu(note, items, () => void (plays && this.player === player && player?.play()));
+    showMenu({ ...at, title, text: text || usual }, this.callbacks.clientActions?.(client));
   }
 }
 
@@ -360,7 +335,7 @@ export function timeKeys({ director, callbacks }) {
   if (!callbacks.moves) return [play];
   return [
     play,
-    { ...COMMON.next, run: () => director.move(1), when: () => director.hasNext },
+    { ...COMMON.next, run: () => director.glide(), when: () => director.hasNext },
     { ...COMMON.previous, run: () => director.move(-1), when: () => director.hasPrevious },
     { ...COMMON.on, run: () => director.player.stepOn() },
     { ...COMMON.back, run: () => director.player.stepBack() },

@@ -134,6 +134,12 @@ export class ComparePage {
     writeRoute(hash);
   }
 
+  /** @param {Pair} pair */
+  next(pair) {
+    if (pair.isGuided && !pair.visit) pair.glide(() => this.change(() => {}));
+    else this.change(() => pair.move(1));
+  }
+
   /** @param {Pair} pair @returns {import("../../lib/keys.js").Command[]} */
   commandsOf(pair) {
     const { state } = this;
@@ -141,7 +147,7 @@ export class ComparePage {
     const move = (/** @type {1 | -1} */ way) => () => this.change(() => pair.move(way));
     return [
       { ...COMMON.play, run: () => pair.clock.toggle() },
-      { ...COMMON.next, run: move(1), when: () => pair.hasNext },
+      { ...COMMON.next, run: () => this.next(pair), when: () => pair.hasNext },
       { ...COMMON.previous, run: move(-1), when: () => pair.hasPrevious },
       // The two runs have different events, so these keys move by a millisecond.
       { ...COMMON.on, run: () => seek(pair.clock.now + 1) },
@@ -202,7 +208,12 @@ export class ComparePage {
   drawBar(pair) {
     const move = (/** @type {1 | -1} */ way) => () => this.change(() => pair.move(way));
     const back = { label: "Back", isPossible: pair.hasPrevious, run: move(-1) };
-    const next = { label: "Next step", isPossible: pair.hasNext, run: move(1) };
+    const next = {
+      label: "Next step",
+      isPossible: pair.hasNext,
+      isGliding: pair.isGliding,
+      run: () => this.next(pair),
+    };
     const count = pair.isRecap ? "Recap" : `${pair.reached + 1} of ${pair.stops.length}`;
     return html`<div class="transport">
         ${drawTransport(pair.clock, back, next)}

@@ -11,6 +11,8 @@ import { TIMELINE } from "../../run/panels/head.js";
 import { pictureName } from "../../run/picture/paint.js";
 import { entriesOf } from "../../run/press.js";
 import { SceneTimeline } from "../../run/scene-timeline.js";
+import { STEADY } from "../../run/pace.js";
+import { clamp } from "../../run/picture/geometry.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { stopsOf, storyOf } from "./failure-stops.js";
 import { actingNode } from "./walk/steps.js";
@@ -24,7 +26,7 @@ const BEFORE_MS = 5;
 const AFTER_MS = 50;
 /** A preview stands this long after the first entry, while a request is on its way, in virtual milliseconds. */
 const PREVIEW_MS = 2;
-/** The intended playing time, in real milliseconds. Pauses for headlines add to it. */
+/** The intended playing time, in real milliseconds. */
 const PLAYS_MS = 15_000;
 /** In a faster run, messages cross the stage too quickly to be seen. */
 const SPEED_MAX = 1 / 15;
@@ -189,7 +191,7 @@ export class Stage {
     player.seek(Math.max(0, first - BEFORE_MS));
     const { tour } = director;
     if (!tour.isOn) player.play();
-    else if (tour.reached < 0 && !isLong) tour.playOn();
+    else if (tour.reached < 0 && !isLong) player.play();
     else tour.goTo(0);
   }
 
@@ -223,7 +225,7 @@ export class Stage {
     Object.assign(this, { director, loads: this.loads + 1, line: undefined, failedAt: -1 });
     const { player } = director;
     player.lookAhead(scenario.until_ms);
-    player.setSpeed(Math.min((scenario.until_ms - from_ms) / PLAYS_MS, SPEED_MAX));
+    player.setSpeed(clamp((scenario.until_ms - from_ms) / PLAYS_MS, STEADY, SPEED_MAX));
     return director;
   }
 }

@@ -62,7 +62,6 @@ export class Viewer {
       focusNode: () => {},
       openClient: (id) => this.select(-id - 1),
       openMessage: (id) => this.openMessage(id),
-      hold: () => this.playback.player.pause(),
       redraw,
       hasMenus: false,
     });

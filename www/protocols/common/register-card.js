@@ -27,7 +27,10 @@ function words(op) {
 export const registerCard = {
   form(moment, _, ask) {
     const key = moment.mark.focus?.values ?? "x";
-    const value = String(moment.fold(FRESH).next);
+    const queued = moment.queued.map(({ action }) => Object(action.op).put?.[1]);
+    let { next } = moment.fold(FRESH);
+    while (queued.includes(next)) next++;
+    const value = String(next);
     return {
       fields: [{ name: "value", label: "Value", before: `${key} =`, kind: "number", value, isFresh: true }],
       buttons: [

@@ -75,7 +75,7 @@ function starLayout(drawing, moment) {
   const row = { ...area, y: area.y + area.height - size.height, height: size.height };
   const top = boxAround({ x: area.x + area.width / 2, y: area.y + size.height / 2 }, size);
   const seats = lineLayout(drawing, moment, size, { area: row, ids, gap: 6 });
-  return seats.set(hubs[0].id, drawing.ease(`node ${hubs[0].id}`, top));
+  return seats.set(hubs[0].id, drawing.motion.ease(`node ${hubs[0].id}`, top));
 }
 
 /** @param {Drawing} drawing @param {number} id @param {Box} body @param {Row[]} rows */

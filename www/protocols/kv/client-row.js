@@ -143,7 +143,7 @@ export function drawClients(drawing, scene, row) {
       slot - Math.min(GAP, slot / 4),
     );
     const size = { width, height: request ? row.height : Math.min(30, row.height) };
-    const box = drawing.ease(
+    const box = drawing.motion.ease(
       `client ${id}`,
       boxAround({ x: x + slot / 2, y: row.y + size.height / 2 }, size),
     );

@@ -37,7 +37,9 @@ const CARRIERS = {
 export function label(message, moment) {
   const plain = plainLabel(message, moment);
   const subject = plain && moment.mark.focus?.free ? subjectOf(message, moment) : undefined;
-  return plain && subject ? { ...plain, subject, routine: false } : plain;
+  // In free play the user follows a request through its quorum.
+  const isFollowed = moment.mark.focus?.free && ["Stored", "Fetch", "Fetched"].includes(message.kind);
+  return plain && (subject || isFollowed) ? { ...plain, subject, routine: false } : plain;
 }
 
 /** What a message carries for a client that has a card. @param {MessageDetail} message @param {Moment<KvView>} moment */

@@ -22,14 +22,14 @@ export const play = {
     options: {
       // Replicas sync only when the user asks for it. With 0, they would have no timer that could run out.
       anti_entropy_ms: 1e9,
-      patience_ms: 600,
-      // The run rests long before a node is suspected or a tombstone is removed.
+      patience_ms: 100,
+      // Minutes pass on screen before a node is suspected or a tombstone is removed.
       suspect_ms: 6000,
       grace_ms: 10_000,
     },
     network: { latency_ms: [10, 10] },
     // A second attempt at another node would write again, without the user's doing.
-    clients: { latency_ms: [10, 10], timeout_ms: 800, attempts: 1 },
+    clients: { latency_ms: [10, 10], timeout_ms: 200, attempts: 1 },
   },
   focus: { free: true },
   traffic: (random, { client, turn }) => [
@@ -39,7 +39,6 @@ export const play = {
       op: turn % 2 === 0 ? { get: FIRST_KEY } : { put: [FIRST_KEY, 100 + random(900)] },
     },
   ],
-  trafficEvery_ms: 900,
   card: () => card,
   keyInSight: (moment) => sceneOf(moment).key,
   nodeVerbs,
@@ -53,8 +52,7 @@ export const play = {
       const key = keyOf(request.op);
       return key === undefined ? undefined : focusOn(key, request);
     },
-    invitation:
-      "Nothing happens until you act. Put a value from your card. For a conflict, add a client and let it put another.",
+    invitation: "Put a value from your card. For a conflict, add a client and let it put another.",
     promise: (options) =>
       kvOptions(options).resolver === "lww" ? undefined : "No value has been overwritten unseen",
   },

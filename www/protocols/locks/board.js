@@ -123,7 +123,12 @@ function drawNodes(drawing, { moment, service }, area, vertical) {
     const node = moment.nodes[id];
     const look = { role: capital(node.role), leads: node.role === "leader", colour: "soft" };
     drawCard(drawing, node, seat, look);
+    if (vertical)
+      drawing.ports.set(`node ${id} edge`, { x: seat.x, y: centreOf(seat).y - 6, width: 8, height: 12 });
   }
+  // The service's own messages pass on the side of the clients, because the locks stand on the other.
+  const hasEdge = (/** @type {string} */ name) => drawing.ports.has(`${name} edge`);
+  drawing.endsOf = (from, to) => (hasEdge(from) && hasEdge(to) ? [`${from} edge`, `${to} edge`] : [from, to]);
 }
 
 /** @param {Scene} scene @param {NodeSummary} storage */

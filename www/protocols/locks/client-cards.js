@@ -59,7 +59,7 @@ export function drawClientCard(
 ) {
   const name = `client ${client}`;
   const first = drawing.parts.get(name);
-  const box = first ? place : drawing.ease(name, place);
+  const box = first ? place : drawing.motion.ease(name, place);
   const scale = place.width >= 260 ? 1.55 : place.width >= 160 && place.height >= 66 && !drawBody ? 1.3 : 1;
   drawClient(
     drawing,

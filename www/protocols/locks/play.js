@@ -1,5 +1,6 @@
 // Free play with the lock manager: one's own cluster, its controls and its story.
 
+import { BRISK_LEADER } from "../common/timers.js";
 import { code } from "./code.js";
 import { replay } from "./replay.js";
 import { clientStops } from "./stops-clients.js";
@@ -7,8 +8,6 @@ import { serviceStops } from "./stops-service.js";
 import { tableStops } from "./stops-table.js";
 import { card, clientVerbs, nodeVerbs } from "./verbs.js";
 import { stuck, waitsFor } from "./waiting.js";
-
-const LEASE_MS = 3000;
 
 /** @type {import("../../run/play/types").Play} */
 export const play = {
@@ -21,12 +20,13 @@ export const play = {
       keep_alive: true,
       pre_vote: true,
       check_quorum: true,
-      machine: { ttl_ms: LEASE_MS },
+      machine: { ttl_ms: 170 },
+      ...BRISK_LEADER,
     },
-    network: { latency_ms: [4, 8] },
-    clients: { timeout_ms: 1000 },
-    script: [{ at_ms: 60, do: "timeout", node: 0, timer: "election" }],
-    open_ms: 200,
+    network: { latency_ms: [10, 10] },
+    clients: { latency_ms: [10, 10], timeout_ms: 200 },
+    script: [{ at_ms: 10, do: "timeout", node: 0, timer: "election" }],
+    open_ms: 100,
   },
   clients: 2,
   picture: "locks",
@@ -45,6 +45,5 @@ export const play = {
     waitsFor,
     promise: () => "No lock has had conflicting holders",
     invitation: "Acquire a lock from your card, or click a lock to use it as any client.",
-    horizon_ms: LEASE_MS + 2000,
   },
 };

@@ -83,7 +83,7 @@ function drawVertex(drawing, scene, { cycle }, name, seat, cardOf) {
       seat,
     );
   }
-  const box = drawing.take(drawing.part(name, drawing.ease(name, seat)));
+  const box = drawing.take(drawing.part(name, drawing.motion.ease(name, seat)));
   const mode = scene.table.locks.find((lock) => `lock ${lock.name}` === name)?.holders[0]?.mode;
   const colour = mode ? "on" : "soft";
   drawing.rect(box, mode ? { fill: "soft", radius: 4 } : { fill: "grid", stroke: "mark", radius: 4 });

@@ -8,7 +8,7 @@ import { historyOf } from "./history.js";
 import { ballotColour, ballotName, hasBallots, hasPromises } from "./names.js";
 
 /** @param {MessageDetail} message @param {Moment<PaxosView>} moment @returns {MessageLabel | undefined} */
-export function paxosLabel({ kind, body, from, to, request }, moment) {
+export function paxosLabel({ kind, body, request }, moment) {
   const {
     ballot,
     promised,
@@ -25,20 +25,17 @@ export function paxosLabel({ kind, body, from, to, request }, moment) {
     colour: ballotColour(ballot),
   }));
   const slots = stretch(["slot", "slots"], slot, slot + values.length - 1);
-  // In a log, only the copy of a broadcast that travels furthest gets a label.
-  const last = moment.nodes.length - 1;
-  const routine = !isSingle && to.node !== (Number(from.node) > last / 2 ? 0 : last);
   const promises = hasPromises(moment.options);
   switch (kind) {
     case "Prepare":
       if (!promises) return { text: "Any value?" };
-      return { text: `Prepare ${name(ballot)}`, routine };
+      return { text: `Prepare ${name(ballot)}` };
     case "Promise":
       if (!promises) return answerOf(reports[0]);
       return isSingle ? promiseOf(reports[0], name) : promiseOfSlots(reports);
     case "Accept":
       if (!isSingle && (moment.isStep || values.length > 1 || !isFollowed(moment, slot, values[0])))
-        return { text: `Accept ${slots}`, routine };
+        return { text: `Accept ${slots}` };
       if (!isSingle) return { text: `Slot ${slot}:`, cargo, subject: cargo[0].text };
       return {
         text:

@@ -2,6 +2,7 @@
 
 import { registerCard } from "../common/register-card.js";
 import { latestFirst } from "../common/telling.js";
+import { BRISK_LEADER } from "../common/timers.js";
 import { code } from "./code.js";
 import { quoted } from "./names.js";
 import { acceptorStops, ignoredVoteStop, learnerStops, sharedBallotStop } from "./stops-acceptor.js";
@@ -30,12 +31,13 @@ export const play = {
       always_prepare: true,
       // No node speaks unless it has a value. A proposer that gives way waits until its rival has finished.
       ask_ms: 0,
-      ballot_timeout_ms: 150,
-      back_off_ms: [80, 120],
+      ballot_timeout_ms: 80,
+      back_off_ms: [50, 70],
+      ...BRISK_LEADER,
     },
     network: { latency_ms: [10, 10] },
-    // A value stays with the node that the user has given it to.
-    clients: { latency_ms: [10, 10], timeout_ms: 6000, attempts: 1 },
+    // A value is at once with the node that the user has given it to, and stays there.
+    clients: { latency_ms: [2, 2], timeout_ms: 200, attempts: 1 },
   },
   traffic: (random, { client, turn, nodes, options }) => [
     {
@@ -43,7 +45,7 @@ export const play = {
       op: options.mode === "single" ? { propose: `T${turn + 1}` } : { put: ["x", 100 + random(900)] },
     },
   ],
-  trafficEvery_ms: 1500,
+  trafficEvery_ms: 200,
   card: ({ mode }) => (mode === "single" ? null : card),
   nodeVerbs,
   addNode,

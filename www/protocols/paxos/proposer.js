@@ -4,6 +4,7 @@ import { capital } from "../../lib/format.js";
 import { NAMED, drawCard } from "../../run/picture/cards.js";
 import { centreOf } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
+import { drawTimer, timerOf } from "../../run/picture/timers.js";
 import { drawProposeForm, isFree, proposeFormHeight } from "./controls.js";
 import { ballotColour, ballotNumber, hasBallots } from "./names.js";
 
@@ -43,6 +44,8 @@ export function drawProposer(drawing, moment, history, id, box) {
     if (proposer && right > x)
       drawing.text([...progressOf(proposer), ""], { x: right, y }, { align: "end", room: right - x });
   });
+  const edge = { x: box.x + 10, y: box.y + box.height - 3, width: box.width - 20, height: 6 };
+  if (proposer && isFree(drawing, moment)) drawTimer(drawing, moment, timerOf(node), edge);
   if (drawing.desk) drawProposeForm(drawing, moment, id, box);
 }
 

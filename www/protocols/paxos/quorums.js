@@ -166,7 +166,7 @@ function drawProposers(drawing, moment, history, seats) {
     : seatLatestProposers(drawing, moment, history, seats, height);
   for (const { id, box: card } of cards) {
     const goal = { ...card, height: height + (drawing.desk ? proposeFormHeight(drawing, card.width) : 0) };
-    const box = drawing.part(`proposer ${id}`, drawing.ease(`proposer ${id}`, goal));
+    const box = drawing.part(`proposer ${id}`, drawing.motion.ease(`proposer ${id}`, goal));
     drawProposer(drawing, moment, history, id, box);
     const seat = seats.get(id);
     if (!seat) continue;

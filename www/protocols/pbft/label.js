@@ -45,7 +45,7 @@ function ownLabel({ phase, seq, lie, result, from, by, words }, request) {
   if (phase === "pre-prepare" && by !== from && !lie) return { text: `No. ${seq} is ${name}`, routine: true };
   if (phase === "pre-prepare")
     return { text: `${lie ? "Lie: no." : "No."} ${seq} is ${name}`, subject: name };
-  return { text: `${lie ? `False ${phase}` : capital(phase)} ${name}`, routine: !lie };
+  return { text: `${lie ? `False ${phase}` : capital(phase)} ${name}` };
 }
 
 /** @param {MessageDetail} message @returns {MessageLabel} */

@@ -64,7 +64,7 @@ export const cluster = {
       : { area: room };
     for (const [id, box] of ringLayout(drawing, moment, sizes, how)) {
       drawReplica(drawing, moment, moment.nodes[id], box, (body) => drawBody(drawing, round, id, body));
-      const bar = { x: box.x + 10, y: box.y + box.height - 4, width: box.width - 20, height: 2 };
+      const bar = { x: box.x + 10, y: box.y + box.height - 4, width: box.width - 20, height: 7 };
       if (round.views.length > 0) drawViewTimer(drawing, moment, moment.nodes[id], bar);
     }
     if (round.views.length > 0) drawLegend(drawing, round, legend);

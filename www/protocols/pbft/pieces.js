@@ -1,6 +1,7 @@
 // The pieces that both pictures are made of: cards, letters, certificates, logs and the legend.
 
-import { drawCard, drawTimer } from "../../run/picture/cards.js";
+import { drawCard } from "../../run/picture/cards.js";
+import { drawTimer } from "../../run/picture/timers.js";
 import { centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { viewTimerOf } from "./cluster.js";
@@ -50,7 +51,7 @@ export function drawReplica(drawing, { nodes, mark }, node, box, drawBody) {
 /** Draws how long a replica still waits before it asks for the next view. @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} bar */
 export function drawViewTimer(drawing, moment, node, bar) {
   const timer = viewTimerOf(moment, node.id);
-  if (timer) drawTimer(drawing, moment, { ...node, timerSet: timer.set_ms, timerDue: timer.due_ms }, bar);
+  if (timer && node.status !== "crashed") drawTimer(drawing, moment, timer, bar);
 }
 
 /** @param {Drawing} drawing @param {Pick<Request, "letter" | "colour">} request @param {Point} centre @param {import("../../run/picture/drawing.js").CellLook} [look] */

@@ -44,9 +44,9 @@ export const play = {
   cluster: {
     nodes: 4,
     seed: 1,
-    options: { checkpoint_interval: 5, status_ms: 100 },
+    options: { checkpoint_interval: 5, status_ms: 100, view_timeout_ms: 70 },
     network: { latency_ms: [10, 10] },
-    clients: { timeout_ms: 500, latency_ms: [10, 10] },
+    clients: { timeout_ms: 70, latency_ms: [10, 10] },
   },
   picture: "cluster",
   traffic: (random, { client }) => [
@@ -78,7 +78,6 @@ export const play = {
     code: codeOf,
     stuck,
     waitsFor,
-    horizon_ms: 6000,
     promise: () => "Honest replicas agree on every number",
     invitation: "Send a request from your card, or click a replica to make it lie.",
   },

@@ -1,11 +1,11 @@
 // The body of a node's card in the picture of the cluster: a line of status, and the end of its log.
 
-import { Timer } from "lucide";
+import { HeartPulse, Timer } from "lucide";
 import { counted } from "../../lib/format.js";
-import { drawTimer } from "../../run/picture/cards.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { boundsOf, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
+import { boundsOf, centreOf, clamp, columnsOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
+import { drawTimer, timerOf } from "../../run/picture/timers.js";
 import { drawValue } from "./card.js";
 import { TWO_LINES, VALUE_WIDTH, drawIndices, drawLog, indicesFrom, valueWidthOf } from "./cells.js";
 import { showsTerms, showsValues } from "./values.js";
@@ -46,12 +46,12 @@ export function drawBody(drawing, scene, node, body, stressed, status = statusOf
   const isReplaced = !hasLine && (status.colour !== undefined || scene.key !== undefined);
   if (hasLine || isReplaced)
     drawStatus(drawing, scene, node, { ...body, y: body.y - (hasLine ? 1 : 3), height: 16 }, status);
-  else if (node.role !== "leader")
-    drawTimer(
+  else
+    drawNodeTimer(
       drawing,
-      scene.moment,
+      scene,
       node,
-      drawing.part(`node ${node.id} timer`, { ...body, y: body.y - 6, height: 2.5 }),
+      drawing.part(`node ${node.id} timer`, { ...body, y: body.y - 7, height: 4 }),
     );
   if (!isReplaced) drawIndices(drawing, slots, y, stressed);
   if (slots[0].box.x > row.x) {
@@ -68,8 +68,44 @@ export function drawBody(drawing, scene, node, body, stressed, status = statusOf
   );
 }
 
+/** The bars of all nodes have one scale, so the shortest belongs to the node that acts next. @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} bar */
+function drawNodeTimer(drawing, { moment }, node, bar) {
+  const isLater = moment.nodes.some(
+    ({ status, role, timerDue }) =>
+      status === "up" && role !== "leader" && timerDue > 0 && timerDue < node.timerDue,
+  );
+  const whole_ms = Number(moment.options.election_timeout_ms?.[1] ?? 0);
+  drawTimer(
+    drawing,
+    moment,
+    timerOf(node),
+    bar,
+    node.role === "leader" ? { colour: colourOf(node.epoch) } : { whole_ms, isLater },
+  );
+}
+
+/** The body of a card whose log stands beside the cluster: its status or value, and its timer. @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} body */
+export function drawBodyWithoutLog(drawing, scene, node, body) {
+  const [line, below] = rowsOf(body, 2);
+  drawStatus(drawing, scene, node, grown(line, 0, (16 - line.height) / 2), statusOf(scene, node), false);
+  if (node.status === "crashed" || node.timerDue <= node.timerSet) return;
+  const { y } = centreOf(below);
+  const words = node.role === "leader" ? "heartbeat" : "timeout";
+  const hasWords = body.width >= 150;
+  if (hasWords) drawing.text(words, { x: body.x, y }, { size: 13, colour: "soft" });
+  else drawing.icon(node.role === "leader" ? HeartPulse : Timer, { x: body.x + 6, y }, 14, "soft");
+  const indent = hasWords ? 68 : 18;
+  drawNodeTimer(drawing, scene, node, {
+    x: body.x + indent,
+    y: y - 5,
+    width: body.width - indent,
+    height: 10,
+  });
+  drawing.part(`node ${node.id} timer`, grown(below, 2, 0));
+}
+
 /** A log that ends before the first slot says where it ends. @param {Drawing} drawing @param {import("./cells.js").Slot[]} slots @param {number} last */
-function drawFreeSlots(drawing, slots, last) {
+export function drawFreeSlots(drawing, slots, last) {
   const free = slots.flatMap(({ index, box }) => (index > last ? box : []));
   const isBehind = free.length === slots.length && slots[0].index > 1;
   for (const box of isBehind ? [boundsOf(free)] : free) drawing.rect(box, { fill: "grid", opacity: 0.5 });
@@ -131,8 +167,8 @@ export function statusOf(scene, { id, role, epoch, status, glance }) {
   return { texts: [] };
 }
 
-/** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} line @param {Status} status */
-function drawStatus(drawing, scene, node, line, { texts, colour, votes = 0, needed = 0 }) {
+/** @param {Drawing} drawing @param {Scene} scene @param {NodeSummary} node @param {Box} line @param {Status} status @param {boolean} [hasBar] whether the timer takes the rest of the line */
+function drawStatus(drawing, scene, node, line, { texts, colour, votes = 0, needed = 0 }, hasBar = true) {
   const { y } = centreOf(line);
   const { key } = scene;
   const value = key && node.status !== "crashed" ? drawValue(drawing, scene, node.id, key, line) + 10 : 0;
@@ -144,10 +180,11 @@ function drawStatus(drawing, scene, node, line, { texts, colour, votes = 0, need
   const style = { size: 13, bold: colour !== undefined, colour: colour ?? "soft", room: right - x };
   const { width } = drawing.text([...texts, ""], { x, y }, style);
   const left = x + (width > 0 ? width + 10 : 0);
-  const hasTimer = node.role !== "leader" && node.status !== "crashed" && node.timerDue > node.timerSet;
-  if (!hasTimer || !showsTerms(scene.moment) || right - left < 44) return;
+  const hasTimer =
+    (node.role !== "leader" || scene.isFree) && node.status !== "crashed" && node.timerDue > node.timerSet;
+  if (!hasBar || !hasTimer || !showsTerms(scene.moment) || right - left < 44) return;
   drawing.icon(Timer, { x: left + 6, y }, 13, "mark");
-  const bar = { x: left + 17, y: y - 2, width: right - left - 17, height: 4 };
-  drawTimer(drawing, scene.moment, node, bar);
+  const bar = { x: left + 17, y: y - 4, width: right - left - 17, height: 8 };
+  drawNodeTimer(drawing, scene, node, bar);
   drawing.part(`node ${node.id} timer`, { ...line, x: left - 2, width: right - left + 4 });
 }

@@ -13,10 +13,11 @@ import {
 } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
 import { sidesOf } from "../../run/picture/sides.js";
-import { drawBody } from "./card-body.js";
+import { drawBody, drawBodyWithoutLog } from "./card-body.js";
 import { cardLook } from "./card.js";
 import { clientColumn, drawClients } from "./clients.js";
 import { drawHarm, drawLoss, harmOf } from "./harm.js";
+import { drawLogRows, roomForLogs } from "./log-rows.js";
 import { quorumsOf } from "./quorums.js";
 import { Scene } from "./scene.js";
 import { showsValues } from "./values.js";
@@ -52,6 +53,14 @@ const FREE_SIZES = [
   { width: 126, height: 104 },
   { width: 108, height: 100 },
 ];
+/** Cards whose logs stand beside the cluster. */
+const BARE_SIZES = [
+  { width: 212, height: 92 },
+  { width: 184, height: 84 },
+  { width: 170, height: 72 },
+  { width: 140, height: 92 },
+  { width: 112, height: 88 },
+];
 /** The room for the legend below a few cards with values. */
 const LEGEND = 26;
 /** The room for a note and the clients below the cards of a large cluster, which leave no gaps. */
@@ -69,18 +78,26 @@ export const clusterPicture = {
     const stressed = scene.stressed([harm, ...quorums]);
     const whole = grown(drawing.area, drawing.isNarrow ? 0 : -BAND_PAD / 2, -BAND_PAD / 2);
     const column = clientColumn(drawing, moment);
-    const hasLegend = showsValues(moment) && moment.nodes.length <= 3 && !drawing.isNarrow;
+    const logs = roomForLogs(drawing, scene, whole);
+    const hasLegend = !logs && showsValues(moment) && moment.nodes.length <= 3 && !drawing.isNarrow;
     const foot = scene.isLarge ? NOTE : hasLegend ? LEGEND : 0;
-    const area = { ...whole, x: whole.x + column, width: whole.width - column, height: whole.height - foot };
-    for (const [id, box] of ringLayout(drawing, moment, sizesFor(drawing, scene, area), {
+    const area = logs?.cluster ?? {
+      ...whole,
+      x: whole.x + column,
+      width: whole.width - column,
+      height: whole.height - foot,
+    };
+    for (const [id, box] of ringLayout(drawing, moment, sizesFor(drawing, scene, area, Boolean(logs)), {
       area,
       gap: drawing.isNarrow ? 12 : 18,
     })) {
       const node = moment.nodes[id];
       drawCard(drawing, node, box, cardLook(scene, node), (body) => {
-        if (!scene.isLarge) drawBody(drawing, scene, node, body, stressed);
+        if (logs) drawBodyWithoutLog(drawing, scene, node, body);
+        else if (!scene.isLarge) drawBody(drawing, scene, node, body, stressed);
       });
     }
+    if (logs) drawLogRows(drawing, scene, logs.rows, stressed);
     drawClients(drawing, moment);
     if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene, quorums.length > 0);
     drawHarm(drawing, scene, harm);
@@ -105,16 +122,18 @@ export function drawQuorum(drawing, { nodes, colour, label }, pad) {
   drawing.note(label, boxAround(centreOf(boundsOf(cards)), { width: 0, height: 0 }), { colour });
 }
 
-/** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene @param {Box} area */
-function sizesFor({ isNarrow }, { nodes, isLarge, isFree, moment }, area) {
+/** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene @param {Box} area @param {boolean} isBare whether the cards have no logs */
+function sizesFor({ isNarrow }, { nodes, isLarge, isFree, moment }, area, isBare) {
   if (isLarge) return [];
   if (nodes.length === 1 && showsValues(moment)) return VALUE_SIZES.slice(isNarrow ? 1 : 0);
   const wide = isFree && nodes.length > 5 ? 3.9 : 3.6;
-  const [across, down] = nodes.length > 4 ? [wide, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [2.7, 2.7];
-  const sizes = isFree ? FREE_SIZES : showsValues(moment) ? VALUE_SIZES : SIZES;
+  const [across, down] =
+    nodes.length > 4 ? [wide, 3.6] : nodes.length === 4 ? [3.4, 3.2] : [isBare ? 2.4 : 2.7, 2.7];
+  const sizes = isBare ? BARE_SIZES : isFree ? FREE_SIZES : showsValues(moment) ? VALUE_SIZES : SIZES;
   const fitting = sizes.filter(
     ({ width, height }) =>
-      width * (isNarrow ? Math.min(across, 2.2) : across) <= area.width && height * down <= area.height,
+      width * (isNarrow ? Math.min(across, isBare ? 2.05 : 2.2) : across) <= area.width &&
+      height * down <= area.height,
   );
   return isNarrow && nodes.length > 4
     ? sizes.slice(isFree ? -2 : -1)
@@ -123,7 +142,7 @@ function sizesFor({ isNarrow }, { nodes, isLarge, isFree, moment }, area) {
 
 /** Draws faint lines from each leader to its followers. If single links are cut, it draws all that still work. @param {Drawing} drawing @param {Scene} scene @param {boolean} hasBand */
 function drawLinks(drawing, { moment, nodes, isFree }, hasBand) {
-  const { cuts, mark, isStep, isStill } = moment;
+  const { cuts, mark, isStep } = moment;
   const showsAll = cuts.length > 0 && sidesOf(moment).groups.length === 1;
   if (isStep && (mark.messages || mark.focus?.entry || mark.focus?.votes) && !showsAll) return;
   if (isFree && hasBand && !showsAll) return;
@@ -137,7 +156,7 @@ function drawLinks(drawing, { moment, nodes, isFree }, hasBand) {
       const line = straight(exitOf(p, centreOf(p), centreOf(q)), exitOf(q, centreOf(q), centreOf(p)));
       if (!isCut)
         drawing.on("lines", () => drawing.curve(line, { stroke: "mark", opacity: showsAll ? 0.8 : 0.35 }));
-      if (isStill) drawing.linePoints.push(...pointsAlong(line));
+      drawing.linePoints.push(...pointsAlong(line));
     }
 }
 

@@ -1,5 +1,6 @@
 // Free play with Raft: the user's own cluster, its verbs and its story.
 
+import { BRISK_LEADER } from "../common/timers.js";
 import { viewOf } from "./cluster.js";
 import { code } from "./code.js";
 import { leadersOf } from "./reach.js";
@@ -17,12 +18,15 @@ export const play = {
     nodes: 3,
     // With this seed, node 0 wins the first election.
     seed: 4,
-    // A node that the user sends into an election must get answers.
-    options: { protect_leader: false },
+    options: {
+      // A node that the user sends into an election must get answers.
+      protect_leader: false,
+      ...BRISK_LEADER,
+    },
     network: { latency_ms: [10, 10] },
-    // The run rests long before a client repeats its request, so a repetition does not hide a lost write.
-    clients: { latency_ms: [10, 10], timeout_ms: 6000 },
-    open_ms: 300,
+    // A client does not repeat its request, because that would hide a lost write.
+    clients: { latency_ms: [10, 10], timeout_ms: 200, attempts: 1 },
+    open_ms: 150,
   },
   focus: { values: "x", free: true },
   traffic: (random, { client, turn }) => [

@@ -17,8 +17,8 @@ export const play = {
   cluster: {
     nodes: 3,
     seed: 1,
-    // A comparison seldom crosses an edit on its way, and repairs a loss before the run rests.
-    options: { anti_entropy_ms: 600 },
+    // A comparison seldom crosses an edit on its way, and repairs a loss within seconds on screen.
+    options: { anti_entropy_ms: 100 },
     network: { latency_ms: [10, 10] },
   },
   focus: { free: true },
@@ -45,8 +45,7 @@ export const play = {
     gestureWords,
     // An edit's story is its way to the other replicas, not its response.
     isSilent: (op) => op !== "read",
-    invitation:
-      "Type into any replica, and press Next step to follow your letters. Or take one offline first.",
+    invitation: "Type into any replica, and watch your letters travel. Or take one offline first.",
     promise: () => "The same edits give the same text",
   },
 };

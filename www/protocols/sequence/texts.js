@@ -3,6 +3,7 @@
 import { drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
 import { centreOf } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
+import { drawTimer, timerOf } from "../../run/picture/timers.js";
 import { focusIndex, lettersOf } from "./document.js";
 import { drawAddButton, drawEditable } from "./editable.js";
 import { drawTexts } from "./lines.js";
@@ -22,6 +23,9 @@ export const texts = {
         if (drawEditable(drawing, moment, node, body)) return;
         bodies.set(id, node.glance.waiting > 0 ? drawWaiting(drawing, moment, id, body) : body);
       });
+      // The time until the replica compares with the next one.
+      const edge = { x: box.x + 10, y: box.y + box.height - 2, width: box.width - 20, height: 4 };
+      if (drawing.desk) drawTimer(drawing, moment, timerOf(node), edge, { colour: "mark" });
     }
     const shown = drawTexts(
       drawing,

@@ -1,10 +1,11 @@
 // One client's card: its name, its latest requests with their results, and its form.
 
 import { Check, X } from "lucide";
+import { drawTimer } from "../picture/timers.js";
 import { centreOf, grown } from "../picture/geometry.js";
 import { textWidth } from "../picture/measure.js";
 import { fieldWidth } from "./layout.js";
-import { obstacleOf, requestsOf } from "./requests.js";
+import { isWaiting, listedRequests, obstacleOf } from "./requests.js";
 import { valuesOf } from "./forms.js";
 
 /** @typedef {import("./types").ClientCard} ClientCard */
@@ -48,6 +49,9 @@ export function drawTitle(drawing, moment, id, line) {
 function resultOf(card, request) {
   const { status, response } = request;
   if (status === "waiting") return { text: "waiting…", colour: "soft" };
+  if (status === "queued") return { text: "next", colour: "soft" };
+  // The client no longer listens, but the request has not failed.
+  if (status === "replaced") return { text: ["outcome unknown", "unknown"], colour: "soft" };
   if (status === "gave up") return { text: "no answer", colour: "bad" };
   if (status === "refused") return { text: "refused", colour: "bad" };
   return card.result?.(request) ?? { text: response ?? "done" };
@@ -67,25 +71,19 @@ function drawRequest(drawing, card, request, line, isLatest) {
   const words = [card.words(op)].flat();
   const icon = RESULT_ICONS[colour];
   const { y } = centreOf(line);
-  const isWaiting = status === "waiting";
-  const bold = isWaiting && line.width >= 170;
+  const isOpen = status === "waiting";
+  const bold = isOpen && line.width >= 170;
   const inset = icon ? 17 : 0;
   const spare = line.width - textWidth(words.at(-1) ?? "", 14, bold) - 8;
   const room = Math.max(spare, line.width * 0.5) - inset;
-  const style = { colour, bold: !isWaiting, room, align: /** @type {const} */ ("end") };
+  const style = { colour, bold: colour !== "soft", room, align: /** @type {const} */ ("end") };
   const result = drawing.text(text, { x: line.x + line.width, y }, style);
   if (icon) drawing.icon(icon, { x: result.x - 9, y }, 14, colour);
   const left = { colour: isLatest ? "ink" : "soft", bold, room: result.x - inset - 6 - line.x };
   drawing.text(words, { x: line.x, y }, left);
   const box = drawing.part(`operation ${event}`, grown(line, 3, -2));
   if (card.partName) drawing.part(`client ${id.client} ${card.partName(op)}`, box);
-  if (!isWaiting || !drawing.desk) return;
-  const under = y + 9;
-  drawing.line(
-    { ...result, y: under },
-    { x: result.x + result.width, y: under },
-    { stroke: "mark", width: 1 },
-  );
+  if (!isOpen || !drawing.desk) return;
   const label = `Go to the end of “${words[0]}”`;
   drawing.control(grown(result, 3, 0), {
     name: `request of ${id.client}`,
@@ -93,13 +91,29 @@ function drawRequest(drawing, card, request, line, isLatest) {
   });
 }
 
+/** Draws how long a client still waits for the response to its last attempt. @param {Drawing} drawing @param {Moment} moment @param {number} id @param {Box} bar */
+function drawTimeout(drawing, moment, id, bar) {
+  const { timeout_ms = 0 } = moment.scenario.clients ?? {};
+  const sent = moment
+    .recent()
+    .findLast(({ kind, client }) => client === id && ["request", "retry"].includes(kind));
+  const set_ms = sent?.at_ms ?? moment.clientStates()[id].waiting?.call_ms ?? 0;
+  if (!moment.pausedClients.has(id))
+    drawTimer(drawing, moment, { set_ms, due_ms: set_ms + timeout_ms }, bar, { isLater: true });
+}
+
 /** Lists a client's latest requests in a box, and tells a screen reader about the card. @param {Drawing} drawing @param {Moment} moment @param {ClientCard} card @param {number} id @param {Box} box */
 export function drawRequests(drawing, moment, card, id, box) {
-  const all = requestsOf(moment, card, id);
-  const requests = all.slice(Math.max(0, all.length - Math.floor(box.height / LINE + 0.01)));
+  const all = listedRequests(moment, card, id);
+  const count = Math.floor(box.height / LINE + 0.01);
+  const open = all.findIndex(({ status }) => status === "waiting");
+  // The open request stays in sight, however many wait behind it.
+  const first = Math.max(0, Math.min(all.length - count, open < 0 ? Infinity : open));
+  const requests = all.slice(first, first + count);
   requests.forEach((request, k) => {
     const line = { ...box, y: box.y + k * LINE, height: LINE };
-    drawRequest(drawing, card, request, line, request === all.at(-1));
+    drawRequest(drawing, card, request, line, request === all[open] || (open < 0 && request === all.at(-1)));
+    if (request === all[open]) drawTimeout(drawing, moment, id, { ...line, y: line.y + LINE - 3, height: 3 });
   });
   if (all.length === 0 && box.height >= LINE)
     drawing.text(
@@ -117,7 +131,7 @@ export function spokenCard(drawing, moment, card, id) {
     title === "You" ? `You, client ${id}` : title,
     moment.pausedClients.has(id) && "paused",
     first(card.status?.(moment, id)?.text),
-    ...requestsOf(moment, card, id).map(
+    ...listedRequests(moment, card, id).map(
       (each) => `${first(card.words(each.op))}: ${first(resultOf(card, each).text)}`,
     ),
   ];
@@ -158,7 +172,14 @@ export function clientForm(drawing, moment, card, client) {
   const field = card.choosesNode === false ? null : nodeField(moment, card, client);
   const chosen = field ? valuesOf({ fields: [field] }, drawing.desk?.typedIn(name) ?? {}).asks : ANY_NODE;
   const node = chosen === ANY_NODE ? undefined : Number(chosen);
-  const { fields = [], buttons } = card.form(moment, client, (op) => ({ do: "request", client, node, op }));
+  // A request that waits for its turn goes to the node that is best then, unless the user has chosen one.
+  const target = isWaiting(moment, client) && !drawing.desk?.typedIn(name).asks ? undefined : node;
+  const { fields = [], buttons } = card.form(moment, client, (op) => ({
+    do: "request",
+    client,
+    node: target,
+    op,
+  }));
   const obstacle = obstacleOf(moment, client);
   /** @type {import("./types").Form} */
   const form = {

@@ -121,8 +121,9 @@ class Cards {
     for (const id of hasChips ? [open[0].id] : ids) {
       const own = open.find((each) => each.id === id);
       const height = own ? this.heightOf(own, lines) : cardHeight(1) - 2;
-      if (own) this.drawOpen(own, { x: area.x, y, width: WIDTH, height }, lines);
-      else this.drawClosed(id, { x: area.x, y, width: WIDTH, height });
+      const box = { ...drawing.motion.ease(`card ${id}`, { x: area.x, y, width: WIDTH, height: 0 }), height };
+      if (own) this.drawOpen(own, box, lines);
+      else this.drawClosed(id, box);
       y += height + GAP;
     }
     const rest = ids.filter((id) => id !== open[0].id);
@@ -260,17 +261,11 @@ class Cards {
     drawing.area = { ...area, y: area.y + taken, height: area.height - taken };
   }
 
-  /** Draws a dashed line from the card in use to the node that it asks, unless one of its messages is drawn there. */
+  /** Draws a dashed line from the card in use to the node that it asks. */
   drawLink() {
     const { drawing, moment } = this;
     const [{ id, node }] = this.open;
-    const last = moment.recent().findLast(({ message }) => message != null);
-    const arrived = last?.message != null && last.at_ms === moment.now ? moment.message(last.message) : null;
-    const isBusy =
-      moment.flights.some(({ from, to }) => from === -id - 1 || to === -id - 1) ||
-      [arrived?.from.client, arrived?.to.client].includes(id);
-    if (drawing.desk && node !== undefined && !isBusy)
-      drawLink(drawing, moment, `client ${id}`, `node ${node}`);
+    if (drawing.desk && node !== undefined) drawLink(drawing, moment, `client ${id}`, `node ${node}`);
   }
 }
 

@@ -15,13 +15,34 @@ export const LISTED_MAX = 3;
 export function requestsOf(moment, card, client) {
   const all = client < moment.clients ? moment.requestsOf(client) : [];
   return all
+    .map(({ serial, event, end_event, end_ms, op, status, result, response }, k) => {
+      const isReplaced = all[k + 1]?.call_ms === end_ms;
+      return {
+        ...{ id: { client, serial }, began: event, event: end_event ?? event, op, result },
+        status: /** @type {CardRequest["status"]} */ (
+          status !== "gave_up" ? status : isReplaced ? "replaced" : "gave up"
+        ),
+        response: response ?? undefined,
+      };
+    })
     .filter(({ op }) => card.words(op).length > 0)
-    .slice(-LISTED_MAX)
-    .map(({ serial, event, end_event, op, status, result, response }) => ({
-      ...{ id: { client, serial }, began: event, event: end_event ?? event, op, result },
-      status: status === "gave_up" ? "gave up" : /** @type {CardRequest["status"]} */ (status),
-      response: response ?? undefined,
-    }));
+    .slice(-LISTED_MAX);
+}
+
+/** The same, followed by the requests that wait for their turn. @param {Moment} moment @param {Pick<import("./types").ClientCard, "words">} card @param {number} client @returns {CardRequest[]} */
+export function listedRequests(moment, card, client) {
+  const queued = moment.queued.filter(({ action }) => action.client === client);
+  return [
+    ...requestsOf(moment, card, client),
+    ...queued.map(({ action: { op } }, k) => ({
+      id: { client, serial: -1 - k },
+      began: -1,
+      event: -1,
+      op,
+      result: null,
+      status: /** @type {const} */ ("queued"),
+    })),
+  ];
 }
 
 /** Whether a client waits for an answer. @param {Moment} moment @param {number} client */
@@ -44,7 +65,5 @@ export function obstacleOf(moment, client) {
   const { is_paused: isPaused = false, can_ask: canAsk = true } = moment.clientStates()[client] ?? {};
   const who = client === moment.you ? "You are" : `Client ${client} is`;
   if (isPaused) return `${who} paused. Click the card to resume.`;
-  return canAsk
-    ? undefined
-    : `${who} still waiting for an answer. Press Next step, or ask as another client.`;
+  return canAsk ? undefined : `${who} still waiting for an answer. Wait, or ask as another client.`;
 }

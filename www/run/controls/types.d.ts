@@ -155,7 +155,8 @@ export interface CardRequest {
   began: number;
   event: number;
   op: any;
-  status: "waiting" | "answered" | "refused" | "gave up";
+  /** A "queued" request waits for an earlier one. The client has given up a "replaced" one for its next. */
+  status: "queued" | "waiting" | "answered" | "refused" | "gave up" | "replaced";
   /** The protocol's result, and the simulator's words for it. */
   result?: any;
   response?: string;

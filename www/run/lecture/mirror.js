@@ -90,7 +90,7 @@ export class Mirror {
     }
     const share = (realNow - this.start.realNow) / GLIDE_MS;
     player.endAt(target.isOver ? target.now : Infinity);
-    player.follow({ playing: target.isMoving, held: 0 });
+    player.follow({ playing: target.isMoving });
     if (share < 1) this.advanceTo(this.start.now + share * (target.now - this.start.now));
     else if (player.version !== this.version) this.arrive(target);
   }

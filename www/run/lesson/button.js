@@ -7,7 +7,7 @@ import { noticeError } from "../../lib/notices.js";
 export function drawLessonButton(run, kind = "") {
   const { player, director, info } = run;
   // A cluster that starts from a position has steps before the user's first action.
-  const hasMoved = player.isOwn && player.end > (player.scenario.open_ms ?? 0);
+  const hasMoved = player.isOwn && (director.free.latest?.place.now ?? 0) > (player.scenario.open_ms ?? 0);
   const isPlayed = player.touched || player.branch.shared || hasMoved;
   if (!isPlayed || info.name === "custom") return nothing;
   const open = () =>

@@ -71,6 +71,7 @@ export class PlayedRun {
   /** @returns {PlayedStop[]} */
   findStops() {
     const { player, director } = this;
+    const end = player.place;
     const all = director.free.finder.all();
     const start = this.start();
     const opens = Math.min(player.scenario.open_ms ?? 0, start?.now ?? Infinity);
@@ -82,6 +83,11 @@ export class PlayedRun {
       const { headline, watch: why } = director.story();
       stops.unshift({ place: start, name: "Start", headline, why, wrong: undefined });
     }
+    // The author has stopped at this picture, so it is a step, also if nothing is decided there.
+    this.goTo(end);
+    const { headline, watch: why, isStanding } = director.story();
+    if (isStanding && stops.length > 0 && order(stops[stops.length - 1].place, end) < 0)
+      stops.push({ place: end, name: "How it ends", headline, why, wrong: undefined });
     /** @type {Map<string, number>} */
     const seen = new Map();
     return stops.map((stop) => {

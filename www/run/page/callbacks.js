@@ -135,10 +135,6 @@ export class Callbacks extends Intents {
     this.page.redraw();
   }
 
-  hold() {
-    this.player.pause();
-  }
-
   /** @param {number} id */
   openNode(id) {
     const { page } = this;
@@ -158,7 +154,6 @@ export class Callbacks extends Intents {
   /** Shows a node's answer to "What are you waiting for?". @param {number} id */
   openWaiting(id) {
     const { moment, view } = this.context;
-    this.player.pause();
     showMenu({ ...nodeHead(this.page, id), text: waitingWords(view, moment, id), isAnswer: true });
   }
 
@@ -183,7 +178,6 @@ export class Callbacks extends Intents {
 
   /** @param {number} id @param {Point} at */
   openMessage(id, at) {
-    this.player.pause();
     this.page.inspectMessage(id);
     const message = this.player.simulation.message(id);
     if (!message) return;
@@ -230,7 +224,6 @@ export class Callbacks extends Intents {
 
   /** The messages in flight, the next to arrive first. */
   listMessages() {
-    this.player.pause();
     const frame = this.player.frame();
     const all = frame.everyFlight();
     all.sort((a, b) => (a.flags & FLAG.held ? 0 : a.due) - (b.flags & FLAG.held ? 0 : b.due));

@@ -5,13 +5,14 @@ import { wayBack } from "../lesson/back.js";
 import { isInPlaylist } from "../links/kept-playlists.js";
 import { nextMove } from "../panels/transport.js";
 import { galleryOrder } from "../story/lessons.js";
+import { writeAddress } from "./opening.js";
 
 /** @typedef {import("../panels/transport.js").Move} Move */
 
 /** @param {RunPage} run @returns {Move} */
 export function nextOf(run) {
   const { director, player } = run;
-  const step = nextMove(director, () => run.move(1));
+  const step = nextMove(director, () => writeAddress(run));
   // A run without an end would hold a clicker for ever.
   if (isInPlaylist())
     return {

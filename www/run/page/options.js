@@ -4,11 +4,11 @@ import { counted } from "../../lib/format.js";
 import { drawDialog, openDialog, redrawDialog } from "../../lib/dialog.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { drawOptions } from "../panels/options.js";
+import { misfitWords } from "../stage/intents.js";
 
 /** @param {RunPage} page */
 export function openOptions(page) {
   const { player } = page;
-  player.pause();
   /** @type {Scenario} */
   let scenario = player.scenario;
   let error = "";
@@ -39,10 +39,7 @@ export function openOptions(page) {
 export function replay(page, settings) {
   try {
     const { leftOut } = page.player.replayWith(settings);
-    if (leftOut > 0)
-      notice(
-        `Synod left out ${counted(leftOut, "action")} that no longer ${leftOut === 1 ? "fits" : "fit"} the run.`,
-      );
+    if (leftOut > 0) notice(misfitWords(leftOut));
     return "";
   } catch (error) {
     if (page.player.dead) page.onTrouble("panic", error);

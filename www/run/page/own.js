@@ -2,11 +2,22 @@
 
 import { byId } from "../../lib/dom.js";
 import { notice } from "../../lib/notices.js";
+import { recall, remember } from "../../lib/session.js";
 import { dropPageNotices } from "../links/page-notice.js";
 import { ownHash } from "../links/route.js";
+import { prefersStillness } from "../pace.js";
 import { TIMELINE } from "../panels/head.js";
 import { takeStart } from "../play/start.js";
 import { TITLES } from "../titles.js";
+
+/** The key under which a tab notes that its cluster was paused. */
+const PAUSED = "synod-paused";
+
+/** A reload keeps the moment at which the user has paused. @param {RunPage} run */
+export function keepPause(run) {
+  const isPaused = () => run.isShown && run.isOwn && (!run.player.playing || run.director.isGliding);
+  addEventListener("pagehide", () => remember(PAUSED, isPaused() ? run.info.name : null));
+}
 
 /** Opens the cluster as the user left it, or in the position of "Play from here". The protocol must have one. @param {RunPage} run */
 export function openOwn(run) {
@@ -24,10 +35,11 @@ export function openOwn(run) {
 let replaced = new AbortController();
 
 /** Replaces the cluster that is shown, and offers the way back to it. @param {RunPage} run @param {import("../play/start.js").Start} start */
-function startFrom(run, { cluster, picture = "", names }) {
+function startFrom(run, { cluster, snapshot, picture = "", names }) {
   const { player, current, info } = run;
   const { id } = player.branch;
-  if (!run.callbacks.attempt(() => current.own?.startFresh(cluster, names))) return;
+  const open = () => (snapshot ? current.own?.takeOver(snapshot) : current.own?.startFresh(cluster, names));
+  if (!run.callbacks.attempt(open)) return;
   run.state.set({ face: picture });
   // The notices about this start cover a part of the picture, so they leave when the user turns to that.
   const dismiss = () => {
@@ -41,7 +53,7 @@ function startFrom(run, { cluster, picture = "", names }) {
   replaced = new AbortController();
   addEventListener("hashchange", () => replaced.abort(), { signal: replaced.signal });
   notice(
-    `This position replaces your earlier ${TITLES[info.name]} cluster. That one is under More, Branches, until you reload or close this tab.`,
+    `This ${snapshot ? "run" : "position"} replaces your earlier ${TITLES[info.name]} cluster. That one is under More, Branches, until you reload or close this tab.`,
     { actions: [{ label: "Bring it back", run: () => run.showBranch(id) }], signal: replaced.signal },
   );
 }
@@ -60,6 +72,8 @@ export function startAgain(run) {
 function begin(run) {
   run.director.begin(null);
   run.showOpened();
+  if (recall(PAUSED) !== run.info.name && !prefersStillness()) run.player.play();
+  remember(PAUSED, null);
 }
 
 /** Returns why a protocol opens a ready scenario instead. @param {string} protocol */

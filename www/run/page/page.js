@@ -2,13 +2,13 @@
 
 import { momentAddress, withAndWithout } from "../links/address.js";
 import { byId, dropClickFocus, nothing, render } from "../../lib/dom.js";
-import { duration, formatCount } from "../../lib/format.js";
+import { formatCount } from "../../lib/format.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { listenForKeys } from "../../lib/keys.js";
 import { prefer } from "../../lib/preferences.js";
 import { Store } from "../../lib/store.js";
 import { drawBranchName } from "../panels/branches.js";
-import { drawClock } from "../panels/clock.js";
+import { drawClock, drawPace } from "../panels/clock.js";
 import { drawDialog } from "../../lib/dialog.js";
 import { EventList } from "../panels/events.js";
 import { drawLitLine, drawMoves, drawNamedSteps, drawOpeners, drawReturn } from "../panels/foot.js";
@@ -25,6 +25,7 @@ import { drawSwitches } from "../panels/switches.js";
 import { drawVerdict } from "../panels/verdict.js";
 import { ownHash, pageAddress, routeHash, withFields } from "../links/route.js";
 import { packRun } from "../links/share.js";
+import { paceWords } from "../pace.js";
 import { pictureName } from "../picture/paint.js";
 import { playOf } from "../play/shared.js";
 import { Stage } from "../stage/stage.js";
@@ -32,7 +33,7 @@ import { Timeline } from "../stage/timeline.js";
 import { leftOut } from "../views.js";
 import { keepChangedRun } from "./changed-run.js";
 import { fitStory } from "./fit.js";
-import { LimitWarning, freshStart } from "./own.js";
+import { LimitWarning, freshStart, keepPause } from "./own.js";
 import { commandsOf } from "./commands.js";
 import { momentOf } from "../picture/moment.js";
 import { tableControls } from "./data.js";
@@ -51,8 +52,6 @@ import { tellStory } from "./story.js";
 const PANEL_MS = 220;
 /** How many nodes a diagram shows of a large cluster, at least. */
 const DIAGRAM_NODES = 12;
-/** How long the page says that playback has skipped idle time, in virtual milliseconds. */
-const SKIPPED_MS = 40;
 
 /** An empty selection: no message, no explained event and no keyboard cursor. */
 const NOTHING = { message: -1, event: -1, cursor: -1 };
@@ -73,6 +72,7 @@ const INITIAL_STATE = {
   diagram: /** @type {TableControls["choices"]} */ ({}),
   panels: rememberedPanels(), // the open panels, separated by spaces
   filter: { kind: "milestone", node: "", text: "" }, // which events it lists
+  code: false, // whether the pseudocode is unfolded
   legend: false, // whether the legend of the space-time diagram is open
   presents: false, // whether the presentation view is on
 };
@@ -91,6 +91,7 @@ const PARTS = [
   ["lit-below", drawLitLine],
   ["switches", drawSwitches],
   ["return", drawReturn],
+  ["pace", drawPace],
   ["branch-name", drawBranchName],
   ["transport", drawMoves],
   ["steps", drawNamedSteps],
@@ -140,6 +141,7 @@ export class RunPage {
     this.commands = commandsOf(this);
     this.limit = new LimitWarning();
     this.restoreChanged = keepChangedRun(this);
+    keepPause(this);
     // The headline is fitted to the window and to its font.
     addEventListener("resize", () => this.redraw());
     document.fonts.addEventListener("loadingdone", () => this.redraw());
@@ -385,20 +387,22 @@ export class RunPage {
   draw = (realNow) => {
     const { player, director, stage, face, current } = this;
     if (!player.sim || player.dead || !this.isShown) return;
+    player.isInterrupted = stage.isInUse;
     // The opening is shown before any time passes, or playback could skip its lead-in.
     if (current.opens) player.frame();
     else director.tick(realNow);
     if (player.dead) return;
     player.judge(realNow);
     this.doom.follow();
-    const { version, playing, skipped, now } = player;
+    const { version, playing, now } = player;
     tellStory(this, realNow);
     const isSteady = playing ? realNow - this.panelsAt <= PANEL_MS : version === this.seen;
     if (!isSteady) {
       [this.panelsAt, this.seen] = [realNow, version];
       this.drawPanels();
+      setText("pace-words", paceWords(player, director.isGliding));
     }
-    fitStory();
+    if (!playing || !isSteady) fitStory();
     // The timeline measures its room. After the stage has changed, that would lay out the page twice in each frame.
     if (!playing || !isSteady || this.timeline.hasMoved(now)) this.timeline.draw(player, this.doom.doom);
     const { marked, message, presents } = this.shown;
@@ -407,17 +411,11 @@ export class RunPage {
     else stage.draw(director, current.story, realNow, { picture: this.picture, node, message, presents });
     if (player.playing || (stage.isMoving && !face.isShown)) this.redraw();
     setText("now", `${now.toFixed(1)} ms`);
-    setText(
-      "skipped",
-      playing && now >= skipped.to && now - skipped.to < SKIPPED_MS && skipped.ms > 0
-        ? `${duration(skipped.ms)} later`
-        : "",
-    );
     if (face.isShown) render(drawSpacetimeBar(this), byId("spacetime-bar"));
   };
 
   drawPanels() {
-    const showsCode = this.canAct && hasCode(this);
+    const showsCode = this.shown.code && hasCode(this);
     byId("code").hidden = !showsCode;
     render(showsCode ? drawCode(this) : nothing, byId("code"));
     for (const [id, part] of PARTS) render(part(this), byId(id));
@@ -560,5 +558,8 @@ export class RunPage {
 /** Writes into an element, if it exists and has another text. @param {string} id @param {string} text */
 function setText(id, text) {
   const element = document.getElementById(id);
-  if (element && element.textContent !== text) element.textContent = text;
+  if (!element || element.textContent === text) return;
+  // A new node would make the browser match the page's styles again.
+  if (element.firstChild) element.firstChild.nodeValue = text;
+  else element.textContent = text;
 }

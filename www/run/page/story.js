@@ -2,8 +2,7 @@
 
 import { byId } from "../../lib/dom.js";
 import { setWords } from "../../lib/terms.js";
-import { Caption } from "../story/caption.js";
-import { readingTime } from "../story/tour.js";
+import { Caption, announce } from "../story/caption.js";
 
 /** @type {WeakMap<Director, Caption>} */
 const captions = new WeakMap();
@@ -20,16 +19,14 @@ export function tellStory(run, realNow = performance.now()) {
   if (!caption.update(director, realNow) && caption === shown) return;
   shown = caption;
   const story = (current.story = caption.story);
+  announce(byId("story"), story, player);
   setWords(byId("headline"), story.headline, []);
   setWords(byId("watch"), story.watch, story.isStep ? [] : view.terms);
   for (const id of ["headline", "watch"]) byId(id).classList.toggle("broken", story.broken === true);
+  // The panels must show the same moment as the words.
+  if (story.headline !== before.headline || story.watch !== before.watch) run.panelsAt = 0;
   if (story.headline === before.headline && !opens) return;
   followStory(run);
-  // The panels must show the same moment as the headline.
-  if (player.held > 0) run.panelsAt = 0;
-  const isLeadIn = opens && player.playing && story.watch === player.scenario.watch;
-  if (isLeadIn && director.free.waitsForReading)
-    player.hold(readingTime(story.headline.length + story.watch.length));
 }
 
 /** The inspector goes to the node that the story is about, unless the user has chosen something else. @param {RunPage} run */

@@ -54,7 +54,6 @@ async function openBeside({ player }, pair) {
 /** @param {RunPage} run */
 export function openBranches(run) {
   const { player } = run;
-  player.pause();
   player.remember();
   let pair = lastPair(player);
   /** @type {ReturnType<typeof memoizeLast<ReturnType<typeof compare>>>} */

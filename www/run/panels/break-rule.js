@@ -14,7 +14,6 @@ export const breakableRules = ({ options }) => options.find(({ name }) => name =
 /** @param {RunPage} run */
 export function openBreakRule(run) {
   const { player, view, info } = run;
-  player.pause();
   const { mutant = null } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
   openDialog("Break a rule", (close) => {
     const choose = (/** @type {string | null} */ name) => {

@@ -6,7 +6,6 @@ import { openDialog, redrawDialog } from "../../lib/dialog.js";
 
 /** @param {RunPage} run @param {number} client */
 export function openClientLinks(run, client) {
-  run.player.pause();
   const choose = (/** @type {number} */ other) => {
     client = other;
     redrawDialog();

@@ -1,14 +1,14 @@
-// The panel "Time": single events, the speed, and the pauses for reading. The page writes the time itself in every frame.
+// The clock, and the panel that it opens: single events and the speed. The page writes the time itself.
 
-import { SkipBack, StepBack, StepForward } from "lucide";
-import { html, valueOf } from "../../lib/dom.js";
-import { choice } from "../../lib/fields.js";
+import { Gauge, SkipBack, StepBack, StepForward } from "lucide";
+import { html, nothing, valueOf } from "../../lib/dom.js";
+import { tick } from "../../lib/fields.js";
 import { speedWords } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { keyCap } from "../../lib/keys.js";
-import { PACES, paceNow } from "../pace.js";
-import { prefer } from "../../lib/preferences.js";
+import { setStopsAtSteps, stopsAtSteps } from "../pace.js";
 import { SPEED_MIN, SPEED_MAX } from "../player.js";
+import { panelButton } from "./open-panels.js";
 
 /** The icon of each command that has a button here. */
 const BUTTONS = { start: SkipBack, back: StepBack, on: StepForward };
@@ -26,11 +26,18 @@ export const speedSlider = (speed, most, change) =>
     @input=${(/** @type {Event} */ event) => change(10 ** Number(valueOf(event)))}
   />`;
 
+/** A named step is for reading, and has no clock. Like Undo, the button comes with the user's first action. @type {Panel} */
+export function drawPace(run) {
+  const { director, player, shown } = run;
+  const words = html`${icon(Gauge)}<span id="pace-words" aria-hidden="true"></span>`;
+  if (director.isGuided && (shown.presents || !player.playing || director.isGliding)) return nothing;
+  if (!player.touched || shown.presents) return html`<span>${words}</span>`;
+  return panelButton(run, "time", html`<span class="hidden">Speed and time</span>${words}`, "quiet");
+}
+
 /** @type {Panel} */
 export function drawClock({ player, commands }) {
-  const { speed, held, fastForward } = player;
-  const playing = player.playing && held !== Infinity;
-  const waits = held === Infinity ? "Press Space to go on" : "Time to read";
+  const { speed } = player;
   const buttons = Object.entries(BUTTONS).flatMap(([id, picture]) =>
     commands
       .filter((command) => command.id === id)
@@ -49,18 +56,9 @@ export function drawClock({ player, commands }) {
   return html`<div class="buttons">${buttons} <span class="now" id="now"></span></div>
     <div class="pacing">
       <label
-        ><span>${held > 0 ? waits : speedWords(playing ? speed * fastForward : speed)}</span>
+        ><span>${speedWords(speed)}</span>
         ${speedSlider(speed, SPEED_MAX, (next) => player.setSpeed(next))}</label
       >
-      ${choice(
-        "At each new headline",
-        paceNow(),
-        Object.entries(PACES).map(([pace, { label }]) => [pace, label]),
-        (pace) => {
-          prefer("pace", pace);
-          // The current wait follows the new choice.
-          if (player.held > 0) player.hold(pace === "key" ? Infinity : 0);
-        },
-      )}
+      ${tick("Stop at each step", stopsAtSteps(), setStopsAtSteps)}
     </div>`;
 }

@@ -12,7 +12,7 @@ import { backOf, nextOf } from "../page/moves.js";
 import { startAgain } from "../page/own.js";
 import { playFromHere } from "../page/position.js";
 import { breakableRules, openBreakRule } from "./break-rule.js";
-import { litLine } from "./code.js";
+import { hasCode, litLine } from "./code.js";
 import { PANEL_LABELS } from "./open-panels.js";
 import { ruleItems } from "./rules.js";
 import { switchesOf } from "./switches.js";
@@ -26,10 +26,21 @@ const BREAK = "Break a rule";
 /** @type {Panel} */
 export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
 
-/** The line of pseudocode that has decided, for a page without room for all of it. @type {Panel} */
+/** The pseudocode, folded to the line that has decided. A click unfolds it. @type {Panel} */
 export function drawLitLine(run) {
-  const line = run.director.isGuided && !run.director.lesson?.play ? null : litLine(run);
-  return line ? html`<span><b>${line.title}:</b> ${line.code.trim()}</span>` : nothing;
+  const { director, shown, state } = run;
+  const line = director.isGuided && !director.lesson?.play ? null : litLine(run);
+  const words = line && html`<b>${line.title}:</b> ${line.code}`;
+  if (shown.presents) return words ? html`<span>${words}</span>` : nothing;
+  // The button stays between two decisions, because it may have the focus.
+  if (!hasCode(run) || !(words || shown.code || run.player.touched)) return nothing;
+  return html`<button
+    title="Pseudocode"
+    aria-expanded=${shown.code}
+    @click=${() => state.set({ code: !shown.code })}
+  >
+    ${words || "Pseudocode"}
+  </button>`;
 }
 
 /** @type {Panel} */
@@ -132,6 +143,15 @@ function moreItems(run) {
     ...commands("redo"),
     ...(run.isOwn ? [{ label: "Start again", run: () => startAgain(run) }] : []),
     ...commands("options", "branches", "save"),
+    ...(hasCode(run)
+      ? [
+          {
+            label: "Pseudocode",
+            checked: run.shown.code,
+            run: () => run.state.set({ code: !run.shown.code }),
+          },
+        ]
+      : []),
     ...panels.map((name) => ({
       label: PANEL_LABELS[name],
       checked: run.isOpen(name),

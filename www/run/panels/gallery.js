@@ -15,7 +15,6 @@ import { Search } from "./search.js";
 /** @param {RunPage} run */
 export function openGallery(run) {
   const { player, view, info, current } = run;
-  player.pause();
   // The focus in the field would open a keyboard over the gallery.
   const isTouched = matchMedia("(pointer: coarse)").matches;
   /** @type {Search | undefined} */

@@ -21,8 +21,9 @@ function drawHelp({ commands, view, info }) {
       <h2>The picture</h2>
       <p>
         Each card is a node. A leader is filled and has a crown. A band holds the nodes of a quorum. A filled
-        message is a request, and a hollow one is a response. A step shows only the messages that it is about.
-        Between steps, all other messages are small dots. Red means lost, crashed or violated.
+        message is a request, and a hollow one is a response. At a step, the messages that it is not about are
+        pale. A bar is a timer that runs out. Point at a message to hold time. Red means lost, crashed or
+        violated.
       </p>
     </section>
     <section>

@@ -11,7 +11,6 @@ const NAMED_MAX = 12;
 
 /** @param {RunPage} run @param {number} from the node whose links are listed first */
 export function openLinks(run, from) {
-  run.player.pause();
   let looked = { from, side: /** @type {number[]} */ ([]), client: 0 };
   openDialog("Links", () =>
     drawLinks(run, looked, (change) => {

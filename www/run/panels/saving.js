@@ -15,7 +15,6 @@ const BREATH_MS = 12;
 
 /** @param {RunPage} run */
 export function openSaving({ player, view, face, director, picture, canAct }) {
-  player.pause();
   const { simulation, length: events } = player;
   const { diagram } = face;
   const title = `${view.title}: ${player.scenario.title || "a run"}`;

@@ -14,7 +14,6 @@ import { errorWords, notice } from "../../lib/notices.js";
 /** @param {RunPage} run */
 export async function openSharing(run) {
   if (!run.player.sim) return notice("The run is still loading. Try again in a moment.");
-  run.player.pause();
   const scenario = run.player.simulation.scenario();
   const [bare, json] = [lessonLink(run) || (await run.link()), JSON.stringify(scenario, null, 2)];
   const lesson = run.director.isGuided ? run.director.lesson?.source?.file : undefined;

@@ -95,7 +95,6 @@ function clientsSwitch(run) {
 
 /** @param {RunPage} run */
 function openScript(run) {
-  run.player.pause();
   openDialog("The rest of this scenario", () => {
     const { isOn, count, entries, clients } = run.player.remainingScript;
     const script = html`<section>

@@ -12,21 +12,16 @@ const STOPS = { shown: 9, named: 5 };
 /** @typedef {Pick<Director, "reached" | "index" | "isGuided" | "isRecap"> & { steps: { name: string, mark?: Mark }[] }} Stepper */
 /** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean, isPlain?: boolean }} Move */
 
-/** What Next does. In a free run it glides, unless the user prefers reduced motion. @param {Director} director @param {() => void} move goes to the next step at once @returns {Move} */
-export function nextMove(director, move) {
-  const { free, tour, visit, hasNext } = director;
-  const isFree = !tour.isOn && !visit;
-  const glides = () => isFree && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const isGliding = isFree && free.gliding !== null;
-  const isResting = isFree && !isGliding && director.hasStops && free.isResting;
+/** What Next does. @param {Director} director @param {() => void} [then] is called when it has reached a named step @returns {Move} */
+export function nextMove(director, then) {
+  const { free, tour, player, hasNext, isGliding } = director;
   const { stops, index } = tour;
-  const own = index >= 0 && stops[index + 1]?.label;
   return {
-    label: own || (isResting ? "Let time pass" : "Next step"),
+    label: (index >= 0 && stops[index + 1]?.label) || "Next step",
     isPossible: hasNext,
     isGliding,
-    isPlain: isFree && free.isUnused,
-    run: () => (glides() ? director.glide() : move()),
+    isPlain: !tour.isOn && (free.isUnused || (player.playing && !isGliding)),
+    run: () => director.glide(then),
   };
 }
 
@@ -37,7 +32,7 @@ export function nextMove(director, move) {
  * @param {boolean} [isPrimary] whether Next is the page's dark button
  */
 export function drawTransport(player, back, next, isPrimary = true) {
-  const plays = player.playing && player.held !== Infinity && !next.isGliding;
+  const plays = player.playing && !next.isGliding;
   // A disabled button would lose the focus, and with it the keyboard's place.
   const button = (/** @type {Move} */ { label, isPossible, run }, /** @type {string} */ kind) =>
     html`<button class=${kind} aria-disabled=${!isPossible} @click=${() => isPossible && run()}>
@@ -81,10 +76,8 @@ export function drawStops({ free, player, hasStops, hasNamedStops, tour }) {
   const opens = Math.min(player.scenario.open_ms ?? 0, player.now, acted);
   const first = firstWhere(stops.length, (k) => stops[k].place.now >= opens);
   const steps = stops.slice(first, free.finder.countUpTo(player.length));
-  if (steps.length === 0)
-    return player.isOwn
-      ? html`<p class="steps-to-come">Each action and each decision becomes a step here.</p>`
-      : nothing;
+  // The empty strip keeps the scrubber from taking its place.
+  if (steps.length === 0) return player.isOwn ? html`<span></span>` : nothing;
   const stepper = { steps, reached: reached - first, index: index - first, isGuided: false, isRecap: false };
   return drawSlider(stepper, (k) => free.goTo(first + Math.min(k, steps.length - 1)), STOPS);
 }

@@ -3,7 +3,7 @@
 import { Crown, Pause, User, VenetianMask, X } from "lucide";
 import { clientTitle } from "../controls/client-card.js";
 import { colourOf, xy } from "./drawing.js";
-import { boxAround, centreOf, clamp, grown } from "./geometry.js";
+import { boxAround, centreOf, grown } from "./geometry.js";
 import { textWidth } from "./measure.js";
 import { findPlace } from "./places.js";
 
@@ -115,14 +115,6 @@ function drawHead(drawing, node, head, look) {
   const line = isTall ? y + 17 : y;
   if (role.icon && room >= 0) drawing.icon(role.icon, { x: start - 10, y: line }, 14, role.colour);
   drawing.text(text, { x: start, y: line }, { size: 13, bold, colour: role.colour });
-}
-
-/** Draws the time that is left on a node's timer as a bar. @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} bar */
-export function drawTimer(drawing, { now }, { status, timerSet, timerDue }, bar) {
-  if (status === "crashed" || timerDue <= timerSet) return;
-  const left = clamp((timerDue - now) / (timerDue - timerSet), 0, 1);
-  drawing.rect(bar, { fill: "grid", radius: 1 });
-  drawing.on("live", () => drawing.rect({ ...bar, width: bar.width * left }, { fill: "mark", radius: 1 }));
 }
 
 /**

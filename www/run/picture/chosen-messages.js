@@ -1,12 +1,10 @@
-// Chooses the messages that get a label: those that the mark names, those that are held or carry the user's value, and
-// a few others that are not routine.
+// Chooses the messages of a picture: all that are under way, and those that have just ended.
 
 import { capital, peerName } from "../../lib/format.js";
 import { FLAG } from "../stage/frame.js";
 import { isMessage } from "../story/selector.js";
-import { colourOf } from "./drawing.js";
 import { clamp } from "./geometry.js";
-import { areApart } from "./walls.js";
+import { endName } from "./routes.js";
 
 /**
  * @typedef {object} Chosen
@@ -14,140 +12,88 @@ import { areApart } from "./walls.js";
  * @property {string} from the name of the sender's part
  * @property {string} to
  * @property {MessageLabel} label
- * @property {number} share how far it has come, from 0 to 1
- * @property {boolean} isLost whether it is lost, or will be on the way
- * @property {boolean} [isNamed] whether the mark names it
- * @property {boolean} [isWrong] whether the mark draws it in red
- * @property {boolean} isHeld whether it waits until the user delivers it
+ * @property {"flying" | "waiting" | "arrived" | "lost" | "dropped"} state
+ * @property {number} flags of its flight, or 0
+ * @property {number} progress the share of its time that has passed
+ * @property {number} age the virtual time since its end, or 0
+ * @property {boolean} isNamed whether the mark names it
+ * @property {boolean} isWrong whether the mark draws it in red
  */
 
 /** The flags of a flight that dies on its way. */
 export const DOOMED = FLAG.lost | FLAG.blocked;
-const LABELS_MAX = 8;
-/** More held messages than this are dots. */
-const HELD_MAX = 24;
-/** Among more messages than this, only the special ones get a label. */
-const FLIGHTS_MAX = 40;
-/** The search for the user's value looks at this many of the newest flights, and of the latest losses. */
-const [SEARCHED_MAX, LOSSES_MAX] = [64, 8];
-/** How long the cross of a lost value stays, in virtual milliseconds. */
-const LOSS_SHOWN_MS = 150;
+/** A larger cluster has too many messages to read each in every frame. Only those that the mark names get a label. */
+export const DESCRIBED_NODES_MAX = 9;
+/** In a smaller one, so many of the newest flights do, and so many of the latest ends. */
+const [FLIGHTS_MAX, ENDS_MAX] = [128, 24];
+/** How long an arrival, a loss, and the loss of the user's value stay in the picture, in virtual milliseconds. */
+export const SHOWN_MS = { arrived: 8, lost: 10, subject: 45 };
 
-/** Returns the messages to label, the most important first. @param {Drawing} drawing @param {Moment} moment @param {StageView} view @returns {Chosen[]} */
+/** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @returns {Chosen[]} */
 export function chooseMessages(drawing, moment, view) {
-  const { flights, mark, isStep } = moment;
-  const chosen = describer(moment, view);
-  const named = namedMessages(drawing, moment).map(([message, isWrong]) => {
-    const own = { ...chosen(message.id), isNamed: true };
-    return isWrong ? inRed(own) : own;
-  });
-  if (isStep && !mark.live) return named;
-  const held = flights.filter(({ flags }) => flags & FLAG.held).slice(0, HELD_MAX);
-  const isCrowded = flights.length > FLIGHTS_MAX;
-  const hasRequests = moment.scenario.script?.findLast((entry) => entry.do === "request") !== undefined;
-  const searched = isCrowded && !hasRequests ? [] : flights.slice(-SEARCHED_MAX);
-  const flying = searched.filter(({ flags }) => !(flags & FLAG.held)).map(({ id }) => chosen(id));
-  const arrived = justArrived(moment)
-    .map(chosen)
-    .filter(({ from, to, isLost }) => isLost || !areApart(drawing, from, to));
-  const passing = [...arrived, ...flying];
-  const own = passing.filter(({ label }) => label.subject);
-  const lost = hasRequests ? lostValues(moment, chosen, own) : [];
-  const others = isStep || isCrowded ? [] : passing.filter(({ label }) => !label.routine);
-  /** @type {Set<number>} */
-  const seen = new Set(named.map(({ id }) => id));
-  /** @param {Chosen} message */
-  const isNew = ({ id, from, to }) =>
-    !seen.has(id) && drawing.parts.has(from) && drawing.parts.has(to) && seen.add(id);
-  const room = Math.max(2, (drawing.isNarrow ? LABELS_MAX / 2 : LABELS_MAX) - named.length);
-  return [
-    ...named,
-    ...held.map(({ id }) => chosen(id)).filter(isNew),
-    ...[...own, ...lost, ...others].filter(isNew).slice(0, room),
-  ];
-}
-
-/** Returns a function that describes a message by its id. @param {Moment} moment @param {StageView} view */
-function describer(moment, view) {
-  /** @param {number} id @returns {Chosen} */
-  return (id) => {
+  const { flights, now, nodes, haste } = moment;
+  const named = namedMessages(drawing, moment);
+  const isSmall = nodes.length <= DESCRIBED_NODES_MAX;
+  /** @param {number} id @returns {MessageLabel} */
+  const labelOf = (id) => {
     const message = moment.message(id);
-    const { from, to, sent_ms, due_ms, fate, reply, epoch } = message;
-    const flags = moment.flights.find((flight) => flight.id === id)?.flags ?? 0;
-    const isHeld = fate === "waiting";
     const own = view.label?.(message, moment) ?? plainLabel(message, view);
-    return {
-      id,
-      from: peerName(from),
-      to: peerName(to),
-      label: { colour: colourOf(epoch), hollow: reply, ...own },
-      share: due_ms === null ? 0.5 : clamp((moment.now - sent_ms) / (due_ms - sent_ms || 1), 0, 1),
-      isLost: !isHeld && (fate === "lost" || (flags & DOOMED) !== 0),
-      isHeld,
-    };
+    return { hollow: message.reply, ...own, colour: own.colour ?? drawing.colourOfEpoch(message.epoch) };
   };
+  const marksOf = (/** @type {number} */ id) => ({ isNamed: named.has(id), isWrong: named.get(id) === true });
+  /** @type {Chosen[]} */
+  const chosen = flights.map(({ id, from, to, sent, due, epoch, flags }, k) => ({
+    ...{ id, from: endName(from), to: endName(to), flags, age: 0, ...marksOf(id) },
+    state: flags & FLAG.held ? "waiting" : "flying",
+    progress: flags & FLAG.held ? 1 : clamp((now - sent) / (due - sent || 1), 0, 1),
+    label:
+      named.has(id) || (isSmall && k >= flights.length - FLIGHTS_MAX)
+        ? labelOf(id)
+        : {
+            text: "",
+            routine: true,
+            hollow: (flags & FLAG.reply) !== 0,
+            colour: drawing.colourOfEpoch(epoch),
+          },
+  }));
+  const recent = moment.recent();
+  const isEnd = (/** @type {TraceEvent} */ { kind, message, at_ms }) =>
+    message != null && now - at_ms <= (kind === "lose" ? SHOWN_MS.subject : SHOWN_MS.arrived * haste);
+  const ends = isSmall ? recent.filter(isEnd).slice(-ENDS_MAX) : [];
+  const ended = new Set([...named.keys(), ...ends.map(({ message }) => Number(message))]);
+  for (const { id } of flights) ended.delete(id);
+  for (const id of ended) {
+    const { from, to, fate, event } = moment.message(id);
+    const end = recent.findLast((each) => each.id === event);
+    const isDropped = recent.some((each) => each.id === end?.cause && each.name === "drop");
+    chosen.push({
+      ...{ id, from: peerName(from), to: peerName(to), label: labelOf(id), flags: 0, progress: 1 },
+      ...marksOf(id),
+      state: isDropped ? "dropped" : fate === "lost" ? "lost" : "arrived",
+      age: now - (end?.at_ms ?? now),
+    });
+  }
+  return chosen;
 }
 
-/** The messages that the mark names, each with whether it is wrong. @param {Drawing} drawing @param {Moment} moment */
+/** Whether each message that the mark names is wrong, by its id. @param {Drawing} drawing @param {Moment} moment */
 function namedMessages(drawing, moment) {
   const { flights, mark, isStep } = moment;
   /** @param {import("./types").MessagePattern} pattern */
   const selected = (pattern) => {
     if (pattern.id !== undefined) return [moment.message(pattern.id)];
-    const searched = isStep ? flights : flights.slice(-SEARCHED_MAX);
+    const searched = isStep ? flights : flights.slice(-FLIGHTS_MAX);
     const all = pattern.past ? pastMessages(moment) : searched.map(({ id }) => moment.message(id));
     const found = all.filter((each) => isMessage(pattern, each));
     if (found.length === 0 && isStep) drawing.problems.push(`no message matches ${JSON.stringify(pattern)}`);
     return pattern.past ? latestOfEachLink(found) : found;
   };
-  const named = (mark.messages ?? []).flatMap((pattern) =>
-    selected(pattern).map((each) => /** @type {const} */ ([each, pattern.wrong])),
+  return new Map(
+    (mark.messages ?? []).flatMap((pattern) =>
+      selected(pattern).map(({ id }) => [id, Boolean(pattern.wrong)]),
+    ),
   );
-  // A mark stays while time goes on. A message that has ended by then is gone.
-  const isThere = (/** @type {MessageDetail} */ { id }) => flights.some((flight) => flight.id === id);
-  const shown = named.filter(([each]) => isStep || moment.isStill || isThere(each));
-  return [...new Map(shown)].slice(0, isStep ? Infinity : LABELS_MAX);
 }
-
-/** A paused run also shows the message that has just arrived: it explains what changed. @param {Moment} moment */
-function justArrived(moment) {
-  const last = moment.isStill ? moment.recent().findLast(({ message }) => message != null) : undefined;
-  return last?.message != null && last.at_ms === moment.now ? [last.message] : [];
-}
-
-/**
- * The messages with the user's value that were lost a moment ago, unless a later one has taken the same link.
- * @param {Moment} moment
- * @param {(id: number) => Chosen} chosen
- * @param {Chosen[]} later
- */
-function lostValues(moment, chosen, later) {
-  const events = moment.recent().filter(({ at_ms }) => moment.now - at_ms <= LOSS_SHOWN_MS);
-  const losses = events.filter(({ kind }) => kind === "lose").slice(-LOSSES_MAX);
-  const links = new Set(later.map(({ from, to }) => `${from}>${to}`));
-  return losses.reverse().flatMap((loss) => {
-    if (loss.message == null) return [];
-    const lost = chosen(loss.message);
-    const link = `${lost.from}>${lost.to}`;
-    if (!lost.label.subject || links.has(link)) return [];
-    links.add(link);
-    const isMended = events.some(
-      ({ id, kind, message }) =>
-        id > loss.id && kind !== "lose" && message != null && linkOf(moment.message(message)) === link,
-    );
-    return isMended ? [] : [lost];
-  });
-}
-
-/** @param {MessageDetail} message */
-const linkOf = ({ from, to }) => `${peerName(from)}>${peerName(to)}`;
-
-/** A cross says the same as the colour. @param {Chosen} message @returns {Chosen} */
-const inRed = (message) => ({
-  ...message,
-  isWrong: true,
-  label: { ...message.label, text: `✕ ${message.label.text}`, colour: "bad" },
-});
 
 /** The label of a message that the protocol does not describe. @param {MessageDetail} message @param {StageView} view @returns {MessageLabel} */
 export function plainLabel({ kind, from, to, request }, view) {
@@ -160,4 +106,6 @@ const pastMessages = (moment) =>
   moment.recent().flatMap(({ message }) => (message == null ? [] : [moment.message(message)]));
 
 /** @param {MessageDetail[]} messages oldest first */
-const latestOfEachLink = (messages) => [...new Map(messages.map((each) => [linkOf(each), each])).values()];
+const latestOfEachLink = (messages) => [
+  ...new Map(messages.map((each) => [`${peerName(each.from)}>${peerName(each.to)}`, each])).values(),
+];

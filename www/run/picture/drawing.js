@@ -7,6 +7,7 @@ import { escaped, formatNumber as n } from "../../lib/svg-pen.js";
 import { CONTROL_TEXT, placeForm } from "../controls/layout.js";
 import { between, boxAround, centreOf, distance, grown, straight } from "./geometry.js";
 import { fitText, textWidth } from "./measure.js";
+import { Motion } from "./motion.js";
 
 /** @typedef {import("./geometry.js").Curve} Curve */
 /** @typedef {(typeof LAYERS)[number]} Layer */
@@ -29,8 +30,8 @@ import { fitText, textWidth } from "./measure.js";
  * @typedef {{ text: string, near: Box, colour?: Colour, optional?: boolean, isQuiet?: boolean, onPlace?: (box: Box) => void }} Note
  */
 
-/** From the back to the front. `live` is for the few shapes that change with every frame, such as timers. */
-export const LAYERS = /** @type {const} */ (["bands", "lines", "cards", "live", "messages", "notes"]);
+/** From the back to the front. `live` is for the few shapes that change with every frame, such as timers. `ways` has the lines of messages. */
+export const LAYERS = /** @type {const} */ (["bands", "lines", "ways", "cards", "live", "messages", "notes"]);
 /** The smallest font size. The presentation view enlarges it to 20 pixels. */
 export const TEXT_MIN = 13;
 const ARROW_LENGTH = 10;
@@ -54,12 +55,12 @@ export const xy = ({ x, y }) => `${n(x)} ${n(y)}`;
 export class Drawing {
   /**
    * @param {Size} size in pixels
-   * @param {(name: string, box: Box) => Box} [ease] lets a box glide to a new place over several frames
+   * @param {Motion} [motion] remembers the last frame
    */
-  constructor({ width, height }, ease = (_, box) => box) {
+  constructor({ width, height }, motion = new Motion()) {
     this.width = width;
     this.height = height;
-    this.ease = ease;
+    this.motion = motion;
     /** The room for the picture. The margin keeps outlines in sight. */
     this.area = grown({ x: 0, y: 0, width, height }, -6);
     this.markup = /** @type {Record<Layer, string>} */ (Object.fromEntries(LAYERS.map((name) => [name, ""])));
@@ -83,7 +84,7 @@ export class Drawing {
     this.ports = new Map();
     /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean, message: number) => [string, string]} */
     this.endsOf = (from, to) => [from, to];
-    /** The colour of a message's dot. A picture whose colours mean something else replaces it. */
+    /** The colour of a message whose label gives none. A picture whose colours mean something else replaces it. */
     this.colourOfEpoch = colourOf;
     /** @type {Note[]} */
     this.notes = [];
@@ -115,8 +116,12 @@ export class Drawing {
     this.editors = [];
     /** The broken links that a click mends. @type {{ box: Box, label: string, action: Action }[]} */
     this.breaks = [];
-    /** The drawn messages. `label` is empty for a dot. @type {{ id: number, box: Box, label: string }[]} */
+    /** Where the user can hit a message: `box` is its label, or else its disc. Without a `label` it has no button. @type {{ id: number, box: Box, disc?: Box, label: string, stack?: { id: number, label: string }[] }[]} */
     this.messages = [];
+    /** The messages that are under way. A test follows them from frame to frame. @type {{ id: number, at: Point, route: Curve, share: number, look: string }[]} */
+    this.discs = [];
+    /** The cells with a value. One lights up when its `look` changes. @type {{ box: Box, colour: Colour, look: string }[]} */
+    this.cells = [];
     /** A picture that draws the messages itself sets this to false. */
     this.wantsMessages = true;
     /** What a step asked for and the picture could not show. A test requires that there is nothing. @type {string[]} */
@@ -152,7 +157,7 @@ export class Drawing {
 
   /** Draws translucent shapes that do not darken each other. @param {number} opacity @param {() => void} draw */
   faded(opacity, draw) {
-    this.markup[this.layer] += `<g opacity="${opacity}">`;
+    this.markup[this.layer] += `<g opacity="${opacity.toFixed(2)}">`;
     draw();
     this.markup[this.layer] += "</g>";
   }
@@ -280,6 +285,7 @@ export class Drawing {
   cell(box, text, { colour = "soft", look = "solid", size = Math.min(22, box.height * 0.52) } = {}) {
     const radius = Math.min(7, box.height / 4, box.width / 4);
     const inner = grown(box, -0.75);
+    if (look !== "empty") this.cells.push({ box, colour, look: `${look} ${colour} ${text}` });
     if (look === "solid") this.rect(box, { fill: colour, radius });
     else if (look === "empty") this.rect(box, { fill: "grid", radius });
     else

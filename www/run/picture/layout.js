@@ -128,7 +128,7 @@ function interleave(sides) {
 
 /** @param {Drawing} drawing @param {number[]} ids @param {Box[]} boxes @returns {Seats} */
 const seatsOf = (drawing, ids, boxes) =>
-  new Map(ids.map((id, k) => [id, drawing.ease(`node ${id}`, boxes[k])]));
+  new Map(ids.map((id, k) => [id, drawing.motion.ease(`node ${id}`, boxes[k])]));
 
 /** Returns boxes on an ellipse, or null if they come too close. @param {number} count @param {Box} room @param {Size} size @param {number} gap */
 function inRing(count, room, size, gap) {

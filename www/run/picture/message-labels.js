@@ -1,214 +1,309 @@
-// The labels of messages: their words, their sizes, and a free place for each.
+// The words of messages. A label rides beside its message, and fades where it would cover something. What stands still
+// takes a free place nearby: a stack of waiting messages, and the caption of one that has ended.
 
-import {
-  between,
-  boundsOf,
-  boxAround,
-  centreOf,
-  clamp,
-  distance,
-  gapBetween,
-  grown,
-  nearestIn,
-  overlap,
-  pointOn,
-} from "./geometry.js";
+import { counted } from "../../lib/format.js";
+import { FLAG } from "../stage/frame.js";
+import { SHOWN_MS } from "./chosen-messages.js";
+import { boxAround, centreOf, clamp, encloses, gapBetween, grown, overlap, pointOn } from "./geometry.js";
 import { fitText, textWidth } from "./measure.js";
 import { findPlace, isFree } from "./places.js";
 import { drawPointer } from "./pointers.js";
 
 /** @typedef {import("./messages.js").Routed} Routed */
-/** @typedef {{ words: string, cells: { text: string, colour: Colour, width: number }[], size: Size }} Shape */
-/** `isAside` says that the label does not touch its message's line. @typedef {Shape & { box: Box, isAside: boolean }} Place */
-/** @typedef {(typeof FORMS)[number]} Form */
+/** @typedef {Size & { words: string, cells: { text: string, colour: Colour, width: number }[] }} Shape */
 
+/** The radius of a message's disc. */
+export const RADIUS = 7;
 const HEIGHT = 26;
 const TEXT_SIZE = 13;
-const TEXT_WIDTH_MAX = 230;
+/** The most room for the words of a label, and of its short form. */
+const [FULL_WIDTH, SHORT_WIDTH] = [230, 84];
 const CARGO_MAX = 4;
-/** The room for the pause sign of a held message. */
+/** The room for the pause sign of a message that waits. */
 const SIGN = 10;
-/** The forms of a held message's label, from the largest to the smallest. */
-const FORMS = /** @type {const} */ (["full", "plain", "short", "word", "sign"]);
-/** More held messages than this have the sign alone in place of the word "Held". */
-const FULL_MAX = 4;
-const SHORT_WIDTH = 84;
-/** The smallest forms are as small as a finger can hit. */
-const SMALL = 24;
-/** A label stays this near to its line, unless it must be shown. */
+/** A label stays this near to its message, unless it must be shown. */
 const REACH = 48;
-/** Where on its line a label may stand. */
-const SHARES = Array.from({ length: 15 }, (_, k) => 0.15 + k * 0.05);
+/** A label that is further away gets a line to its message. */
+const LINE_FROM = 24;
+/** A label looks at so many places along its route, and at these distances from it. */
+const PLACES = 16;
+const ASIDES = [RADIUS + 3, RADIUS + 20, RADIUS + 44];
 
-/** The loss of the user's value is told in words beside its cross. @param {Routed} message */
-const isLostValue = ({ label, isLost, isWrong }) => isLost && Boolean(label.subject) && !isWrong;
+/** @param {Pick<Routed, "state">} message */
+export const isLost = ({ state }) => state === "lost" || state === "dropped";
 
-/** The words on a message's label. @param {Routed} message */
-export function nameOf(message) {
-  const { label, isLost, isHeld } = message;
-  if (isLostValue(message)) return `${label.subject} is lost`;
-  return `${isLost ? "Lost: " : isHeld ? "Held: " : ""}${label.text}`;
+/** The words on a message's label. A cross says the same as the colour red. @param {Routed} message */
+function nameOf(message) {
+  const { label, state, flags, isWrong } = message;
+  if (isLost(message) && label.subject && !isWrong) return `${label.subject} is lost`;
+  // At a step, the reader learns what the message's cross means.
+  const isDoomed = isLost(message) || (message.isNamed && flags & FLAG.lost);
+  return `${isDoomed ? "Lost: " : state === "waiting" ? "Held: " : ""}${isWrong ? "✕ " : ""}${label.text}`;
+}
+
+/** The same with what the message carries. @param {Routed} message */
+function wordsOf(message) {
+  const name = nameOf(message);
+  return name.endsWith(" is lost")
+    ? name
+    : [name, ...cargoOf(message.label).map(({ text }) => text)].join(" ");
 }
 
 /** @param {Drawing} drawing @param {Routed} message */
 export function spokenOf({ names }, message) {
   const [from, to] = [message.from, message.to].map((part) => names.get(part) ?? part);
-  const { words, cells } = shapeOf(message, "full");
-  return `${[words, ...cells.map(({ text }) => text)].join(" ")}, from ${from} to ${to}`;
+  return `${wordsOf(message)}, from ${from} to ${to}`;
 }
 
-/** @param {Routed} message */
-export const lookOf = ({ label, isLost }) => ({
-  colour: isLost ? "bad" : (label.colour ?? "soft"),
-  isHollow: isLost || label.hollow,
-});
+/** @param {MessageLabel} label */
+const cargoOf = ({ cargo = [] }) =>
+  cargo.length > CARGO_MAX
+    ? [...cargo.slice(0, CARGO_MAX - 1), { text: `+${cargo.length - CARGO_MAX + 1}`, colour: "soft" }]
+    : cargo;
 
-/** @param {Routed} message @param {Form} form @returns {Shape} */
-function shapeOf(message, form) {
-  const { label, isHeld } = message;
-  if (form === "sign") return { words: "", cells: [], size: { width: SMALL, height: SMALL } };
-  if (form === "word") {
-    const word = fitText(label.subject ?? label.text.split(/[ :]/)[0], SHORT_WIDTH * 0.65, TEXT_SIZE, true);
-    return {
-      words: word,
-      cells: [],
-      size: { width: textWidth(word, TEXT_SIZE, true) + SMALL + 2, height: SMALL },
-    };
-  }
-  const text = form === "full" ? nameOf(message) : label.text;
-  const words =
-    form === "short"
-      ? fitText([text, label.subject ?? text.split(/[,:] /)[0]], SHORT_WIDTH, TEXT_SIZE, true)
-      : fitText(text, TEXT_WIDTH_MAX, TEXT_SIZE, true);
-  const bare = textWidth(words, TEXT_SIZE, true);
-  if (isLostValue(message)) return { words, cells: [], size: { width: bare + 4, height: 20 } };
-  const cargo = form === "short" ? [] : (label.cargo ?? []);
-  const kept =
-    cargo.length > CARGO_MAX
-      ? [...cargo.slice(0, CARGO_MAX - 1), { text: `+${cargo.length - CARGO_MAX + 1}`, colour: "soft" }]
-      : cargo;
-  const cells = kept.map((cell) => ({
+/** The forms of a label, the largest first. @param {Routed} message @returns {Shape[]} */
+function shapesOf(message) {
+  const { label, state } = message;
+  const hasEnded = state !== "flying" && state !== "waiting";
+  const name = hasEnded ? wordsOf(message) : nameOf(message);
+  const cells = (hasEnded ? [] : cargoOf(label)).map((cell) => ({
     ...cell,
     width: clamp(textWidth(cell.text, TEXT_SIZE, true) + 8, 20, 120),
   }));
-  const width = cells.reduce((sum, cell) => sum + cell.width + 3, bare + 22 + (isHeld ? SIGN : 0));
-  return { words, cells, size: { width, height: HEIGHT } };
+  const frame = hasEnded ? 4 : state === "waiting" ? 22 + SIGN : 22;
+  /** @param {string} words @param {Shape["cells"]} shown @returns {Shape} */
+  const shape = (words, shown) => {
+    const width = shown.reduce(
+      (sum, cell) => sum + cell.width + 3,
+      textWidth(words, TEXT_SIZE, true) + frame,
+    );
+    return { words, cells: shown, width, height: hasEnded ? 20 : HEIGHT };
+  };
+  const short = isLost(message) ? ["Lost"] : [label.text, label.subject ?? label.text.split(/[,:] /)[0]];
+  return [
+    shape(fitText(name, FULL_WIDTH, TEXT_SIZE, true), cells),
+    shape(fitText(short, SHORT_WIDTH, TEXT_SIZE, true), []),
+  ];
 }
 
-/**
- * Finds a place for each label that has room, and takes it.
- * @param {Drawing} drawing
- * @param {Routed[]} messages the most important first
- * @param {boolean} isStill
- */
-export function placeLabels(drawing, messages, isStill) {
-  /** @type {Map<Routed, Place>} */
-  const places = new Map();
-  /** @param {Routed} message @param {Form} form @param {number} reach */
-  const put = (message, form, reach) => {
-    const place = placeOf(drawing, message, shapeOf(message, form), reach, isStill || message.isHeld);
-    if (!place) return false;
-    places.set(message, place);
-    drawing.take(place.box);
-    return true;
-  };
-  const isTold = (/** @type {Routed} */ message) =>
-    [...places.keys()].some((other) => nameOf(other) === nameOf(message));
-  /** @param {Routed} message */
-  const putFlying = (message) => {
-    const isNeeded = message.isWrong || (message.label.subject && !isTold(message));
-    if (isLostValue(message) && !isNeeded) return;
-    // A moving label that left its line would jump about.
-    if (put(message, "full", isNeeded ? Infinity : isStill ? REACH : 0)) return;
-    const isWanted = isStill && message.isNamed && !isTold(message);
-    if (isWanted && put(message, "full", 3 * REACH)) return;
-    if ((isNeeded || isWanted) && !message.isLost) put(message, "short", Infinity);
-  };
-  const flying = messages.filter(({ isHeld }) => !isHeld);
-  // Held labels stand still, so they do not give way to labels that move.
-  const first = isStill ? flying.filter(({ isNamed, label }) => isNamed || label.subject) : [];
-  first.forEach(putFlying);
-  const held = messages.filter(({ isHeld }) => isHeld);
-  const taken = drawing.taken.length;
-  const fits = FORMS.slice(held.length > FULL_MAX ? 1 : 0, -1).some((form) => {
-    if (held.every((message) => put(message, form, form === "word" ? Infinity : 2 * REACH))) return true;
-    drawing.taken.length = taken;
-    for (const message of held) places.delete(message);
-    return false;
-  });
-  if (!fits) {
-    // One message of each kind keeps its words.
-    for (const message of held) if (!isTold(message)) put(message, "short", Infinity);
-    for (const message of held) if (!places.has(message)) put(message, "sign", Infinity);
+/** @param {Drawing} drawing @param {Moment} moment @param {Routed[]} all */
+export function drawLabels(drawing, { isStill, isStep, mark }, all) {
+  const rank = (/** @type {Routed} */ { isNamed, label }) => (isNamed ? 0 : label.subject ? 1 : 2);
+  const told = all.filter(({ label }) => label.text).sort((a, b) => rank(a) - rank(b));
+  /** One label is enough for all copies of a broadcast. @type {Set<string>} */
+  const said = new Set();
+  const keyOf = (/** @type {Routed} */ message) => `${message.label.colour} ${wordsOf(message)}`;
+  const isWanted = (/** @type {Routed} */ message) =>
+    message.isTold && (message.isNamed || !said.has(keyOf(message)));
+  const cards = drawing.taken
+    .filter(({ width, height }) => width >= 40 && height >= HEIGHT)
+    .map((box) => grown(box, 5));
+  for (const { at, state } of told) if (isStill && state === "flying") drawing.linePoints.push(at);
+  const stacks = labelWaiting(drawing, all);
+  const flying = told.filter(({ state }) => state === "flying");
+  for (const message of flying)
+    if (ride(drawing, message, cards, isWanted(message))) said.add(keyOf(message));
+  // A paused picture has time for the labels that have no room beside their messages.
+  const resting = told.filter((message) =>
+    message.state === "flying" ? isStill && !said.has(keyOf(message)) : hasCaption(message, isStill),
+  );
+  for (const message of resting) {
+    const isNeeded = !said.has(keyOf(message)) && (message.isNamed || message.label.subject);
+    if (isWanted(message) && stand(drawing, message, isNeeded ? Infinity : REACH)) said.add(keyOf(message));
   }
-  flying.filter((message) => !first.includes(message)).forEach(putFlying);
-  return places;
+  // A step is about something else, unless it is live.
+  const isAside = isStep && !mark.live;
+  for (const stack of stacks) drawStack(drawing, stack, isAside);
+  for (const message of resting)
+    if (isStep && message.isNamed && !said.has(keyOf(message)))
+      drawing.problems.push(`no room for the message “${nameOf(message)}”`);
+}
+
+/** @param {Routed} message @param {boolean} isStill */
+function hasCaption(message, isStill) {
+  const { state, label, age, isNamed } = message;
+  if (state === "waiting") return false;
+  return (
+    isNamed || (isStill && age === 0) || (isLost(message) && Boolean(label.subject) && age < SHOWN_MS.subject)
+  );
+}
+
+/** Draws a label beside its flying message. Returns whether it has room there. @param {Drawing} drawing @param {Routed} message @param {Box[]} cards @param {boolean} isWanted */
+function ride(drawing, message, cards, isWanted) {
+  const { motion } = drawing;
+  const name = `label ${message.id}`;
+  if (!isWanted && !motion.values[1].get(name)) return false;
+  const place = placeBeside(drawing, message, cards);
+  const hasRoom = isWanted && place !== undefined && isFree(drawing, place);
+  const opacity = motion.fade(name, Number(hasRoom));
+  const { length } = drawing.taken;
+  if (place && opacity > 0) drawing.faded(opacity, () => drawLabel(drawing, message, place));
+  drawing.taken.length = length;
+  if (hasRoom) list(drawing, message, place);
+  return hasRoom;
 }
 
 /**
- * Finds a free place for a label: on its line and near the message if possible.
- * @param {Drawing} drawing
- * @param {Routed} message
- * @param {Shape} shape
- * @param {number} reach how far from its line the label may stand
- * @param {boolean} isStill
- * @returns {Place | null}
+ * A label keeps one side of its route, and stops short of the cards at both ends. That depends only on the cards, so it
+ * does not jump.
+ * @param {Drawing} drawing @param {Routed} message @param {Box[]} cards
+ * @returns {(Shape & Box) | undefined}
  */
-function placeOf(drawing, message, shape, reach, isStill) {
-  const { curve, share } = message;
-  const { size } = shape;
-  /** @param {Box} near */
-  const beside = (near) => {
-    const box = reach > 0 ? findPlace(drawing, [size], near, reach) : null;
-    if (!box) return null;
-    return { ...shape, box, isAside: message.isHeld || gapBetween(box, near) > REACH / 2 };
-  };
-  if (isLostValue(message)) return beside(boxAround(curve[2], { width: 12, height: 12 }));
-  const wanted = isStill ? 0.35 + 0.3 * share : 0.08 + 0.84 * share;
-  const shares = SHARES.toSorted((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
-  const points = (isStill ? shares : [wanted, ...shares]).map((each) => pointOn(curve, each));
-  const [across, down] = [size.width / 2 - 14, HEIGHT / 2];
-  const range = grown(boundsOf(curve.map((point) => boxAround(point, size))), across + HEIGHT, HEIGHT);
-  const { width, height } = drawing;
-  const nearby = { width, height, taken: drawing.taken.filter((box) => overlap(box, range)) };
-  for (const [dx, dy] of [
-    [0, 0],
-    [across, 0],
-    [-across, 0],
-    [0, -down],
-    [0, down],
-  ].slice(0, reach > 0 ? undefined : 1))
-    for (const { x, y } of points) {
-      const box = boxAround({ x: x + dx, y: y + dy }, size);
-      // The arrow's head must stay in sight.
-      if (isFree(nearby, box) && distance(nearestIn(box, curve[2]), curve[2]) > 10)
-        return { ...shape, box, isAside: false };
-    }
-  return beside(boxAround(pointOn(curve, 0.5), { width: 0, height: 0 }));
+function placeBeside({ width, height }, message, cards) {
+  const { route, share } = message;
+  const [dx, dy] = [route[2].x - route[0].x, route[2].y - route[0].y];
+  const isLevel = Math.abs(dy) < 0.45 * Math.abs(dx);
+  const outer = Math.sign(isLevel ? -dx : dy) || 1;
+  /** @type {(Shape & Box) | undefined} */
+  let best;
+  let most = 0;
+  for (const shape of shapesOf(message)) {
+    for (const aside of ASIDES)
+      for (const side of [outer, -outer]) {
+        const far = side * (aside + (isLevel ? shape.height : shape.width) / 2);
+        const boxAt = (/** @type {number} */ along) => {
+          const { x, y } = pointOn(route, along);
+          return boxAround(isLevel ? { x, y: y + far } : { x: x + far, y }, shape);
+        };
+        let [first, count] = [0, 0];
+        for (let k = 0, start = 0; k <= PLACES; k++) {
+          const box = boxAt(k / PLACES);
+          if (!encloses({ x: 0, y: 0, width, height }, box) || cards.some((card) => overlap(card, box)))
+            start = k + 1;
+          else if (k + 1 - start > count) [first, count] = [start, k + 1 - start];
+        }
+        if (count > most)
+          [best, most] = [
+            { ...shape, ...boxAt(clamp(share, first / PLACES, (first + count - 1) / PLACES)) },
+            count,
+          ];
+        if (most > PLACES / 3) return best;
+      }
+    if (best) break;
+  }
+  return best;
 }
 
-/** @param {Drawing} drawing @param {Routed} message @param {Place} place @param {number} entrance */
-export function drawLabel(drawing, message, { words, cells, size, box: goal, isAside }, entrance) {
-  const { id, curve, isHeld } = message;
-  const { colour, isHollow } = lookOf(message);
-  // A held message is not on its way, so it does not glide.
-  const box = boxAround(between(curve[0], centreOf(goal), isHeld ? 1 : entrance), size);
+/** Draws a label in a free place near its message. Returns whether there is one. @param {Drawing} drawing @param {Routed} message @param {number} reach */
+function stand(drawing, message, reach) {
+  const { id, route, state, at, label } = message;
+  const spot = boxAround(state === "arrived" ? pointOn(route, 0.5) : at, {
+    width: 2 * RADIUS,
+    height: 2 * RADIUS,
+  });
+  const shapes = shapesOf(message);
+  // The caption of a trail may stand on it.
+  const onTrail = state === "arrived" && { ...shapes[0], ...boxAround(centreOf(spot), shapes[0]) };
+  if (state !== "arrived") drawing.take(spot);
+  const place = (onTrail && isFree(drawing, onTrail) && onTrail) || findPlace(drawing, shapes, spot, reach);
+  if (!place) return false;
+  const pointer =
+    gapBetween(place, spot) > LINE_FROM ? drawPointer(drawing, place, spot, label.colour ?? "soft") : [];
+  drawing.faded(drawing.motion.fade(`${state} ${id}`, 1), () => drawLabel(drawing, message, place));
+  list(drawing, message, place, pointer);
+  return true;
+}
+
+/** Takes a label's place, and lets the user click it there. @param {Drawing} drawing @param {Routed} message @param {Box} place @param {import("./geometry.js").Segment[]} [pointer] */
+function list(drawing, message, { x, y, width, height }, pointer = []) {
+  const box = drawing.take({ x, y, width, height });
+  const { id } = message;
+  drawing.labels.push({ text: nameOf(message), box, pointer });
+  const disc = drawing.messages.find((each) => each.id === id);
+  // The pointer still finds the disc.
+  if (disc) Object.assign(disc, { box, disc: disc.box });
+  else drawing.messages.push({ id, box, label: spokenOf(drawing, message) });
+}
+
+/** Labels the waiting messages that the mark names, or that wait alone. Returns the others, by receiver. @param {Drawing} drawing @param {Routed[]} all */
+function labelWaiting(drawing, all) {
+  const waiting = all
+    .filter(({ state }) => state === "waiting")
+    .map((each) => ({ ...each, at: pointOn(each.route, each.stop) }));
+  return [...new Set(waiting.map((each) => each.to))].flatMap((to) => {
+    const own = waiting.filter((each) => each.to === to);
+    const hasLabel = (/** @type {Routed} */ { isNamed, isTold }) => isNamed || (own.length === 1 && isTold);
+    const rest = own.filter((each) => !(hasLabel(each) && stand(drawing, each, 3 * REACH)));
+    for (const { at, label } of own.filter((each) => !rest.includes(each)))
+      drawing.circle(at, RADIUS, {
+        fill: label.hollow ? "panel" : label.colour,
+        stroke: label.colour,
+        width: 2,
+      });
+    return rest.length > 0 ? [rest] : [];
+  });
+}
+
+/** @param {Drawing} drawing @param {Routed[]} messages for one receiver, oldest first @param {boolean} isPale */
+function drawStack(drawing, messages, isPale) {
+  const [{ id, at, to }] = messages;
+  const count = messages.length;
+  const shapes = [`${count} waiting`, String(count)].map((words) => ({
+    // The width does not change with each further message.
+    ...{
+      words,
+      width: textWidth(words.replace(/\d+/, "000"), TEXT_SIZE, true) + 20 + SIGN,
+      height: HEIGHT + 6,
+    },
+  }));
+  const place = findPlace(drawing, shapes, boxAround(at, { width: 0, height: 0 }), isPale ? REACH : Infinity);
+  if (!place) return;
+  const colour = isPale ? "faint" : "warn";
+  const goal = drawing.take({ x: place.x, y: place.y, width: place.width, height: place.height });
+  const box = drawing.motion.ease(`stack ${to}`, goal);
+  const sheet = (/** @type {number} */ depth) => ({
+    x: box.x + 3 * depth,
+    y: box.y + 6 - 3 * depth,
+    width: box.width - 6,
+    height: HEIGHT,
+  });
+  for (let depth = Math.min(2, count - 1); depth >= 0; depth--)
+    drawing.rect(sheet(depth), { fill: "panel", stroke: colour, radius: 5 });
+  drawSign(drawing, sheet(0), colour);
+  drawing.text(
+    place.words,
+    { x: box.x + 11 + SIGN, y: centreOf(sheet(0)).y },
+    { size: TEXT_SIZE, bold: true, colour },
+  );
+  const label = `Held: ${counted(count, "message")} for ${drawing.names.get(to) ?? to}`;
+  const stack = messages.map((each) => ({
+    id: each.id,
+    label: each.label.text ? spokenOf(drawing, each).replace("Held: ", "") : `From ${each.from}`,
+  }));
+  drawing.labels.push({ text: label, box: goal });
+  drawing.messages.push({ id, box, label, stack });
+}
+
+/** Draws the pause sign at the start of a box. @param {Drawing} drawing @param {Box} box @param {Colour} colour */
+function drawSign(drawing, box, colour) {
+  for (const bar of [8, 13])
+    drawing.rect(
+      { x: box.x + bar, y: centreOf(box).y - 5, width: 3, height: 10 },
+      { fill: colour, radius: 0.5 },
+    );
+}
+
+/** A caption is plain text, so that it does not pass for a message. @param {Drawing} drawing @param {Routed} message @param {Shape & Box} box */
+function drawLabel(drawing, message, box) {
+  const { label, state, isWrong } = message;
+  const { words, cells } = box;
+  const colour = isWrong || isLost(message) ? "bad" : label.colour;
   const { y } = centreOf(box);
-  const style = { size: TEXT_SIZE, bold: true, colour: isHollow ? colour : "on" };
-  // The line of a held message bends to its label. Any other label points to its line.
-  const spot = boxAround(pointOn(curve, isLostValue(message) ? 1 : 0.5), { width: 0, height: 0 });
-  const pointer = isAside && !isHeld && entrance === 1 ? drawPointer(drawing, goal, spot, colour) : [];
-  drawing.labels.push({ text: nameOf(message), box: goal, pointer });
-  drawing.messages.push({ id, box, label: spokenOf(drawing, message) });
-  if (isLostValue(message)) return void drawing.text(words, { x: box.x + 2, y }, { ...style, halo: true });
-  drawing.rect(box, { fill: isHollow ? "panel" : colour, stroke: colour, radius: isHeld ? 5 : HEIGHT / 2 });
-  for (const bar of isHeld ? [8, 13] : [])
-    drawing.rect({ x: box.x + bar, y: y - 5, width: 3, height: 10 }, { fill: style.colour, radius: 0.5 });
+  const isHeld = state === "waiting";
+  const style = { size: TEXT_SIZE, bold: true, colour: label.hollow ? colour : "on" };
+  if (state !== "flying" && !isHeld)
+    return void drawing.text(words, { x: box.x + 2, y }, { ...style, colour, halo: true });
+  drawing.rect(box, {
+    fill: label.hollow ? "panel" : colour,
+    stroke: colour,
+    radius: isHeld ? 5 : HEIGHT / 2,
+  });
+  if (isHeld) drawSign(drawing, box, style.colour ?? "soft");
   const text = drawing.text(words, { x: box.x + 11 + (isHeld ? SIGN : 0), y }, style);
   let left = text.x + text.width + 5;
   for (const cell of cells) {
     const inner = { x: left, y: box.y + 3, width: cell.width, height: HEIGHT - 6 };
-    drawing.cell(inner, cell.text, { colour: cell.colour, look: isHollow ? "solid" : "open" });
+    drawing.cell(inner, cell.text, { colour: cell.colour, look: label.hollow ? "solid" : "open" });
     left += cell.width + 3;
   }
 }

@@ -1,129 +1,156 @@
-// Draws messages. Those that the moment is about get a line and a label, and all others are dots or left out.
+// Draws each message as one disc on one path, from its sending to its end. A request is filled, and a response hollow.
 
 import { FLAG } from "../stage/frame.js";
-import { DOOMED, chooseMessages } from "./chosen-messages.js";
+import { drawArrivals } from "./arrivals.js";
+import { DESCRIBED_NODES_MAX, DOOMED, SHOWN_MS, chooseMessages } from "./chosen-messages.js";
 import { xy } from "./drawing.js";
-import { boxAround, centreOf, clamp, pointOn, pointsAlong, startOf } from "./geometry.js";
-import { drawLabel, lookOf, nameOf, placeLabels, spokenOf } from "./message-labels.js";
-import { endName, routeOf } from "./routes.js";
+import { boxAround, clamp, distance, pointOn, pointsAlong, startOf } from "./geometry.js";
+import { RADIUS, drawLabels, isLost, spokenOf } from "./message-labels.js";
+import { routeOf } from "./routes.js";
 import { areApart, drawBridges, wallOn } from "./walls.js";
 
 /** @typedef {import("./geometry.js").Curve} Curve */
-/** `curve` ends where the message does. @typedef {import("./chosen-messages.js").Chosen & { curve: Curve, isStopped: boolean }} Routed */
+/**
+ * `share` and `stop` are places on the route: where the message is, and where it will end.
+ * @typedef {import("./chosen-messages.js").Chosen & { route: Curve, share: number, stop: number, at: Point, isTold: boolean }} Routed
+ *   `isTold`: it has a line, and a label where there is room
+ */
 
-const DOT = 4;
-/** A dot can be hit within this square. */
-const DOT_TARGET = { width: 24, height: 24 };
-const CROSS = { width: 12, height: 12 };
-/** A lost message gets this far, unless a wall stops it. */
-const LOST_AT = 0.8;
+/** The length of the tail that shows a message's direction, in pixels. */
+const TAIL = 20;
+/** A message can be hit within this square. */
+const TARGET = { width: 24, height: 24 };
+/** A lost message gets this far, unless a wall or a crashed node stops it. */
+const LOST_AT = 0.5;
+/** Between these factors on the speed, routine messages fade into a pulse on their links. */
+const [BLUR_FROM, BLUR_TO] = [3, 8];
+/** The line of a routine message has this share of the usual opacity. */
+const FAINT = 0.4;
+/** How much a step takes from the opacity of the messages that it is not about. */
+const PALING = 0.65;
 
 /**
- * Draws the dots of messages. Returns a function that draws the lines and labels, after notes have taken their places.
+ * Draws the messages. Returns a function that draws their labels, after notes have taken their places.
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {StageView} view
- * @param {number} entrance from 0 to 1 while the labels glide from their senders to their places
  */
-export function drawMessages(drawing, moment, view, entrance) {
-  const routed = chooseMessages(drawing, moment, view).flatMap((chosen) => {
-    const { id, from, to, label, isLost, isHeld } = chosen;
-    const route = routeOf(drawing, ...drawing.endsOf(from, to, Boolean(label.hollow), id));
-    if (!route && chosen.isNamed && moment.isStep) drawing.problems.push(`no route from ${from} to ${to}`);
-    const isStopped = isLost || (isHeld && areApart(drawing, from, to));
-    if (!route) return [];
-    const curve = isStopped ? startOf(route, lossOn(drawing, route, from, to)) : route;
-    return [{ ...chosen, curve, isStopped }];
+export function drawMessages(drawing, moment, view) {
+  const all = chooseMessages(drawing, moment, view).flatMap(
+    (chosen) => routed(drawing, moment, chosen) ?? [],
+  );
+  const blur = clamp((moment.haste - BLUR_FROM) / (BLUR_TO - BLUR_FROM), 0, 1);
+  const pale = 1 - PALING * drawing.motion.fade("pale", Number(!moment.hasDots));
+  for (const message of all) drawWay(drawing, moment, message);
+  if (blur > 0) drawPulses(drawing, all, blur);
+  if (drawing.walls.length > 0) {
+    const passing = all.filter(({ state, stop }) => state === "flying" && stop === 1);
+    for (const route of new Set(passing.map(({ route }) => route))) drawBridges(drawing, route);
+  }
+  drawing.on("messages", () => {
+    drawArrivals(drawing, all);
+    drawCrosses(drawing, all, 1 - blur);
+    const radius = moment.nodes.length > DESCRIBED_NODES_MAX ? RADIUS - 3 : RADIUS;
+    drawDiscs(drawing, all, radius, ({ isTold }) => (isTold ? 1 : pale * (1 - blur)));
   });
-  if (moment.hasDots) drawDots(drawing, moment, new Set(routed.map(({ id }) => id)));
-  for (const { curve, isLost } of routed) {
-    if (isLost) drawing.take(boxAround(curve[2], CROSS));
-    if (moment.isStill) drawing.linePoints.push(...pointsAlong(curve));
-  }
-  return () =>
-    drawing.on("messages", () => {
-      const places = placeLabels(drawing, routed, moment.isStill);
-      // One label is enough for all copies of a broadcast.
-      const names = new Set([...places.keys()].map(nameOf));
-      const shown = routed.filter((message) => moment.hasDots || names.has(nameOf(message)));
-      for (const message of routed)
-        if (moment.isStep && message.isNamed && !names.has(nameOf(message)))
-          drawing.problems.push(`no room for the message “${nameOf(message)}”`);
-      for (const message of shown) drawLine(drawing, message, places.get(message));
-      for (const message of shown) {
-        const place = places.get(message);
-        if (place) drawLabel(drawing, message, place, entrance);
-        else drawUnlabelled(drawing, message, moment);
-      }
+  return () => drawing.on("messages", () => drawLabels(drawing, moment, all));
+}
+
+/** @param {Drawing} drawing @param {Moment} moment @param {import("./chosen-messages.js").Chosen} chosen @returns {Routed | undefined} */
+function routed(drawing, { nodes, isStep, mark }, chosen) {
+  const { id, from, to, label, state, flags, progress, isNamed } = chosen;
+  const route = routeOf(drawing, ...drawing.endsOf(from, to, Boolean(label.hollow), id));
+  if (!route && isNamed && isStep) drawing.problems.push(`no route from ${from} to ${to}`);
+  if (!route) return undefined;
+  const isStopped = isLost(chosen) || flags & DOOMED || (state === "waiting" && areApart(drawing, from, to));
+  const isDown = to.startsWith("node") && nodes[Number(to.slice(5))]?.status === "crashed";
+  const stop = isStopped ? (wallOn(drawing, route) ?? (isDown ? 1 : LOST_AT)) : 1;
+  const byTime = flags & FLAG.lost ? progress * stop : Math.min(progress, stop);
+  const share = drawing.motion.travel(
+    id,
+    byTime,
+    state === "waiting" ? "waits" : state === "dropped" ? "stays" : "flies",
+  );
+  const isLive = isStep
+    ? mark.live && (label.subject || state === "waiting")
+    : label.subject || !label.routine;
+  const at = pointOn(route, share);
+  return { ...chosen, route, share, stop: Math.max(share, stop), at, isTold: isNamed || Boolean(isLive) };
+}
+
+/** Draws the line of a message, faintly for a routine one. Of one that has ended, a paused picture shows a pale trail. @param {Drawing} drawing @param {Moment} moment @param {Routed} message */
+function drawWay(drawing, { isStep, isStill, haste }, message) {
+  const { id, route, share, stop, label, state, flags, age, isTold, isNamed, isWrong } = message;
+  const isShown =
+    state === "flying" ? isTold : isNamed || (isTold && isStill && age === 0 && state !== "waiting");
+  const goal = isShown ? 1 : state === "flying" && !isStep && haste < BLUR_FROM ? FAINT : 0;
+  const opacity = label.text ? drawing.motion.fade(`way ${id}`, goal) : 0;
+  if (opacity === 0) return;
+  const curve = startOf(route, isLost(message) ? share : stop);
+  const isDoomed = isLost(message) || (flags & FLAG.lost) !== 0;
+  // Notes give way only at a step, because they would jump aside for each message.
+  if (isStep) drawing.linePoints.push(...pointsAlong(curve));
+  drawing.on("ways", () => {
+    drawing.curve(curve, {
+      stroke: isWrong || isLost(message) ? "bad" : label.colour,
+      width: isNamed ? 2 : 1.5,
+      dash: state === "flying" ? undefined : "2 4",
+      arrow: isTold && !isDoomed && stop === 1,
+      opacity: opacity * (isNamed ? 0.8 : 0.45),
     });
+    if (isDoomed && state === "flying") drawing.faded(opacity * 0.6, () => drawing.cross(curve[2], 4));
+  });
 }
 
-/** @param {Drawing} drawing @param {Routed} message @param {import("./message-labels.js").Place} [place] of its label */
-function drawLine(drawing, { curve, label, isLost, isHeld, isStopped }, place) {
-  const way = isHeld && place?.isAside ? bentThrough(curve, centreOf(place.box)) : curve;
-  const style = isLost
-    ? { stroke: "bad", dash: "5 4" }
-    : { stroke: label.colour, arrow: !isStopped, dash: isHeld ? "2 4" : undefined };
-  if (!isStopped) drawBridges(drawing, way);
-  drawing.on("lines", () => drawing.curve(way, { ...style, width: 2, opacity: 0.8 }));
-  if (isLost) drawing.cross(curve[2]);
-}
-
-/** A curve with the same ends that has its middle at a point. @param {Curve} curve @param {Point} middle @returns {Curve} */
-const bentThrough = ([from, , to], { x, y }) => [
-  from,
-  { x: 2 * x - (from.x + to.x) / 2, y: 2 * y - (from.y + to.y) / 2 },
-  to,
-];
-
-/** Lets the user click a message whose label has no room. @param {Drawing} drawing @param {Routed} message @param {Moment} moment */
-function drawUnlabelled(drawing, message, { hasDots, isStill }) {
-  const { id, curve, share, isLost } = message;
-  const at = pointOn(curve, isStill ? 0.5 : 0.06 + 0.88 * share);
-  const { colour, isHollow } = lookOf(message);
-  const style = { fill: isHollow ? "panel" : colour, stroke: colour };
-  if (hasDots && !isLost) drawing.on("lines", () => drawing.circle(at, DOT + 1, style));
-  const box = boxAround(isLost ? curve[2] : at, DOT_TARGET);
-  drawing.messages.push({ id, box, label: spokenOf(drawing, message) });
-}
-
-/** How far along its route a lost message gets. @param {Drawing} drawing @param {Curve} route @param {string} from @param {string} to */
-const lossOn = (drawing, route, from, to) =>
-  wallOn(drawing, route) ?? (areApart(drawing, from, to) ? 0.5 : LOST_AT);
-
-/** One path draws all dots of a look, because a large cluster has thousands. @param {Drawing} drawing @param {Moment} moment @param {Set<number>} labelled */
-function drawDots(drawing, { flights, now }, labelled) {
-  /** @type {Map<string, string>} */
-  const paths = new Map();
-  /** @type {Set<Curve>} */
-  const bridged = new Set();
-  const { sides } = drawing;
-  for (const { id, from, to, sent, due, epoch, flags } of flights) {
-    const [sender, receiver] = [endName(from), endName(to)];
-    const ends = drawing.endsOf(sender, receiver, (flags & FLAG.reply) !== 0, id);
-    const curve = labelled.has(id) ? null : routeOf(drawing, ...ends);
-    if (!curve) continue;
-    const isLost = (flags & DOOMED) !== 0;
-    const share = flags & FLAG.held ? 0.5 : clamp((now - sent) / (due - sent || 1), 0, 1);
-    const at = pointOn(
-      curve,
-      (0.06 + 0.88 * share) * (isLost ? lossOn(drawing, curve, sender, receiver) : 1),
+/** @param {Drawing} drawing @param {Routed[]} all @param {number} blur from 0 to 1 */
+function drawPulses(drawing, all, blur) {
+  const routine = all.filter(({ isTold, state }) => !isTold && state !== "waiting");
+  for (const { route, stop, label } of new Map(routine.map((each) => [each.route, each])).values())
+    drawing.on("ways", () =>
+      drawing.curve(startOf(route, stop), { stroke: label.colour, width: 4, opacity: 0.2 * blur }),
     );
-    const look = isLost
-      ? "lost bad"
-      : `${flags & FLAG.reply ? "hollow" : "filled"} ${drawing.colourOfEpoch(epoch)}`;
-    const shape = isLost
-      ? `m${-DOT} ${-DOT}l${2 * DOT} ${2 * DOT}m0 ${-2 * DOT}l${-2 * DOT} ${2 * DOT}`
-      : `m${-DOT} 0a${DOT} ${DOT} 0 1 0 ${2 * DOT} 0a${DOT} ${DOT} 0 1 0 ${-2 * DOT} 0`;
-    paths.set(look, `${paths.get(look) ?? ""}M${xy(at)}${shape}`);
-    drawing.messages.push({ id, box: boxAround(at, DOT_TARGET), label: "" });
-    if (!isLost && drawing.walls.length > 0 && !(sides?.has(sender) && sides.has(receiver)))
-      bridged.add(curve);
+}
+
+/** A cross fades with its age. @param {Drawing} drawing @param {Routed[]} all @param {number} routine the opacity of those that are not told */
+function drawCrosses(drawing, all, routine) {
+  for (const { at, age, label, isTold, isNamed } of all.filter(isLost)) {
+    const left = isNamed ? 1 : clamp(2 - (2 * age) / SHOWN_MS[label.subject ? "subject" : "lost"], 0, 1);
+    if (left > 0) drawing.faded(left * (isTold ? 1 : routine), () => drawing.cross(at));
   }
-  for (const curve of bridged) drawBridges(drawing, curve);
-  for (const [look, data] of paths) {
-    const [kind, colour] = look.split(" ");
-    const fill = { filled: colour, hollow: "panel" }[kind];
-    drawing.on("messages", () => drawing.path(data, { fill, stroke: colour, opacity: 0.75 }));
+}
+
+/** One path draws all discs of a look, because a large cluster has thousands. @param {Drawing} drawing @param {Routed[]} all @param {number} radius @param {(message: Routed) => number} opacityOf */
+function drawDiscs(drawing, all, radius, opacityOf) {
+  /** @type {Map<string, { discs: string, tails: string, label: MessageLabel, opacity: number }>} */
+  const looks = new Map();
+  const circle = `m${-radius} 0a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;
+  for (const message of all) {
+    const { id, at, route, share, stop, label, state, isTold } = message;
+    // A message that waits has a disc only until it has joined its stack.
+    if (state !== "flying" && !(state === "waiting" && share < stop)) continue;
+    const opacity = opacityOf(message);
+    const key = `${label.colour} ${label.hollow} ${opacity}`;
+    const look = looks.get(key) ?? { discs: "", tails: "", label, opacity };
+    looks.set(key, look);
+    look.discs += `M${xy(at)}${circle}`;
+    look.tails += `M${xy(at)}L${xy(pointOn(route, Math.max(0, share - TAIL / distance(route[0], route[2]))))}`;
+    drawing.discs.push({
+      id,
+      at,
+      route,
+      share,
+      look: `${label.colour} ${label.hollow ? "hollow" : "filled"}`,
+    });
+    if (state === "flying")
+      drawing.messages.push({
+        id,
+        box: boxAround(at, TARGET),
+        label: isTold ? spokenOf(drawing, message) : "",
+      });
+  }
+  for (const { discs, tails, label, opacity } of looks.values()) {
+    const { colour, hollow } = label;
+    drawing.path(tails, { stroke: colour, width: radius * 0.6, opacity: opacity * 0.45 });
+    drawing.path(discs, { fill: hollow ? "panel" : colour, stroke: colour, width: 2, opacity });
   }
 }

@@ -5,7 +5,7 @@ import { Folds } from "./folds.js";
 
 /**
  * The parts of a player that a moment is made from.
- * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held" | "you" | "sharedEvents">} Source
+ * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held" | "you" | "sharedEvents"> & Partial<Pick<Player, "haste" | "queued">>} Source
  */
 
 /** How many events `recent` returns. */
@@ -25,8 +25,8 @@ class Cache {
     /** @type {Map<(moment: Moment) => any, any>} */
     this.computed = new Map();
     this.recent = { from: 0, to: 0, events: /** @type {TraceEvent[]} */ ([]) };
-    /** @type {Map<number | "all", any>} */
-    this.clients = new Map();
+    /** The clients, their requests, and slices of the trace. @type {Map<number | string, any>} */
+    this.lists = new Map();
     this.folds = new Folds(player.simulation);
     if (old) this.folds.inherit(old.folds, player.sharedEvents?.(old.histories) ?? 0);
     /** The facts about the cluster, by query. They may depend on the time. */
@@ -48,7 +48,7 @@ function cacheOf(player) {
     moment,
     details: new Map(),
     messages: new Map(),
-    clients: new Map(),
+    lists: new Map(),
     computed: new Map(),
   });
   cache.cluster.now = NaN;
@@ -84,12 +84,12 @@ export function recentEvents(player) {
 export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep } = {}) {
   const { simulation, frameReader: frame, scenario, position, histories } = player;
   const cache = cacheOf(player);
-  const { details, messages, clients, computed, folds } = cache;
+  const { details, messages, lists, computed, folds } = cache;
   const { options = {} } = scenario;
   const { now } = frame;
   /** @type {Map<(moment: Moment) => any, any>} */
   const memos = new Map();
-  const clientStates = cached(clients, "all", () => simulation.clients());
+  const clientStates = cached(lists, "all", () => simulation.clients());
   /** @type {Moment} */
   const moment = {
     ...{ now, position, histories, scenario, options, mark, isStep, hasDots },
@@ -98,7 +98,7 @@ export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep 
     clients: frame.clients,
     you: player.you,
     clientStates: () => clientStates,
-    requestsOf: (client) => cached(clients, client, () => simulation.requests(client)),
+    requestsOf: (client) => cached(lists, client, () => simulation.requests(client)),
     pausedClients: pausedClients(clientStates),
     clientCuts: clientCuts(clientStates),
     cuts: frame.everyCut(),
@@ -112,11 +112,13 @@ export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep 
     tallies: () => simulation.tallies(),
     recent: () => recentEvents(player),
     facts: () => folds.factsBefore(position),
-    trace: (from, to) => simulation.trace(from, to),
+    trace: (from, to) => cached(lists, `${from} ${to}`, () => simulation.trace(from, to)),
     fold: (reader) => folds.fold(reader, moment),
     memo: (compute) => cached(memos, compute, () => compute(moment)),
     memoUntilEvent: (compute) => cached(computed, compute, () => compute(moment)),
     violations: player.violations.filter(({ event }) => event < position),
+    queued: player.queued ?? [],
+    haste: (player.playing && player.haste) || 1,
     isStill: !player.playing || player.held > 0,
   };
   return moment;

@@ -22,11 +22,11 @@ export function pictureName(view, options, wanted) {
  * @param {string | undefined} picture its name
  * @param {Moment} moment
  * @param {Size} size
- * @param {{ ease?: Drawing["ease"], entrance?: number, canAct?: boolean, desk?: Drawing["desk"] }} [how] `canAct`: the
+ * @param {{ motion?: Drawing["motion"], canAct?: boolean, desk?: Drawing["desk"] }} [how] `canAct`: the
  *   user can mend links; `desk`: the picture has the clients' cards and its controls
  */
-export function paint(view, picture, moment, size, { ease, entrance = 1, canAct = false, desk = null } = {}) {
-  const drawing = new Drawing(size, ease);
+export function paint(view, picture, moment, size, { motion, canAct = false, desk = null } = {}) {
+  const drawing = new Drawing(size, motion);
   drawing.canAct = canAct;
   drawing.desk = desk?.isStill ? null : desk;
   const drawPicture = () => view.pictures[pictureName(view, moment.options, picture)].draw(drawing, moment);
@@ -36,12 +36,12 @@ export function paint(view, picture, moment, size, { ease, entrance = 1, canAct 
   if (drawing.wantsMessages) drawCuts(drawing, moment);
   drawLinks?.();
   drawMarks(drawing, moment);
-  const drawLabels = drawing.wantsMessages ? drawMessages(drawing, moment, view, entrance) : () => {};
+  const drawLabels = drawing.wantsMessages ? drawMessages(drawing, moment, view) : () => {};
   drawNotes(drawing, false);
-  // Moving labels come last, so that nothing jumps aside for them.
-  if (moment.isStill) drawLabels();
+  // Labels come last, so that nothing jumps aside for them. Only a step needs its labels more than its optional notes.
+  if (moment.isStep) drawLabels();
   drawNotes(drawing, true);
   drawKey(drawing);
-  if (!moment.isStill) drawLabels();
+  if (!moment.isStep) drawLabels();
   return drawing;
 }

@@ -70,11 +70,11 @@ function findRoute(drawing, from, to, shortest) {
 function line(a, b) {
   const [p, q] = [centreOf(a), centreOf(b)];
   const lane = Math.min(LANE, a.height / 4, b.height / 4, a.width / 4, b.width / 4) / (distance(p, q) || 1);
-  const [start, end] = [p, q].map(({ x, y }) => ({ x: x + (p.y - q.y) * lane, y: y + (q.x - p.x) * lane }));
+  const [start, end] = [p, q].map(({ x, y }) => ({ x: x + (q.y - p.y) * lane, y: y + (p.x - q.x) * lane }));
   return straight(exitOf(grown(a, 2), start, end), exitOf(grown(b, 3), end, start));
 }
 
-/** Arcs on both sides of the direct line. The two directions of a link prefer opposite sides. @param {Box} a @param {Box} b */
+/** Arcs on both sides of the direct line. The two directions of a link prefer opposite sides, and have lanes of their own on the same side. @param {Box} a @param {Box} b */
 function arcs(a, b) {
   const [p, q] = [centreOf(a), centreOf(b)];
   const length = distance(p, q) || 1;
@@ -90,7 +90,7 @@ function arcs(a, b) {
     );
     // An arc leaves and arrives a little off the middle, so that arrivals and departures stay apart.
     const inset = Math.min(0.2, 10 / length);
-    const control = step(between(start, end, 0.5), side * reach);
+    const control = step(between(start, end, 0.5), side * reach - (side < 0 ? 4 * LANE : 0));
     return /** @type {Curve} */ ([between(start, end, inset), control, between(end, start, inset)]);
   });
 }

@@ -30,7 +30,7 @@ export interface MessageLabel {
   routine?: boolean;
   /** By default, a reply is hollow and a request is filled. */
   hollow?: boolean;
-  /** The user's value that the message carries, such as "x = 42". Such a message always has a label. */
+  /** The user's value that the message carries, such as "x = 42". Its label comes first, and its loss has a caption. */
   subject?: string;
 }
 
@@ -52,11 +52,11 @@ export interface Mark {
   wrong?: string[];
   /** A few words beside a part, by the part's name. */
   notes?: Record<string, string>;
-  /** The messages that get a label. All others are left out. */
+  /** The messages that get a label. All others are pale. */
   messages?: MessagePattern[];
   /** Instructions for the protocol's picture, such as `{ "entry": 12 }`. */
   focus?: Record<string, any>;
-  /** Whether a step also shows the held messages, and those that carry the user's value. */
+  /** Whether a step also labels the held messages, and those that carry the user's value. */
   live?: boolean;
 }
 
@@ -98,6 +98,8 @@ export interface Moment<V = any> {
   clientStates(): ReturnType<Simulation["clients"]>;
   /** A client's last requests, oldest first. */
   requestsOf(client: number): ReturnType<Simulation["requests"]>;
+  /** The user's requests that wait for an earlier one of their client. */
+  queued: import("../play/queue.js").Queued[];
   pausedClients: Set<number>;
   /** The nodes that each client cannot reach. */
   clientCuts: Map<number, number[]>;
@@ -124,10 +126,12 @@ export interface Moment<V = any> {
   mark: Mark;
   /** Whether the mark is that of a named step. */
   isStep: boolean;
-  /** Whether messages without a label are drawn, as dots. A step and a slide leave them out. */
+  /** Whether all messages are drawn in full. A step and a slide make those pale that they are not about. */
   hasDots: boolean;
-  /** Whether time stands still. Labels avoid each other only then, because they would jump during playback. */
+  /** Whether time stands still. A picture may then add captions, but must move nothing. */
   isStill: boolean;
+  /** The factor by which the clock has sped up. */
+  haste: number;
 }
 
 /** A step, as www/content/steps has it. */

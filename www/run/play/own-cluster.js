@@ -67,6 +67,11 @@ export class OwnCluster {
     this.player.pause();
   }
 
+  /** Goes on with a run from another page. If the user has changed the old one, it remains as a branch. @param {unknown} snapshot */
+  takeOver(snapshot) {
+    restoreSnapshot(this.player, snapshot, false);
+  }
+
   /** @param {Scenario} [scenario] @param {string[]} [names] */
   begin(scenario = ownScenario(this.player.info.name, this.play), names = undefined) {
     const { player } = this;

@@ -14,11 +14,23 @@ const FORMAT = 1;
 
 /** It shares its data with the player, which never changes that data. @param {Player} player */
 export function snapshotOf({ branch, position, now, end, acted }) {
-  const { name, scenario, origins, touched, isOwn, keepsScript, stopped, plan, shared, draft, names } =
-    branch;
+  const {
+    name,
+    scenario,
+    origins,
+    touched,
+    isOwn,
+    keepsScript,
+    stopped,
+    plan,
+    shared,
+    draft,
+    names,
+    queued,
+  } = branch;
   return {
     ...{ format: FORMAT, name, scenario, origins, touched, isOwn, keepsScript, stopped, plan, shared, draft },
-    ...{ names, position, now, end, hasActed: acted?.position === position },
+    ...{ names, queued, position, now, end, hasActed: acted?.position === position },
   };
 }
 
@@ -30,7 +42,7 @@ export function snapshotOf({ branch, position, now, end, acted }) {
  */
 export function restoreSnapshot(player, snapshot, keep) {
   const fields = fieldsOf(snapshot);
-  const { name, position, now, end, origins, stopped, plan, draft } = fields;
+  const { name, position, now, end, origins, stopped, plan, draft, queued } = fields;
   const scenario = /** @type {Scenario} */ (fieldsOf(fields.scenario));
   const isValid =
     fields.format === FORMAT &&
@@ -42,6 +54,7 @@ export function restoreSnapshot(player, snapshot, keep) {
     isTime(end) &&
     (origins === undefined || isOrigins(origins, scenario.script.length)) &&
     (stopped === undefined || isStopped(stopped)) &&
+    (queued === undefined || isQueued(queued)) &&
     (plan === undefined || isPlan(plan, scenario));
   if (!isValid) throw new Error("The saved run is damaged.");
   const { sim } = player.attempt(() => simulateAt(player.info.name, scenario, end));
@@ -63,7 +76,7 @@ export function restoreSnapshot(player, snapshot, keep) {
   const names = Array.isArray(fields.names) ? fields.names.map(String) : undefined;
   player.replace(sim, {
     keep,
-    fields: { origins, isOwn, keepsScript, stopped, plan, touched, shared, draft, names },
+    fields: { origins, isOwn, keepsScript, stopped, plan, touched, shared, draft, names, queued },
   });
   if (touched) player.rename(name);
   player.restoreChanges(touched, fields.hasActed ? lastActed(player) : null);
@@ -91,6 +104,16 @@ function isStopped(value) {
     isTime(since_ms) && Array.isArray(entries) && entries.every((entry) => isTime(fieldsOf(entry).at_ms))
   );
 }
+
+/** @param {unknown} value @returns {value is import("./queue.js").Queued[]} */
+const isQueued = (value) =>
+  Array.isArray(value) &&
+  value
+    .map(fieldsOf)
+    .every(
+      ({ action, since_ms, at_ms }) =>
+        isInteger(fieldsOf(action).client) && isTime(since_ms) && (at_ms === null || isTime(at_ms)),
+    );
 
 /** @param {unknown} value @param {Scenario} scenario @returns {value is Plan} */
 function isPlan(value, { nodes: founders = 0, script = [] }) {

@@ -1,7 +1,7 @@
-// Passes the cluster of "Play from here" to the page of a run. It is no part of the address, so that neither a link nor the
+// Passes the cluster of "Play from here", or of the start page, to the page of a run. It is no part of the address, so that neither a link nor the
 // browser's Back can replace the user's own cluster.
 
-/** @typedef {{ cluster: Scenario, picture?: string, names?: string[] }} Start */
+/** With a `snapshot`, the run goes on where it was. @typedef {{ cluster: Scenario, snapshot?: unknown, picture?: string, names?: string[] }} Start */
 
 /** @type {Start | undefined} */
 let waiting;

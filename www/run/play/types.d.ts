@@ -95,7 +95,10 @@ export interface RunSettings {
 
 /** One step of undo. */
 export type Change =
-  { actions: Action[] } | { keepsScript: boolean } | { switches: Switches } | { settings: RunSettings };
+  | { actions: Action[]; isQueued?: true }
+  | { keepsScript: boolean }
+  | { switches: Switches }
+  | { settings: RunSettings };
 
 /** What a scenario's script would still do. */
 export interface RemainingScript {

@@ -13,6 +13,8 @@ const LINE_MIN = 40;
 const EDGE = 16;
 /** A click this near to a wall heals it. */
 const WALL_REACH = 12;
+/** These take a click, also where a message touches them. */
+const BUTTONS = ".target:is(.node, .second, .client), .controls";
 
 export class Gestures {
   /** @param {import("./stage.js").Stage} stage @param {SVGElement} layer shows the gesture */
@@ -21,7 +23,10 @@ export class Gestures {
     this.layer = layer;
     /** `message` is -1 for a line. @type {{ from: Point, to: Point, message: number, isDrag: boolean, pointer: number } | null} */
     this.press = null;
+    /** Whether the user has moved the pointer onto a message. One that flies under a resting pointer does not count. */
+    this.isOnMessage = false;
     const { host } = stage;
+    host.addEventListener("pointerleave", () => (this.isOnMessage = false));
     host.addEventListener("pointerdown", (event) => this.onDown(event));
     host.addEventListener("pointermove", (event) => this.onMove(event));
     host.addEventListener("pointerup", (event) => this.onUp(event));
@@ -29,9 +34,16 @@ export class Gestures {
     document.addEventListener("keydown", ({ key }) => key === "Escape" && this.press && this.end());
   }
 
+  /** Whether the user draws a line, or points at a message. */
+  get isAiming() {
+    return this.press !== null || this.isOnMessage;
+  }
+
   /** The id of the nearest message under a point, or -1. @param {Point} point */
   messageAt(point) {
-    const hits = (this.stage.drawing?.messages ?? []).filter(({ box }) => contains(box, point));
+    const hits = (this.stage.drawing?.messages ?? []).filter(
+      ({ box, disc = box }) => contains(box, point) || contains(disc, point),
+    );
     const rank = (/** @type {(typeof hits)[number]} */ { box, label }) =>
       label ? 0 : distance(centreOf(box), point);
     return hits.sort((a, b) => rank(a) - rank(b))[0]?.id ?? -1;
@@ -48,9 +60,7 @@ export class Gestures {
   onDown(event) {
     // A second finger is a pinch, not a line.
     if (this.press) return this.end();
-    const isButton =
-      event.target instanceof Element &&
-      event.target.closest(".target:is(.node, .second, .client), .controls");
+    const isButton = event.target instanceof Element && event.target.closest(BUTTONS);
     if (event.button !== 0 || !event.isPrimary || isButton) return;
     const from = this.stage.pointOf(event);
     const message = this.messageAt(from);
@@ -64,7 +74,8 @@ export class Gestures {
     const { press, stage } = this;
     const to = stage.pointOf(event);
     if (!press) {
-      const isOnMessage = this.messageAt(to) >= 0;
+      const isOnControl = event.target instanceof Element && event.target.closest(BUTTONS);
+      const isOnMessage = (this.isOnMessage = !isOnControl && this.messageAt(to) >= 0);
       stage.host.classList.toggle("on-message", isOnMessage);
       stage.host.classList.toggle("on-wall", !isOnMessage && this.isOnWall(to));
       return;
@@ -72,7 +83,6 @@ export class Gestures {
     if (event.pointerId !== press.pointer) return;
     press.to = to;
     if (!press.isDrag && distance(press.from, to) <= DRAG_FROM) return;
-    if (!press.isDrag && press.message >= 0 && stage.callbacks.act) stage.callbacks.hold();
     press.isDrag = true;
     if (stage.callbacks.act) this.draw();
   }
@@ -84,12 +94,12 @@ export class Gestures {
     this.end();
     if (outcome) callbacks.act?.(outcome.actions[0], ...outcome.actions.slice(1));
     if (!press || press.isDrag) return;
-    if (press.message >= 0) callbacks.openMessage(press.message, { x: event.clientX, y: event.clientY });
+    if (press.message >= 0) this.stage.openMessage(press.message, { x: event.clientX, y: event.clientY });
     else if (this.isOnWall(press.from)) callbacks.act?.({ do: "heal" });
   }
 
   end() {
-    this.press = null;
+    [this.press, this.isOnMessage] = [null, false];
     this.layer.replaceChildren();
   }
 

@@ -1,8 +1,9 @@
-// Does what the controls of a picture ask for. The playground and a student's copy of a lecture extend it.
+// Does what the controls of a picture ask for. The playground, the start page and a student's copy of a lecture extend it.
 
 import { counted } from "../../lib/format.js";
 import { notice, refusalWords } from "../../lib/notices.js";
 import { Desk } from "../controls/desk.js";
+import { momentOf } from "../picture/moment.js";
 import { openFormDialog } from "./form-dialog.js";
 import { itemsOf, showMenu } from "./menus.js";
 
@@ -13,6 +14,10 @@ import { itemsOf, showMenu } from "./menus.js";
  */
 
 const MENU_WIDTH = 260;
+
+/** @param {number} count how many gestures a replay has kept only in part, or not at all */
+export const misfitWords = (count) =>
+  `The run was replayed. ${count === 1 ? "One of your actions does" : `${count} of your actions do`} not fit it any more.`;
 
 /** @template {Page} P */
 export class Intents {
@@ -54,10 +59,8 @@ export class Intents {
     if ("refuse" in intent) return intent.refuse;
     if ("options" in intent || "nodes" in intent) return this.refusalOf(() => this.replay(intent));
     if ("card" in intent) return this.refusalOf(() => this.openCard(intent.card));
-    if ("dialog" in intent) {
-      this.player.pause();
-      openFormDialog(intent.dialog, (chosen) => this.perform(chosen, at));
-    } else if ("menu" in intent) showMenu({ ...at, ...intent.menu }, this.items(intent.menu.verbs, at));
+    if ("dialog" in intent) openFormDialog(intent.dialog, (chosen) => this.perform(chosen, at));
+    else if ("menu" in intent) showMenu({ ...at, ...intent.menu }, this.items(intent.menu.verbs, at));
     else if ("history" in intent) this.page[intent.history]();
     else if ("follow" in intent) this.page.director.free.follow(intent.follow.client);
     else if ("show" in intent) this.show(intent, at);
@@ -70,6 +73,14 @@ export class Intents {
       const refusal = this.perform(intent, at);
       if (refusal) notice(refusal, { bad: true });
     });
+  }
+
+  /** The menu of a node or a client, without the entries that open a part of the playground. @param {typeof import("../controls/verbs.js").nodeVerbs} verbsOf @param {number} id */
+  menuOf(verbsOf, id) {
+    const { player, view } = this.page.director;
+    player.frame();
+    const verbs = verbsOf(id, { moment: momentOf(player), view, info: player.info });
+    return this.items(verbs.filter(({ intent }) => !("show" in intent)));
   }
 
   /** Returns why the simulator has refused some work, or "". @param {() => void} work */
@@ -91,10 +102,7 @@ export class Intents {
   /** @param {Parameters<Player["replayWith"]>[0]} settings */
   replay(settings) {
     const { leftOut: count } = this.player.replayWith(settings);
-    if (count > 0)
-      notice(
-        `The run was replayed. ${count === 1 ? "One of your actions does" : `${count} of your actions do`} not fit it any more.`,
-      );
+    if (count > 0) notice(misfitWords(count));
     // The notice would only cover the new node of a run in which no time has passed.
     else if (settings.nodes && this.player.now > (this.player.scenario.open_ms ?? 0))
       notice(`The run was replayed with ${counted(settings.nodes, "node")}.`);

@@ -1,14 +1,17 @@
 // The stage shows a picture in the page, and lets the user act on it.
 
 import { onMedia } from "../../lib/dom.js";
+import { isMenuOpen } from "../../lib/menu.js";
 import { svgElement } from "../../lib/svg.js";
 import { Desk } from "../controls/desk.js";
 import { LAYERS, TEXT_MIN } from "../picture/drawing.js";
 import { momentOf } from "../picture/moment.js";
+import { Motion } from "../picture/motion.js";
 import { paint } from "../picture/paint.js";
 import { Controls } from "./controls.js";
 import { Gestures } from "./gestures.js";
-import { Motion } from "./motion.js";
+import { Layer } from "./layer.js";
+import { showMenu } from "./menus.js";
 import { Targets } from "./targets.js";
 
 /**
@@ -22,7 +25,6 @@ import { Targets } from "./targets.js";
  * @property {(intent: import("../controls/types").Intent, at: Point) => string} [perform] does what a control asks
  *   for. Returns why that was refused, or ""
  * @property {object | null} [openGesture] identifies the gesture that the intent `amend` would replace
- * @property {() => void} hold pauses playback, because the user has grabbed a message
  * @property {() => void} redraw
  * @property {boolean} [hasMenus] false if a click on a node, a client or a message opens no menu
  */
@@ -34,6 +36,8 @@ const DETAILED = { width: 800, height: 370 };
 /** The smallest text in the presentation view, and the stage's width from which it holds, in pixels. */
 const PRESENTED_TEXT = 20;
 const PROJECTOR_WIDTH = 1150;
+/** The menu of a stack lists this many of its messages. */
+const LISTED_MAX = 12;
 
 export class Stage {
   /** @param {HTMLElement} host @param {StageCallbacks} callbacks */
@@ -42,7 +46,7 @@ export class Stage {
     this.callbacks = callbacks;
     this.svg = svgElement("svg");
     const art = svgElement("g", { "aria-hidden": "true", class: "art" }, this.svg);
-    this.layers = LAYERS.map((name) => ({ name, markup: "", element: svgElement("g", {}, art) }));
+    this.layers = LAYERS.map((name) => ({ name, layer: new Layer(art) }));
     /** The quorums and notes of the picture, for a screen reader. */
     this.description = Object.assign(document.createElement("p"), { className: "hidden" });
     this.controls = new Controls(this);
@@ -50,6 +54,7 @@ export class Stage {
     this.targets = new Targets(this, svgElement("g", {}, this.svg));
     this.gestures = new Gestures(this, svgElement("g", { "aria-hidden": "true", class: "art" }, this.svg));
     this.motion = new Motion();
+    this.dialogs = document.getElementsByTagName("dialog");
     /** The last drawing, and by how much the stage enlarges it. @type {Drawing | null} */
     this.drawing = null;
     this.scale = 1;
@@ -75,6 +80,26 @@ export class Stage {
     return this.targets;
   }
 
+  /** Whether the user is choosing or aiming, so that time must stand still. */
+  isInUse = () => {
+    const isCovered = [...this.dialogs].some((dialog) => dialog.open && !dialog.contains(this.host));
+    return isMenuOpen() || this.gestures.isAiming || isCovered;
+  };
+
+  /** Opens the menu of a message, or the list of a stack. @param {number} id @param {Point} at */
+  openMessage(id, at) {
+    const { stack, label: title = "" } =
+      this.drawing?.messages.find((each) => each.id === id && each.stack) ?? {};
+    if (!stack) return this.callbacks.openMessage(id, at);
+    const items = stack
+      .slice(0, LISTED_MAX)
+      .map((each) => ({ label: each.label, run: () => this.callbacks.openMessage(each.id, at) }));
+    showMenu(
+      { ...at, title, text: stack.length > LISTED_MAX ? `These are the oldest ${LISTED_MAX}.` : "" },
+      items,
+    );
+  }
+
   /** Whether something moves although the run stands still. */
   get isMoving() {
     return this.motion.isMoving;
@@ -94,6 +119,7 @@ export class Stage {
     { picture = director.picture, node = -1, message = -1, presents = false, keepsDetails = false } = {},
   ) {
     const { player, view } = director;
+    player.isInterrupted = this.isInUse;
     if (!player.playing || this.size.width === 0) this.measure();
     if (this.size.width === 0 || this.size.height === 0) return;
     this.scale = scaleFor(this.size, presents, keepsDetails);
@@ -116,15 +142,11 @@ export class Stage {
     if (message >= 0) moment.hasDots = true;
     // With reduced motion, messages and timers move only when an event happens.
     if (this.motion.isReduced && !moment.isStill) moment.now = moment.recent().at(-1)?.at_ms ?? 0;
-    const step = story.isStep && !player.playing ? `${player.histories} ${player.position}` : "";
     const { act } = this.callbacks;
     const desk = this.callbacks.desk ?? (player.hasCards ? new Desk(player.info, { isStill: true }) : null);
-    const how = { ...this.motion.frame(realNow, step), canAct: Boolean(act), desk };
+    const how = { motion: this.motion.frame(realNow, moment, player.runs), canAct: Boolean(act), desk };
     this.drawing = paint(view, picture, moment, size, how);
-    for (const layer of this.layers) {
-      const markup = this.drawing.markup[layer.name];
-      if (markup !== layer.markup) layer.element.innerHTML = layer.markup = markup;
-    }
+    for (const { name, layer } of this.layers) layer.show(this.drawing.markup[name]);
     this.targets.draw(this.drawing, moment, view, { node, message });
     this.controls.draw(this.drawing, this.scale);
     const { spoken } = this.drawing;

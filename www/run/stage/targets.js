@@ -3,6 +3,7 @@
 import { nothing, render, svg } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
 import { boxAround, centreOf } from "../picture/geometry.js";
+import { FLAG } from "./frame.js";
 
 /**
  * @typedef {object} Target
@@ -71,9 +72,10 @@ export class Targets {
             `Client ${id}${moment.pausedClients.has(id) ? ", paused" : ""}`,
         });
     }
-    // Moving messages and dots have no button. The pointer finds them in the drawing, and the keyboard in a list.
-    for (const { id, box, label } of moment.isStill ? messages : [])
-      if (label || id === selected.message)
+    // Moving and routine messages have no button. The pointer finds them in the drawing, and the keyboard in a list.
+    const waiting = new Set(moment.flights.flatMap(({ id, flags }) => (flags & FLAG.held ? id : [])));
+    for (const { id, box, label } of messages)
+      if ((moment.isStill || waiting.has(id)) && (label || id === selected.message))
         all.push({
           kind: "message",
           id,
@@ -128,7 +130,7 @@ export class Targets {
     const { right: x = 0, top: y = 0 } = this.rectOf(id, kind) ?? {};
     if (kind === "node") callbacks.openNode(id);
     else if (kind === "client") callbacks.openClient(id, { x, y });
-    else if (kind === "message") callbacks.openMessage(id, { x, y });
+    else if (kind === "message") this.stage.openMessage(id, { x, y });
     else if (action) callbacks.act?.(action);
   }
 

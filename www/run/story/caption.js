@@ -4,7 +4,6 @@
 const REFRESH_MS = 120;
 /** Routine words that change faster than this cannot be read, in real milliseconds. */
 const SEEN_MS = 900;
-const ROUTINE = "Routine work goes on";
 
 export class Caption {
   /** @type {Story} */
@@ -20,19 +19,18 @@ export class Caption {
 
   /** Call this in each frame. Returns whether it has made `story` again. @param {Director} director its player's frame must have been read @param {number} realNow */
   update(director, realNow) {
-    const { histories, position, playing, held, version } = director.player;
-    const isMoving = playing && held <= 0;
-    const isVague = this.story.headline === ROUTINE && realNow - this.madeAt < REFRESH_MS;
+    const { histories, position, playing: isMoving, version, scenario } = director.player;
     const key = isMoving ? `${histories} ${position}` : `${histories} ${version} still`;
     const isDue = isMoving && (this.story.isStep || realNow - this.madeAt >= REFRESH_MS);
-    if ((key === this.key && !isDue) || (isMoving && isVague)) return false;
+    if (key === this.key && !isDue) return false;
     [this.key, this.madeAt] = [key, realNow];
     const story = director.story();
     const [headline, watch] = /** @type {const} */ (["headline", "watch"]).map((name) =>
       this.isRestless(name, story[name], realNow, isMoving && Boolean(story.calm)),
     );
+    // The run's title is true at any time.
     this.story = headline
-      ? { ...story, headline: ROUTINE, watch: "" }
+      ? { ...story, headline: scenario.title || director.view.title, watch: "" }
       : watch
         ? { ...story, watch: "" }
         : story;
@@ -48,4 +46,10 @@ export class Caption {
     const [earlier, later] = field.changes;
     return later - earlier < SEEN_MS && realNow - later < SEEN_MS;
   }
+}
+
+/** While a run moves, a screen reader hears its decisions, and not how things stand in between. @param {Element} region of the words @param {Story} story @param {Player} player */
+export function announce(region, { isStanding }, { playing }) {
+  const live = playing && isStanding ? "off" : "polite";
+  if (region.getAttribute("aria-live") !== live) region.setAttribute("aria-live", live);
 }

@@ -11,21 +11,21 @@ import { Tour } from "./tour.js";
 
 /** @typedef {import("./lessons.js").Lesson} Lesson */
 /** @typedef {import("./steps.js").PlacedStep} PlacedStep */
-/** The words and the marks of a moment. @typedef {import("./narrator.js").Words & { mark: Mark, isStep: boolean }} Story */
-
-/** Playback takes at most this long from one named stop to the next, in real milliseconds. */
-const GLIDE_MS = 1200;
+/**
+ * The words and the marks of a moment.
+ * @typedef {import("./narrator.js").Words & { mark: Mark, isStep: boolean, isStanding?: boolean }} Story
+ * `isStanding`: the words tell no event, but how things stand
+ */
 
 /** The scenario of a lesson, or of its variant with one rule changed. @param {Lesson} lesson @param {number} rule -1 for none */
 export const scenarioOf = ({ scenario, rules }, rule) =>
   rule < 0 ? scenario : without(scenario, rules[rule]);
 
 export class Director {
-  /** @param {Player} player @param {View} view @param {{ paces?: boolean }} [how] `paces`: whether playback waits at the stops of a free run */
-  constructor(player, view, { paces = true } = {}) {
+  /** @param {Player} player @param {View} view */
+  constructor(player, view) {
     this.player = player;
     this.view = view;
-    this.paces = paces;
     player.nameRequests((options) => opWordsOf(view, options), view.play?.story?.gestureWords);
     /** Leads through the run where no named step does. */
     this.free = new FreeTour(player, view);
@@ -62,10 +62,7 @@ export class Director {
 
   /** Gives stops to the current run, which has no named steps. Playback pauses at each. @param {import("./tour.js").Stop[]} stops */
   stopAt(stops) {
-    this.tour = new Tour(this.player, stops, {
-      pauses: true,
-      ...(stops[0]?.name && { stretch_ms: GLIDE_MS }),
-    });
+    this.tour = new Tour(this.player, stops, { pauses: true });
   }
 
   /** Whether the stops of `stopAt` have names. They then take the place of the free run's stops. */
@@ -180,26 +177,30 @@ export class Director {
     else if (way < 0 || !this.isAtLastStop) this.tour.stepWith(way, () => this.free.step(way));
   }
 
-  /** Like `move(1)`, but in a free run the user sees the messages travel. */
-  glide() {
-    if (this.visit || this.tour.isOn) this.move(1);
+  /** Like `move(1)`, but the user sees the messages travel. @param {() => void} [then] is called at a named step */
+  glide(then) {
+    if (this.isGuided && !this.visit) this.tour.glide(then);
+    else if (this.visit || this.tour.isOn) this.move(1);
     else this.free.glide();
+  }
+
+  get isGliding() {
+    return this.tour.isGliding || this.free.isGliding;
   }
 
   /** Whether the stops of the free run tell the story now. */
   get hasStops() {
-    const { player, free, steps } = this;
+    const { free, steps } = this;
     if (this.isGuided && (this.index >= 0 || this.reached < steps.length - 1)) return false;
-    return !player.playing || free.gliding !== null || (this.paces && !free.isRacing);
+    return !free.isRacing;
   }
 
-  /** Advances playback, and waits at each step for the user to read it. @param {number} realNow */
+  /** Advances playback. @param {number} realNow */
   tick(realNow) {
     const { tour, free, player } = this;
     const isLed = tour.hasNext && (tour.isAtStop || tour.reached < tour.stops.length - 1);
     if (isLed) tour.tick(realNow);
-    else if (this.paces || free.gliding) free.tick(realNow);
-    else player.tick(realNow);
+    else free.tick(realNow);
     return player.frameReader;
   }
 
@@ -208,18 +209,27 @@ export class Director {
     const { player, steps, index, reached } = this;
     const stop = steps.length === 0 && storyOfStop(this.tour);
     if (stop) return stop;
+    const isBetween = reached >= 0 && reached < steps.length - 1;
     // Between two steps, playback keeps the earlier headline.
-    const shown = index >= 0 ? index : player.playing && reached < steps.length - 1 ? reached : -1;
-    if (shown < 0) return this.narrator.tell(this.hasStops);
+    const shown = index >= 0 ? index : player.playing && isBetween ? reached : -1;
+    const isMoving = index < 0 || player.playing;
+    const told =
+      isMoving || this.lesson?.play
+        ? this.narrator.tell(this.hasStops || Boolean(this.lesson?.play))
+        : undefined;
+    // A lesson from free play looks as that play did.
+    const played = this.lesson?.play ? told?.mark : undefined;
+    // Between two steps the picture follows the run, whether it moves or not. Only Next keeps to the earlier step's subject.
+    const foci = [played ? undefined : steps[reached]?.mark?.focus, told?.mark.focus];
+    const focus = Object.assign({}, ...(this.isGliding ? foci.reverse() : foci));
+    if (told && shown < 0) return isBetween ? { ...told, mark: { focus } } : told;
     const { headline, why, place, mark = {} } = steps[Math.min(shown, steps.length - 1)];
     const broken = (mark.wrong ?? []).length > 0 || player.isBroken;
     const node = Number(/\bnode (\d+)/i.exec(headline)?.[1] ?? NaN);
     const words = { headline, watch: why, broken, node: Number.isNaN(node) ? null : node };
-    // A lesson from free play looks as that play did.
-    const played = this.lesson?.play && this.narrator.tell().mark;
-    if (index < 0) {
+    if (isMoving) {
       const watch = hasChangedSince(player, place.position) ? "" : why;
-      return { ...words, watch, mark: { focus: (played ?? mark).focus }, isStep: false };
+      return { ...words, watch, mark: { focus }, isStep: false };
     }
     const recap = shown === steps.length ? { headline: "What this run shows", watch: this.recap } : {};
     if (played) return { ...words, ...recap, mark: { ...played, ...mark }, isStep: false };
@@ -230,8 +240,8 @@ export class Director {
   code() {
     const { player, view } = this;
     const all = view.play?.story?.code?.(player.scenario.options ?? {}) ?? [];
-    const stop = this.hasStops || (this.lesson?.play && this.index >= 0) ? this.free.stop : undefined;
-    // During playback a line stays lit too briefly to be read.
+    const stop = this.hasStops || (this.lesson?.play && this.index >= 0) ? this.narrator.stop : undefined;
+    // The line of a single event would stay lit too briefly to be read.
     const events = stop
       ? player.simulation.trace(stop.from, stop.place.position)
       : player.playing
@@ -264,9 +274,9 @@ export class Director {
   }
 }
 
-/** The words and marks of the current stop of `stopAt`. The words stay while `playOn` leaves it. @param {Tour} tour @returns {Story | undefined} */
-function storyOfStop({ stops, reached, isAtStop, setsPace }) {
-  if (reached < 0 || !(isAtStop || setsPace)) return undefined;
+/** The words and marks of the current stop of `stopAt`. The words stay while Next leaves it. @param {Tour} tour @returns {Story | undefined} */
+function storyOfStop({ stops, reached, isAtStop, isGliding }) {
+  if (reached < 0 || !(isAtStop || isGliding)) return undefined;
   const { headline = "", why = "", mark = {}, broken = true } = stops[reached];
   return { headline, watch: why, broken, mark: isAtStop ? mark : {}, isStep: isAtStop };
 }

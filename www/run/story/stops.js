@@ -3,6 +3,7 @@
 import { firstWhere } from "../../lib/search.js";
 import { Scout } from "./scout.js";
 import { Teller, partsOf, tellViolation } from "./teller.js";
+import { rolesOf } from "./told-stop.js";
 
 /** @import { FreeStop } from "./types" */
 /** @typedef {import("./teller.js").Found} Found */
@@ -10,7 +11,9 @@ import { Teller, partsOf, tellViolation } from "./teller.js";
 /** How many stops with the same key are told after an action. */
 const TOLD_MAX = 2;
 /** A request is examined after this long without a stop, and again whenever that time has doubled, in virtual milliseconds. */
-const STUCK_MS = 100;
+const STUCK_MS = { usual: 100, brisk: 30 };
+/** A client with a shorter timeout than this would give up before the usual time has passed. */
+const BRISK_TIMEOUT_MS = 250;
 /** After a jump to a distant moment, the list begins this many events before it. */
 const LOOK_BACK = 2000;
 
@@ -120,8 +123,10 @@ export class Stops {
     const found = teller.tell();
     if (found && this.isNews(found)) return this.add(found, events[0].id);
     if (previous && found?.kind === "decision") previous.outdatedAt = Math.min(previous.outdatedAt, this.to);
+    const isBrisk = Number(scout.scenario.clients?.timeout_ms) < BRISK_TIMEOUT_MS;
+    const stuck_ms = STUCK_MS[isBrisk ? "brisk" : "usual"];
     const periods = (/** @type {number} */ ms) =>
-      Math.floor(Math.log2(Math.max(0.5, (ms - (previous?.place.now ?? 0)) / STUCK_MS)));
+      Math.floor(Math.log2(Math.max(0.5, (ms - (previous?.place.now ?? 0)) / stuck_ms)));
     if (periods(this.reached_ms) === periods(before_ms) || !this.hasRequests()) return true;
     const stuck = teller.stuck().find((each) => this.isNews(each));
     return stuck ? this.add(stuck, this.to) : true;
@@ -150,7 +155,8 @@ export class Stops {
     const focus = found.mark?.focus ?? own ?? this.list.at(-1)?.mark.focus;
     const mark = { outline: partsOf(found.event), ...found.mark, focus };
     const place = { position: this.to, now: this.reached_ms };
-    this.list.push({ ...found, place, mark, from, outdatedAt: Infinity });
+    const roles = rolesOf(/** @type {Scout} */ (this.scout).frameReader.everyNode());
+    this.list.push({ ...found, place, mark, from, roles, outdatedAt: Infinity });
     return true;
   }
 
@@ -166,7 +172,15 @@ export class Stops {
     if (this.list.slice(this.countUpTo(violation.event), count).some(({ kind }) => kind === "action")) return;
     const [event] = this.player.simulation.trace(violation.event, violation.event + 1);
     const told = tellViolation(violation, last?.mark);
-    const stop = { ...told, mark: told.mark ?? {}, place, event, from: event.id, outdatedAt: Infinity };
+    const stop = {
+      ...told,
+      mark: told.mark ?? {},
+      place,
+      event,
+      from: event.id,
+      roles: "",
+      outdatedAt: Infinity,
+    };
     this.list.splice(count - Number(replaces), Number(replaces), { ...stop, kind: "violation" });
   }
 

@@ -1,6 +1,6 @@
-// Leads a player from stop to stop: Back, Next, and playback that waits at each stop. Its users supply the stops.
+// Leads a player from stop to stop: Back, Next and playback. Its users supply the stops.
 
-import { PACES, paceNow } from "../pace.js";
+import { glidingSpeed, prefersStillness, speedBetween, stopsAtSteps } from "../pace.js";
 import { SAME_MS } from "../player.js";
 
 /** @typedef {import("../player.js").Place} Place */
@@ -23,20 +23,9 @@ import { SAME_MS } from "../player.js";
  * @property {Scenario} [scenario] the run that the player has loaded, if the stops name their runs
  * @property {SharedPlay} [play] who has made the entries of that run
  * @property {boolean} [hasRecap] whether a recap follows the last stop, at the same place
- * @property {boolean} [pauses] whether playback pauses at each stop. By default it only waits for the user to read
- * @property {number} [stretch_ms] playback speeds up to reach the next stop within this time, in real milliseconds
+ * @property {boolean} [pauses] whether playback pauses at each stop, whatever the user prefers
  * @property {(index: number) => void} [seek] moves to a stop, if that takes more than moving the player to its place
  */
-
-/** Above this speed, playback does not wait for reading. */
-export const READING_SPEED_MAX = 1 / 10;
-/** The time to read a headline and its sentence, in real milliseconds. */
-const READING = { base: 900, letter: 28, max: 7000 };
-const STRETCH_MS = 4000;
-
-/** How long playback waits for the user to read a text, in real milliseconds. @param {number} letters */
-export const readingTime = (letters) =>
-  PACES[paceNow()].times * Math.min(READING.max, READING.base + letters * READING.letter);
 
 /** Negative if the first place is the earlier one, and 0 if they are the same. @param {Place} a @param {Place} b */
 export const order = (a, b) =>
@@ -57,8 +46,8 @@ export class Tour {
     this.last = -1;
     /** Where the player stood then. @type {Place | null} */
     this.lastPlace = null;
-    /** The speed while `playOn` plays, or else 0. */
-    this.rush = 0;
+    /** While Next is on its way: the index of its stop, and what to call there. @type {{ index: number, then?: () => void } | null} */
+    this.goal = null;
   }
 
   /** Whether the stops describe the run that is shown. They do not once the user has changed it. */
@@ -108,9 +97,9 @@ export class Tour {
     return this.neighbour(-1) >= 0;
   }
 
-  /** Whether the tour chooses the speed of playback, and where it waits. */
-  get setsPace() {
-    return this.isOn && (this.style.pauses ? this.rush > 0 : this.reached < this.stops.length - 1);
+  /** Whether Next is on its way to a stop. */
+  get isGliding() {
+    return this.goal !== null && this.player.playing && this.isOn;
   }
 
   /** The index of the nearest stop after the current moment, or before it. There may be no such stop. @param {1 | -1} way */
@@ -120,7 +109,7 @@ export class Tour {
 
   /** Pauses at a stop, or at the nearest one that the user may reach. @param {number} index */
   goTo(index) {
-    this.rush = 0;
+    this.goal = null;
     this.player.pause();
     if (this.limit >= 0) this.show(Math.max(0, Math.min(this.limit, index)));
   }
@@ -158,53 +147,48 @@ export class Tour {
     this.goTo(this.neighbour(way));
   }
 
-  /** Makes a smaller move that passes no stop. From a stop, Next plays on to the next one. @param {1 | -1} way @param {() => void} move */
+  /** Makes a smaller move that passes no stop. From a stop, Next glides to the next one. @param {1 | -1} way @param {() => void} move */
   stepWith(way, move) {
     const bound = this.neighbour(way);
     if (!this.isOn || !this.stops[bound]) return move();
-    if (way > 0 && this.rush > 0) return this.goTo(bound);
-    if (way > 0 && this.isAtStop) return this.playOn();
+    if (way > 0 && this.isGliding) return this.goTo(bound);
+    if (way > 0 && this.isAtStop) return this.glide();
     move();
     if (way * this.compare(bound) < 0) this.goTo(bound);
   }
 
-  /** Plays quickly up to the next stop. */
-  playOn() {
-    if (!this.hasNext) return;
-    this.rush = this.speedFor(this.stops[this.reached + 1].place.now - this.player.now);
-    this.player.play();
+  /** Goes to the next stop, and lets the user see the messages travel. @param {() => void} [then] is called there */
+  glide(then) {
+    const { player, stops } = this;
+    if (this.goal && this.isGliding) this.goTo(this.goal.index);
+    const index = this.neighbour(1);
+    const next = this.hasNext && stops[index];
+    const isAhead = next && next.scenario === this.loaded.scenario && next.place.now - player.now > SAME_MS;
+    if (!isAhead || prefersStillness()) {
+      this.goTo(index);
+      return then?.();
+    }
+    this.goal = { index, then };
+    player.play();
   }
 
-  /** @param {number} ms the virtual time from one stop to the next */
-  speedFor(ms) {
-    return Math.max(this.player.speed, ms / (this.style.stretch_ms ?? STRETCH_MS));
-  }
-
-  get waitsForReading() {
-    return !this.style.pauses && this.player.speed <= READING_SPEED_MAX;
-  }
-
-  /** Holds playback until the user can have read the current stop. */
-  wait() {
-    const { headline = "", why = "" } = this.stops[this.reached];
-    this.player.hold(readingTime(headline.length + why.length));
-  }
-
-  /** Advances playback. At each stop it waits or pauses. @param {number} realNow */
+  /** Advances playback. It pauses at the last stop, and at each one if the user wants that. @param {number} realNow @returns {void} */
   tick(realNow) {
     const { player, stops } = this;
-    if (!player.playing) this.rush = 0;
-    if (!player.playing || player.held > 0 || !this.hasNext) return void player.tick(realNow);
-    const { reached } = this;
+    if (!this.isGliding) this.goal = null;
+    if (!player.playing || !this.hasNext) return void player.tick(realNow);
+    const { reached, goal } = this;
     const next = stops[reached + 1];
     // The recap follows the last stop at once. Playback that begins later runs on to the scenario's end.
     if (!next) return void (this.isAtStop ? this.goToRecap() : player.tick(realNow));
-    const gap = next.place.now - (stops[reached]?.place.now ?? 0);
-    const speed = this.waitsForReading ? this.speedFor(gap) : this.rush || undefined;
+    const speed = goal
+      ? glidingSpeed(player, next.place.now)
+      : speedBetween(player, stops[reached]?.place.now ?? 0, next.place.now);
     // A stop in another run follows at once.
     if (next.scenario === this.loaded.scenario && !player.playTo(next.place, realNow, speed)) return;
-    if (this.style.pauses || reached + 1 === this.limit) return this.goTo(reached + 1);
-    this.show(reached + 1);
-    if (player.playing && this.waitsForReading) this.wait();
+    const isLast = reached + 1 === Math.min(this.limit, stops.length - 1);
+    if (goal || isLast || this.style.pauses || stopsAtSteps()) this.goTo(reached + 1);
+    else this.show(reached + 1);
+    goal?.then?.();
   }
 }

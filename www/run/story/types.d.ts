@@ -30,8 +30,6 @@ export interface Storyline {
   focusOf?: (request: OpenRequest) => Mark["focus"];
   /** Whether the story leaves out a request of the user, such as a keep-alive. */
   isSilent?: (op: any) => boolean;
-  /** The run rests if no stop comes within this time, in virtual milliseconds. The default is 3,000. */
-  horizon_ms?: number;
 }
 
 /** A kind of event at which Next stops. */
@@ -69,11 +67,11 @@ export interface Telling {
   name: string;
   /** What has just happened. It stays on screen until the next decision, so it must not contain a running count. */
   headline: string;
-  /** The reason, and what follows. It is shown only at this very moment. */
+  /** The reason, and what follows. It stays until a node reports something, so it must not contain a countdown. */
   why: string;
   /** The default outline is the event's node or client. */
   mark?: Mark;
-  /** The request that the stop is about. Playback slows down on the way to it. */
+  /** The request that the stop is about. While the run moves, its headline wins over others. */
   request?: RequestId;
   /**
    * Stops with the same key are told twice after each action, and then passed over. The default is made of the
@@ -100,6 +98,8 @@ export interface FreeStop extends Telling {
   from: number;
   /** Why its request cannot finish, if the stop says so. */
   reason?: string;
+  /** The roles of the nodes after its step, and which of them run. */
+  roles: string;
   /** The position at which a decision that is passed over outdates the headline. */
   outdatedAt: number;
 }

@@ -9,12 +9,14 @@ import { actionOf } from "../../../run/story/actions.js";
 import { isReached } from "../../../run/story/goal.js";
 import { isMessage } from "../../../run/story/selector.js";
 import { placesOf } from "./events.js";
-import { Playback, SPEED_MIN, STRETCH_MS } from "./playback.js";
+import { Playback } from "./playback.js";
 
 /** @typedef {import("./types").Move} Move */
 
 /** The default length of a turn, in virtual milliseconds. */
 const TURN_MS = 200;
+/** A turn plays for at most this long, in real milliseconds. */
+const TURN_PLAYS_MS = 3000;
 /** The pause between two moves of the stored way, in real milliseconds. */
 const SHOW_PAUSE_MS = 1100;
 /** Nodes may answer each other without end. One move delivers at most this many responses. */
@@ -213,7 +215,7 @@ export class Attack extends Playback {
   playTurn(realNow) {
     const { player, turn, turn_ms } = this;
     const { position } = player;
-    const isOver = player.playTo({ now: turn.end }, realNow, Math.max(SPEED_MIN, turn_ms / STRETCH_MS));
+    const isOver = player.playTo({ now: turn.end }, realNow, Math.max(player.speed, turn_ms / TURN_PLAYS_MS));
     if (player.position !== position) this.from = position;
     if (isOver) this.finishTurn();
   }
@@ -234,7 +236,7 @@ export class Attack extends Playback {
     const isNew = !this.hasPrevious;
     const isMoving = player.playing && player.held === 0;
     const say = isWon ? data.won : isNew ? data.start.say : isMoving ? "The run goes on…" : this.narrate();
-    const mark = { focus, live: data.drags, ...(isNew ? first : {}) };
+    const mark = { focus, ...(isNew ? first : {}) };
     if (!data.by_hand || isMoving) return { say, mark, isStep: isNew };
     const last = isNew ? undefined : this.events.findLast(({ kind }) => kind === "deliver")?.message;
     const arrived = last == null ? [] : [{ ...patternOf(player.simulation.message(last)), past: true }];

@@ -55,7 +55,6 @@ export class Figure {
       openClient: (id, at) =>
         showMenu({ ...at, title: `Client ${id}`, text: "A client sends requests to the nodes." }),
       act: parts.drag,
-      hold: () => this.shown?.player.pause(),
       redraw: () => this.redraw(),
     });
   }

@@ -2,7 +2,7 @@
 
 import { Tour } from "../../../run/story/tour.js";
 import { answerIn, placesOf } from "./events.js";
-import { Playback, STRETCH_MS } from "./playback.js";
+import { Playback } from "./playback.js";
 
 /** @typedef {import("./types").Prediction} Prediction */
 
@@ -21,7 +21,7 @@ export class GuidedRun extends Playback {
     ];
     const places = placesOf(player, listed);
     const stops = listed.map(({ stop, path }, k) => ({ ...stop, why: stop.say, path, place: places[k] }));
-    this.tour = new Tour(player, stops, { stretch_ms: STRETCH_MS, seek: (index) => this.seekStop(index) });
+    this.tour = new Tour(player, stops, { seek: (index) => this.seekStop(index) });
     this.tour.limit = figure.stops.length - 1;
     const [asked, solved] = [places[this.tour.limit], places[places.length - 1]];
     /** The right answer of a prediction. */
@@ -72,15 +72,12 @@ export class GuidedRun extends Playback {
     this.from = from;
   }
 
-  /** Plays or pauses. At the end, it plays from the start. @param {boolean} [waits] whether the reader first gets time to read */
-  toggle(waits = false) {
+  /** Plays or pauses. At the end, it plays from the start. */
+  toggle() {
     const { player, tour } = this;
     if (player.playing) return player.pause();
-    const restarts = !tour.hasNext;
-    if (restarts) tour.show(0);
-    if (!tour.hasNext) return;
-    player.play();
-    if (waits || restarts) tour.wait();
+    if (!tour.hasNext) tour.show(0);
+    if (tour.hasNext) player.play();
   }
 
   /** Advances playback. @param {number} realNow */
@@ -95,7 +92,7 @@ export class GuidedRun extends Playback {
   caption() {
     const { say, mark: own = {} } = this.stop;
     const mark = this.focused(own);
-    if (this.tour.isAtStop) return { say, mark, isStep: true };
+    if (this.tour.isAtStop && !this.player.playing) return { say, mark, isStep: true };
     return { say: this.player.playing ? say : this.narrate(), mark: { focus: mark.focus }, isStep: false };
   }
 }

@@ -14,9 +14,6 @@ import { scenarioOf } from "./parts.js";
 /** The caption and the marks of a moment. @typedef {{ say: string, mark: Mark, isStep: boolean }} Caption */
 /** @typedef {{ chapter: Article, viewOf: (info: ProtocolInfo) => View }} Source */
 
-/** Playback is at least this fast, and takes at most this long to the next stop, in real milliseconds. */
-export const SPEED_MIN = 1 / 80;
-export const STRETCH_MS = 3000;
 /** A caption describes at most this many events. */
 const SENTENCES_MAX = 3;
 /** These actions only decide the fate of a message. The message's own event follows. */
@@ -43,7 +40,6 @@ export class Playback {
     });
     this.player.load(scenario);
     this.player.endAt(Infinity);
-    this.player.setSpeed(SPEED_MIN);
     /** The first of the events that led to this moment. */
     this.from = 0;
   }

@@ -38,7 +38,7 @@ export class ChoiceStep extends StepView {
       this.data.options.indexOf(option),
     ]);
     figure.show(run, this.rulesOf(option));
-    run.toggle(true);
+    run.toggle();
     this.host.querySelector(".article-outcome")?.scrollIntoView({ block: "nearest" });
   }
 

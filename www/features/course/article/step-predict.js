@@ -64,7 +64,7 @@ export class PredictStep extends StepView {
     if (!run.isRight(guess)) return;
     run.unlock();
     run.player.pause();
-    run.toggle();
+    run.tour.glide();
     // The targets disappear, and the keyboard needs a place.
     /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-next"))?.focus({
       preventScroll: true,

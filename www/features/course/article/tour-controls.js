@@ -10,11 +10,12 @@ export function drawTourControls(figure) {
   const run = /** @type {import("./guided-run.js").GuidedRun} */ (figure.shown);
   const { tour } = run;
   const { hasNext, hasPrevious, reached, stops, player } = tour;
+  const plays = player.playing && !tour.isGliding;
   return html`<div class="figure-transport">
       ${control(icon(RotateCcw), hasPrevious, () => tour.goTo(0), { name: "Start again" })}
       ${control("Back", hasPrevious, () => tour.step(-1))}
-      ${control(icon(player.playing ? Pause : Play), tour.limit > 0, () => run.toggle(), { name: player.playing ? "Pause" : "Play" })}
-      ${control("Next step", hasNext, () => tour.step(1), { kind: "figure-next" })}
+      ${control(icon(plays ? Pause : Play), tour.limit > 0, () => run.toggle(), { name: plays ? "Pause" : "Play" })}
+      ${control("Next step", hasNext, () => tour.glide(), { kind: "figure-next" })}
       <span class="figure-count">${reached + 1} of ${stops.length}</span>
     </div>
     ${figure.drawTools(hasPrevious, hasNext)}`;

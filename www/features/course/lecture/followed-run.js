@@ -7,7 +7,6 @@ import { routeHash, withFields } from "../../../run/links/route.js";
 import { packRun } from "../../../run/links/share.js";
 import { TIMELINE } from "../../../run/panels/head.js";
 import { stepCount } from "../../../run/panels/transport.js";
-import { momentOf } from "../../../run/picture/moment.js";
 import { OWN_TITLE } from "../../../run/play/scenario.js";
 import { playOf } from "../../../run/play/shared.js";
 import { entriesOf } from "../../../run/press.js";
@@ -24,13 +23,6 @@ class StudentIntents extends Intents {
   apply(actions) {
     super.apply(actions);
     this.page.onAct();
-  }
-
-  /** A client's menu, without the entries that open a part of the playground. @param {number} client */
-  clientActions(client) {
-    const { player, view } = this.page.director;
-    const verbs = clientVerbs(client, { moment: momentOf(player), view, info: player.info });
-    return this.items(verbs.filter(({ intent }) => !("show" in intent)));
   }
 }
 
@@ -54,7 +46,7 @@ export class FollowedRun {
     /** @type {Scene} */
     const scene = new Scene(host, {
       intents,
-      clientActions: (client) => intents.clientActions(client),
+      clientActions: (client) => intents.menuOf(clientVerbs, client),
       actions: (node) =>
         entriesOf(MENU, node).map(({ label, action }) => ({
           label,

@@ -100,7 +100,6 @@ export class PuzzleView {
       openMessage: (id, at) => this.openMessage(id, at),
       openClient: (id, at) =>
         this.openNote({ ...at, title: `Client ${id}`, text: "It sends requests to the nodes." }),
-      hold: () => {},
       redraw: () => drawSoon(this.drawPicture),
     });
     host.addEventListener("keydown", (event) => this.onKey(event));

@@ -1,0 +1,128 @@
+// Paints a run at 60 frames a second, as the stage does, and compares each frame with the one before it.
+
+import assert from "node:assert/strict";
+import { distance } from "../../www/run/picture/geometry.js";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { Motion } from "../../www/run/picture/motion.js";
+import { paint } from "../../www/run/picture/paint.js";
+import { FLAG } from "../../www/run/stage/frame.js";
+import { Caption } from "../../www/run/story/caption.js";
+
+export const FRAME_MS = 1000 / 60;
+
+const idsIn = (words) => words.match(/\d+/g).map(Number);
+const waits = (moment) => Boolean(moment.clientStates()[moment.you]?.waiting);
+
+/** What some headlines say of the frame below them. Each test gets the moment, and the nodes that the pattern has found. */
+const CLAIMS = [
+  [/^Node (\d+) (?:is elected|leads|becomes the primary)/, (node) => /leader|primary/.test(node.role)],
+  [/^Node (\d+) (?:times out and )?asks for votes/, (node) => /candidate/.test(node.role)],
+  [/^You crashed nodes? (\d+(?:(?:, | and )\d+)*)$/, (node) => node.status === "crashed"],
+  [/^You paused node (\d+)$/, (node) => node.status === "paused"],
+  [/^Your request.* cannot finish yet$|^You have no result yet/, (_, moment) => waits(moment)],
+];
+
+function checkHeadline({ story: { headline }, moment }) {
+  assert.ok(headline, "The frame has no headline");
+  for (const [pattern, holds] of CLAIMS) {
+    const [isMade, ids = "0"] = pattern.exec(headline) ?? [];
+    for (const id of isMade ? idsIn(ids) : [])
+      assert.ok(holds(moment.nodes[id], moment), `“${headline}” is false of its frame`);
+  }
+}
+
+const cardsOf = ({ parts }) => [...parts].filter(([name]) => /^(node|client|proposer) \d+$/.test(name));
+
+function checkCards(before, { drawing, isGliding, hasActed }) {
+  for (const [name, box] of isGliding ? [] : cardsOf(drawing)) {
+    const old = before.drawing.parts.get(name);
+    // The user's action may add a client's card, and the others then make room.
+    if (old && !(hasActed && name.startsWith("client")))
+      assert.ok(distance(old, box) <= 2, `The card of ${name} jumps by ${distance(old, box).toFixed()} px`);
+  }
+}
+
+function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
+  const known = new Map(before.drawing.discs.map((disc) => [disc.id, disc]));
+  for (const { id, at, share, look, route } of drawing.discs) {
+    const old = known.get(id);
+    const { text, sent_ms, fate, copy } = moment.message(id);
+    const name = `Message ${id} (${text})`;
+    known.delete(id);
+    if (!old) {
+      const isSent = sent_ms >= before.moment.now || copy || fate === "waiting";
+      // A picture may have had no card for one of its ends.
+      const hadRoute = cardsOf(before.drawing).length >= cardsOf(drawing).length;
+      assert.ok(isSent || !hadRoute, `${name} appears in mid-air`);
+      continue;
+    }
+    assert.ok(share >= old.share, `${name} goes back from ${old.share} to ${share}`);
+    assert.equal(look, old.look, `${name} changes its look`);
+    if (isGliding || hasActed) continue;
+    assert.ok(
+      route.every((point, k) => distance(point, old.route[k]) <= 4),
+      `${name} changes its path`,
+    );
+    if (moment.now === before.moment.now && fate === "flying")
+      assert.ok(distance(at, old.at) <= 2, `${name} moves although time stands still`);
+  }
+  for (const { id, flags } of cardsOf(before.drawing).length <= cardsOf(drawing).length ? moment.flights : [])
+    assert.ok(!known.has(id) || flags & FLAG.held, `Message ${id} disappears in mid-air`);
+}
+
+export class Film {
+  motion = new Motion();
+  caption = new Caption();
+  realNow = 0;
+  last = null;
+
+  constructor(run, picture, size) {
+    Object.assign(this, { run, picture, size });
+  }
+
+  /** Paints and checks the next frame, and returns it. */
+  frame() {
+    const { run, motion, caption, last } = this;
+    const { player, director, view, desk } = run;
+    player.lastTick = this.realNow;
+    director.tick((this.realNow += FRAME_MS));
+    player.judgeNow();
+    caption.update(director, this.realNow);
+    const { story } = caption;
+    const moment = momentOf(player, story);
+    const how = { desk, motion: motion.frame(this.realNow, moment, player.runs) };
+    const drawing = paint(view, this.picture, moment, this.size, how);
+    const { length: entries } = player.scenario.script;
+    const hasActed = last?.entries !== entries || last.played !== player.simulation.progress().played;
+    const { played } = player.simulation.progress();
+    const frame = { story, moment, drawing, entries, played, hasActed, isGliding: motion.isGliding };
+    this.last = frame;
+    checkHeadline(frame);
+    if (motion.follows) [checkCards, checkMessages].forEach((check) => check(last, frame));
+    return frame;
+  }
+
+  /** Returns the frames of some real time, or up to the first that meets a condition. */
+  take(ms, isLast = () => false) {
+    const frames = [this.frame()];
+    while (frames.length * FRAME_MS < ms && !isLast(frames.at(-1))) frames.push(this.frame());
+    return frames;
+  }
+
+  /** Pausing changes neither the headline nor the place of anything. */
+  pause() {
+    const { headline } = this.last.story;
+    this.run.player.pause();
+    const { story } = this.frame();
+    if (!this.run.stop && headline !== this.run.player.scenario.title)
+      assert.equal(story.headline, headline, "A pause changes the headline");
+  }
+
+  /** Presses Next, and films the way there. */
+  next() {
+    const { director, player } = this.run;
+    director.glide();
+    this.take(5000, () => !player.playing);
+    assert.ok(!player.playing, "Next does not arrive");
+  }
+}
