@@ -7,7 +7,7 @@ import { expect } from "@playwright/test";
  * @typedef {object} Hand
  * @property {(page: Page, target: Locator) => Promise<void>} press
  * @property {(page: Page, scene: Locator, node: number, entry: string) => Promise<void>} choose from the menu of a node
- * @property {(page: Page, scene: Locator) => Promise<void>} hurry lets time go as fast as it can
+ * @property {(page: Page, scene: Locator) => Promise<void>} [hurry] lets time go as fast as it can
  */
 
 /** So many stops of the Tab key are tried. */
@@ -70,9 +70,5 @@ export const keyboard = {
     while (!(await item.evaluate((element) => element === document.activeElement)))
       await page.keyboard.press("ArrowDown");
     await page.keyboard.press("Enter");
-  },
-  hurry: async (page, scene) => {
-    await tabTo(page, scene.getByRole("slider", { name: "Speed" }));
-    await page.keyboard.press("End");
   },
 };

@@ -65,7 +65,7 @@ test("a link that is damaged or too long says what is wrong, at the front door",
     await page.goto(`./${hash}`);
     await expect(page.locator("#notices")).toContainText(words);
     await expect(page.locator("#home h1")).toBeVisible();
-    await expect(page.locator("#home [data-node]")).toHaveCount(5);
+    await expect(page.locator("#home [data-node]")).toHaveCount(3);
   }
 });
 

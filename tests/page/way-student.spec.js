@@ -121,7 +121,7 @@ test("a student goes from the start page to the failing run of their own code", 
 
 test("the editor invites a student to open its text in a second tab", async ({ page, context }) => {
   await page.goto("./");
-  await follow(page, "Shared text");
+  await follow(page, "Editor");
   await page.locator(".cm-content").pressSequentially("apples");
   const [other] = await Promise.all([context.waitForEvent("page"), press(page, "Open a second tab")]);
   await expect(other.locator(".cm-content")).toContainText("apples");

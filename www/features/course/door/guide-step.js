@@ -10,22 +10,19 @@ import { withTerms } from "../../../lib/terms.js";
  * @param {unknown} end the content to show when the last step is done
  */
 export function drawStep(guide, end) {
-  const { step, done, isLast, scene } = guide;
+  const { step, done, scene } = guide;
   const explained = (/** @type {string} */ text) => withTerms(text, scene.view?.terms ?? []);
-  const next = html`<button class="primary follows" @click=${() => guide.next()}>Continue</button>`;
   return html`<section class="step" aria-label="What to do">
-    <p class="step-task" tabindex="-1">${step.task}</p>
+    <p class="step-task" tabindex="-1" aria-live="polite">${step.task}</p>
     <p class="step-text">${explained(step.text)}</p>
     <div class="step-end" role="status">
       ${done && step.then !== undefined ? html`<p><b>✓ Done.</b> ${explained(step.then)}</p>` : nothing}
       ${guide.stuck ? html`<p class="step-stuck">${guide.stuck} ${stuckAdvice(guide)}</p>` : nothing}
     </div>
-    ${done ? (isLast ? end : next) : nothing}
+    ${done ? end : nothing}
     <div class="step-help">
-      ${done || !step.way ? nothing : html`<button class="link" @click=${() => void guide.show()}>Show me</button>`}
-      <button class=${guide.stuck ? "primary" : "link"} @click=${() => void guide.again()}>
-        Start this step again
-      </button>
+      ${done || !step.way ? nothing : html`<button class="link" @click=${() => guide.show()}>Show me</button>`}
+      ${guide.stuck ? html`<button class="primary" @click=${() => guide.again()}>Start this step again</button>` : nothing}
     </div>
   </section>`;
 }

@@ -1,197 +1,138 @@
-// Guides the reader through the front door. It plays the run in a scene, checks each step's goal, and solves the step
-// if the reader asks for that.
+// Guides the reader through the front door. It plays a new cluster of one's own in a scene, checks each step's goal, and
+// solves the step if the reader asks for that.
 
-import { entriesOf, resolveNode } from "../../../run/press.js";
-import { canFinish, obstacleOf } from "./stuck.js";
-import { actionOf, watchFor } from "./tasks.js";
-import { walk } from "./walk.js";
-import { simulateAt } from "../../../run/places.js";
-import { protocolInfo, simulate, startRuns } from "../../../wasm/simulator.js";
+import { clientVerbs, nodeVerbs } from "../../../run/controls/verbs.js";
+import { prefersStillness } from "../../../run/pace.js";
+import { ownScenario } from "../../../run/play/scenario.js";
+import { actionsOf, resolveNode } from "../../../run/press.js";
 import { Scene } from "../../../run/scene.js";
-import { itemsOf } from "../../../run/stage/menus.js";
+import { Intents } from "../../../run/stage/intents.js";
+import { GoalWatch } from "../../../run/story/goal.js";
+import { loadProtocol, viewOf } from "../../../run/views.js";
+import { protocolInfo } from "../../../wasm/simulator.js";
+import { obstacleOf } from "./stuck.js";
 
-/** @typedef {import("../../../run/story/goal.js").GoalWatch} GoalWatch */
+export const PROTOCOL = "raft";
+
+/** The start page has no button for a single step, so each action plays on. @extends {Intents<Guide>} */
+class DoorIntents extends Intents {
+  /** @override @param {Action[]} actions */
+  apply(actions) {
+    super.apply(actions);
+    this.player.play();
+  }
+}
 
 export class Guide {
+  /** @type {Door | null} */
+  door = null;
+  number = 0;
+  done = false;
+  /** Why the step cannot be done any more; empty while it can. */
+  stuck = "";
+  /** @type {GoalWatch | null} */
+  watch = null;
+  /** The run when the step began. @type {ReturnType<Player["snapshot"]> | null} */
+  start = null;
+  canAct = true;
+
   /**
    * @param {HTMLElement} host for the scene
-   * @param {(guide: Guide) => void} changed called when the current step or its state has changed
+   * @param {() => void} changed called when the current step or its state has changed
    */
   constructor(host, changed) {
-    this.changed = () => changed(this);
+    this.changed = changed;
+    /** @type {DoorIntents} */
+    const intents = (this.intents = new DoorIntents(this, host));
+    /** @type {Scene} */
     this.scene = new Scene(host, {
-      actions: (node) => this.actionsOf(node),
+      intents,
+      actions: ({ id }) => intents.menuOf(nodeVerbs, id),
+      clientActions: (id) => intents.menuOf(clientVerbs, id),
       cuts: true,
-      endless: true,
       followed: () => this.look(),
-      acted: () => this.consider(),
-      calm: true,
     });
-    /** @type {Door | null} */
-    this.door = null;
-    this.number = 0;
-    this.done = false;
-    /** Why the step cannot be done any more; empty while it can. */
-    this.stuck = "";
-    /** Whether the step was already impossible when it began. */
-    this.beganStuck = false;
-    /** @type {GoalWatch | null} */
-    this.watch = null;
-    /**
-     * The state of the run when the step began.
-     * @type {{ scenario: Scenario, position: number, now_ms: number } | null}
-     */
-    this.start = null;
-    /** The remaining clicks of "Show me". @type {import("./tasks.js").Press[]} */
-    this.shows = [];
-    /** The goal that "Show me" waits for before its next click. @type {GoalWatch | null} */
-    this.until = null;
+  }
+
+  get director() {
+    return /** @type {Director} */ (this.scene.director);
+  }
+
+  get player() {
+    return this.director.player;
   }
 
   get step() {
     return /** @type {Door} */ (this.door).steps[this.number];
   }
 
-  get isLast() {
-    return this.number === (this.door?.steps.length ?? 0) - 1;
+  undo() {
+    this.player.undo();
   }
 
-  /**
-   * Opens a step, after solving those before it. Returns an error message if that fails.
-   * @param {Door} door
-   * @param {number} number
-   */
-  async open(door, number = 0) {
-    const { protocol } = door.run;
-    await startRuns(protocol);
-    const info = protocolInfo(protocol);
-    const sim = simulate(protocol, door.run);
-    sim.seek_ms(door.open_ms);
-    for (const { way = [], goal } of door.steps.slice(0, number))
-      walk(sim, info, door, way, watchFor(goal, sim));
-    const start = { scenario: sim.scenario(), position: sim.position, now_ms: sim.now_ms };
-    sim.free();
+  redo() {
+    this.player.redo();
+  }
+
+  redraw() {
+    this.scene.redraw();
+  }
+
+  /** Opens the first step. Returns an error message if that fails. @param {Door} door */
+  async open(door) {
+    await loadProtocol(PROTOCOL);
+    const play = /** @type {NonNullable<View["play"]>} */ (viewOf(protocolInfo(PROTOCOL)).play);
+    const scenario = ownScenario(PROTOCOL, play);
+    const fields = { isOwn: true, keepsScript: true };
+    const problem = await this.scene.open(scenario, { at_ms: scenario.open_ms ?? 0, fields });
+    if (problem) return problem;
     this.door = door;
-    this.number = number;
-    return this.begin(start);
+    this.enter(0);
+    if (!prefersStillness()) this.player.play();
+    return "";
   }
 
-  /** @param {{ scenario: Scenario, position: number, now_ms: number }} start */
-  async begin(start) {
-    const { scenario, position, now_ms: at_ms } = start;
-    const problem = await this.scene.open(scenario, { at_ms, position });
-    if (!problem) this.enter();
-    return problem;
-  }
-
-  /** Begins the current step from the current state of the run. */
-  enter() {
-    const { player } = this.scene;
-    if (!player || !this.door) return;
-    this.start = player.moment;
-    this.watch = watchFor(this.step.goal, player.simulation);
-    this.done = false;
-    this.stuck = this.whyStuck();
-    this.beganStuck = this.stuck !== "";
-    this.stopShowing();
-    player.play();
+  /** Begins a step from the current state of the run. @param {number} number */
+  enter(number) {
+    const { player } = this;
+    Object.assign(this, { number, done: false, stuck: "", start: player.snapshot() });
+    this.watch = new GoalWatch(this.step.goal, player.place);
     this.changed();
   }
 
-  next() {
-    if (this.isLast || !this.door) return;
-    this.number++;
-    this.enter();
-  }
-
-  /**
-   * Restarts the step from its first state. If the step was already impossible then, replays the run up to the step
-   * instead.
-   */
-  async again() {
-    if (this.beganStuck && this.door) await this.open(this.door, this.number);
-    else if (this.start) await this.begin(this.start);
-  }
-
-  /** Checks whether the step is still possible, and redraws if that has changed. */
-  consider() {
-    const stuck = this.whyStuck();
-    if (stuck === this.stuck) return;
-    this.stuck = stuck;
-    this.changed();
-  }
-
-  /** Why the step cannot be done any more; empty if it can. */
-  whyStuck() {
-    const { door, watch, number, done } = this;
-    const { player } = this.scene;
-    if (!player?.sim || !door || !watch || done) return "";
-    const { info, simulation, now, position } = player;
-    const frame = player.frame();
-    const lack = obstacleOf(frame.everyNode(), frame.everyCut());
-    if (!lack) return "";
-    // Some steps want the reader to break the cluster, so try to finish the step in a hidden run.
-    const begin = () => simulateAt(info.name, simulation.scenario(), now, position).sim;
-    return canFinish(begin, info, door, number, watch) ? "" : lack;
+  /** Restarts the step from its first state. */
+  again() {
+    this.player.restore(this.start);
+    this.enter(this.number);
+    this.player.play();
   }
 
   /** Solves the step for the reader ("Show me"). */
-  async show() {
-    await this.again();
-    this.shows = [...(this.step.way ?? [])];
-    this.scene.player?.play();
+  show() {
+    const { way } = this.step;
+    if (way) this.intents.perform(actionsOf({ label: "", do: way }, this.player.frame().everyNode()));
   }
 
-  stopShowing() {
-    this.shows = [];
-    this.until = null;
-  }
-
-  /** Runs after each frame. Checks whether the step is done, and makes the next click of "Show me". */
+  /** Runs after each frame. Checks whether the step is done, or has become impossible. */
   look() {
-    const { player } = this.scene;
-    if (!player?.sim || !this.watch || this.done) return;
+    const { watch, done, door, number, player } = this;
+    if (!watch || done) return;
     const nodes = player.frameReader.everyNode();
     this.mark(nodes);
-    if (this.watch.look(player.simulation, nodes)) return this.finish();
-    if (this.until && !this.until.look(player.simulation, nodes)) return;
-    this.until = null;
-    const press = this.shows.shift();
-    if (!press) return;
-    const action = actionOf(/** @type {Door} */ (this.door), press, nodes);
-    if (action) this.scene.act(action);
-    this.until = press.until ? watchFor(press.until, player.simulation) : null;
-  }
-
-  /** Until the reader acts, marks the node whose menu the solution opens first. @param {NodeSummary[]} nodes */
-  mark(nodes) {
-    const [first] = this.step.way ?? [];
-    const isNew = this.scene.player?.scenario.script?.length === this.start?.scenario.script?.length;
-    const node = isNew && first ? resolveNode(first.node, nodes) : undefined;
-    const notes = node ? { [`node ${node.id}`]: "Click this node" } : {};
-    // Each change of the state asks for another frame.
-    if (Object.keys(notes)[0] !== Object.keys(this.scene.state.now.notes)[0]) this.scene.state.set({ notes });
-  }
-
-  finish() {
-    this.done = true;
-    this.stuck = "";
-    this.scene.state.set({ notes: {} });
-    this.stopShowing();
-    if (this.step.then === undefined && !this.isLast) return this.next();
-    this.scene.player?.pause();
+    const isReached = watch.look(player.simulation, nodes);
+    if (isReached && door?.steps[number + 1]) return this.enter(number + 1);
+    const stuck = isReached ? "" : obstacleOf(nodes, player.frameReader.everyCut());
+    if (!isReached && stuck === this.stuck) return;
+    [this.done, this.stuck] = [isReached, stuck];
     this.changed();
   }
 
-  /** @param {NodeSummary} node */
-  actionsOf(node) {
-    if (!this.door) return [];
-    return itemsOf(entriesOf(this.door, node), ({ action }) => this.act(action));
-  }
-
-  /** Applies the reader's action, and plays the run to show its effects. @param {Action} action */
-  act(action) {
-    this.stopShowing();
-    if (this.scene.act(action)) this.scene.player?.play();
+  /** Marks the node whose menu has the solution. @param {NodeSummary[]} nodes */
+  mark(nodes) {
+    const { way } = this.step;
+    const node = way?.node !== undefined && way.do !== "request" && resolveNode(way.node, nodes);
+    const notes = node ? { [`node ${node.id}`]: "Click this node" } : {};
+    // Each change of the state asks for another frame.
+    if (Object.keys(notes)[0] !== Object.keys(this.scene.state.now.notes)[0]) this.scene.state.set({ notes });
   }
 }

@@ -5,8 +5,9 @@ import { listenForKeys } from "../../../lib/keys.js";
 import { readDoor } from "./tasks.js";
 import { errorWords, notice } from "../../../lib/notices.js";
 import { ownHash, routeHash } from "../../../run/links/route.js";
+import { leaveStart } from "../../../run/play/start.js";
 import { drawStep, moveFocus } from "./guide-step.js";
-import { Guide } from "./guide.js";
+import { Guide, PROTOCOL } from "./guide.js";
 import { timeKeys } from "../../../run/scene.js";
 
 /** The six systems, each in a few words. */
@@ -16,7 +17,7 @@ const SYSTEMS = [
   ["pbft", "PBFT", "agreement despite liars"],
   ["kv", "Key-value store", "always writable"],
   ["locks", "Lock manager", "one holder at a time"],
-  ["editor", "Shared text", "everybody types at once"],
+  ["sequence", "Replicated text", "everybody types at once"],
 ];
 
 export class HomePage {
@@ -34,16 +35,15 @@ export class HomePage {
           </p>
           <div class="door-step"></div>
           <nav class="door-ways" aria-label="Ways into Synod">
-            <p><a href=${routeHash("learn")}>Take the course</a> from one node to nodes that lie.</p>
             <p>
-              Play with <a href=${ownHash("raft")}>your own cluster</a>, or
-              <a href=${routeHash("position")}>set up a position</a>.
+              <a href=${routeHash("learn")}>Take the course</a>,
+              <a href=${routeHash("position")}>set up a position</a>, or play with a cluster of your own:
             </p>
             <ul>
               ${SYSTEMS.map(
                 ([page, title, words]) =>
                   html`<li>
-                    <a href=${routeHash(page)}><b>${title}</b> <span>${words}</span></a>
+                    <a href=${ownHash(page)}><b>${title}</b> <span>${words}</span></a>
                   </li>`,
               )}
             </ul>
@@ -60,8 +60,8 @@ export class HomePage {
 
   /** A returning reader finds the cluster unchanged. If all steps are done, the page starts a new cluster. */
   async go() {
-    const { door, isLast, done, scene } = this.guide;
-    if (door && !(isLast && done)) return scene.redraw();
+    const { door, done, scene } = this.guide;
+    if (door && !done) return scene.redraw();
     await this.begin();
   }
 
@@ -75,9 +75,13 @@ export class HomePage {
   }
 
   draw() {
+    const takeAlong = () => {
+      const { player } = this.guide;
+      leaveStart({ cluster: player.scenario, snapshot: player.snapshot() });
+    };
     const end = html`<div class="step-buttons">
-      <a class="button primary follows" href=${routeHash("learn", { chapter: "one-server" })}
-        >Start the course</a
+      <a class="button primary follows" href=${ownHash(PROTOCOL)} @click=${takeAlong}
+        >Go on in the playground</a
       >
       <button @click=${() => void this.begin()}>Start again</button>
     </div>`;

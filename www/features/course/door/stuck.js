@@ -1,7 +1,6 @@
-// Checks whether the reader can still finish a step, and explains why not.
+// Explains why the reader cannot finish a step.
 
 import { counted } from "../../../lib/format.js";
-import { walk } from "./walk.js";
 
 /**
  * Says that a cluster has lost its majority. Returns "" if it has one.
@@ -22,24 +21,4 @@ export function obstacleOf(nodes, cuts) {
       ? `${up.length || "none"} of ${counted(nodes.length, "node")} ${up.length === 1 ? "is" : "are"} up`
       : `no node can reach more than ${reachable} of ${nodes.length}, itself included`;
   return `No majority is left: ${left}, and ${needed} must agree.`;
-}
-
-/**
- * Whether the current step can still be finished, by waiting or by the remaining clicks of its solution.
- * @param {() => Simulation} begin makes a hidden copy of the current run
- * @param {ProtocolInfo} info
- * @param {Door} door
- * @param {number} number the step's index
- * @param {import("../../../run/story/goal.js").GoalWatch} goal the progress towards the goal
- */
-export function canFinish(begin, info, door, number, goal) {
-  const step = door.steps[number];
-  // The reader may have made the first clicks of the solution already.
-  const suffixes = (step.way ?? []).map((_, done, way) => way.slice(done));
-  return [...suffixes, []].some((way) => {
-    const sim = begin();
-    const done = walk(sim, info, door, way, goal.copy());
-    sim.free();
-    return done;
-  });
 }
