@@ -2,28 +2,30 @@
 // `node benches/frames.mjs [protocol ...]`. With SYNOD_RELEASED=THERE/www/pkg, it also compares with THERE/dist in the same run.
 import { join } from "node:path";
 import { withBrowser } from "../tools/browser.js";
+import { STEADY } from "../www/run/pace.js";
 import { serveFolder } from "../www/system/serve.js";
 
 /** @import { Browser } from "@playwright/test" */
 
 const ROUTES = [
   "raft",
-  "raft?cluster=own",
   "paxos",
   "pbft?lesson=silent-primary",
   "kv?lesson=quorums-overlap",
   "locks?lesson=sleeper",
   "sequence?lesson=five-typists",
   "commit",
+  ...["raft", "paxos", "pbft", "kv", "locks", "sequence"].map((protocol) => `${protocol}?cluster=own`),
 ];
 /** The builds take turns, so that other work on the machine disturbs them alike. */
 const TURNS = 5;
 const FRAMES_PER_TURN = 60;
-const BUDGET_MS = 8;
+/** An hour on screen, in virtual milliseconds. */
+const HOUR_MS = 3_600_000 * STEADY;
 
 /**
- * Plays on, and returns the script time of each frame. Where playback ends, a ready scenario starts again, and one's own
- * cluster gets another write. This function runs in the page.
+ * Plays on, and returns the script time of each frame. Where playback ends, a ready scenario starts again.
+ * This function runs in the page.
  * @param {number} count
  */
 async function frameTimes(count) {
@@ -40,9 +42,7 @@ async function frameTimes(count) {
   while (times.length < count) {
     await new Promise(requestAnimationFrame);
     if (player.playing) continue;
-    const buttons = [...document.querySelectorAll("button")];
-    if (run.isOwn) buttons.find(({ innerText }) => innerText === "Write")?.click();
-    else run.goToStep(0);
+    run.goToStep(0);
     player.play();
   }
   run.draw = draw;
@@ -53,9 +53,13 @@ async function frameTimes(count) {
 /** Opens a route of one build. @param {Browser} browser @param {string} address */
 async function openRun(browser, address) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
+  // Released builds would wait for reading.
   await page.addInitScript(() => localStorage.setItem("synod-pace", "none"));
   await page.goto(address, { waitUntil: "networkidle" });
-  await page.evaluate(() => window.synod.player.pause());
+  await page.evaluate(() => {
+    window.synod.player.pause();
+    window.synod.page.isOwn && window.synod.page.current.own?.setSwitch("traffic", true);
+  });
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const cpuMs = async () => {
@@ -65,10 +69,23 @@ async function openRun(browser, address) {
   const buttons = page.locator("#faces button:not(:last-child)");
   return {
     pictures: await buttons.allInnerTexts(),
+    shown: () => page.locator('#faces [aria-pressed="true"]').innerText(),
     /** Shows a picture, at the first step of a ready scenario. @param {string} name */
     async show(name) {
       await buttons.filter({ hasText: name }).first().click();
       await page.evaluate(() => window.synod.page.isOwn || window.synod.page.goToStep(0));
+    },
+    /** Lets an hour pass, and returns how long a reload takes before and after it. */
+    async age() {
+      const reload = async () => {
+        const start = performance.now();
+        await page.reload();
+        await page.locator("#stage [data-node]").first().waitFor({ state: "attached" });
+        return (performance.now() - start).toFixed(0);
+      };
+      const before = await reload();
+      await page.evaluate((ms) => window.synod.player.seek(window.synod.player.now + ms), HOUR_MS);
+      return `a reload takes ${before} ms, and ${await reload()} ms after an hour`;
     },
     async playTurn() {
       const before = await cpuMs();
@@ -94,7 +111,7 @@ async function measure(runs, picture) {
   return sides.map(({ times, cpuMs }) => {
     times.sort((a, b) => a - b);
     const at = (/** @type {number} */ share) => times[Math.floor(share * times.length)];
-    return { median: at(0.5), high: at(0.95), cpu: cpuMs / times.length };
+    return { median: at(0.5), high: at(0.99), cpu: cpuMs / times.length };
   });
 }
 
@@ -104,7 +121,7 @@ const earlier = SYNOD_RELEASED && (await serveFolder(join(SYNOD_RELEASED, "../..
 const named = process.argv.slice(2);
 
 await withBrowser(async (browser, address) => {
-  console.log(`The script time of a frame, in ms. The budget is ${BUDGET_MS}.`);
+  console.log("The script time of a frame, in ms. One's own cluster has traffic, and a budget of 4 and 16.");
   console.log("CPU is the mean time of the page's thread, with layout and paint.");
   for (const route of ROUTES) {
     const [protocol] = route.split("?");
@@ -112,14 +129,21 @@ await withBrowser(async (browser, address) => {
     const isOwn = route.endsWith("=own");
     const run = await openRun(browser, `${address}#/${route}`);
     const old = earlier && !isOwn ? [await openRun(browser, `${earlier}#/${route}`)] : [];
-    for (const picture of run.pictures) {
+    /** @param {string} picture */
+    const report = async (picture) => {
       const peers = old.filter(({ pictures }) => pictures.includes(picture));
       const [now, then] = await measure([run, ...peers], picture);
       const figure = (/** @type {keyof typeof now} */ key) =>
         now[key].toFixed(1) + (then ? ` (${(now[key] / then[key]).toFixed(2)} x)` : "");
-      const name = `${protocol}${isOwn ? ", own" : ""}`.padEnd(10) + picture.padEnd(10);
-      console.log(`${name} median ${figure("median")}, 95th ${figure("high")}, CPU ${figure("cpu")}`);
-    }
+      const name = `${protocol}${isOwn ? ", own" : ""}`.padEnd(14) + picture.padEnd(10);
+      console.log(`${name} median ${figure("median")}, 99th ${figure("high")}, CPU ${figure("cpu")}`);
+    };
+    if (isOwn) {
+      const usual = await run.shown();
+      await report(usual);
+      console.log(`${"".padEnd(25)}${await run.age()}`);
+      await report(usual);
+    } else for (const picture of run.pictures) await report(picture);
     for (const each of [run, ...old]) await each.close();
   }
 }).finally(() => server.abort());

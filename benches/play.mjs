@@ -11,9 +11,9 @@ import { Director } from "../www/run/story/director.js";
 import { protocolInfo, startRuns } from "../www/wasm/simulator.js";
 
 const SYSTEMS = ["raft", "paxos", "pbft", "kv", "locks", "sequence"];
-const SIZE = { width: 970, height: 465 };
-/** An hour of playback at ten times the usual speed, in virtual milliseconds. */
-const LENGTH_MS = 1_200_000;
+const SIZE = { width: 1232, height: 465 };
+/** An hour of playback at five times the usual speed, in virtual milliseconds. */
+const LENGTH_MS = 250_000;
 const ROUNDS = 10;
 const BUDGET_MS = 100;
 

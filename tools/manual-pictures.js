@@ -17,12 +17,12 @@ import { withBrowser } from "./browser.js";
 /** @typedef {(studio: Studio) => Promise<string[]>} Picture Takes screenshots, and returns ImageMagick's arguments for them. */
 
 const LAPTOP = { width: 1280, height: 720 };
-/** How long the animation shows a frame of a movement, a pointer before its click, and a stop, in milliseconds. */
-const [FRAME_MS, POINTING_MS, READING_MS] = [110, 700, 2400];
+/** How long the animation shows a frame of a movement, a pointer before its click, and its last frame, in milliseconds. */
+const [FRAME_MS, POINTING_MS, READING_MS] = [120, 500, 2400];
 /** A movement takes this many frames. */
 const FRAMES = 5;
-/** The animation gives up if a headline has not come after this many presses of Next. */
-const PRESSES_MAX = 10;
+/** The animation gives up if a headline has not come after this many frames. */
+const FRAMES_MAX = 200;
 /** A palette makes a screenshot about a third as large. */
 const PALETTE = ["+repage", "+dither", "-colors", "255", "-strip", "-define", "png:format=png8"];
 const NODE = "[data-node]:visible";
@@ -100,16 +100,11 @@ class Film {
     this.frames.push("-delay", String(shown_ms / 10), await shoot(this.studio, this.page));
   }
 
-  /** Adds a frame for reading, once the page has stopped moving. */
-  rest() {
-    return this.take(READING_MS, FRAMES * FRAME_MS);
-  }
-
   /** Points at a button, and clicks it. @param {string | RegExp} name */
   async click(name) {
     const { x, y, width, height } = await boxOf(this.page.getByRole("button", { name, exact: true }));
     await this.page.mouse.move(x + width / 2, y + height / 2);
-    await this.take(POINTING_MS);
+    await this.take(POINTING_MS, 0);
     await this.page.mouse.down();
     await this.page.mouse.up();
   }
@@ -130,16 +125,13 @@ class Film {
     await mouse.up();
   }
 
-  /** Presses Next until a headline comes. @param {RegExp} headline @param {{ showsWay?: boolean }} [how] */
-  async goTo(headline, { showsWay = false } = {}) {
-    const { page } = this;
-    for (let presses = 0; !headline.test(await page.locator("#headline").innerText()); presses++) {
-      if (presses === PRESSES_MAX) throw new Error(`No headline matches ${headline}`);
-      await page.locator("#transport .next").click();
-      if (showsWay) for (let frame = 1; frame < FRAMES; frame++) await this.take(FRAME_MS);
-      await page.clock.runFor(FRAMES * FRAME_MS);
+  /** Films the running cluster until a headline comes, and for a while after it. @param {RegExp} headline @param {number} [more_ms] */
+  async runTo(headline, more_ms = 0) {
+    for (let frames = 0; !headline.test(await this.page.locator("#headline").innerText()); frames++) {
+      if (frames === FRAMES_MAX) throw new Error(`No headline matches ${headline}`);
+      await this.take(FRAME_MS);
     }
-    await this.rest();
+    for (let ms = 0; ms < more_ms; ms += FRAME_MS) await this.take(FRAME_MS);
   }
 }
 
@@ -150,23 +142,20 @@ async function animation(studio) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.clock.pauseAt(Date.now() + 600_000);
   await page.evaluate(showPointer);
+  await page.evaluate(() => window.synod.player.play());
   const film = new Film(studio, page);
-  await film.rest();
+  await film.runTo(/leads/, 800);
   await film.click("Write");
-  await film.rest();
-  await film.goTo(/has stored your x = 42/, { showsWay: true });
-  await film.goTo(/x = 42 is confirmed/);
-  await film.goTo(/now know that/);
+  await film.runTo(/x = 42 is confirmed/, 1400);
   await film.cutOffLeader();
-  await film.rest();
   await film.click("Write");
-  await film.goTo(/x = 43 does not reach/);
+  await film.runTo(/x = 43 does not reach/, 200);
   // Some viewers show only the first frame, so it has both writes and the wall.
   const poster = film.frames.slice(-3);
-  await film.goTo(/is elected/);
+  await film.runTo(/is elected/, 1400);
   await film.click("Heal the partition");
-  await film.goTo(/x = 43 is lost/);
-  await film.rest();
+  await film.runTo(/x = 43 is lost/, 600);
+  await film.take(READING_MS);
   return [...poster, ...film.frames, "+dither", "+remap", "-layers", "Optimize", "-loop", "0"];
 }
 
