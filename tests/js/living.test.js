@@ -122,7 +122,12 @@ test("a second request waits for the first, and both are answered", async () => 
   assert.match(cardOf(film.frame()), /42: waiting….*43: next.*44: next$/);
   const fields = film.last.drawing.controls.flatMap(({ fields = [] }) => fields);
   assert.equal(fields.find(({ name }) => name === "value").value, "45");
-  assert.match(cardOf(film.take(12_000).at(-1)), /42: ok.*43: ok.*44: ok$/);
+  const frames = film.take(12_000);
+  assert.match(cardOf(frames.at(-1)), /42: ok.*43: ok.*44: ok$/);
+  for (const value of [42, 43, 44])
+    assert.ok(
+      secondsOf(frames.filter(({ story }) => story.headline === `Your x = ${value} is confirmed`)) > 1.3,
+    );
   // The script alone gives the same run.
   const again = new FreeRun(await directorOf(player.scenario));
   again.player.seek(player.now);
@@ -144,6 +149,23 @@ test("a request keeps waiting through a fault, a pause of its client and a reloa
   ]);
   player.seek(player.now + 150);
   assert.match(cardOf(film.frame()), /42: ok.*43: ok$/);
+});
+
+test("a second change of the members waits for the first, and so does a request for a second lock", async () => {
+  const { film, player } = await running("raft");
+  for (const action of [{ do: "join" }, { do: "join" }, { do: "leave", node: 1 }]) player.act(action);
+  assert.match(cardOf(film.frame()), /add a node: next, remove node 1: next$/);
+  player.seek(player.now + 600);
+  assert.deepEqual(player.simulation.node(0).view.config.voters, [0, 2, 3, 4]);
+  const locks = await running("locks");
+  for (const name of ["Acquire a", "Acquire b"]) {
+    const buttons = locks.film.frame().drawing.controls.flatMap((form) => form.buttons);
+    const { blocked, press } = buttons.find(({ label }) => label === name);
+    assert.equal(blocked, undefined);
+    locks.player.act(press({}));
+  }
+  locks.player.seek(locks.player.now + 120);
+  assert.match(cardOf(locks.film.frame()), /lock a: token 1.*lock b: token 2$/);
 });
 
 test("Undo takes back the request that waits, and leaves the open one", async () => {
@@ -173,8 +195,11 @@ test("a lost write stays lost: its client does not send it again", async () => {
   film.take(11_000);
   player.act({ do: "heal" });
   const frames = film.take(9000);
-  assert.ok(frames.some(({ story }) => story.headline.startsWith("Your x = 42 is lost")));
-  assert.match(cardOf(frames.at(-1)), /42: no answer$/);
+  assert.ok(secondsOf(frames.filter(({ story }) => story.headline.startsWith("Your x = 42 is lost"))) > 1.3);
+  assert.ok(
+    frames.every(({ story }) => !/cannot finish yet|sends it again/.test(story.headline + story.watch)),
+  );
+  assert.match(cardOf(frames.at(-1)), /42: lost$/);
   assert.ok([0, 1, 2].every((id) => player.simulation.node(id).view.machine.x === undefined));
 });
 

@@ -88,7 +88,7 @@ test("traffic and faults do not depend on how time has passed, and each fault is
   const stored = withSimulation("raft", walks.scenario, (sim) => (sim.seek_ms(walks.now), sim.trace_hash()));
   assert.equal(stored, walks.simulation.trace_hash());
   const by = (wanted) => actionsOf(walks).filter(([origin]) => origin === wanted);
-  assert.deepEqual([by("user").length, by("traffic").length, by("faults").length], [1, 1245, 2 * 249]);
+  assert.deepEqual([by("user").length, by("traffic").length, by("faults").length], [1, 1494, 2 * 372]);
   assert.deepEqual(
     [
       walks.frame().cuts,

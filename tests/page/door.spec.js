@@ -55,6 +55,16 @@ test("a reader who crashes too many nodes hears what is missing, and can go on o
   await expect(home.locator("[data-node][aria-label*=crashed]")).toHaveCount(0);
 });
 
+test("a reader who crashes the leader first is not asked to crash another", async ({ page }) => {
+  await page.goto("./");
+  const home = page.locator("#home");
+  await mouse.choose(page, home.locator(".scene"), 0, "Crash");
+  await mouse.hurry(page, home.locator(".scene"));
+  await expect(home.locator("[data-node][aria-label*=leader]:not([aria-label*=crashed])")).toHaveCount(1);
+  await home.getByRole("button", { name: "Write", exact: true }).click();
+  await expect(home.getByRole("link", { name: "Go on in the playground" })).toBeVisible();
+});
+
 test("a reader who asks is shown how a step is done, and six links lead to clusters of one's own", async ({
   page,
 }) => {

@@ -114,8 +114,12 @@ export class Edits {
     const later = itemsFrom(before, from - count).filter((item) => !isByUser(item));
     if (!before.touched && isOnlyWorkload(later, actions)) player.branch.keepsScript = true;
     this.setFuture(later, actions, "switches" in change ? change.switches : undefined);
-    const joining = isQueued ? /** @type {import("./play/queue.js").Queued["action"][]} */ (asked) : [];
-    this.queue.plan([...waiting, ...joining.map((action) => ({ action, since_ms: place.now }))]);
+    const joining = (isQueued ? asked : []).map((action) => ({
+      action,
+      client: this.queue.clientOf(action),
+      since_ms: place.now,
+    }));
+    this.queue.plan([...waiting, ...joining]);
     const action = mainAction(actions);
     if (action)
       player.acted = { action, actions, now: place.now, before: place.position, position: player.position };

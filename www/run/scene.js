@@ -4,13 +4,13 @@
 import { Pause, Play, RotateCcw } from "lucide";
 import { html, nothing, render } from "../lib/dom.js";
 import { drawSoon } from "../lib/frames.js";
-import { inMs, speedWords } from "../lib/format.js";
+import { inMs } from "../lib/format.js";
 import { icon } from "../lib/icons.js";
 import { COMMON } from "../lib/keys.js";
 import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
 import { goToPlace, ruleIndex } from "./links/place.js";
-import { STEADY } from "./pace.js";
+import { STEADY, paceWords } from "./pace.js";
 import { speedSlider } from "./panels/clock.js";
 import { drawSteps, drawStops, drawTransport, nextMove } from "./panels/transport.js";
 import { errorWords, notice, noticeError } from "../lib/notices.js";
@@ -254,7 +254,7 @@ export class Scene {
   /** @param {Director} director */
   drawBar(director) {
     const { player } = director;
-    const { playing, speed, now } = player;
+    const { playing, speed } = player;
     const more = this.callbacks.more?.() ?? nothing;
     if (this.callbacks.moves) {
       const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
@@ -275,9 +275,8 @@ export class Scene {
     return html`<button class="scene-play" @click=${() => player.toggle()}>
         ${icon(playing ? Pause : Play)} ${playing ? "Pause" : "Play"}
       </button>
-      <span class="scene-now">${now.toFixed(0)} ms</span>
       <label class="scene-speed"
-        ><span>${speedWords(speed)}</span> ${speedSlider(speed, SPEED_MAX, change)}</label
+        ><span>${paceWords(player)}</span> ${speedSlider(speed, SPEED_MAX, change)}</label
       >
       ${more}`;
   }

@@ -27,7 +27,7 @@ function words(op) {
 export const registerCard = {
   form(moment, _, ask) {
     const key = moment.mark.focus?.values ?? "x";
-    const queued = moment.queued.map(({ action }) => Object(action.op).put?.[1]);
+    const queued = moment.queued.map(({ action }) => Object(action).op?.put?.[1]);
     let { next } = moment.fold(FRESH);
     while (queued.includes(next)) next++;
     const value = String(next);

@@ -70,8 +70,10 @@ function whyNotNow(scene, client, op) {
       : undefined;
   }
   const age = moment.now - (scene.pending.get(client)?.at ?? 0);
-  return age < (moment.scenario.clients?.timeout_ms ?? 0) && leaderFor(scene, client) !== undefined
-    ? `The request for lock ${name} is under way. Press Next step first.`
+  // A request for another lock waits for its turn.
+  const isSame = (op.acquire ?? op.release)?.[0] === name;
+  return isSame && age < (moment.scenario.clients?.timeout_ms ?? 0) && leaderFor(scene, client) !== undefined
+    ? `The request for lock ${name} is under way.`
     : undefined;
 }
 

@@ -47,7 +47,7 @@ export function obstacleOf(moment, id) {
   if (status === "paused") return `Node ${id} is paused. Click it to resume it.`;
   const { proposer, wish } = viewOf(moment, id);
   return proposer
-    ? `Node ${id} is still working on ${quoted(wish)}. Press Next step, or use another node.`
+    ? `Node ${id} is still working on ${quoted(wish)}. Wait for it, or use another node.`
     : undefined;
 }
 

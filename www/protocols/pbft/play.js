@@ -46,7 +46,7 @@ export const play = {
     seed: 1,
     options: { checkpoint_interval: 5, status_ms: 100, view_timeout_ms: 70 },
     network: { latency_ms: [10, 10] },
-    clients: { timeout_ms: 70, latency_ms: [10, 10] },
+    clients: { timeout_ms: 75, latency_ms: [10, 10] },
   },
   picture: "cluster",
   traffic: (random, { client }) => [

@@ -8,6 +8,8 @@ import { findPlace } from "../../run/picture/places.js";
 import { resultWords } from "../common/operations.js";
 import { registerCard } from "../common/register-card.js";
 import { latestFirst } from "../common/telling.js";
+import { copiesOf } from "./cluster.js";
+import { wasOverwritten } from "./commands.js";
 import { changeWords, effectOf, partName, requestWords, showsValues } from "./values.js";
 
 /** More clients than this list no requests. */
@@ -38,6 +40,7 @@ export const card = {
     const reached = leaders.find(({ id }) => !clientCuts.get(client)?.includes(id));
     return (awaited ?? reached ?? leaders.at(0))?.id;
   },
+  isLost: (moment, request) => wasOverwritten(moment, request) && copiesOf(moment, request).length === 0,
   partName,
 };
 

@@ -1,6 +1,7 @@
 // How things stand in a Raft cluster, in one sentence, and what to watch for, in another. The stops say what has just happened.
 
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
+import { holdsAll } from "../../run/controls/verbs.js";
 import { statusWords, stretch, subject } from "../common/words.js";
 import { fallenLeader, latestFirst, nextElection, obstacleWords, reachable } from "../common/telling.js";
 import { contentAt, entryFacts } from "./cluster.js";
@@ -217,7 +218,9 @@ function leading(state, leader) {
       ? "It is the only node, so its own copy is a majority."
       : among.length < members.length
         ? `It reaches ${among.length} of ${members.length} nodes, which is enough.`
-        : "Followers that hear its heartbeats start no election.";
+        : holdsAll(state.moment.scenario, state.now)
+          ? "Its heartbeats are held. A follower that gets none starts an election."
+          : "Followers that hear its heartbeats start no election.";
   return {
     node: id,
     headline: `Node ${id} leads${withTerm(state, "term", epoch)}`,

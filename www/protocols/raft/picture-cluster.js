@@ -102,24 +102,28 @@ export const clusterPicture = {
     if (moment.nodes.length <= LINKED_MAX) drawLinks(drawing, scene, quorums.length > 0);
     drawHarm(drawing, scene, harm);
     drawLoss(drawing, scene);
-    quorums.forEach((quorum, k) => drawQuorum(drawing, quorum, BAND_PAD - (quorum.among ? 4 * k : 0)));
+    // On a phone, the rows show who has an entry, and a note would cover the messages.
+    const hasNotes = !(logs && drawing.isNarrow);
+    quorums.forEach((quorum, k) =>
+      drawQuorum(drawing, quorum, BAND_PAD - (quorum.among ? 4 * k : 0), hasNotes),
+    );
     noteClocks(drawing, scene);
   },
 };
 
-/** A band around two cards that stand above each other has its label between them. @param {Drawing} drawing @param {import("./quorums.js").Quorum} quorum @param {number} pad */
-export function drawQuorum(drawing, { nodes, colour, label }, pad) {
+/** A band around two cards that stand above each other has its label between them. @param {Drawing} drawing @param {import("./quorums.js").Quorum} quorum @param {number} pad @param {boolean} [hasNote] */
+export function drawQuorum(drawing, { nodes, colour, label }, pad, hasNote = true) {
   const cards = nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
   const isPair = cards.length === 2 && cards[0].x === cards[1].x;
-  drawBand(drawing, { nodes, colour, pad, label: isPair ? "" : label });
+  drawBand(drawing, { nodes, colour, pad, label: isPair || !hasNote ? "" : label });
   // Notes keep off the arms of the band.
   if (!isPair && cards.length <= LINKED_MAX)
     for (const [k, card] of cards.entries())
       for (const other of cards.slice(0, k))
         drawing.linePoints.push(...pointsAlong(straight(centreOf(card), centreOf(other)), 24));
-  if (!isPair) return;
-  drawing.quorum(label, nodes);
-  drawing.note(label, boxAround(centreOf(boundsOf(cards)), { width: 0, height: 0 }), { colour });
+  if (isPair || !hasNote) drawing.quorum(label, nodes);
+  if (isPair && hasNote)
+    drawing.note(label, boxAround(centreOf(boundsOf(cards)), { width: 0, height: 0 }), { colour });
 }
 
 /** The sizes that leave room for messages between the cards. @param {Drawing} drawing @param {Scene} scene @param {Box} area @param {boolean} isBare whether the cards have no logs */
@@ -145,7 +149,8 @@ function drawLinks(drawing, { moment, nodes, isFree }, hasBand) {
   const { cuts, mark, isStep } = moment;
   const showsAll = cuts.length > 0 && sidesOf(moment).groups.length === 1;
   if (isStep && (mark.messages || mark.focus?.entry || mark.focus?.votes) && !showsAll) return;
-  if (isFree && hasBand && !showsAll) return;
+  // A band takes the place of the lines. Notes still keep off the way of the messages.
+  const isHidden = isFree && hasBand && !showsAll;
   const follows = (/** @type {NodeSummary} */ node, /** @type {NodeSummary} */ leader) =>
     node.glance.leader === leader.id && leader.role === "leader" && leader.status === "up";
   for (const a of nodes)
@@ -154,7 +159,7 @@ function drawLinks(drawing, { moment, nodes, isFree }, hasBand) {
       const [p, q] = [a, b].map(({ id }) => drawing.parts.get(`node ${id}`));
       if (!p || !q || !(showsAll || follows(a, b) || follows(b, a))) continue;
       const line = straight(exitOf(p, centreOf(p), centreOf(q)), exitOf(q, centreOf(q), centreOf(p)));
-      if (!isCut)
+      if (!isCut && !isHidden)
         drawing.on("lines", () => drawing.curve(line, { stroke: "mark", opacity: showsAll ? 0.8 : 0.35 }));
       drawing.linePoints.push(...pointsAlong(line));
     }

@@ -300,6 +300,8 @@ function overwritten(step) {
         `${counted(commands.length - 1, "later request goes", "later requests go")} with it.`,
     ),
     request: command.request,
+    // A client that does not repeat its request has nothing more to wait for.
+    isStuck: isLost && moment.scenario.clients?.attempts === 1,
     mark: { focus: { ...focus, lost } },
     claims: { ...claims, ...(isLost && { lost: command.request }) },
   };

@@ -57,7 +57,11 @@ function whyNoRead(moment, leader) {
 /** A request that an earlier leader took. @param {Moment} moment @param {OpenRequest} request @param {import("./cluster.js").Copy[]} copies @param {number} leader */
 function whyForgotten(moment, request, copies, leader) {
   const { owned } = commandOf(moment, request, request.op);
-  const again = `It takes effect only if ${request.client === moment.you ? "your client" : who(moment, request.client)} sends it again, after a timeout.`;
+  const client = request.client === moment.you ? "your client" : who(moment, request.client);
+  const again =
+    moment.scenario.clients?.attempts === 1
+      ? `${capital(client)} does not send it again.`
+      : `It takes effect only if ${client} sends it again, after a timeout.`;
   if (copies.length > 0) return `The leader, node ${leader}, does not have ${owned}. ${again}`;
   const isLost = wasOverwritten(moment, request);
   const isRedirected = moment.flights.some(({ to }) => to === -request.client - 1);

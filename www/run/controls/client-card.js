@@ -9,7 +9,7 @@ import { isWaiting, listedRequests, obstacleOf } from "./requests.js";
 import { valuesOf } from "./forms.js";
 
 /** @typedef {import("./types").ClientCard} ClientCard */
-/** @typedef {import("./types").CardRequest} CardRequest */
+/** @typedef {import("./requests.js").ListedRequest} ListedRequest */
 /** @typedef {import("./types").Field} Field */
 
 export const CARD_PAD = 10;
@@ -45,11 +45,13 @@ export function drawTitle(drawing, moment, id, line) {
   return x + width;
 }
 
-/** @param {ClientCard} card @param {CardRequest} request @returns {{ text: string | string[], colour?: Colour }} */
+/** @param {ClientCard} card @param {ListedRequest} request @returns {{ text: string | string[], colour?: Colour }} */
 function resultOf(card, request) {
-  const { status, response } = request;
-  if (status === "waiting") return { text: "waiting…", colour: "soft" };
-  if (status === "queued") return { text: "next", colour: "soft" };
+  const { status, response, isLost, behind } = request;
+  const more = behind ? ` +${behind}` : "";
+  if (isLost) return { text: "lost", colour: "bad" };
+  if (status === "waiting") return { text: `waiting…${more}`, colour: "soft" };
+  if (status === "queued") return { text: `next${more}`, colour: "soft" };
   // The client no longer listens, but the request has not failed.
   if (status === "replaced") return { text: ["outcome unknown", "unknown"], colour: "soft" };
   if (status === "gave up") return { text: "no answer", colour: "bad" };
@@ -61,14 +63,14 @@ function resultOf(card, request) {
  * Draws a request and its result in one line.
  * @param {Drawing} drawing
  * @param {ClientCard} card
- * @param {CardRequest} request
+ * @param {ListedRequest} request
  * @param {Box} line
  * @param {boolean} isLatest
  */
 function drawRequest(drawing, card, request, line, isLatest) {
   const { id, event, op, status } = request;
   const { text, colour = "ink" } = resultOf(card, request);
-  const words = [card.words(op)].flat();
+  const words = [request.words].flat();
   const icon = RESULT_ICONS[colour];
   const { y } = centreOf(line);
   const isOpen = status === "waiting";
@@ -112,7 +114,14 @@ export function drawRequests(drawing, moment, card, id, box) {
   const requests = all.slice(first, first + count);
   requests.forEach((request, k) => {
     const line = { ...box, y: box.y + k * LINE, height: LINE };
-    drawRequest(drawing, card, request, line, request === all[open] || (open < 0 && request === all.at(-1)));
+    const behind = k === requests.length - 1 ? all.length - first - requests.length : 0;
+    drawRequest(
+      drawing,
+      card,
+      { ...request, behind },
+      line,
+      request === all[open] || (open < 0 && request === all.at(-1)),
+    );
     if (request === all[open]) drawTimeout(drawing, moment, id, { ...line, y: line.y + LINE - 3, height: 3 });
   });
   if (all.length === 0 && box.height >= LINE)
@@ -132,7 +141,7 @@ export function spokenCard(drawing, moment, card, id) {
     moment.pausedClients.has(id) && "paused",
     first(card.status?.(moment, id)?.text),
     ...listedRequests(moment, card, id).map(
-      (each) => `${first(card.words(each.op))}: ${first(resultOf(card, each).text)}`,
+      (each) => `${first(each.words)}: ${first(resultOf(card, each).text)}`,
     ),
   ];
   return parts.filter(Boolean).join(", ");

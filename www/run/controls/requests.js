@@ -1,6 +1,7 @@
 // The clients' latest requests, as their cards show them.
 
 /** @typedef {import("./types").CardRequest} CardRequest */
+/** @typedef {CardRequest & { words: string | string[], isLost?: boolean, behind?: number }} ListedRequest `behind`: how many wait out of sight */
 
 /** How many requests of a client a card can list. */
 export const LISTED_MAX = 3;
@@ -29,18 +30,26 @@ export function requestsOf(moment, card, client) {
     .slice(-LISTED_MAX);
 }
 
-/** The same, followed by the requests that wait for their turn. @param {Moment} moment @param {Pick<import("./types").ClientCard, "words">} card @param {number} client @returns {CardRequest[]} */
+/** The same, followed by the requests that wait for their turn. @param {Moment} moment @param {import("./types").ClientCard} card @param {number} client @returns {ListedRequest[]} */
 export function listedRequests(moment, card, client) {
-  const queued = moment.queued.filter(({ action }) => action.client === client);
+  const mayRepeat = moment.scenario.clients?.attempts !== 1;
+  const sent = requestsOf(moment, card, client).map((request) => {
+    const isOver =
+      request.status === "waiting" ? !mayRepeat : ["gave up", "replaced"].includes(request.status);
+    return { ...request, words: card.words(request.op), isLost: isOver && card.isLost?.(moment, request.id) };
+  });
+  const queued = moment.queued.filter((each) => each.client === client);
   return [
-    ...requestsOf(moment, card, client),
-    ...queued.map(({ action: { op } }, k) => ({
-      id: { client, serial: -1 - k },
-      began: -1,
-      event: -1,
-      op,
-      result: null,
+    ...sent,
+    ...queued.map(({ action }, k) => ({
+      ...{ id: { client, serial: -1 - k }, began: -1, event: -1, op: Object(action).op ?? {} },
       status: /** @type {const} */ ("queued"),
+      words:
+        "op" in action
+          ? card.words(action.op)
+          : "node" in action
+            ? `remove node ${action.node}`
+            : "add a node",
     })),
   ];
 }

@@ -170,6 +170,8 @@ export interface ClientCard {
   words(op: any): string | string[];
   /** An answered request's result: "ok", "7". The colour "good" adds a tick, and "bad" a cross. */
   result?(request: CardRequest): { text: string | string[]; colour?: Colour };
+  /** Whether a request without a response can no longer take effect. */
+  isLost?(moment: Moment, request: CardRequest["id"]): boolean;
   /** The node that a client asks until the user chooses one. The default is any node. */
   node?(moment: Moment, client: number): number | undefined;
   /** False if the protocol decides whom a client asks. */

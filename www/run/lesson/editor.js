@@ -32,7 +32,7 @@ export function openEditor(run) {
   const draft = new Draft(director, pictureName(view, player.scenario.options, run.picture));
   if (draft.stops.length === 0) {
     draft.free();
-    return notice("This run has no steps yet. Do something in the picture, and press Next step.");
+    return notice("This run has no steps yet. Do something in the picture first.");
   }
   const editor = new Editor(run, draft);
   openDialog(editor.heading, (close) => editor.draw(close));

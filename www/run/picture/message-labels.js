@@ -3,7 +3,7 @@
 
 import { counted } from "../../lib/format.js";
 import { FLAG } from "../stage/frame.js";
-import { SHOWN_MS } from "./chosen-messages.js";
+import { DOOMED, SHOWN_MS } from "./chosen-messages.js";
 import { boxAround, centreOf, clamp, encloses, gapBetween, grown, overlap, pointOn } from "./geometry.js";
 import { fitText, textWidth } from "./measure.js";
 import { findPlace, isFree } from "./places.js";
@@ -25,6 +25,8 @@ const SIGN = 10;
 const REACH = 48;
 /** A label that is further away gets a line to its message. */
 const LINE_FROM = 24;
+/** Of the copies of a broadcast, one that will arrive gets the label. */
+const FAILING = DOOMED | FLAG.receiverDown;
 /** A label looks at so many places along its route, and at these distances from it. */
 const PLACES = 16;
 const ASIDES = [RADIUS + 3, RADIUS + 20, RADIUS + 44];
@@ -88,7 +90,8 @@ function shapesOf(message) {
 
 /** @param {Drawing} drawing @param {Moment} moment @param {Routed[]} all */
 export function drawLabels(drawing, { isStill, isStep, mark }, all) {
-  const rank = (/** @type {Routed} */ { isNamed, label }) => (isNamed ? 0 : label.subject ? 1 : 2);
+  const rank = (/** @type {Routed} */ { isNamed, label, flags }) =>
+    (isNamed ? 0 : label.subject ? 1 : 2) + (flags & FAILING ? 0.5 : 0);
   const told = all.filter(({ label }) => label.text).sort((a, b) => rank(a) - rank(b));
   /** One label is enough for all copies of a broadcast. @type {Set<string>} */
   const said = new Set();
@@ -123,8 +126,12 @@ export function drawLabels(drawing, { isStill, isStep, mark }, all) {
 function hasCaption(message, isStill) {
   const { state, label, age, isNamed } = message;
   if (state === "waiting") return false;
+  // A copy that ends on a crashed node's card needs no words.
+  const isExplained = message.share === 1 && message.from.startsWith("node");
   return (
-    isNamed || (isStill && age === 0) || (isLost(message) && Boolean(label.subject) && age < SHOWN_MS.subject)
+    isNamed ||
+    (isStill && age === 0) ||
+    (isLost(message) && Boolean(label.subject) && !isExplained && age < SHOWN_MS.subject)
   );
 }
 

@@ -8,7 +8,7 @@ import { SCRIPT_MAX, scriptOf } from "../script.js";
 /** @import { ClusterPlay, Plan, Random, Switches } from "./types" */
 
 /** The default lengths of periods, in virtual milliseconds. */
-const [TRAFFIC_MS, FAULT_MS] = [120, 600];
+const [TRAFFIC_MS, FAULT_MS] = [100, 400];
 /** The script reaches between one and two times this far ahead, in virtual milliseconds. */
 const AHEAD_MS = 12_000;
 /** Planning leaves room for this many entries of the user. */

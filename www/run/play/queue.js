@@ -6,7 +6,7 @@ import { itemsFrom, scriptOf, withItems } from "../script.js";
 
 /**
  * A request, the time at which the user has asked for it, and its time in the script. It has none while its client is paused.
- * @typedef {{ action: Extract<Action, { do: "request" }> & { client: number }, since_ms: number, at_ms: number | null }} Queued
+ * @typedef {{ action: Action, client: number, since_ms: number, at_ms: number | null }} Queued
  */
 
 /** A client gives up a request that would keep the next one waiting for longer. In virtual milliseconds, as the next. */
@@ -29,15 +29,19 @@ export class Queue {
     return (branch.queued ?? []).filter((each) => each.since_ms <= now && isPlanned(each));
   }
 
+  /** The client that sends an action. The user's own asks for a change of the members. @param {Action} action */
+  clientOf(action) {
+    if (action.do === "request") return "isLocal" in action ? -1 : (action.client ?? -1);
+    return ["join", "leave"].includes(action.do) && this.player.isOwn ? this.player.you : -1;
+  }
+
   /** Whether a gesture is a request that has to wait. @param {Action[]} gesture */
   takes([action, ...more]) {
     const { clients, now } = this.player;
-    if (more.length > 0 || action.do !== "request" || "isLocal" in action) return false;
-    const { id, is_own, is_paused, waiting } = clients[action.client ?? -1] ?? {};
-    if (!is_own || is_paused) return false;
+    const { id, is_own, is_paused, waiting } = (more.length === 0 && clients[this.clientOf(action)]) || {};
+    if (id === undefined || !is_own || is_paused) return false;
     return (
-      this.waiting.some((each) => each.action.client === id) ||
-      (waiting !== null && this.endOf(id, now) !== null)
+      this.waiting.some((each) => each.client === id) || (waiting !== null && this.endOf(id, now) !== null)
     );
   }
 
@@ -48,9 +52,8 @@ export class Queue {
     /** The time of each client's latest request. @type {Map<number, number>} */
     const latest = new Map();
     const past = (branch.queued ?? []).filter(({ at_ms }) => at_ms !== null && at_ms <= now);
-    const planned = requests.map(({ action, since_ms }) => {
-      const { client } = action;
-      if (clients[client].is_paused) return { action, since_ms, at_ms: null };
+    const planned = requests.map(({ action, client, since_ms }) => {
+      if (clients[client].is_paused) return { action, client, since_ms, at_ms: null };
       const from_ms = latest.get(client) ?? now;
       const at_ms = Math.ceil(this.endOf(client, from_ms) ?? from_ms) + GAP_MS;
       latest.set(client, at_ms);
@@ -58,7 +61,7 @@ export class Queue {
       const entry = { ...action, at_ms };
       const items = [...itemsFrom(branch, played), /** @type {const} */ ({ entry, origin: "user" })];
       player.edits.install(withItems(branch, played, items), player.place);
-      return { action, since_ms, at_ms };
+      return { action, client, since_ms, at_ms };
     });
     if (branch.queued || planned.length > 0) branch.queued = [...past, ...planned];
   }

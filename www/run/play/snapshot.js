@@ -111,8 +111,11 @@ const isQueued = (value) =>
   value
     .map(fieldsOf)
     .every(
-      ({ action, since_ms, at_ms }) =>
-        isInteger(fieldsOf(action).client) && isTime(since_ms) && (at_ms === null || isTime(at_ms)),
+      ({ action, client, since_ms, at_ms }) =>
+        typeof fieldsOf(action).do === "string" &&
+        isInteger(client) &&
+        isTime(since_ms) &&
+        (at_ms === null || isTime(at_ms)),
     );
 
 /** @param {unknown} value @param {Scenario} scenario @returns {value is Plan} */

@@ -111,11 +111,11 @@ export function tellRequest(view, moment, event, requests) {
       name: message.reply ? "Response lost" : "Request lost",
       headline: message.reply
         ? `${capital(whose(moment, client))} response is lost`
-        : `${capital(what)} is lost`,
+        : `${capital(what)} does not arrive`,
       why: `${
         message.reply
           ? `Node ${message.from.node} has replied, but the reply does not arrive.`
-          : `It does not reach node ${message.to.node}.`
+          : `Its message to node ${message.to.node} is lost.`
       } ${does("notice")} only that no response comes.`,
     };
   switch (event.kind) {

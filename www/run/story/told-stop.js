@@ -8,6 +8,8 @@ import { ENDS } from "./requests.js";
 const READ_MS = 1390;
 /** Without a further stop, a headline stays this long. */
 export const KEPT_MS = 4200;
+/** A request that has waited for its turn begins this soon after the response, in virtual milliseconds. */
+const NEXT_REQUEST_MS = 3;
 /** The choice depends on at most this many of the latest stops. */
 const LOOK_BACK = 60;
 
@@ -18,13 +20,16 @@ export const rolesOf = (nodes) => nodes.map(({ role, status }) => `${role} ${sta
 export const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
 
 /** Whether a stop replaces the one on screen before that has been read. @param {FreeStop} stop @param {FreeStop} shown */
-const outdates = (stop, shown) =>
-  ["action", "violation"].includes(stop.kind) ||
-  (endsRequest(stop) && stop.event.kind !== "give_up") ||
-  (stop.request !== undefined && !shown.request && shown.kind !== "action") ||
-  stop.roles !== shown.roles ||
-  shown.reason !== undefined ||
-  (stop.place.now === shown.place.now && (stop.request !== undefined || !shown.request));
+function outdates(stop, shown) {
+  if (stop.kind === "violation" || stop.roles !== shown.roles) return true;
+  // The outcome of a request stays, also while the next one begins.
+  if (endsRequest(shown) && stop.place.now - shown.place.now <= NEXT_REQUEST_MS) return false;
+  // That a client gives up says less than why its request has failed.
+  if (endsRequest(stop)) return stop.event.kind !== "give_up" || !shown.isStuck;
+  if (stop.kind === "action" || shown.reason !== undefined) return true;
+  if (stop.request && !shown.request && shown.kind !== "action") return true;
+  return stop.place.now === shown.place.now && (stop.request !== undefined || !shown.request);
+}
 
 /**
  * Returns the stop to tell, or nothing if the words should say how things stand. It depends on the virtual time, so a

@@ -30,8 +30,8 @@ export class Guide {
   done = false;
   /** Why the step cannot be done any more; empty while it can. */
   stuck = "";
-  /** @type {GoalWatch | null} */
-  watch = null;
+  /** The goal of each step, once it counts, and whether it has been reached. @type {{ watch: GoalWatch, isReached: boolean }[]} */
+  goals = [];
   /** The run when the step began. @type {ReturnType<Player["snapshot"]> | null} */
   start = null;
   canAct = true;
@@ -86,7 +86,7 @@ export class Guide {
     const fields = { isOwn: true, keepsScript: true };
     const problem = await this.scene.open(scenario, { at_ms: scenario.open_ms ?? 0, fields });
     if (problem) return problem;
-    this.door = door;
+    [this.door, this.goals] = [door, []];
     this.enter(0);
     if (!prefersStillness()) this.player.play();
     return "";
@@ -96,13 +96,13 @@ export class Guide {
   enter(number) {
     const { player } = this;
     Object.assign(this, { number, done: false, stuck: "", start: player.snapshot() });
-    this.watch = new GoalWatch(this.step.goal, player.place);
     this.changed();
   }
 
   /** Restarts the step from its first state. */
   again() {
     this.player.restore(this.start);
+    this.goals.length = this.number;
     this.enter(this.number);
     this.player.play();
   }
@@ -115,12 +115,18 @@ export class Guide {
 
   /** Runs after each frame. Checks whether the step is done, or has become impossible. */
   look() {
-    const { watch, done, door, number, player } = this;
-    if (!watch || done) return;
+    const { goals, done, door, number, player } = this;
+    if (!door || done) return;
     const nodes = player.frameReader.everyNode();
     this.mark(nodes);
-    const isReached = watch.look(player.simulation, nodes);
-    if (isReached && door?.steps[number + 1]) return this.enter(number + 1);
+    // A reader may do a later step first. What only follows from a step counts from then on.
+    for (const [k, { goal, way }] of door.steps.entries()) {
+      if (!way && !goals[k - 1]?.isReached) break;
+      goals[k] ??= { watch: new GoalWatch(goal, player.place), isReached: false };
+      goals[k].isReached ||= goals[k].watch.look(player.simulation, nodes);
+    }
+    const { isReached } = goals[number];
+    if (isReached && door.steps[number + 1]) return this.enter(number + 1);
     const stuck = isReached ? "" : obstacleOf(nodes, player.frameReader.everyCut());
     if (!isReached && stuck === this.stuck) return;
     [this.done, this.stuck] = [isReached, stuck];
