@@ -203,6 +203,19 @@ test("a lost write stays lost: its client does not send it again", async () => {
   assert.ok([0, 1, 2].every((id) => player.simulation.node(id).view.machine.x === undefined));
 });
 
+test("the loss of a write is told, whatever else happens at that time", async () => {
+  for (const healed_ms of [95, 105, 115, 125, 135]) {
+    const { film, player } = await running("raft");
+    player.act({ do: "isolate", node: 0 });
+    player.act(write(42, 0));
+    player.seek(player.now + healed_ms);
+    player.act({ do: "heal" });
+    const isTold = ({ story }) => story.headline.startsWith("Your x = 42 is lost");
+    assert.match(film.take(5000, isTold).at(-1).story.watch, /^It was never committed/, `${healed_ms} ms`);
+    assert.ok(film.take(1300).every(isTold), `${healed_ms} ms`);
+  }
+});
+
 test("the messages for a paused node are one stack, which lists them", async () => {
   const { film, player } = await running("raft");
   player.act({ do: "pause", node: 1 });

@@ -5,7 +5,7 @@ import { headlineOf } from "../page/data.js";
 import { momentOf, recentEvents } from "../picture/moment.js";
 import { followedRequests } from "./requests.js";
 import { focusOf } from "./teller.js";
-import { KEPT_MS, endsRequest, stopToTell } from "./told-stop.js";
+import { KEPT_MS, isOutcome, stopToTell } from "./told-stop.js";
 import { whyStuck } from "./waiting.js";
 
 /** @typedef {Omit<Headline, "mark"> & { broken?: boolean }} Words `broken`: whether they describe a violation */
@@ -48,7 +48,7 @@ export class Narrator {
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
     const { headline, why, broken, event, mark } = stop;
     const isAtStop = !player.playing && tour.isAtStop;
-    const hasWhy = isAtStop || endsRequest(stop) || (stop === latest && this.keepsSentence(stop));
+    const hasWhy = isAtStop || isOutcome(stop) || (stop === latest && this.keepsSentence(stop));
     // After a pause the user has time to read how things stand by now.
     const since = hasWhy || player.playing ? undefined : this.standing(focus, hasStops);
     const story = {

@@ -4,7 +4,7 @@ import { ENDS } from "./requests.js";
 
 /** @import { FreeStop } from "./types" */
 
-/** A headline stays at least this long, and the end of the user's request twice as long. In real milliseconds, as the next. */
+/** A headline stays at least this long, and the outcome of the user's request twice as long. In real milliseconds, as the next. */
 const READ_MS = 1390;
 /** Without a further stop, a headline stays this long. */
 export const KEPT_MS = 4200;
@@ -17,18 +17,22 @@ const LOOK_BACK = 60;
 export const rolesOf = (nodes) => nodes.map(({ role, status }) => `${role} ${status}`).join();
 
 /** @param {FreeStop} stop */
-export const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
+const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
+
+/** Whether a stop tells how a request has ended, or why it cannot. @param {FreeStop} stop */
+export const isOutcome = (stop) => endsRequest(stop) || stop.isStuck === true;
 
 /** Whether a stop replaces the one on screen before that has been read. @param {FreeStop} stop @param {FreeStop} shown */
 function outdates(stop, shown) {
+  const since = stop.place.now - shown.place.now;
   if (stop.kind === "violation" || stop.roles !== shown.roles) return true;
-  // The outcome of a request stays, also while the next one begins.
-  if (endsRequest(shown) && stop.place.now - shown.place.now <= NEXT_REQUEST_MS) return false;
   // That a client gives up says less than why its request has failed.
-  if (endsRequest(stop)) return stop.event.kind !== "give_up" || !shown.isStuck;
-  if (stop.kind === "action" || shown.reason !== undefined) return true;
-  if (stop.request && !shown.request && shown.kind !== "action") return true;
-  return stop.place.now === shown.place.now && (stop.request !== undefined || !shown.request);
+  if (isOutcome(stop)) return stop.event.kind !== "give_up" || !shown.isStuck;
+  // An outcome stays, also while the next request begins.
+  if (isOutcome(shown) && since <= NEXT_REQUEST_MS) return false;
+  if (stop.kind === "action") return true;
+  if (!stop.request) return since === 0 && !shown.request;
+  return since === 0 || shown.reason !== undefined || (!shown.request && shown.kind !== "action");
 }
 
 /**
@@ -48,7 +52,7 @@ export function stopToTell({ player, stops, reached, seen, target }) {
   let [shown, since] = [passed[0], passed[0].place.now];
   /** The best of the stops that have come while `shown` was being read. @type {FreeStop | undefined} */
   let waiting;
-  const readAt = () => since + READ_MS * speed * (endsRequest(shown) ? 2 : 1);
+  const readAt = () => since + READ_MS * speed * (isOutcome(shown) ? 2 : 1);
   /** @param {number} ms */
   const catchUp = (ms) => {
     if (waiting && ms >= readAt()) [since, shown, waiting] = [readAt(), waiting, undefined];
