@@ -25,7 +25,8 @@ test("a cluster runs when it opens, and answers two quick writes without another
   await expect(page.locator("#pace-words")).toHaveText(/^\d+ ms · ×1$/);
   // A screen reader hears decisions, and no heartbeats.
   await expect(page.locator("#story")).toHaveAttribute("aria-live", "off");
-  await button(page, "Write").dblclick();
+  // Both presses fall into one frame.
+  await button(page, "Write").evaluate((write) => [1, 2].forEach(() => write.click()));
   await expect(page.locator("#story")).toHaveAttribute("aria-live", "polite");
   await page.keyboard.press("]");
   await expect(page.locator('#stage [data-client="0"]')).toHaveAttribute("aria-label", /42: ok.*43: ok/);

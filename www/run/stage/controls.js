@@ -3,6 +3,7 @@
 import { live } from "lit-html/directives/live.js";
 import { repeat } from "lit-html/directives/repeat.js";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
+import { drawNow } from "../../lib/frames.js";
 import { isTyped, press, reads, valuesOf } from "../controls/forms.js";
 import { TextEditor, placeStyle } from "./text-editor.js";
 
@@ -171,6 +172,8 @@ export class Controls {
 
   /** Presses a button of the latest drawing, because a rendered one may be from an earlier moment. @param {string} name of the form @param {(button: Button) => boolean} isWanted */
   press(name, isWanted) {
+    // Two presses may fall into one frame. The second needs the form as the first has left it.
+    drawNow();
     const { controls = [], desk } = this.stage.drawing ?? {};
     const form = controls.find((each) => each.name === name);
     const item = form?.items.find((each) => "button" in each && isWanted(each.button));
