@@ -14,7 +14,8 @@ import { drawPointer } from "./pointers.js";
 
 /** The radius of a message's disc. */
 export const RADIUS = 7;
-const HEIGHT = 26;
+/** The heights of a label and of a caption. */
+const [HEIGHT, LOW] = [26, 20];
 const TEXT_SIZE = 13;
 /** The most room for the words of a label, and of its short form. */
 const [FULL_WIDTH, SHORT_WIDTH] = [230, 84];
@@ -79,7 +80,7 @@ function shapesOf(message) {
       (sum, cell) => sum + cell.width + 3,
       textWidth(words, TEXT_SIZE, true) + frame,
     );
-    return { words, cells: shown, width, height: hasEnded ? 20 : HEIGHT };
+    return { words, cells: shown, width, height: hasEnded ? LOW : HEIGHT };
   };
   const short = isLost(message) ? ["Lost"] : [label.text, label.subject ?? label.text.split(/[,:] /)[0]];
   return [
@@ -202,7 +203,11 @@ function stand(drawing, message, reach) {
   // The caption of a trail may stand on it.
   const onTrail = state === "arrived" && { ...shapes[0], ...boxAround(centreOf(spot), shapes[0]) };
   if (state !== "arrived") drawing.take(spot);
-  const place = (onTrail && isFree(drawing, onTrail) && onTrail) || findPlace(drawing, shapes, spot, reach);
+  const place =
+    (onTrail && isFree(drawing, onTrail) && onTrail) ||
+    findPlace(drawing, shapes, spot, reach) ||
+    // A label that must be shown may also be as low as a caption.
+    (reach === Infinity && findPlace(drawing, [{ ...shapes[1], height: LOW }], spot));
   if (!place) return false;
   const pointer =
     gapBetween(place, spot) > LINE_FROM ? drawPointer(drawing, place, spot, label.colour ?? "soft") : [];
