@@ -1,4 +1,5 @@
-// Makes the files of docs/pictures from the finished page: `node tools/manual-pictures.js [FILE…]`. Needs ImageMagick.
+// Makes the files of docs/pictures from the finished page: `node tools/manual-pictures.js [FILE…]`. Needs ImageMagick,
+// and Gifsicle for the animation, for which ImageMagick takes many minutes.
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,7 +15,7 @@ import { withBrowser } from "./browser.js";
  * @property {string} address of the page
  * @property {string} folder an empty folder
  */
-/** @typedef {(studio: Studio) => Promise<string[]>} Picture Takes screenshots, and returns ImageMagick's arguments for them. */
+/** @typedef {(studio: Studio) => Promise<string[]>} Picture Takes screenshots, and returns the arguments of ImageMagick or Gifsicle for them. */
 
 const LAPTOP = { width: 1280, height: 720 };
 /** How long the animation shows a frame of a movement, a pointer before its click, and its last frame, in milliseconds. */
@@ -85,7 +86,7 @@ async function boxOf(target) {
 
 /** Acts on a page whose clock moves only between screenshots. */
 class Film {
-  /** ImageMagick's arguments for the frames so far. @type {string[]} */
+  /** @type {{ path: string, shown_ms: number }[]} */
   frames = [];
 
   /** @param {Studio} studio @param {Page} page */
@@ -97,7 +98,7 @@ class Film {
   /** Adds a frame. @param {number} shown_ms @param {number} [passed_ms] how far the page's clock moves first */
   async take(shown_ms, passed_ms = FRAME_MS) {
     await this.page.clock.runFor(passed_ms);
-    this.frames.push("-delay", String(shown_ms / 10), await shoot(this.studio, this.page));
+    this.frames.push({ path: await shoot(this.studio, this.page), shown_ms });
   }
 
   /** Points at a button, and clicks it. @param {string | RegExp} name */
@@ -151,12 +152,22 @@ async function animation(studio) {
   await film.click("Write");
   await film.runTo(/x = 43 does not reach/, 200);
   // Some viewers show only the first frame, so it has both writes and the wall.
-  const poster = film.frames.slice(-3);
+  const poster = film.frames.slice(-1);
   await film.runTo(/is elected/, 1400);
   await film.click("Heal the partition");
   await film.runTo(/x = 43 is lost/, 600);
   await film.take(READING_MS);
-  return [...poster, ...film.frames, "+dither", "+remap", "-layers", "Optimize", "-loop", "0"];
+  // With one palette for all frames, a frame stores only what has changed.
+  const paths = film.frames.map(({ path }) => path);
+  const palette = join(studio.folder, "palette.gif");
+  const samples = paths.filter((_, k) => k % 25 === 0);
+  execFileSync("convert", [...samples, "-append", "+dither", "-colors", "96", "-unique-colors", palette]);
+  execFileSync("mogrify", ["-format", "gif", "+dither", "-remap", palette, ...paths]);
+  const frames = [...poster, ...film.frames].flatMap(({ path, shown_ms }) => [
+    `--delay=${shown_ms / 10}`,
+    path.replace(/png$/, "gif"),
+  ]);
+  return ["--optimize=3", "--loopcount", ...frames, "--output"];
 }
 
 /** Follows one write, and opens the lesson's dialog at its commit. @param {Page} page */
@@ -247,7 +258,7 @@ try {
       context.setDefaultTimeout(180_000);
       const args = await PICTURES[name]({ context, address: relay.address, folder });
       await context.close();
-      execFileSync("convert", [...args, join("docs/pictures", name)]);
+      execFileSync(name.endsWith(".gif") ? "gifsicle" : "convert", [...args, join("docs/pictures", name)]);
     }
   });
 } finally {

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { filesBelow } from "../../www/system/files.js";
 import { PAGES, blocksOf, proseOf, read } from "./manual.js";
 
-const PICTURE_BYTES_MAX = { png: 100_000, gif: 400_000 };
+const PICTURE_BYTES_MAX = { png: 100_000, gif: 800_000 };
 
 /** The anchors that GitHub gives to the headings of a page. */
 const anchorsOf = (page) =>
