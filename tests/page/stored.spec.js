@@ -2,7 +2,7 @@
 
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
-import { failOnErrors } from "./runs.js";
+import { failOnErrors, openPanels } from "./runs.js";
 
 failOnErrors();
 
@@ -67,7 +67,9 @@ test("what breaks without a rule is reported where it is chosen, and its stored 
   expect([...new Set(is.violated)].sort()).toEqual(stored.expect.violated);
   expect(is.lasts).toBeGreaterThanOrEqual(10_000);
   expect(is.lasts).toBeLessThanOrEqual(20_000);
-  // One can go anywhere by the line of the run.
+  // One can go anywhere by the line of the run. The steps take its place, unless its panel is open.
+  await openPanels(page, "time");
+  await expect(page.locator("#timeline canvas")).toBeVisible();
   const line = await page.locator("#timeline canvas").boundingBox();
   if (!line) throw new Error("the line of the run is not there");
   await page.mouse.click(line.x + line.width * 0.9, line.y + 24);
@@ -81,12 +83,11 @@ test("answers that no order explains are known from the beginning of a stored ru
   await page.goto("./#/raft?counterexample=reused_read_token");
   await expect(page.locator("#verdict")).toContainText("Later in this run: stale read");
   const later = await page.evaluate(() => window.synod.player.speed);
-  // Other runs play as fast as they did.
+  // A short one plays at the speed of any other run.
   await page.goto("./#/raft?lesson=leader-crash");
   await page.waitForFunction(() => window.synod.page.lesson === "leader-crash");
   const usual = await page.evaluate(() => window.synod.player.speed);
-  expect(usual).toBe(1 / 30);
-  expect(later).toBeLessThan(usual);
+  expect([later, usual]).toEqual([1 / 70, 1 / 70]);
 });
 
 test("a rule that is not there, or whose run cannot be fetched, is said to be so", async ({ page }) => {

@@ -45,7 +45,9 @@ export async function open(page, language = "javascript", lesson = "paxos", dept
 
 /** Focuses the editor, and waits until the browser's caret is at the editor's cursor. */
 export async function focusEditor(page) {
-  await content(page).focus();
+  await content(page).waitFor();
+  // The browser's own focus moves the caret to the start, and CodeMirror undoes that only within 200 ms.
+  await page.evaluate(() => window.synod.exercises.editor.view.focus());
   await page.waitForFunction(() => {
     const { view } = window.synod.exercises.editor;
     const { focusNode, focusOffset } = getSelection();
