@@ -22,6 +22,12 @@ const endsRequest = ({ request, event }) => request !== undefined && ENDS.includ
 /** Whether a stop tells how a request has ended, or why it cannot. @param {FreeStop} stop */
 export const isOutcome = (stop) => endsRequest(stop) || stop.isStuck === true;
 
+/** Whether the picture turns from a name that the headline may use, such as a key. @param {FreeStop} stop @param {FreeStop} shown */
+const turnsAway = (stop, shown) =>
+  Object.entries(shown.mark.focus ?? {}).some(
+    ([part, name]) => typeof name === "string" && (stop.mark.focus?.[part] ?? name) !== name,
+  );
+
 /** Whether a stop replaces the one on screen before that has been read. @param {FreeStop} stop @param {FreeStop} shown */
 function outdates(stop, shown) {
   const since = stop.place.now - shown.place.now;
@@ -29,7 +35,7 @@ function outdates(stop, shown) {
   // That a client gives up says less than why its request has failed.
   if (isOutcome(stop)) return stop.event.kind !== "give_up" || !shown.isStuck;
   // An outcome stays, also while the next request begins.
-  if (isOutcome(shown) && since <= NEXT_REQUEST_MS) return false;
+  if (isOutcome(shown) && since <= NEXT_REQUEST_MS) return turnsAway(stop, shown);
   if (stop.kind === "action") return true;
   if (!stop.request) return since === 0 && !shown.request;
   return since === 0 || shown.reason !== undefined || (!shown.request && shown.kind !== "action");
