@@ -126,7 +126,11 @@ class Film {
     await mouse.up();
   }
 
-  /** Films the running cluster until a headline comes, and for a while after it. @param {RegExp} headline @param {number} [more_ms] */
+  /**
+   * Films the running cluster until a headline comes, and for a while after it.
+   * @param {RegExp} headline
+   * @param {number} [more_ms]
+   */
   async runTo(headline, more_ms = 0) {
     for (let frames = 0; !headline.test(await this.page.locator("#headline").innerText()); frames++) {
       if (frames === FRAMES_MAX) throw new Error(`No headline matches ${headline}`);

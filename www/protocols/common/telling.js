@@ -29,7 +29,12 @@ export function reachWords(moment, id, needed, among = moment.nodes.map((node) =
     : `Node ${id} reaches ${reached} of ${counted(among.length, noun)}. It needs ${needed}.`;
 }
 
-/** "But node 2 has crashed." Returns "" if one node can act on a message from another. @param {Pick<Moment, "cuts" | "nodes">} moment @param {number} from @param {number} to */
+/**
+ * "But node 2 has crashed." Returns "" if one node can act on a message from another.
+ * @param {Pick<Moment, "cuts" | "nodes">} moment
+ * @param {number} from
+ * @param {number} to
+ */
 export function obstacleWords({ cuts, nodes }, from, to) {
   const down = [nodes[from], nodes[to]].find(({ status }) => status !== "up");
   if (down) return `But node ${down.id} ${statusWords(down)}.`;

@@ -199,7 +199,10 @@ function ofAllKeys(state, scene, up) {
   return { headline, watch: idleText(scene) };
 }
 
-/** @param {Scene} scene @param {string} [usual] for a store without faults */
+/**
+ * @param {Scene} scene
+ * @param {string} [usual] for a store without faults
+ */
 function idleText({ moment, options, key, replicas }, usual) {
   const asked = moment.nodes.filter(({ id, role }) =>
     key && !options.sloppy ? replicas.includes(id) : role === "member",

@@ -6,7 +6,12 @@ import { syncActions } from "./verbs.js";
 /** @import { Meaning, Runs, Translation } from "../../run/play/types" */
 /** @import { Version } from "./events.js" */
 
-/** The queries are those of cluster.js. @param {Simulation} run @param {object} query @returns {any} */
+/**
+ * The queries are those of cluster.js.
+ * @param {Simulation} run
+ * @param {object} query
+ * @returns {any}
+ */
 const ask = (run, query) => run.cluster_facts(query);
 
 /** A version's ID has its time and its coordinator, which a replay changes. @param {Version} version */
