@@ -24,7 +24,7 @@ import { endName } from "./routes.js";
 export const DOOMED = FLAG.lost | FLAG.blocked;
 /** A larger cluster has too many messages to read each in every frame. Only those that the mark names get a label. */
 export const DESCRIBED_NODES_MAX = 9;
-/** In a smaller one, so many of the newest flights do, and so many of the latest ends. */
+/** In a smaller cluster, at most this many flying messages and ended messages get a label, the newest first. */
 const [FLIGHTS_MAX, ENDS_MAX] = [128, 24];
 /** How long an arrival, a loss, and the loss of the user's value stay in the picture, in virtual milliseconds. */
 export const SHOWN_MS = { arrived: 8, lost: 10, subject: 45 };
