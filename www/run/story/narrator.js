@@ -44,8 +44,8 @@ export class Narrator {
   tell(hasStops = true) {
     const { player, tour } = this;
     const [latest, stop] = hasStops ? [tour.latest, this.stop] : [];
-    // The picture stays with the headline. Only an outcome is told while the picture goes on to the next request.
-    const told = stop && !isOutcome(stop) ? stop : undefined;
+    // The picture stays with the headline. It goes on from an action to its effect, and from an outcome to the next request.
+    const told = stop && stop.kind !== "action" && !isOutcome(stop) ? stop : undefined;
     const focus = { ...focusOf(player, this.view), ...latest?.mark.focus, ...told?.mark.focus };
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
     const { headline, why, broken, event, mark } = stop;
