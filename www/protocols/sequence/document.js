@@ -118,10 +118,12 @@ export function focusOf(moment) {
 
 /** Where a replica has the letter in focus, or else the nearest letter that it was typed after. @param {Moment} moment @param {Letter[]} letters */
 export function focusIndex(moment, letters) {
-  const { origins } = historyOf(moment);
-  const places = new Map(letters.map(({ id }, k) => [id, k]));
   /** @type {string | null | undefined} */
   let id = focusOf(moment)[0];
+  const index = letters.findLastIndex((letter) => letter.id === id);
+  if (index >= 0) return index;
+  const { origins } = historyOf(moment);
+  const places = new Map(letters.map((letter, k) => [letter.id, k]));
   // The bound ends a cycle, which a reused name can make.
   for (let left = origins.size; id && !places.has(id) && left > 0; left--) id = origins.get(id)?.left;
   return (id && places.get(id)) || 0;

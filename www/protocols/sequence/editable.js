@@ -61,8 +61,9 @@ export function drawEditable(drawing, moment, node, body, { isBare = false } = {
 
 /** @param {import("./document.js").Letter[]} letters one of which is deleted @param {number} index */
 function nearestTombstone(letters, index) {
-  const places = letters.flatMap(({ deleted }, k) => (deleted ? [k] : []));
-  return places.reduce((best, k) => (Math.abs(k - index) < Math.abs(best - index) ? k : best));
+  const before = letters.findLastIndex(({ deleted }, k) => deleted && k <= index);
+  const after = letters.findIndex(({ deleted }, k) => deleted && k > index);
+  return before < 0 || (after >= 0 && after - index < index - before) ? after : before;
 }
 
 /** The largest size at which the longest text has about enough room. @param {Moment} moment @param {Box} field */
@@ -73,11 +74,17 @@ function fontSize({ nodes }, { width, height }) {
   return FONT_SIZES.find((size) => capacity(size) >= longest && width >= 7 * size) ?? FONT_SIZES.at(-1);
 }
 
+/** The letters of each replica's field. @param {Moment} moment */
+const fieldLettersOf = (moment) =>
+  moment.nodes.map(({ id: node }) =>
+    lettersOf(moment, node)
+      .filter(({ deleted }) => !deleted)
+      .map(({ id, text, node: author }) => ({ id: String(id), text, colour: authorColour(author) })),
+  );
+
 /** @param {Moment<SequenceView>} moment @param {NodeSummary} node @param {number} [size] @returns {import("../../run/controls/types").Editor} */
 function editorOf(moment, node, size) {
-  const letters = lettersOf(moment, node.id)
-    .filter(({ deleted }) => !deleted)
-    .map(({ id, text, node: author }) => ({ id: String(id), text, colour: authorColour(author) }));
+  const letters = moment.memoUntilEvent(fieldLettersOf)[node.id];
   const isCut = letters.length < moment.detail(node.id).view.length;
   const blocked = isCut ? "This text is too long to edit here." : whyBlocked(moment, node);
   return {

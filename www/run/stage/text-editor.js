@@ -86,6 +86,7 @@ export class TextEditor {
   show(editor) {
     const { field, root } = this;
     const { box, size = SIZE, label, hint = "", blocked = "" } = editor;
+    const hasChanged = editor.letters !== this.editor?.letters;
     this.editor = editor;
     const style = `${placeStyle(box)}; font-size: ${size}px`;
     if (root.getAttribute("style") !== style) root.setAttribute("style", style);
@@ -93,7 +94,7 @@ export class TextEditor {
       if (field.getAttribute(name) !== value) field.setAttribute(name, value);
     root.classList.toggle("is-blocked", blocked !== "");
     // A new value would end the composition, so others' edits wait for its end.
-    if (!this.isComposing && !this.isAhead) this.fill(lettersOf(editor));
+    if (hasChanged && !this.isComposing && !this.isAhead) this.fill(lettersOf(editor));
   }
 
   /** Puts letters into the field, and keeps the selection beside its letters. @param {Shown[]} letters */
