@@ -46,6 +46,12 @@ export class Folds {
     }
   }
 
+  /** Begins with the facts of the run that this one is a copy of, up to a position. @param {Folds} other @param {number} position */
+  borrow(other, position) {
+    this.facts = other.factsBefore(position);
+    this.fetchedTo = position;
+  }
+
   /** Returns the events before a position, without traffic. @param {number} position */
   factsBefore(position) {
     return this.facts.slice(0, countBefore(this.fetchFacts(position), position));

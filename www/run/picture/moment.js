@@ -4,8 +4,8 @@ import { clientCuts, pausedClients } from "../clients.js";
 import { Folds } from "./folds.js";
 
 /**
- * The parts of a player that a moment is made from.
- * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held" | "you" | "sharedEvents"> & Partial<Pick<Player, "haste" | "queued">>} Source
+ * The parts of a player that a moment is made from. `original` is the player whose run it copies, if any.
+ * @typedef {Pick<Player, "simulation" | "frameReader" | "scenario" | "position" | "histories" | "violations" | "playing" | "held" | "you" | "sharedEvents"> & Partial<Pick<Player, "haste" | "queued">> & { original?: Player }} Source
  */
 
 /** How many events `recent` returns. */
@@ -29,6 +29,8 @@ class Cache {
     this.lists = new Map();
     this.folds = new Folds(player.simulation);
     if (old) this.folds.inherit(old.folds, player.sharedEvents?.(old.histories) ?? 0);
+    else if (player.original)
+      this.folds.borrow(cacheOf(player.original).folds, Math.min(player.position, player.original.position));
     /** The facts about the cluster, by query. They may depend on the time. */
     this.cluster = { now: NaN, answers: /** @type {Map<string, any>} */ (new Map()) };
   }

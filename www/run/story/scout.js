@@ -33,6 +33,9 @@ export class Scout {
   get simulation() {
     return /** @type {Simulation} */ (this.copy.simulation);
   }
+  get original() {
+    return this.player;
+  }
   get scenario() {
     return this.player.scenario;
   }

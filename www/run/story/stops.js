@@ -14,8 +14,13 @@ const TOLD_MAX = 2;
 const STUCK_MS = { usual: 100, brisk: 30 };
 /** A client with a shorter timeout than this would give up before the usual time has passed. */
 const BRISK_TIMEOUT_MS = 250;
-/** After a jump to a distant moment, the list begins this many events before it. */
-const LOOK_BACK = 2000;
+/** The list reads on through this many events. A moment that is further away is distant. */
+const NEAR = 2000;
+/** After a jump to a distant moment, the list begins this many events before it. A reload waits for them. */
+const LOOK_BACK = 400;
+
+/** Where the list begins for a moment. @param {number} position */
+const startFor = (position) => (position > NEAR ? position - LOOK_BACK : 0);
 
 export class Stops {
   /** The stops between the positions `from` and `to`, in order. @type {FreeStop[]} */
@@ -48,7 +53,7 @@ export class Stops {
     const valid = this.scout.sync();
     if (valid === Infinity && !isNew) return this.scout;
     this.edition++;
-    if (isNew || valid <= this.from) this.restart(this.player.position - LOOK_BACK);
+    if (isNew || valid <= this.from) this.restart(startFor(this.player.position));
     else this.cut(Math.min(valid, this.to));
     return this.scout;
   }
@@ -82,7 +87,7 @@ export class Stops {
   cover() {
     this.sync();
     const { position } = this.player;
-    if (position < this.from || position > this.to + LOOK_BACK) this.restart(position - LOOK_BACK);
+    if (position < this.from || position > this.to + NEAR) this.restart(startFor(position));
     while (this.to < position && this.advance());
     this.adoptViolation();
   }
@@ -91,7 +96,7 @@ export class Stops {
   extendBack() {
     if (this.from === 0) return false;
     const { position } = this.player;
-    this.restart(this.from - Math.max(LOOK_BACK, position - this.from));
+    this.restart(this.from - Math.max(NEAR, position - this.from));
     while (this.to < position && this.advance());
     return true;
   }
