@@ -2,13 +2,13 @@
 // gets. It needs no browser: `node benches/exercise-steps.mjs 3 raft` measures Raft's solutions with three seeds.
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { compiledLibrary } from "../www/grader/python-library.js";
-import { exerciseFor, scenarioOf, textOf } from "../www/features/exercises/format.js";
-import { readExercise } from "../www/features/exercises/read.js";
-import { runnerOf } from "../www/features/exercises/runner.js";
-import { LANGUAGES, Program } from "../www/protocols/custom/program.js";
-import { loadPython } from "../www/protocols/custom/python.js";
-import { launchInstalled } from "../www/protocols/custom/python-interpreter.js";
+import { compiledLibrary } from "../www/exercises/grader/python-library.js";
+import { exerciseFor, scenarioOf, textOf } from "../www/exercises/judge/format.js";
+import { readExercise } from "../www/exercises/judge/read.js";
+import { runnerOf } from "../www/exercises/judge/runner.js";
+import { LANGUAGES, Program } from "../www/exercises/runtime/program.js";
+import { loadPython } from "../www/exercises/runtime/python.js";
+import { launchInstalled } from "../www/exercises/runtime/python-interpreter.js";
 import { initSync, setProgram } from "../www/wasm/nodes.js";
 
 const SEEDS = Number(process.argv[2] ?? 1);

@@ -1,7 +1,7 @@
 // The time of an action, of Next and of undo in one's own cluster after an hour of traffic, with story and picture but
 // without a browser. Needs built wasm modules. Arguments: the systems; the default is all.
 import { readFileSync } from "node:fs";
-import { loadView, viewOf } from "../www/protocols/index.js";
+import { loadView, viewOf } from "../www/app/views.js";
 import { momentOf } from "../www/run/picture/moment.js";
 import { paint } from "../www/run/picture/paint.js";
 import { OwnCluster } from "../www/run/play/own-cluster.js";

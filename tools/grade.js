@@ -1,27 +1,27 @@
 // Grades one file, and prints each check: `node tools/grade.js FILE` for an export, or `node tools/grade.js CODE.py EXERCISE`.
 // A third argument names the only check to run. The variable SYNOD_DEPTH scales the deep search.
-// `synod grade` (www/grader/command.js) grades a folder.
+// `synod grade` (www/exercises/grader/command.js) grades a folder.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { repetitionOf } from "../www/features/exercises/faults.js";
-import { exerciseFor } from "../www/features/exercises/format.js";
-import { isExtra, summaryOf } from "../www/features/exercises/stages.js";
-import { readWorks } from "../www/features/exercises/work.js";
-import { readCourse } from "../www/grader/command.js";
-import { languageOf, readText } from "../www/grader/files.js";
-import { requireWorks } from "../www/grader/neighbours.js";
-import { gradeAll } from "../www/grader/pool.js";
-import { exportedCode } from "../www/grader/works.js";
+import { repetitionOf } from "../www/exercises/judge/faults.js";
+import { exerciseFor } from "../www/exercises/judge/format.js";
+import { isExtra, summaryOf } from "../www/exercises/judge/stages.js";
+import { readWorks } from "../www/exercises/workbench/work.js";
+import { readCourse } from "../www/exercises/grader/command.js";
+import { languageOf, readText } from "../www/exercises/grader/files.js";
+import { requireWorks } from "../www/exercises/grader/neighbours.js";
+import { gradeAll } from "../www/exercises/grader/pool.js";
+import { exportedCode } from "../www/exercises/grader/works.js";
 import { counted } from "../www/lib/format.js";
 import { escapeControls } from "../www/lib/text.js";
-import { withPlaces } from "../www/protocols/custom/bundle.js";
+import { withPlaces } from "../www/exercises/runtime/bundle.js";
 import { ROOT } from "../www/system/files.js";
 
 /**
  * The works in a file, and a sentence for each thing in it that cannot be graded.
  * @param {string} path
  * @param {string | undefined} id the exercise behind a file of code
- * @returns {Promise<{ found: Omit<import("../www/grader/pool.js").Work, "file">[], left: string[] }>}
+ * @returns {Promise<{ found: Omit<import("../www/exercises/grader/pool.js").Work, "file">[], left: string[] }>}
  */
 async function worksIn(path, id) {
   const text = readText(path);
@@ -68,7 +68,7 @@ function withOnly(exercise, name) {
 
 /**
  * Returns how many checks do not pass.
- * @param {import("../www/grader/pool.js").Work} work @param {Verdict[]} verdicts
+ * @param {import("../www/exercises/grader/pool.js").Work} work @param {Verdict[]} verdicts
  * @param {boolean} isWhole whether the work has all checks of its exercise
  */
 function print({ exercise, language, code }, verdicts, isWhole) {

@@ -1,7 +1,7 @@
 // Reads the ready scenarios of a protocol with their steps files, for the build and the tests.
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { exerciseFile } from "../www/grader/exercises.js";
+import { exerciseFile } from "../www/exercises/grader/exercises.js";
 import { Mistake, anything, listOf, object, text } from "../www/lib/data/shapes.js";
 import { readStepsFile } from "../www/run/story/format.js";
 import { dataFileAt, readData } from "../www/system/data-file.js";

@@ -17,8 +17,8 @@ const PRETTIER_CACHE = [
 const SHELL_SCRIPTS = [
   "build.sh",
   ".ci/run",
-  "www/grader/autograder/setup.sh",
-  "www/grader/autograder/run_autograder",
+  "www/exercises/grader/autograder/setup.sh",
+  "www/exercises/grader/autograder/run_autograder",
 ];
 /** @type {Check[]} */
 const OF_RUST = [

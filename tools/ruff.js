@@ -9,7 +9,7 @@ const FOLDERS = ["crates", "examples", "exercises", "www"];
 const RULES = ["F", "E4", "E7", "W", "B", "PLE"];
 
 /** Learners run these files with their own Python, which may be as old as 3.9. */
-const RUNS_IN_PLAIN_PYTHON = /^www\/(workspace|protocols\/custom|content\/exercises)\//;
+const RUNS_IN_PLAIN_PYTHON = /^www\/(content\/)?exercises\//;
 
 /** The rules that do not hold for some paths. @type {[RegExp, string[]][]} */
 const EXCEPTIONS = [

@@ -68,12 +68,12 @@ type Story = import("./run/story/director.js").Story;
 type Lesson = import("./run/story/lessons.js").Lesson;
 
 // The exercises.
-type Exercise = import("./features/exercises/format.js").Exercise;
-type Language = import("./features/exercises/format.js").Language;
-type Check = import("./features/exercises/format.js").Check;
-type CodeScenario = import("./features/exercises/format.js").CodeScenario;
-type Verdict = import("./features/exercises/checks.js").Verdict;
-type Failure = import("./features/exercises/judge.js").Failure;
+type Exercise = import("./exercises/judge/format.js").Exercise;
+type Language = import("./exercises/judge/format.js").Language;
+type Check = import("./exercises/judge/format.js").Check;
+type CodeScenario = import("./exercises/judge/format.js").CodeScenario;
+type Verdict = import("./exercises/judge/checks.js").Verdict;
+type Failure = import("./exercises/judge/judge.js").Failure;
 
 // The editor.
 type EditorPage = import("./features/editor/page.js").EditorPage;

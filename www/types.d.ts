@@ -122,7 +122,7 @@ export type Simulation = Omit<
   /** Custom runs only: whether the page has removed the nodes' states for a later run. This one must then be closed. */
   isForgotten?: boolean;
   /** Custom runs only: the walk through the lines of a node's latest step; null if the node is down. */
-  walk?: (node: number) => Promise<import("./protocols/custom/walk/types").Walk | null>;
+  walk?: (node: number) => Promise<import("./exercises/runtime/walk/types").Walk | null>;
 };
 
 /** A node's summary: the numbers that its protocol reports (`glance`), and its state in the simulator. */
@@ -221,7 +221,7 @@ export interface OwnView {
   turnReader?: (
     scenario: Scenario,
   ) =>
-    | ((node: NodeDetail, hasStarted: boolean) => import("./protocols/exercises/turns.js").Turn | undefined)
+    | ((node: NodeDetail, hasStarted: boolean) => import("./exercises/pictures/turns.js").Turn | undefined)
     | undefined;
   /** What the system offers in free play. */
   play?: import("./run/play/types").Play;

@@ -1,7 +1,7 @@
 // The runs that Synod builds from positions, as the page plays them: as a link with steps, and as one's own cluster.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { wayBack } from "../../www/run/lesson/back.js";
 import { runHash } from "../../www/run/lesson/built.js";
 import { lessonOfLink, readLesson } from "../../www/run/lesson/format.js";

@@ -17,7 +17,7 @@ import { resolveAddress } from "../../www/features/course/chapters.js";
 import { DataFile } from "../../www/lib/data/file.js";
 import { answersOf, recordAnswer, stepsDone } from "../../www/features/course/progress.js";
 import { earlierWords, isFinished, standingWords } from "../../www/features/course/standing.js";
-import { readWorks } from "../../www/features/exercises/work.js";
+import { readWorks } from "../../www/exercises/workbench/work.js";
 import { resultsFile } from "../../www/lib/results.js";
 import { POSITION_PROTOCOLS, ownHash } from "../../www/run/links/route.js";
 import { PROTOCOLS, hasOwnCluster } from "../../www/run/titles.js";

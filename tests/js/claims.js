@@ -18,7 +18,7 @@
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { viewOf } from "../../www/protocols/index.js";
+import { viewOf } from "../../www/app/views.js";
 import { without } from "../../www/run/story/rules.js";
 import { lessonsOf } from "./lessons.js";
 import { started } from "./modules.js";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { scenarioOf, textOf } from "../../www/features/exercises/format.js";
-import { isExtra } from "../../www/features/exercises/stages.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { scenarioOf, textOf } from "../../www/exercises/judge/format.js";
+import { isExtra } from "../../www/exercises/judge/stages.js";
 import * as variants from "./class-clocks-variants.js";
 import { benchOf, testOwnClass } from "./class-replicas.js";
 import { exerciseOf, forDesign, run } from "./exercise-run.js";

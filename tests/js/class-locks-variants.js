@@ -2,7 +2,7 @@
 // Long because: it is a list of independent variants, which share the lines that they change.
 
 import { readFileSync } from "node:fs";
-import { withRaft } from "../../www/protocols/custom/imports.js";
+import { withRaft } from "../../www/exercises/runtime/imports.js";
 import { changed } from "./class-variants.js";
 import { starterOf, withBodies, withLine, withMethods } from "./sheet.js";
 

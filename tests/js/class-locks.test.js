@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { isExtra, withDepth } from "../../www/features/exercises/stages.js";
-import { shrinkFailure } from "../../www/features/exercises/shrink.js";
-import { RACES } from "../../www/features/exercises/search/strategies/locks-races.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { isExtra, withDepth } from "../../www/exercises/judge/stages.js";
+import { shrinkFailure } from "../../www/exercises/judge/shrink.js";
+import { RACES } from "../../www/exercises/locks/adversary/races.js";
 import { OTHER_SHAPES, WRONG, WRONG_SHAPES, completed, mended } from "./class-locks-variants.js";
 import { changed, classExercise } from "./class-variants.js";
 import { exerciseOf, run } from "./exercise-run.js";

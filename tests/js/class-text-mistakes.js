@@ -1,7 +1,7 @@
 // Shortcuts that spoil a correct CRDTDocument, and that only a search or a long run shows. The labels are model-labelled.
 
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { replaced } from "./sheet.js";
 
 const FOLDER = "tests/data/class-solutions";

@@ -1,8 +1,8 @@
 // Shared by the tests of `PBFTNode` and `DistributedLockManager`.
 
 import assert from "node:assert/strict";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { textOf } from "../../www/features/exercises/format.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { exerciseOf, forDesign, run, startPython } from "./exercise-run.js";
 import { LONG } from "./sample.js";
 import { replaced } from "./sheet.js";

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { asLibrary } from "../../www/protocols/custom/library.js";
-import { Program } from "../../www/protocols/custom/program.js";
+import { asLibrary } from "../../www/exercises/runtime/library.js";
+import { Program } from "../../www/exercises/runtime/program.js";
 import { startPython } from "./exercise-run.js";
 
 await startPython();

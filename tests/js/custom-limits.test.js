@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { compiledLibrary } from "../../www/grader/python-library.js";
-import { LANGUAGES, Program } from "../../www/protocols/custom/program.js";
-import { loadPython } from "../../www/protocols/custom/python.js";
-import { launchInstalled } from "../../www/protocols/custom/python-interpreter.js";
+import { compiledLibrary } from "../../www/exercises/grader/python-library.js";
+import { LANGUAGES, Program } from "../../www/exercises/runtime/program.js";
+import { loadPython } from "../../www/exercises/runtime/python.js";
+import { launchInstalled } from "../../www/exercises/runtime/python-interpreter.js";
 import { run, setProgram } from "../../www/wasm/nodes.js";
 import { withHandlerTime } from "./exercise-run.js";
 

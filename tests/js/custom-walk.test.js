@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fieldRows, localRows, overCalls } from "../../www/features/exercises/walk/moves.js";
-import { joinFiles } from "../../www/protocols/custom/bundle.js";
-import { Program } from "../../www/protocols/custom/program.js";
-import { walkStep } from "../../www/protocols/custom/walk/index.js";
+import { fieldRows, localRows, overCalls } from "../../www/exercises/workbench/walk/moves.js";
+import { joinFiles } from "../../www/exercises/runtime/bundle.js";
+import { Program } from "../../www/exercises/runtime/program.js";
+import { walkStep } from "../../www/exercises/runtime/walk/index.js";
 import { run, setProgram } from "../../www/wasm/nodes.js";
 import { program, startPython } from "./exercise-run.js";
 

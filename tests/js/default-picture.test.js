@@ -7,7 +7,7 @@ import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
 import { fieldRows } from "../../www/protocols/default/contents.js";
 import { clusterPicture } from "../../www/protocols/default/picture.js";
-import { Program } from "../../www/protocols/custom/program.js";
+import { Program } from "../../www/exercises/runtime/program.js";
 import { setOwnCodeLoader } from "../../www/wasm/simulator.js";
 import { SIZES, directorOf, faultsOf, lessonsOf, painted } from "./lessons.js";
 

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/commit.js";
 import { requestKinds } from "../../www/protocols/default/requests.js";
 import { fieldsOf, valueWords } from "../../www/protocols/default/state.js";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { momentOf } from "./moments.js";
 
 initSync({ module: readFileSync("www/pkg/commit_bg.wasm") });

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { beats, checkOfTarget } from "../../www/features/exercises/cost.js";
-import { outlineOf, partCommentsIn } from "../../www/features/exercises/outline.js";
-import { linkedPart, partsOf } from "../../www/features/exercises/parts.js";
-import { CLASSES } from "../../www/protocols/custom/classes.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { beats, checkOfTarget } from "../../www/exercises/judge/cost.js";
+import { outlineOf, partCommentsIn } from "../../www/exercises/workbench/outline.js";
+import { linkedPart, partsOf } from "../../www/exercises/workbench/parts.js";
+import { CLASSES } from "../../www/exercises/runtime/classes.js";
 import * as pbft from "./class-pbft-variants.js";
 import { changed, classExercise, solvedUpTo } from "./class-variants.js";
 import { FASTER_CLASSES } from "./exercise-faster-classes.js";

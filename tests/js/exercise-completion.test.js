@@ -5,11 +5,11 @@ import { python } from "@codemirror/lang-python";
 import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { suppliedTo } from "../../www/features/exercises/api.js";
-import { complete } from "../../www/features/exercises/completion.js";
-import { CLASSES } from "../../www/protocols/custom/classes.js";
+import { suppliedTo } from "../../www/exercises/workbench/api.js";
+import { complete } from "../../www/exercises/workbench/completion.js";
+import RUNTIME from "../../www/exercises/runtime/python-sources.js";
+import { CLASSES } from "../../www/exercises/runtime/classes.js";
 
 /** The options at the bar in the code, by name. */
 function offered(text, language = python) {
@@ -93,10 +93,8 @@ test("comments, strings and numbers get nothing", () => {
 });
 
 test("the runtime has each name that the editor offers to a class", () => {
-  const folder = "www/protocols/custom/python/classes";
-  const runtime = readdirSync(folder)
-    .filter((name) => name.endsWith(".py"))
-    .map((name) => readFileSync(`${folder}/${name}`, "utf8"))
+  const runtime = Object.entries(RUNTIME)
+    .flatMap(([name, text]) => (name.startsWith("classes/") ? [text] : []))
     .join("\n");
   for (const name of Object.keys(CLASSES)) {
     const { methods, members } = suppliedTo(name);

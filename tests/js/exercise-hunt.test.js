@@ -3,12 +3,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { textOf } from "../../www/features/exercises/format.js";
-import { readExercise } from "../../www/features/exercises/read.js";
-import { shrinkFailure } from "../../www/features/exercises/shrink.js";
-import { isExtra } from "../../www/features/exercises/stages.js";
-import { parseExercise } from "../../www/features/exercises/validate.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { readExercise } from "../../www/exercises/judge/read.js";
+import { shrinkFailure } from "../../www/exercises/judge/shrink.js";
+import { isExtra } from "../../www/exercises/judge/stages.js";
+import { parseExercise } from "../../www/exercises/judge/validate.js";
 import { run } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";
 import { sampleOf } from "./sample.js";

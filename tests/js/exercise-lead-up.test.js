@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { storyOf } from "../../www/features/exercises/failure-stops.js";
-import { printsOf } from "../../www/features/exercises/walk/prints.js";
-import { actingNode, answeringStep, neighbourStep } from "../../www/features/exercises/walk/steps.js";
+import { storyOf } from "../../www/exercises/workbench/failure-stops.js";
+import { printsOf } from "../../www/exercises/workbench/walk/prints.js";
+import { actingNode, answeringStep, neighbourStep } from "../../www/exercises/workbench/walk/steps.js";
 import { startPython } from "./exercise-run.js";
 import { checkAt, staged, textsIn } from "./exercise-stage.js";
 import { faultsOf, painted } from "./lessons.js";

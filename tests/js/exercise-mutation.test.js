@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { exerciseFor } from "../../www/features/exercises/format.js";
+import { exerciseFor } from "../../www/exercises/judge/format.js";
 import { exerciseOf, startPython, withHandlerTime } from "./exercise-run.js";
 import { SOLUTIONS } from "./exercise-solutions.js";
 import { mutate } from "./exercise-survival.js";

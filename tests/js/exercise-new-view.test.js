@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { textOf } from "../../www/features/exercises/format.js";
-import { Script } from "../../www/features/exercises/generators/script.js";
-import { signed } from "../../www/features/exercises/rules/pbft-signatures.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { Script } from "../../www/exercises/judge/generators/script.js";
+import { signed } from "../../www/exercises/pbft/monitor/signatures.js";
 import { exerciseOf, run, startPython } from "./exercise-run.js";
 
 /** The primary of view 1 repeats its new-view message between two proposals for number 1. */

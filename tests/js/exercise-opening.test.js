@@ -1,10 +1,10 @@
 // The files of code that a learner opens and saves in the page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { earlierCode, keepEarlier } from "../../www/features/exercises/earlier-code.js";
-import { filesOf, readCode, worksIn } from "../../www/features/exercises/opened-files.js";
-import { lineInRaft, ownRaftFor } from "../../www/features/exercises/own-raft.js";
-import { joinFiles, splitFiles } from "../../www/protocols/custom/bundle.js";
+import { earlierCode, keepEarlier } from "../../www/exercises/workbench/earlier-code.js";
+import { filesOf, readCode, worksIn } from "../../www/exercises/workbench/opened-files.js";
+import { lineInRaft, ownRaftFor } from "../../www/exercises/workbench/own-raft.js";
+import { joinFiles, splitFiles } from "../../www/exercises/runtime/bundle.js";
 
 const PAXOS = "from messages import Promise\nclass PaxosNode:\n    pass\n";
 const RAFT = "import messages\nclass RaftNode:\n    pass\n";

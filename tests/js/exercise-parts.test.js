@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { textOf } from "../../www/features/exercises/format.js";
-import { codeOfPart, outlineOf, partCommentsIn } from "../../www/features/exercises/outline.js";
-import { inRunningOrder, partsOf } from "../../www/features/exercises/parts.js";
-import { parseExercise } from "../../www/features/exercises/validate.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { codeOfPart, outlineOf, partCommentsIn } from "../../www/exercises/workbench/outline.js";
+import { inRunningOrder, partsOf } from "../../www/exercises/workbench/parts.js";
+import { parseExercise } from "../../www/exercises/judge/validate.js";
 import { exerciseOf, run, startPython } from "./exercise-run.js";
 
 const list = JSON.parse(readFileSync("www/content/exercises/index.json", "utf8"));

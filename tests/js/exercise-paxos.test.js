@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { exerciseFor } from "../../www/features/exercises/format.js";
-import { isExtra } from "../../www/features/exercises/stages.js";
-import { compare, isSafe } from "../../www/features/exercises/rules/paxos-ballots.js";
-import { judgeRun } from "../../www/features/exercises/trial.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { exerciseFor } from "../../www/exercises/judge/format.js";
+import { isExtra } from "../../www/exercises/judge/stages.js";
+import { compare, isSafe } from "../../www/exercises/paxos/monitor/ballots.js";
+import { judgeRun } from "../../www/exercises/judge/trial.js";
 import { exerciseOf, run, startPython } from "./exercise-run.js";
 import { CORRECT, WRONG } from "./paxos-variants.js";
 import { LONG } from "./sample.js";

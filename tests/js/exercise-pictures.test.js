@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isConstant } from "../../www/protocols/exercises/constants.js";
+import { isConstant } from "../../www/exercises/pictures/constants.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../www/run/picture/paint.js";
 import { startPython } from "./exercise-run.js";

@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { textOf } from "../../www/features/exercises/format.js";
-import { shrinkFailure } from "../../www/features/exercises/shrink.js";
-import { parseExercise } from "../../www/features/exercises/validate.js";
-import { readWorks } from "../../www/features/exercises/work.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { shrinkFailure } from "../../www/exercises/judge/shrink.js";
+import { parseExercise } from "../../www/exercises/judge/validate.js";
+import { readWorks } from "../../www/exercises/workbench/work.js";
 import { checkAll, exerciseOf, run, startPython } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";
 import { sampleOf } from "./sample.js";

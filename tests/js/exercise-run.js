@@ -3,20 +3,20 @@
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import { compiledLibrary } from "../../www/grader/python-library.js";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { exerciseFor } from "../../www/features/exercises/format.js";
-import { readExercise } from "../../www/features/exercises/read.js";
-import { runnerOf } from "../../www/features/exercises/runner.js";
-import { withDepth } from "../../www/features/exercises/stages.js";
-import { LANGUAGES, Program } from "../../www/protocols/custom/program.js";
-import { loadPython } from "../../www/protocols/custom/python.js";
-import { launchInstalled } from "../../www/protocols/custom/python-interpreter.js";
-import { machine } from "../../www/protocols/custom/time-limit.js";
+import { compiledLibrary } from "../../www/exercises/grader/python-library.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { exerciseFor } from "../../www/exercises/judge/format.js";
+import { readExercise } from "../../www/exercises/judge/read.js";
+import { runnerOf } from "../../www/exercises/judge/runner.js";
+import { withDepth } from "../../www/exercises/judge/stages.js";
+import { LANGUAGES, Program } from "../../www/exercises/runtime/program.js";
+import { loadPython } from "../../www/exercises/runtime/python.js";
+import { launchInstalled } from "../../www/exercises/runtime/python-interpreter.js";
+import { machine } from "../../www/exercises/runtime/time-limit.js";
 import { initSync, run as runScenario, setProgram } from "../../www/wasm/nodes.js";
 
-/** @typedef {import("../../www/features/exercises/format.js").Exercise} Exercise */
-/** @typedef {import("../../www/features/exercises/format.js").Language} Language */
+/** @typedef {import("../../www/exercises/judge/format.js").Exercise} Exercise */
+/** @typedef {import("../../www/exercises/judge/format.js").Language} Language */
 
 // The limits on learners' code read the real clock, so a busy machine could make a test fail.
 // In these tests, the clock advances by a fixed step each time that it is read.

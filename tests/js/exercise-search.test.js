@@ -3,16 +3,16 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { scenarioOf, textOf } from "../../www/features/exercises/format.js";
-import { readExercise } from "../../www/features/exercises/read.js";
-import { stepsOf } from "../../www/features/exercises/rules/steps.js";
-import { Corpus } from "../../www/features/exercises/search/corpus.js";
-import { LiveRun } from "../../www/features/exercises/search/live-run.js";
-import { Random } from "../../www/features/exercises/search/random.js";
-import { mayRun, requirementsOf, summaryOf } from "../../www/features/exercises/stages.js";
-import { judgeRun } from "../../www/features/exercises/trial.js";
-import { Grader } from "../../www/grader/pool.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { scenarioOf, textOf } from "../../www/exercises/judge/format.js";
+import { readExercise } from "../../www/exercises/judge/read.js";
+import { stepsOf } from "../../www/exercises/judge/rules/steps.js";
+import { Corpus } from "../../www/exercises/judge/search/corpus.js";
+import { LiveRun } from "../../www/exercises/judge/search/live-run.js";
+import { Random } from "../../www/exercises/judge/search/random.js";
+import { mayRun, requirementsOf, summaryOf } from "../../www/exercises/judge/stages.js";
+import { judgeRun } from "../../www/exercises/judge/trial.js";
+import { Grader } from "../../www/exercises/grader/pool.js";
 import { exerciseOf, program, run, startPython } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";
 

@@ -2,7 +2,7 @@
 // model-labelled. With `extras`, a solution also has to pass the extra checks, and they may catch its mutants.
 
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import {
   HARMLESS_IN_CLOCKS_CLASS,
   HARMLESS_IN_CLOCKS_COUNTER,

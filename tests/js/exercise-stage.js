@@ -1,12 +1,12 @@
 // Puts the runs of exercises on a stage without a browser. The code runs in this process instead of the sandbox.
 
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { stopsOf } from "../../www/features/exercises/failure-stops.js";
-import { scenarioOf, textOf } from "../../www/features/exercises/format.js";
-import { shrinkFailure } from "../../www/features/exercises/shrink.js";
-import { nodeWithChanges, pastOf } from "../../www/protocols/custom/past.js";
-import { Program } from "../../www/protocols/custom/program.js";
-import { walkStep } from "../../www/protocols/custom/walk/index.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { stopsOf } from "../../www/exercises/workbench/failure-stops.js";
+import { scenarioOf, textOf } from "../../www/exercises/judge/format.js";
+import { shrinkFailure } from "../../www/exercises/judge/shrink.js";
+import { nodeWithChanges, pastOf } from "../../www/exercises/runtime/past.js";
+import { Program } from "../../www/exercises/runtime/program.js";
+import { walkStep } from "../../www/exercises/runtime/walk/index.js";
 import { encloses } from "../../www/run/picture/geometry.js";
 import { setProgram } from "../../www/wasm/nodes.js";
 import { setOwnCodeLoader } from "../../www/wasm/simulator.js";

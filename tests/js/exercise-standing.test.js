@@ -1,9 +1,9 @@
 // When the page calls an exercise done, and what it says before that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetitionOf } from "../../www/features/exercises/faults.js";
-import { Grader } from "../../www/features/exercises/grader.js";
-import { standingOf } from "../../www/features/exercises/standing.js";
+import { repetitionOf } from "../../www/exercises/judge/faults.js";
+import { Grader } from "../../www/exercises/workbench/grader.js";
+import { standingOf } from "../../www/exercises/workbench/standing.js";
 
 const exercise = {
   tasks: [{}, { extra: true }],

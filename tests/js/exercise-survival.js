@@ -1,8 +1,8 @@
 // Finds out cheaply whether the checks of an exercise catch a mutant.
 
-import { runCheck, seedsOf } from "../../www/features/exercises/checks.js";
-import { inStages, isExtra } from "../../www/features/exercises/stages.js";
-import { runTrial } from "../../www/features/exercises/trial.js";
+import { runCheck, seedsOf } from "../../www/exercises/judge/checks.js";
+import { inStages, isExtra } from "../../www/exercises/judge/stages.js";
+import { runTrial } from "../../www/exercises/judge/trial.js";
 import { mutantsOf } from "./exercise-mutants.js";
 import { run } from "./exercise-run.js";
 

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck, seedsOf } from "../../www/features/exercises/checks.js";
-import { beats, checkOfTarget, meanCost } from "../../www/features/exercises/cost.js";
-import { textOf } from "../../www/features/exercises/format.js";
+import { runCheck, seedsOf } from "../../www/exercises/judge/checks.js";
+import { beats, checkOfTarget, meanCost } from "../../www/exercises/judge/cost.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { FASTER } from "./exercise-faster.js";
 import { checkAll, exerciseOf, run, startPython } from "./exercise-run.js";
 import { withMistake } from "./exercise-wrong.js";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { exerciseFor, textOf } from "../../www/features/exercises/format.js";
-import { inStages, isExtra } from "../../www/features/exercises/stages.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { exerciseFor, textOf } from "../../www/exercises/judge/format.js";
+import { inStages, isExtra } from "../../www/exercises/judge/stages.js";
 import { DESIGNS, MISTAKES } from "./class-text-mistakes.js";
 import { exerciseOf, forDesign, run, startPython, withHandlerTime } from "./exercise-run.js";
 import { LONG } from "./sample.js";

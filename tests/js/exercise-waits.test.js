@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { scenarioOf } from "../../www/features/exercises/format.js";
-import { MONITORS } from "../../www/features/exercises/rules/index.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { scenarioOf } from "../../www/exercises/judge/format.js";
+import { MONITORS } from "../../www/exercises/judge/rules/index.js";
 import { solvedUpTo } from "./class-variants.js";
 import { exerciseOf, run } from "./exercise-run.js";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { WorkStore } from "../../www/features/exercises/work.js";
+import { WorkStore } from "../../www/exercises/workbench/work.js";
 
 test("work that the browser cannot store is still exported, and damaged entries are left out", () => {
   const work = { code: "mine", hints: 0, shown: false, passed: [] };

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { scenarioOf, textOf } from "../../www/features/exercises/format.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { scenarioOf, textOf } from "../../www/exercises/judge/format.js";
 import { checkAll, exerciseOf, run, runTraced, startPython, withHandlerTime } from "./exercise-run.js";
 import { WRONG, withMistake } from "./exercise-wrong.js";
 import { isChanged } from "./changed.js";
@@ -17,7 +17,7 @@ const all = await Promise.all(list.map(({ id }) => exerciseOf(id)));
 const exercises = all.filter(({ id }) => id !== "own");
 await startPython();
 
-/** @param {import("../../www/features/exercises/checks.js").Verdict[]} verdicts */
+/** @param {import("../../www/exercises/judge/checks.js").Verdict[]} verdicts */
 const failed = (verdicts) => verdicts.filter(({ passed }) => !passed).map(({ name }) => name);
 
 test("there are at least six exercises with 35 checks", () => {

@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { DEPTH_MAX } from "../../www/grader/entries.js";
+import { DEPTH_MAX } from "../../www/exercises/grader/entries.js";
 import { folderWith, root, rowsAt, rowsOf, zipOf } from "./handed-in.js";
 
 const PAXOS = "class PaxosNode:\n    pass\n";

@@ -5,10 +5,10 @@ import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { csvParse } from "d3-dsv";
-import { textOf } from "../../www/features/exercises/format.js";
-import { summaryOf } from "../../www/features/exercises/stages.js";
-import { csvOf } from "../../www/grader/reports.js";
-import { CLASSES } from "../../www/protocols/custom/classes.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { summaryOf } from "../../www/exercises/judge/stages.js";
+import { csvOf } from "../../www/exercises/grader/reports.js";
+import { CLASSES } from "../../www/exercises/runtime/classes.js";
 import { GOOD, exerciseOf, exercises, exported, folderWith, root, rowsOf, synod } from "./handed-in.js";
 
 const summary = ({ student, exercise, problem }) => [student, exercise?.id, problem].join(" ").trim();

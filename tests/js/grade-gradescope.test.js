@@ -10,7 +10,7 @@ import { createServer } from "node:http";
 import { delimiter, join } from "node:path";
 import { before, describe, test } from "node:test";
 import { promisify } from "node:util";
-import { summaryOf } from "../../www/features/exercises/stages.js";
+import { summaryOf } from "../../www/exercises/judge/stages.js";
 import { GOOD, classSolution, exerciseOf, folderWith, synod } from "./handed-in.js";
 
 const MEMORY_MB_MAX = 768;

@@ -5,9 +5,9 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { textOf } from "../../www/features/exercises/format.js";
-import { gradeAll } from "../../www/grader/pool.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { gradeAll } from "../../www/exercises/grader/pool.js";
 import { exerciseOf, run } from "./exercise-run.js";
 
 const folder = mkdtempSync(join(tmpdir(), "synod-guard-"));

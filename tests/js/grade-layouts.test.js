@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { requireWorks } from "../../www/grader/neighbours.js";
-import { splitFiles } from "../../www/protocols/custom/bundle.js";
-import { classIn } from "../../www/protocols/custom/classes.js";
+import { requireWorks } from "../../www/exercises/grader/neighbours.js";
+import { splitFiles } from "../../www/exercises/runtime/bundle.js";
+import { classIn } from "../../www/exercises/runtime/classes.js";
 import {
   GOOD,
   exerciseOf,

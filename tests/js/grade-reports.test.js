@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { csvParse } from "d3-dsv";
-import { gradescopeOf } from "../../www/grader/gradescope.js";
-import { Progress } from "../../www/grader/progress.js";
-import { csvOf, jsonOf, tableOf, totalsOf } from "../../www/grader/reports.js";
-import { takeVerdicts } from "../../www/grader/results.js";
+import { gradescopeOf } from "../../www/exercises/grader/gradescope.js";
+import { Progress } from "../../www/exercises/grader/progress.js";
+import { csvOf, jsonOf, tableOf, totalsOf } from "../../www/exercises/grader/reports.js";
+import { takeVerdicts } from "../../www/exercises/grader/results.js";
 
 const checks = [{ name: "Quick" }, { name: "Deep", deep: true }, { name: "More", extra: true }];
 const exercise = {

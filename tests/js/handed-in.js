@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after } from "node:test";
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from "@zip.js/zip.js";
-import { textOf } from "../../www/features/exercises/format.js";
-import { readCourse } from "../../www/grader/command.js";
-import { readSubmissions } from "../../www/grader/submissions.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { readCourse } from "../../www/exercises/grader/command.js";
+import { readSubmissions } from "../../www/exercises/grader/submissions.js";
 
 export const root = mkdtempSync(join(tmpdir(), "synod-grade-"));
 after(() => rmSync(root, { recursive: true }));

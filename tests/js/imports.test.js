@@ -33,7 +33,8 @@ test("no files import each other in a cycle", () => {
 test("the npm package has each file that it imports, and no build script", () => {
   const { files } = readJson("package.json");
   const needed = new Set();
-  for (const file of IMPORTS.keys()) if (/^www\/(package|grader)\//.test(file)) reach(file, needed);
+  for (const file of IMPORTS.keys())
+    if (/^www\/(package|exercises\/grader)\//.test(file)) reach(file, needed);
   const isShipped = (file) => files.some((path) => file === path || file.startsWith(`${path}/`));
   assert.deepEqual(
     [...needed].filter((file) => !isShipped(file)),

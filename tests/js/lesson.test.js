@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { Pair } from "../../www/features/compare/pair.js";
 import { EXAMPLE } from "../../www/features/playlist/example.js";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { Desk } from "../../www/run/controls/desk.js";
 import { mirrorRun, slideOf } from "../../www/run/lecture/mirror.js";
 import { Draft } from "../../www/run/lesson/draft.js";

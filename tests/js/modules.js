@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { TITLES } from "../../www/run/titles.js";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 
 /** @type {Map<string, any>} */
 const modules = new Map();

@@ -3,7 +3,7 @@
 
 import { centreOf, contains } from "../../www/run/picture/geometry.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
-import { viewOf } from "../../www/protocols/index.js";
+import { viewOf } from "../../www/app/views.js";
 
 /** A value in a sentence. */
 const VALUE = "([A-Z]\\d*|“[^”]*”)";

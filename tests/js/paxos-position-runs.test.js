@@ -1,7 +1,7 @@
 // How the pictures of Paxos draw the runs that Synod builds from positions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { runHash } from "../../www/run/lesson/built.js";
 import { lessonOfLink } from "../../www/run/lesson/format.js";
 import { parseRoute } from "../../www/run/links/route.js";

@@ -1,7 +1,7 @@
 // Changes to correct solutions of Paxos: mistakes that need a rare run, and correct designs of other shapes.
 
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { withMistake } from "./exercise-wrong.js";
 
 const referenceOf = (file) => textOf(readFileSync(`www/content/exercises/paxos/${file}`, "utf8"), "solution");

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { describe, initSync, Simulation } from "../../www/pkg/pbft.js";
 import { without } from "../../www/run/story/rules.js";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { violatedNumber } from "../../www/protocols/pbft/cluster.js";
 import { linesOf } from "../../www/protocols/pbft/messages.js";
 import { brokenWords } from "../../www/run/broken.js";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { classIn } from "../../www/protocols/custom/classes.js";
+import { classIn } from "../../www/exercises/runtime/classes.js";
 import { run, runTraced, startPython } from "./exercise-run.js";
 
 await startPython();

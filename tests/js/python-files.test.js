@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { joinFiles, locate, splitFiles, withPlaces } from "../../www/protocols/custom/bundle.js";
-import { CLASSES, classIn, classesIn, driving } from "../../www/protocols/custom/classes.js";
-import { importedBy, missingRaft, withRaft } from "../../www/protocols/custom/imports.js";
-import { readNotebook } from "../../www/protocols/custom/notebook.js";
+import { joinFiles, locate, splitFiles, withPlaces } from "../../www/exercises/runtime/bundle.js";
+import { CLASSES, classIn, classesIn, driving } from "../../www/exercises/runtime/classes.js";
+import { importedBy, missingRaft, withRaft } from "../../www/exercises/runtime/imports.js";
+import { readNotebook } from "../../www/exercises/runtime/notebook.js";
 import { run, startPython } from "./exercise-run.js";
 
 await startPython();
@@ -292,7 +292,7 @@ print(document.merge(document))
 });
 
 test("the runtime knows the same classes as the page", () => {
-  const source = readFileSync("www/protocols/custom/python/classes/demonstration.py", "utf8");
+  const source = readFileSync("www/exercises/runtime/python/classes/demonstration.py", "utf8");
   assert.deepEqual(/^CLASSES = frozenset\("(.*)"/m.exec(source)[1].split(" "), Object.keys(CLASSES));
 });
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { isExtra } from "../../www/features/exercises/stages.js";
+import { isExtra } from "../../www/exercises/judge/stages.js";
 import { checkAll, exerciseOf } from "./exercise-run.js";
 import { answerOf, statesOf } from "./python-run.js";
 

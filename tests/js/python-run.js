@@ -1,6 +1,6 @@
 // Runs short programs on one node.
 
-import { Program } from "../../www/protocols/custom/program.js";
+import { Program } from "../../www/exercises/runtime/program.js";
 import { run, setProgram } from "../../www/wasm/nodes.js";
 import { program, startPython } from "./exercise-run.js";
 

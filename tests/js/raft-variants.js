@@ -1,7 +1,7 @@
 // Designs of Raft with one mistake each, and correct ones of other shapes. The labels are model-labelled.
 
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { withMistake } from "./exercise-wrong.js";
 import { replaced } from "./sheet.js";
 

@@ -1,7 +1,7 @@
 // The playground opens the clusters and lessons that debd4afc stored.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { Draft } from "../../www/run/lesson/draft.js";
 import { lessonOfFile } from "../../www/run/lesson/file.js";
 import { lessonOfLink } from "../../www/run/lesson/format.js";

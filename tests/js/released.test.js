@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { readAddress } from "../../www/features/position/quiz/address.js";
 import * as npmPackage from "../../www/package/node.js";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { lessonOfLink } from "../../www/run/lesson/format.js";
 import { goToPlace, ruleIndex } from "../../www/run/links/place.js";
 import { parseRoute } from "../../www/run/links/route.js";

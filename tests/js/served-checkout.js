@@ -6,7 +6,7 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { createServer } from "node:http";
 import { basename, delimiter, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { compiledLibrary } from "../../www/grader/python-library.js";
+import { compiledLibrary } from "../../www/exercises/grader/python-library.js";
 import { copyCheckout } from "./checkout-copy.js";
 
 /** A module holds the profile and the text of src/lib.rs. Before it ends, the mock asks the test for its exit status.

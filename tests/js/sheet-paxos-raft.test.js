@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runCheck } from "../../www/features/exercises/checks.js";
-import { classStarter, exerciseFor, textOf } from "../../www/features/exercises/format.js";
-import { shrinkFailure } from "../../www/features/exercises/shrink.js";
-import { isExtra } from "../../www/features/exercises/stages.js";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { classStarter, exerciseFor, textOf } from "../../www/exercises/judge/format.js";
+import { shrinkFailure } from "../../www/exercises/judge/shrink.js";
+import { isExtra } from "../../www/exercises/judge/stages.js";
 import { exerciseOf, forDesign, run, startPython } from "./exercise-run.js";
 import { ONE_IN } from "./sample.js";
 import * as paxos from "./sheet-paxos.js";

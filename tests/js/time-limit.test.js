@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Program } from "../../www/protocols/custom/program.js";
-import { TimeLimit, machine } from "../../www/protocols/custom/time-limit.js";
+import { Program } from "../../www/exercises/runtime/program.js";
+import { TimeLimit, machine } from "../../www/exercises/runtime/time-limit.js";
 
 // The next module replaces the clock and this function.
 const measureSpeed = machine.speed;

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { textOf } from "../../www/features/exercises/format.js";
-import { inPython, inLanguage } from "../../www/features/exercises/values.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { inPython, inLanguage } from "../../www/exercises/judge/values.js";
 import { checkAll, exerciseOf, startPython } from "./exercise-run.js";
 
 test("a learner who writes Python reads what is wrong with Python's values", async () => {

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { brokenWords } from "../../www/run/broken.js";
 import { TITLES } from "../../www/run/titles.js";
 import { describe, initSync } from "../../www/pkg/raft.js";
-import { loadView, viewOf } from "../../www/protocols/index.js";
+import { loadView, viewOf } from "../../www/app/views.js";
 import { leftOut, rulesOf } from "../../www/run/views.js";
 import { started, viewFor } from "./modules.js";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
-import { servePage, serverOf, shortPathOf } from "../../www/workspace/links.js";
+import { servePage, serverOf, shortPathOf } from "../../www/exercises/workspace/links.js";
 import { ENV, PROGRAM, emptyFolder, runIn, solutionOf, synod } from "./workspace.js";
 
 function folderWith(files) {

@@ -1,7 +1,7 @@
 // A Python class in place of handlers: pasted from the exercise sheet, or chosen as our own starter.
 import { expect, firefox, test } from "@playwright/test";
 import { existsSync, readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { completed, withTermCheck, withWaitForCommit } from "../js/sheet-raft.js";
 import { NEEDS_SHEET, lineIn, starterOf } from "../js/sheet.js";
 import { openTab, searchTo } from "./workbench.js";

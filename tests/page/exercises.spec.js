@@ -1,7 +1,7 @@
 // The workbench of the exercises, used as a learner would.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { packRun } from "../../www/run/links/share.js";
 import { run } from "../../www/wasm/nodes.js";
 import { startPython } from "../js/exercise-run.js";

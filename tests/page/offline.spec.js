@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import sirv from "sirv";
 import { hashOf } from "../../tools/offline.js";
-import { textOf as textOfExercise } from "../../www/features/exercises/format.js";
+import { textOf as textOfExercise } from "../../www/exercises/judge/format.js";
 import { TITLES } from "../../www/run/titles.js";
 import { listen } from "../../www/system/listen.js";
 import { writeServiceWorker } from "../../tools/offline.js";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { makeSingle } from "../../tools/single.js";
-import { textOf as textOfExercise } from "../../www/features/exercises/format.js";
+import { textOf as textOfExercise } from "../../www/exercises/judge/format.js";
 import { serveFolder } from "../../www/system/serve.js";
 import { expectFonts } from "./fonts.js";
 import { converge, errors, opened, put, reload, stored, textOf, watchErrors } from "./tabs.js";

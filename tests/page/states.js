@@ -1,7 +1,7 @@
 // The routes of the page, and states that they can be in. routes.spec.js checks each for barriers and for its width on a phone.
 import { expect } from "@playwright/test";
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { gzipSync } from "node:zlib";
 import { TITLES } from "../../www/run/titles.js";
 import { sample } from "../js/recordings.js";

@@ -1,7 +1,7 @@
 // The walk through a failing step, and the prints beside the run.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { PLAYED, content, headline, open, scene, showCheck, type } from "./workbench.js";
 
 const SOLUTION = textOf(readFileSync("www/content/exercises/paxos/solution.js", "utf8"), "solution");

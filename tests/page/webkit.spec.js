@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { makeSingle } from "../../tools/single.js";
-import { textOf } from "../../www/features/exercises/format.js";
+import { textOf } from "../../www/exercises/judge/format.js";
 import { TITLES } from "../../www/run/titles.js";
 import { serveFolder } from "../../www/system/serve.js";
 import { sample } from "../js/recordings.js";

@@ -23,13 +23,14 @@ const WWW_FLOORS: &[(&str, &[&str])] = &[
     ("wasm", &["lib", "pkg"]),
     ("run", &["wasm", "lib", "content"]),
     ("protocols", &["run", "wasm", "lib"]),
-    ("features", &["protocols", "run", "wasm", "lib"]),
-    ("app", &["features", "protocols", "run", "wasm", "lib"]),
+    ("exercises", &["protocols", "run", "wasm", "lib"]),
+    ("features", &["exercises", "protocols", "run", "wasm", "lib"]),
+    ("app", &["features", "exercises", "protocols", "run", "wasm", "lib"]),
     // These run in Node. No file of the page imports them.
     ("system", &["lib"]),
-    ("grader", &["system", "features", "protocols", "wasm", "lib", "pkg"]),
-    ("workspace", &["grader", "system", "features", "protocols", "run", "lib"]),
-    ("package", &["workspace", "system", "lib", "pkg"]),
+    ("exercises/grader", &["system", "exercises", "wasm", "lib", "pkg"]),
+    ("exercises/workspace", &["exercises/grader", "system", "exercises", "run", "lib"]),
+    ("package", &["exercises/workspace", "system", "lib", "pkg"]),
     // The build's configuration.
     ("", &["tools"]),
 ];
@@ -75,7 +76,7 @@ fn the_simulator_names_no_protocol() {
 fn page_modules_import_downward() {
     let mut wrong = Vec::new();
     for (path, text) in files_under("www/", &["js"]) {
-        let folder = top_folder(&path["www/".len()..]);
+        let folder = www_folder(&path["www/".len()..]);
         let Some(allowed) = floor(WWW_FLOORS, folder) else {
             wrong.push(format!(
                 "{path}: www/{folder} stands on no floor; give it one in WWW_FLOORS"
@@ -84,7 +85,7 @@ fn page_modules_import_downward() {
         };
         for specifier in js_imports(&without_comments(&text)) {
             let target = resolved(&path, &specifier);
-            let to = top_folder(target.strip_prefix("www/").unwrap_or(&target));
+            let to = www_folder(target.strip_prefix("www/").unwrap_or(&target));
             if to != folder && !allowed.contains(&to) {
                 wrong.push(format!("{path}: {folder}/ must not import {target}"));
             } else if let (Some(own), Some(other)) = (feature_of(&path), feature_of(&target))
@@ -95,6 +96,12 @@ fn page_modules_import_downward() {
         }
     }
     assert_none(&wrong);
+}
+
+/// The folder below `www/` whose floor a file stands on. A subfolder can have a floor of its own.
+fn www_folder(path: &str) -> &str {
+    let mut names = WWW_FLOORS.iter().map(|(name, _)| *name);
+    names.find(|name| name.contains('/') && path.starts_with(name)).unwrap_or(top_folder(path))
 }
 
 fn feature_of(path: &str) -> Option<&str> {

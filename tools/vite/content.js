@@ -7,7 +7,7 @@ import {
   exercisePaths,
   listExercises,
   loadExercise,
-} from "../../www/grader/exercises.js";
+} from "../../www/exercises/grader/exercises.js";
 import { filesBelow } from "../../www/system/files.js";
 import { FREE_RUNS, protocolsWithLessons, readLessons } from "../lessons.js";
 import { searchIndex } from "../search-entries.js";

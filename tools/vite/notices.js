@@ -10,7 +10,7 @@ export const NOTICES = "NOTICES.txt";
 /** `./build.sh build` writes this file. */
 const OF_CRATES = join("www/pkg", NOTICES);
 /** Pyodide's package includes no licence text. This file has those of Pyodide and of the programs in it. */
-const OF_PYODIDE = "www/grader/pyodide-notices.txt";
+const OF_PYODIDE = "www/exercises/grader/pyodide-notices.txt";
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/;
 const RULE = "=".repeat(80);
 

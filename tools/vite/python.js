@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { compiledLibrary } from "../../www/grader/python-library.js";
+import { compiledLibrary } from "../../www/exercises/grader/python-library.js";
 import { readJson } from "../../www/system/files.js";
 
 export const PYODIDE = "node_modules/pyodide";

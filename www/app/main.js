@@ -7,7 +7,7 @@ import { recall, remember } from "../lib/session.js";
 import { drawNav } from "./nav.js";
 import { loadFonts } from "../lib/fonts.js";
 import { icon } from "../lib/icons.js";
-import { NOT_STARTED } from "../protocols/custom/trust.js";
+import { NOT_STARTED } from "../exercises/runtime/trust.js";
 import { prefer } from "../lib/preferences.js";
 import { showDefinitions } from "../lib/terms.js";
 import { TITLES } from "../run/titles.js";
@@ -16,7 +16,7 @@ import { mayBeDamaged, onRoute, parseRoute, routeHash } from "../run/links/route
 import { INVITE, LED_LECTURE, onInvite } from "../run/lecture/controls.js";
 import { RunPage } from "../run/page/page.js";
 import { loadProtocol, setViews } from "../run/views.js";
-import { loadView, viewOf } from "../protocols/index.js";
+import { loadView, viewOf } from "./views.js";
 import { loadLook } from "../protocols/positions.js";
 import { greetingOf, wrongIn } from "../run/links/greeting.js";
 import { closeDialog } from "../lib/dialog.js";
@@ -64,7 +64,7 @@ const OTHERS = {
   },
   exercises: {
     title: "Exercises",
-    load: async () => (await import("../features/exercises/page.js")).ExercisesPage,
+    load: async () => (await import("../exercises/workbench/page.js")).ExercisesPage,
   },
   experiments: {
     title: "Experiments",
@@ -102,7 +102,7 @@ new ResizeObserver(([{ borderBoxSize }]) =>
 ).observe(byId("lecture"));
 
 setViews({ loadView, viewOf, loadLook });
-setOwnCodeLoader(() => import("../protocols/custom/known.js"));
+setOwnCodeLoader(() => import("../exercises/runtime/known.js"));
 showDefinitions(byId("definition"));
 loadFonts();
 render(icon(SunMoon), byId("theme"));

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { ROOT, readJson } from "../system/files.js";
-import { servePage } from "../workspace/links.js";
-import { quoted } from "../workspace/options.js";
-import { storeIn } from "../workspace/store.js";
+import { servePage } from "../exercises/workspace/links.js";
+import { quoted } from "../exercises/workspace/options.js";
+import { storeIn } from "../exercises/workspace/store.js";
 import { built } from "./built.js";
 import { setRelay } from "./set-relay.js";
 
@@ -57,7 +57,7 @@ async function serve() {
 
 async function grade() {
   built("../pkg/");
-  const { gradeFileOrFolder } = await import("../workspace/grade.js");
+  const { gradeFileOrFolder } = await import("../exercises/workspace/grade.js");
   process.exitCode = await gradeFileOrFolder(process.argv.slice(3));
 }
 
@@ -67,7 +67,7 @@ async function analyse() {
 }
 
 async function init() {
-  const { initCommand } = await import("../workspace/init.js");
+  const { initCommand } = await import("../exercises/workspace/init.js");
   process.exitCode = await initCommand(process.argv.slice(3));
 }
 

@@ -10,7 +10,7 @@ import { once } from "../lib/once.js";
  * @property {new (scenario: Scenario) => Simulation} Simulation
  * @property {typeof import("../pkg/raft.js").earlier_default} earlier_default
  * @property {() => never} panic_for_test
- * @property {(program: typeof import("../protocols/custom/known.js").known) => void} [setProgram] only in the module
+ * @property {(program: typeof import("../exercises/runtime/known.js").known) => void} [setProgram] only in the module
  *   that runs the user's code
  */
 
@@ -18,7 +18,7 @@ import { once } from "../lib/once.js";
 const loaders = new Map();
 /**
  * The module that plays runs of the user's code, once it is loaded.
- * @type {typeof import("../protocols/custom/known.js") | null}
+ * @type {typeof import("../exercises/runtime/known.js") | null}
  */
 let own = null;
 /** The loaded modules, by protocol. @type {Map<string, SimulatorModule>} */

@@ -1,6 +1,6 @@
 // Asks a student whether the lecturer's code may run. The question ends when the lecturer moves on.
 
-import { NOT_STARTED, codeOf, confirmCode } from "../../../protocols/custom/trust.js";
+import { NOT_STARTED, codeOf, confirmCode } from "../../../exercises/runtime/trust.js";
 
 export class Consent {
   /** The code that the student has refused to run. @type {string | null} */

@@ -5,7 +5,7 @@ import { listenForKeys } from "../../../lib/keys.js";
 import { errorWords } from "../../../lib/notices.js";
 import { relayUrl } from "../../../lib/relay/address.js";
 import { readToken, tokenOf } from "../../../lib/relay/keys.js";
-import { NOT_STARTED } from "../../../protocols/custom/trust.js";
+import { NOT_STARTED } from "../../../exercises/runtime/trust.js";
 import { Follower } from "../../../run/lecture/follower.js";
 import { RUNS_MAX, paused } from "../../../run/lecture/slide.js";
 import { onRoute } from "../../../run/links/route.js";

@@ -1,0 +1,128 @@
+// Lists the files of a zip or tar archive. Nothing is written to a disk.
+import { closeSync, createReadStream, openSync, readSync } from "node:fs";
+import { Readable, pipeline } from "node:stream";
+import { createGunzip } from "node:zlib";
+import { formatCount } from "../../lib/format.js";
+
+/**
+ * A file on a disk or in an archive. The path of a folder ends with an empty part.
+ * @typedef {object} Entry
+ * @property {string[]} parts
+ * @property {number} size in bytes
+ * @property {() => Promise<Uint8Array> | Uint8Array} read throws a sentence
+ * @property {string} [path] on the disk
+ * @property {string} [problem] why it cannot be read
+ */
+
+const ENTRIES_MAX = 100_000;
+export const LINK = "This is a link, and Synod follows none.";
+const TOO_MANY = `The archive has more than ${formatCount(ENTRIES_MAX)} entries.`;
+
+/** An error whose message is meant for the teacher. */
+export class Refusal extends Error {}
+
+/** @param {string} name */
+export const isArchive = (name) => /\.(zip|tar|tgz|tar(-\d+)?\.gz)$/i.test(name);
+
+/**
+ * Passes an archive's entries to `take`. They can be read until it ends.
+ * @param {Entry} archive
+ * @param {object} tar a tar file can only be read from start to end
+ * @param {(parts: string[], size: number) => boolean} tar.wants whether to keep a file's bytes
+ * @param {(size: number) => void} tar.charge hears of the bytes that are unpacked
+ * @param {(entries: Entry[]) => Promise<void>} take
+ */
+export async function openArchive(archive, tar, take) {
+  const source = archive.path ?? (await archive.read());
+  if (!/\.zip$/i.test(archive.parts.at(-1) ?? "")) return take(await listTar(source, tar).catch(refuse));
+  const file = typeof source === "string" ? openSync(source, "r") : source;
+  try {
+    await take(await listZip(file, archive.size).catch(refuse));
+  } finally {
+    if (typeof file === "number") closeSync(file);
+  }
+}
+
+/** @param {Error} error @returns {never} */
+function refuse(error) {
+  if (error instanceof Refusal) throw error;
+  throw new Refusal(`The archive is damaged, or has another format than its name says: ${error.message}.`);
+}
+
+/** Windows may separate folders with backslashes, and macOS writes accents as letters of their own. @param {string} name @param {boolean} isFolder */
+function partsOf(name, isFolder) {
+  const parts = name.normalize().split(/[/\\]/);
+  return [...parts.filter((part) => part && part !== "."), ...(isFolder || parts.at(-1) === "" ? [""] : [])];
+}
+
+/** @param {number | Uint8Array} file a descriptor, or the bytes @param {number} size */
+async function listZip(file, size) {
+  const zip = await import("@zip.js/zip.js");
+  const source = typeof file === "number" ? new zip.Reader(null) : new zip.Uint8ArrayReader(file);
+  if (typeof file === "number")
+    Object.assign(source, {
+      size,
+      readUint8Array(/** @type {number} */ start, /** @type {number} */ length) {
+        const bytes = new Uint8Array(Math.max(0, Math.min(length, size - start)));
+        return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, start));
+      },
+    });
+  // No name becomes a path on a disk, so a strange one need not stop the rest.
+  const reader = new zip.ZipReader(source, {
+    filenameValidation: "tolerant",
+    useWebWorkers: false,
+    checkCrc32: true,
+  });
+  /** @type {Entry[]} */
+  const entries = [];
+  for await (const entry of reader.getEntriesGenerator()) {
+    if (entries.length === ENTRIES_MAX) throw new Refusal(TOO_MANY);
+    entries.push({
+      parts: partsOf(entry.filename, entry.directory),
+      size: entry.uncompressedSize,
+      problem: entry.symlink ? LINK : entry.encrypted ? "This file is protected by a password." : undefined,
+      // The library stops where the data exceed the stated size.
+      read: () =>
+        entry.directory ? new Uint8Array() : entry.getData(new zip.Uint8ArrayWriter()).catch(refuse),
+    });
+  }
+  return entries;
+}
+
+/** @param {string | Uint8Array} source a path, or the bytes @param {Parameters<typeof openArchive>[1]} tar */
+async function listTar(source, { wants, charge }) {
+  const { createTarDecoder } = await import("modern-tar");
+  const decoder = createTarDecoder({ strict: true });
+  const bytes = /** @type {ReadableStream<Uint8Array>} */ (Readable.toWeb(await uncompressed(source)));
+  /** @type {Entry[]} */
+  const entries = [];
+  for await (const { header, body } of chunksOf(bytes.pipeThrough(decoder))) {
+    if (entries.length === ENTRIES_MAX) throw new Refusal(TOO_MANY);
+    charge(header.size);
+    const parts = partsOf(header.name, header.type === "directory");
+    const data = wants(parts, header.size) ? new Uint8Array(await new Response(body).arrayBuffer()) : null;
+    if (!data) await body.cancel();
+    const isLink = header.type === "symlink" || header.type === "link";
+    entries.push({
+      parts,
+      size: header.size,
+      problem: isLink ? LINK : undefined,
+      read: () => data ?? new Uint8Array(),
+    });
+  }
+  return entries;
+}
+
+/** Node can iterate a stream, which the types of the browser do not say. @template T @param {ReadableStream<T>} stream */
+const chunksOf = (stream) => /** @type {AsyncIterable<T>} */ (/** @type {unknown} */ (stream));
+
+/** A browser may have unpacked the gzip without changing the name, so the first bytes decide. @param {string | Uint8Array} source */
+async function uncompressed(source) {
+  const isPath = typeof source === "string";
+  const [start] = isPath ? await createReadStream(source, { end: 1 }).toArray() : [source];
+  const stream = isPath
+    ? createReadStream(source)
+    : Readable.from([Buffer.from(source)], { objectMode: false });
+  // The reader of the last stream gets any error.
+  return start?.[0] === 0x1f && start[1] === 0x8b ? pipeline(stream, createGunzip(), () => {}) : stream;
+}

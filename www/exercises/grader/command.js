@@ -1,0 +1,197 @@
+// `npx synod grade`: grades a folder or an archive of submissions. docs/guides/grade.md describes it.
+import { accessSync, constants, existsSync, lstatSync, mkdirSync, statSync, writeFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { summaryOf } from "../judge/stages.js";
+import { counted } from "../../lib/format.js";
+import { parseOptions } from "../../system/script.js";
+import { writeAutograder } from "./autograder.js";
+import { Catalogue } from "./catalogue.js";
+import { DEADLINE_SECONDS, gradeInTime, gradescopeOf } from "./gradescope.js";
+import { WORK_SECONDS, gradeAll } from "./pool.js";
+import { Progress } from "./progress.js";
+import { csvOf, jsonOf, tableOf, totalsOf } from "./reports.js";
+import { resultOf, takeVerdicts } from "./results.js";
+import { readSubmissions } from "./submissions.js";
+
+/** @typedef {import("./submissions.js").Row} Row */
+/** @typedef {import("./gradescope.js").WorkRow} WorkRow */
+
+const USAGE = `Usage: synod grade FOLDER [options]
+FOLDER can also be a zip or tar archive, such as the download of Moodle or Canvas. Each file, folder or archive in it is one
+student's submission: an exported .json file, or .py, .ipynb and .js files.
+  --exercise ID         grades only this exercise; can be given several times
+  --exercises FOLDER    adds your own exercises
+  --layout KIND         says whether FOLDER holds a class or one student; by default, its names and contents decide
+  --csv FILE            also writes the table as CSV
+  --json                prints each work with its checks as JSON, in place of the table
+  --gradescope FILE     takes FOLDER as one student's, and writes Gradescope's results.json
+  --deadline SECONDS    with Gradescope, the time limit for all works; by default, ${DEADLINE_SECONDS}
+  --autograder FILE     takes no FOLDER, and writes the zip to upload to Gradescope, with the other options in it
+  --jobs NUMBER         how many works are graded at once; by default, one for each core, and always one with Gradescope
+  --timeout SECONDS     the time limit for one work; by default, ${WORK_SECONDS}`;
+
+/** The table cuts its notes. */
+const WHOLE_FAILURES =
+  "\nTo see a student's failures whole, with links that play them, grade that file alone, without --csv. Unpack an archive first.";
+
+const OPTIONS = /** @type {const} */ ({
+  exercise: { type: "string", multiple: true },
+  exercises: { type: "string" },
+  layout: { type: "string" },
+  csv: { type: "string" },
+  json: { type: "boolean" },
+  gradescope: { type: "string" },
+  deadline: { type: "string" },
+  autograder: { type: "string" },
+  jobs: { type: "string" },
+  timeout: { type: "string" },
+  help: { type: "boolean", short: "h" },
+});
+/** The largest value of `--jobs`, `--timeout` and `--deadline`. */
+const NUMBER_MAX = 100_000;
+
+/** Returns the exit status, or throws a sentence. @param {string[]} args */
+export async function gradeCommand(args) {
+  const { values, positionals } = parseOptions(args, OPTIONS, USAGE);
+  if (values.help) {
+    console.log(USAGE);
+    return 0;
+  }
+  const { csv, json, gradescope, autograder } = values;
+  if (positionals.length !== (autograder === undefined ? 1 : 0)) throw new Error(USAGE);
+  const limits = { ...limitsOf(values), deadline: numberOf("deadline", values.deadline) };
+  if (limits.deadline && (gradescope ?? autograder) === undefined)
+    throw new Error("--deadline needs --gradescope or --autograder. Use --timeout to limit each work.");
+  const layout = layoutOf(values);
+  const course = await readCourse(values.exercises, values.exercise ?? []);
+  if (autograder !== undefined) return packAutograder(autograder, values);
+  const outputs = [csv, gradescope].flatMap((file) => file ?? []);
+  // An earlier run may have written its table among the submissions.
+  const rows = await readSubmissions(positionals[0], course, {
+    layout,
+    ignored: outputs.map((it) => resolve(it)),
+  });
+  outputs.forEach(prepareOutput);
+  // The files are written again after each result, so a run that is ended early leaves what it has found.
+  const write = (isLast = false) => {
+    if (csv !== undefined && (isLast || isPlainFile(csv))) writeFileSync(csv, csvOf(rows));
+    if (gradescope !== undefined && (isLast || isPlainFile(gradescope)))
+      writeFileSync(gradescope, gradescopeOf(rows, course.exercises));
+  };
+  write();
+  // If the reader of the table has gone, the files are still written.
+  process.stdout.on("error", () => {});
+  const table = tableOf(rows);
+  const print = (/** @type {Row} */ row) => json || console.log(table.lineOf(row));
+  if (!json) console.log(table.heading);
+  const works = /** @type {WorkRow[]} */ (rows.filter(({ code }) => code !== undefined));
+  if (gradescope === undefined) await gradeClass(rows, works, limits, { print, write });
+  else await gradeInTime(works, limits, write).then(() => rows.forEach(print));
+  write(true);
+  if (json) process.stdout.write(jsonOf(rows));
+  if (gradescope !== undefined) return 0;
+  if (!json) for (const line of totalsOf(rows)) console.log(line);
+  const results = rows.map(resultOf);
+  if (process.stderr.isTTY && !json && results.includes("fails")) console.error(WHOLE_FAILURES);
+  return results.includes("not graded") ? 2 : results.includes("fails") ? 1 : 0;
+}
+
+/** @param {{ jobs?: string, timeout?: string }} values */
+export const limitsOf = ({ jobs, timeout }) => ({
+  jobs: numberOf("jobs", jobs),
+  seconds: numberOf("timeout", timeout),
+});
+
+/** @param {string} name @param {string | undefined} text */
+function numberOf(name, text) {
+  if (text === undefined) return undefined;
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text);
+  throw new Error(`--${name} needs a whole number from 1 to ${NUMBER_MAX}, not “${text}”.`);
+}
+
+/** @param {{ layout?: string, gradescope?: string }} values */
+function layoutOf({ layout, gradescope }) {
+  if (layout !== undefined && layout !== "class" && layout !== "student")
+    throw new Error(`--layout needs “class” or “student”, not “${layout}”.`);
+  if (gradescope === undefined) return layout;
+  if (layout === "class")
+    throw new Error("--gradescope takes one student's folder, so it does not go with --layout class.");
+  return "student";
+}
+
+/** @param {string | undefined} folder @param {string[]} ids @returns {Promise<import("./works.js").Course>} */
+export async function readCourse(folder, ids) {
+  const catalogue = new Catalogue(folder);
+  for (const id of ids) catalogue.require(id);
+  const exercises = await Promise.all(catalogue.ids.map((id) => catalogue.read(id)));
+  return { exercises, wanted: exercises.filter(({ id }) => ids.includes(id)) };
+}
+
+/** @param {string} file @param {ReturnType<typeof parseOptions<typeof OPTIONS>>["values"]} values */
+async function packAutograder(
+  file,
+  { autograder: _, exercises, exercise = [], deadline, timeout, ...others },
+) {
+  const [other] = Object.keys(others);
+  if (other) throw new Error(`--autograder does not go with --${other}.`);
+  if (exercise.length === 0) throw new Error("Name the exercises of the assignment with --exercise.");
+  prepareOutput(file);
+  const limits = Object.entries({ deadline, timeout }).flatMap(([name, value]) =>
+    value ? `--${name}=${value}` : [],
+  );
+  await writeAutograder(file, [...exercise.map((id) => `--exercise=${id}`), ...limits], exercises);
+  const { exercises: all } = await readCourse(exercises, []);
+  const points = all
+    .filter(({ id }) => exercise.includes(id))
+    .reduce((sum, it) => sum + summaryOf(it, []).total, 0);
+  console.log(
+    `Upload ${file} on Gradescope's page "Configure Autograder". The assignment has ${counted(points, "point")}.`,
+  );
+  return 0;
+}
+
+/** Refuses a file that cannot be written, before the grading takes minutes. @param {string} file */
+function prepareOutput(file) {
+  try {
+    mkdirSync(dirname(resolve(file)), { recursive: true });
+    accessSync(existsSync(file) ? file : dirname(resolve(file)), constants.W_OK);
+    if (!statSync(resolve(file), { throwIfNoEntry: false })?.isDirectory()) return;
+  } catch {
+    // The error below says the same more clearly.
+  }
+  throw new Error(`“${file}” cannot be written as a file.`);
+}
+
+/** A pipe would get each version. @param {string} file */
+const isPlainFile = (file) => lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true;
+
+/**
+ * Adds the verdicts to the rows, and prints the rows in their order.
+ * @param {Row[]} rows
+ * @param {WorkRow[]} works those with code
+ * @param {ReturnType<typeof limitsOf>} limits
+ * @param {{ print: (row: Row) => unknown, write: () => void }} output
+ */
+async function gradeClass(rows, works, { jobs, seconds }, { print, write }) {
+  // The members of a group hand in the same code, and the same code gets the same verdicts.
+  const keyOf = (/** @type {WorkRow} */ { exercise, language, code }) => `${exercise.id} ${language} ${code}`;
+  const distinct = [...new Map(works.map((work) => [keyOf(work), work])).values()];
+  const progress = new Progress(distinct.length);
+  const counts = distinct.map(() => 0);
+  const onVerdict = (/** @type {number} */ place) =>
+    progress.note(place, ++counts[place] / distinct[place].exercise.checks.length);
+  const graded = new Map(
+    gradeAll(distinct, { jobs, seconds, onVerdict }).map((it, place) => [keyOf(distinct[place]), it]),
+  );
+  for (const row of rows) {
+    if (row.code !== undefined) {
+      await graded.get(keyOf(/** @type {WorkRow} */ (row)))?.then(
+        (verdicts) => takeVerdicts(row, verdicts),
+        (error) => (row.problem = error.message),
+      );
+      write();
+    }
+    progress.clear();
+    print(row);
+  }
+}

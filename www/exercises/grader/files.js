@@ -1,0 +1,22 @@
+// Reads the files that students hand in, whatever editor has saved them.
+import { readFileSync } from "node:fs";
+import { extname } from "node:path";
+import { decodeText, withUnixLines } from "../../lib/encoding.js";
+
+/** @type {Record<string, Language>} */
+const LANGUAGES = { ".py": "python", ".js": "javascript" };
+
+/** @param {string} path @returns {Language | undefined} */
+export const languageOf = (path) => LANGUAGES[extname(path).toLowerCase()];
+
+/** Returns a file's text, or throws a sentence. @param {string} path */
+export function readText(path) {
+  try {
+    return withUnixLines(decodeText(readFileSync(path)));
+  } catch (error) {
+    const { code } = /** @type {NodeJS.ErrnoException} */ (error);
+    throw new Error(
+      code === "ENOENT" ? `There is no file “${path}”.` : `“${path}” cannot be read as a file.`,
+    );
+  }
+}

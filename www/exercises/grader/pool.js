@@ -1,0 +1,200 @@
+// Grades works on all cores. Each core has an examiner, and a recorder that runs the code of one file only.
+import { availableParallelism } from "node:os";
+import { relayCheck, unfinished } from "../judge/relay.js";
+import { inStages, isExtra, mayRun, skipped, withDepth } from "../judge/stages.js";
+import { inLanguage } from "../judge/values.js";
+import { Stopped, Subprocess } from "./subprocess.js";
+
+/** The code for one exercise, and the file that it came from. @typedef {{ file: string, exercise: Exercise, language: Language, code: string }} Work */
+/** @typedef {import("../judge/relay.js").Sides} Sides */
+/**
+ * @typedef {object} Limits
+ * @property {number} [seconds] the time for all checks of one work
+ * @property {number} [depth] scales the budgets of the deep checks; by default, the variable SYNOD_DEPTH does
+ * @property {number} [heap_mb] the memory of each process
+ * @property {number} [cores] how many a work may use. From three on, a deep search has a second recorder
+ */
+/**
+ * @typedef {object} GradeOptions
+ * @property {string[]} [only] the names of the checks to run
+ * @property {boolean} [extras] whether to run the extra checks; true by default
+ * @property {AbortSignal} [signal] ends the grading after the run in progress
+ * @property {(verdict: Verdict) => unknown} [onVerdict] the next check waits for it
+ * @property {(progress: import("../judge/checks.js").Progress) => void} [onProgress]
+ */
+
+/** The default time limit for all checks of one work. */
+export const WORK_SECONDS = 300;
+
+/**
+ * Returns the verdicts of each work, without their scenarios.
+ * @param {Work[]} works
+ * @param {Limits & { jobs?: number, extras?: boolean, onVerdict?: (work: number, verdict: Verdict) => unknown }} [options]
+ * @returns {Promise<Verdict[]>[]}
+ */
+export function gradeAll(works, { jobs = availableParallelism(), extras, onVerdict, ...limits } = {}) {
+  /** @type {((verdicts: Promise<Verdict[]>) => void)[]} */
+  const settle = [];
+  /** @type {Promise<Verdict[]>[]} */
+  const results = works.map(() => new Promise((done) => settle.push(done)));
+  for (const result of results) result.catch(() => {}); // the caller awaits them one at a time
+  const queue = works.entries();
+  const drain = async () => {
+    const grader = new Grader({ ...limits, cores: Math.floor(jobs / works.length) });
+    for (const [place, work] of queue) {
+      const graded = grader.grade(work, { extras, onVerdict: (it) => onVerdict?.(place, withoutRuns(it)) });
+      settle[place](graded.then((verdicts) => verdicts.map(withoutRuns)));
+      await results[place].catch(() => {});
+    }
+    grader.stop();
+  };
+  for (let count = 0; count < Math.min(jobs, works.length); count++) void drain();
+  return results;
+}
+
+/** @param {Verdict} verdict @returns {Verdict} */
+const withoutRuns = ({ scenario: _scenario, example: _example, plan: _plan, ...verdict }) => verdict;
+
+/** Grades one work at a time. Its processes serve the next work of the same file too. After one has been stopped, a new one takes over. */
+export class Grader {
+  /** @type {Subprocess | null} */
+  #examiner = null;
+  /** @type {Subprocess | null} */
+  #recorder = null;
+  /** The second recorder. It starts with the first search that can use it. @type {Subprocess | null} */
+  #spare = null;
+  #file = "";
+
+  /** @param {Limits} [limits] */
+  constructor({
+    seconds = WORK_SECONDS,
+    depth = Number(process.env.SYNOD_DEPTH || 1),
+    heap_mb,
+    cores = 1,
+  } = {}) {
+    this.seconds = seconds;
+    this.depth = depth;
+    this.heap_mb = heap_mb;
+    this.cores = cores;
+  }
+
+  /** Returns the verdicts in the order of the exercise's checks. @param {Work} work @param {GradeOptions} [options] */
+  async grade(
+    { file, language, code, ...work },
+    { only, extras = true, signal, onVerdict, onProgress } = {},
+  ) {
+    const whole = withDepth(work.exercise, this.depth);
+    const isChosen = (/** @type {Check} */ check) =>
+      only?.includes(check.name) ?? (extras || !isExtra(whole, check));
+    const exercise = { ...whole, checks: whole.checks.filter(isChosen) };
+    if (file !== this.#file) for (const recorder of [this.#recorder, this.#spare]) recorder?.stop();
+    this.#file = file;
+    signal?.throwIfAborted();
+    await this.#start(language);
+    const late = new AbortController();
+    const timer = setTimeout(() => {
+      late.abort(new Stopped(`The checks reached the time limit of ${this.seconds} s, and were stopped.`));
+      this.stop(late.signal.reason.message);
+    }, this.seconds * 1000);
+    /** @type {Verdict[]} */
+    const verdicts = [];
+    try {
+      for (const check of inStages(exercise)) {
+        const verdict = mayRun(exercise, check, verdicts)
+          ? await this.#check({ exercise, check, language, code }, { late: late.signal, signal, onProgress })
+          : skipped(check);
+        verdicts.push(verdict);
+        await onVerdict?.(verdict);
+      }
+    } finally {
+      clearTimeout(timer);
+    }
+    return exercise.checks.flatMap((check) => verdicts.filter(({ name }) => name === check.name));
+  }
+
+  /**
+   * Shrinks the run of a failing verdict. The learner's process does that, and gets the reference solution for it. So this
+   * is only for showing a learner their own failure.
+   * @param {Work} work @param {Verdict} verdict @returns {Promise<Verdict>}
+   */
+  async shrink({ exercise, language }, verdict) {
+    const check = exercise.checks.find(({ name }) => name === verdict.name);
+    if (!check || check.search || !verdict.scenario) return verdict;
+    await this.#start(language);
+    const small = await this.#recorder?.ask({ task: "shrink", given: { exercise, check, verdict } });
+    return { ...inLanguage(/** @type {Verdict} */ (small), language), passed: false };
+  }
+
+  /**
+   * Runs a scenario, and returns the states of its nodes. The first one is the root.
+   * @param {Scenario} scenario @param {Language} language
+   * @returns {Promise<Pick<import("../runtime/tree.js").State, "before" | "input" | "commands" | "dead">[]>}
+   */
+  async statesOf(scenario, language) {
+    const ask = async () => {
+      await this.#start(language);
+      return /** @type {[] | null} */ (await this.#recorder?.ask({ task: "states", given: scenario }));
+    };
+    const states = await ask();
+    if (states) return states;
+    this.#recorder?.stop();
+    return (await ask()) ?? [];
+  }
+
+  /** @param {string} [why] */
+  stop(why) {
+    for (const process of [this.#examiner, this.#recorder, this.#spare]) process?.stop(why);
+  }
+
+  /** @param {Language} language */
+  async #start(language) {
+    if (!this.#examiner?.isRunning) this.#examiner = new Subprocess("examiner", false, this.heap_mb);
+    this.#recorder = this.#recorderFor(language, this.#recorder);
+    await Promise.all([this.#examiner.ready, this.#recorder.ready]);
+  }
+
+  /** Returns the given recorder if it can run the language, and else a new one. @param {Language} language @param {Subprocess | null} recorder */
+  #recorderFor(language, recorder) {
+    const isPython = language === "python";
+    if (isPython && !recorder?.hasPython) recorder?.stop();
+    return recorder?.isRunning ? recorder : new Subprocess("recorder", isPython, this.heap_mb);
+  }
+
+  /**
+   * @param {import("../judge/examiner.js").Attempt} attempt
+   * @param {Pick<GradeOptions, "signal" | "onProgress"> & { late: AbortSignal }} options
+   */
+  async #check(attempt, { late, signal, onProgress }) {
+    const start = () => {
+      for (const each of [signal, late]) each?.throwIfAborted();
+      return this.#start(attempt.language);
+    };
+    const sides = /** @type {Sides} */ ({
+      examine: (given) => start().then(() => this.#examiner?.ask({ task: "examine", given })),
+      record: (given) => start().then(() => this.#recorder?.ask({ task: "record", given })),
+      renewRecorder: () => this.#recorder?.stop(),
+    });
+    if (this.cores >= 3 && attempt.check.deep && attempt.check.steps)
+      sides.spare = {
+        record: async (given) => {
+          await start();
+          this.#spare = this.#recorderFor(attempt.language, this.#spare);
+          return this.#spare.ask({ task: "record", given });
+        },
+        renewRecorder: () => this.#spare?.stop(),
+      };
+    // A process that cannot start is not the learner's fault. But the timer can also stop one that is starting.
+    await Promise.resolve()
+      .then(start)
+      .catch((error) => late.aborted || Promise.reject(signal?.reason ?? error));
+    try {
+      return await relayCheck(sides, attempt, 1, { onProgress });
+    } catch (error) {
+      signal?.throwIfAborted();
+      const { message } = late.reason ?? error;
+      if (late.aborted || error instanceof Stopped) return unfinished(attempt.check, message);
+      this.stop(); // the error may have damaged the interpreter or a simulator
+      return unfinished(attempt.check, `The check could not be run: ${message}`);
+    }
+  }
+}

@@ -1,0 +1,273 @@
+// Finds the works in one student's files: which file solves which exercise, and which modules belong to it.
+import { posix } from "node:path";
+import { exerciseFor } from "../judge/format.js";
+import { byFunctions, recognise, sharesFunctions } from "../judge/recognise.js";
+import { readWorks } from "../workbench/work.js";
+import { withUnixLines } from "../../lib/encoding.js";
+import { joinFiles } from "../runtime/bundle.js";
+import { CLASSES, classIn, classesIn, driving } from "../runtime/classes.js";
+import { Modules, missingRaft, withRaft } from "../runtime/imports.js";
+import { CODE_MB_MAX } from "./contents.js";
+
+/** `wanted` has the exercises that the teacher has named, if any. @typedef {{ exercises: Exercise[], wanted: Exercise[] }} Course */
+/** @typedef {import("./layouts.js").OwnFile} OwnFile */
+/** A module, and the file that holds it. @typedef {import("../runtime/bundle.js").SourceFile & { file: string }} Source */
+/**
+ * @typedef {object} Found
+ * @property {string} file
+ * @property {Exercise} [exercise] missing if it is not recognised
+ * @property {Language} language
+ * @property {string} code with its modules
+ * @property {string[]} modules the other files whose code it has
+ * @property {boolean} [isPasted]
+ * @property {boolean} [isGuess] for handlers, whether only the file's path suggests the exercise
+ * @property {boolean} [isSpare] it counts only if the student has nothing better
+ * @property {string} [remark]
+ */
+/** What is not graded, and why. @typedef {{ file: string, problem: string, isMinor?: boolean, exercise?: Exercise, language?: Language }} Left */
+
+const TEST_FILE = /(^|\/)(test_[^/]*|tests?|conftest|[^/]*[._]tests?)\.\w+$/i;
+const HANDLER = /\bon_(start|message|timer|request)\b/;
+const CLASS_LINE = new RegExp(`^class +(${Object.keys(CLASSES).join("|")})\\b`, "m");
+const [RAFT, LOCKS] = ["RaftNode", "DistributedLockManager"];
+
+/**
+ * Returns all works, whether or not they are wanted, and what holds none.
+ * @param {OwnFile[]} files
+ * @param {Course} course
+ * @param {Source[]} [neighbours] further modules that the files can import
+ * @returns {{ works: Found[], left: Left[] }}
+ */
+export function worksIn(files, course, neighbours = []) {
+  const own = files.map((file) => ({ file, sources: sourcesOf(file) }));
+  // A file wins over a notebook of the same name.
+  const python = own
+    .filter(({ file }) => file.language === "python")
+    .sort((a, b) => Number(!/\.py$/i.test(a.file.name)) - Number(!/\.py$/i.test(b.file.name)))
+    .flatMap(({ sources }) => sources);
+  const importable = new Modules([...python, ...neighbours]);
+  /** @type {Left[]} */
+  const left = [];
+  const works = own.flatMap(({ file, sources }) => {
+    try {
+      if (file.exported) return worksOfExport(file, course, left);
+      const found = sources.flatMap((source) => worksOfSource(file, source, importable, course));
+      if (found.length === 0) left.push(leftOf(file, sources, importable, course));
+      return found;
+    } catch (error) {
+      left.push({ file: file.file, problem: /** @type {Error} */ (error).message });
+      return [];
+    }
+  });
+  // A class that another file extends is a module of that file's work.
+  const isPart = (/** @type {Found} */ work) =>
+    works.some(
+      (other) =>
+        other.modules.includes(work.file) &&
+        !work.modules.includes(other.file) &&
+        !other.isSpare &&
+        (other.exercise === work.exercise || !classIn(work.code)),
+    );
+  const whole = works.filter((work) => !isPart(work));
+  return { works: whole.map((work) => withOwnRaft(work, whole)), left };
+}
+
+/** @param {OwnFile} file @returns {Source[]} */
+function sourcesOf({ file, name, sources = [] }) {
+  return sources.map((source, place) => ({
+    name: place === 0 ? name : posix.join(posix.dirname(name), source.name),
+    code: source.code,
+    file,
+  }));
+}
+
+/** @param {OwnFile} handed @param {Source} source @param {Modules<Source>} importable @param {Course} course @returns {Found[]} */
+function worksOfSource({ file, language = "python", isPasted }, source, importable, course) {
+  const { code } = source;
+  if (!code.trim()) return [];
+  const sources = language === "python" ? importable.importedBy(source) : [source];
+  const path = `${posix.dirname(file)}/${posix.basename(source.name)}`;
+  const classes = language === "python" && classIn(code) ? classesIn(code) : [];
+  const exercise = recognise(course.exercises, { path, language, code: classes.length > 0 ? "" : code });
+  // A file with an exercise's name may import its handlers, and an exercise's hidden code may have them.
+  const hasHandlers =
+    (exercise && language === "javascript") ||
+    (exercise ? sources : [source]).some((it) => HANDLER.test(it.code));
+  const isServed = (/** @type {Exercise | undefined} */ it) =>
+    it?.library[language] && sharesFunctions(it, language, code);
+  if (classes.length === 0 && !hasHandlers && ![exercise, ...course.wanted].some(isServed)) return [];
+  if (sources.reduce((sum, it) => sum + it.code.length, 0) > CODE_MB_MAX * 1e6)
+    throw new RangeError(`With its modules, the code is larger than ${CODE_MB_MAX} MB.`);
+  const modules = [...new Set(sources.map((it) => it.file))].filter((it) => it !== file);
+  const isSpare = isPasted || TEST_FILE.test(source.name);
+  const work = { file, language, code: joinFiles(sources), modules, isPasted, isSpare };
+  if (classes.length === 0)
+    return [{ ...work, exercise, isGuess: !byFunctions(course.exercises, language, code) }];
+  return classes.toReversed().flatMap((name) =>
+    exercisesOfClass(name, exercise, course).map((own) => ({
+      ...work,
+      exercise: own,
+      code: driving(work.code, name),
+      // The Raft beside a lock manager may be only its part.
+      isSpare: isSpare || (name === RAFT && classes.includes(LOCKS)),
+    })),
+  );
+}
+
+/** A teacher's exercise may have one of our classes. @param {string} name @param {Exercise | undefined} named the one that the path names @param {Course} course */
+function exercisesOfClass(name, named, { exercises, wanted }) {
+  const asked = wanted.filter((exercise) => exercise.class === name);
+  if (asked.length === 1) return asked;
+  if (named?.class === name) return [named];
+  return asked.length > 0 ? asked : exercises.filter(({ id }) => id === CLASSES[name]);
+}
+
+/** @param {OwnFile} handed @param {Source[]} sources @param {Modules<Source>} importable @param {Course} course @returns {Left} */
+function leftOf({ file, name, problem, isMinor, language }, [source], importable, { exercises }) {
+  if (problem) return { file, problem, isMinor };
+  const exercise = recognise(exercises, { path: posix.basename(name), language: "python", code: "" });
+  if (TEST_FILE.test(name) || /^(import|from) +(unittest|pytest)\b/m.test(source.code))
+    if (!exercise || TEST_FILE.test(name))
+      return { file, problem: "These are the student's own tests.", isMinor: true };
+  const isUser =
+    language === "python" && importable.importedBy(source).some(({ code }) => CLASS_LINE.test(code));
+  if (isUser) return { file, problem: "This only uses the class of another file.", isMinor: true };
+  if (!source.code.trim()) return { file, problem: "The file is empty.", isMinor: !exercise, exercise };
+  const wanted =
+    exercise?.class && language === "python" ? `no class ${exercise.class}` : "no class of an exercise";
+  const lack = `This defines ${wanted} at its top level, and no handler such as on_message.`;
+  return { file, problem: lack, isMinor: !exercise, exercise };
+}
+
+/** @param {OwnFile} handed @param {Course} course @param {Left[]} left gets what cannot be graded @returns {Found[]} */
+function worksOfExport({ file, exported = "" }, { exercises }, left) {
+  const read = readWorks(
+    exported,
+    exercises.map(({ id }) => id),
+  );
+  if (read.left.length > 0) left.push({ file, problem: read.left.slice(0, 3).join(" ") });
+  return exercises.flatMap((exercise) =>
+    Object.entries(read.works[exercise.id] ?? {}).flatMap(([of, work]) => {
+      const language = /** @type {Language} */ (of);
+      if (work.code.length > CODE_MB_MAX * 1e6) {
+        left.push({ file, exercise, language, problem: `The code is larger than ${CODE_MB_MAX} MB.` });
+        return [];
+      }
+      return [{ file, exercise, language, code: exportedCode(read.works, exercise, language), modules: [] }];
+    }),
+  );
+}
+
+/**
+ * The code of a work in an export, as the page runs it: with the exercise's class driven, and with the learner's Raft.
+ * @param {import("../workbench/work.js").Works} works
+ * @param {Exercise} exercise
+ * @param {Language} language
+ */
+export function exportedCode(works, exercise, language) {
+  const code = withUnixLines(works[exercise.id][language]?.code ?? "");
+  if (language !== "python") return code;
+  const stored = works[CLASSES[RAFT]]?.python;
+  const raft = [stored?.code, stored?.set_aside].find((it) => it && classesIn(it).includes(RAFT));
+  return withRaft(driving(code, exercise.class), withUnixLines(raft ?? ""));
+}
+
+/** A lock manager may import the student's Raft by a name that its file no longer has. @param {Found} work @param {Found[]} works @returns {Found} */
+function withOwnRaft(work, works) {
+  const module = work.language === "python" && classIn(work.code) === LOCKS && missingRaft(work.code);
+  if (!module) return work;
+  const rafts = works.filter(({ language, code }) => language === "python" && classIn(code) === RAFT);
+  const folder = posix.dirname(work.file);
+  const rankOf = (/** @type {Found} */ { file, isSpare }) =>
+    (isSpare ? 2 : 0) + Number(posix.dirname(file) !== folder);
+  const [raft] = rafts.sort((a, b) => rankOf(a) - rankOf(b));
+  if (!raft) return { ...work, remark: `It imports ${module}, which is missing, so it ran on Synod's Raft.` };
+  return {
+    ...work,
+    code: withRaft(work.code, raft.code),
+    modules: [...work.modules, raft.file, ...raft.modules],
+  };
+}
+
+/**
+ * Chooses what to grade, and gives a cause for each file that is in none of those works.
+ * @param {{ works: Found[], left: Left[] }} found
+ * @param {Course} course
+ * @returns {{ works: (Found & { exercise: Exercise })[], left: Left[], missing: Exercise[] }}
+ */
+export function chooseWorks({ works, left }, { wanted }) {
+  const isWanted = (/** @type {Exercise} */ exercise) => wanted.length === 0 || wanted.includes(exercise);
+  const isNeeded = (/** @type {Found} */ work) => {
+    if (!work.isSpare) return true;
+    const others = works.filter((other) => !other.isSpare);
+    if (others.some(({ exercise }) => exercise === work.exercise)) return false;
+    // Without a wish of the teacher, a stand-in in a test or in locks.py is not taken for a solution.
+    return (
+      wanted.length > 0 ||
+      others.length === 0 ||
+      !(TEST_FILE.test(work.file) || /lock[^/]*$/i.test(work.file))
+    );
+  };
+  let chosen = works.filter((work) => work.exercise && isWanted(work.exercise) && isNeeded(work));
+  /** @type {Found[]} */
+  let guessed = [];
+  if (wanted.length === 1 && chosen.length === 0) {
+    // The teacher has named the exercise, so handlers that point to no other one are taken for it.
+    const unknown = works.filter(({ exercise }) => !exercise);
+    guessed = unknown.length > 0 ? unknown : works.filter(({ isGuess }) => isGuess);
+    chosen = guessed.map((work) => ({ ...work, exercise: wanted[0] }));
+  }
+  const missing = wanted.filter((exercise) => !chosen.some((work) => work.exercise === exercise));
+  const used = new Set(chosen.flatMap(({ modules }) => modules));
+  const unchosen = works.filter(
+    (work) => !chosen.includes(work) && !guessed.includes(work) && !used.has(work.file),
+  );
+  const isDone = wanted.length > 0 && missing.length === 0;
+  const unwanted = unchosen.filter(({ exercise }) => exercise && !isWanted(exercise));
+  /** @type {Left[]} */
+  const causes = [
+    ...unchosen
+      .filter((work) => !unwanted.includes(work) && !chosen.some(({ file }) => file === work.file))
+      .map((work) => causeOf(work, isDone)),
+    ...[...new Set(unwanted.map(({ file }) => file))].map((file) => {
+      const ids = new Set(unwanted.filter((work) => work.file === file).map(({ exercise }) => exercise?.id));
+      return {
+        file,
+        problem: `This has work on ${[...ids].join(", ")}, which was not asked for.`,
+        isMinor: true,
+      };
+    }),
+    ...left
+      .filter(({ file }) => !used.has(file))
+      .map((it) => {
+        const isSolved =
+          it.exercise && !it.language && chosen.some(({ exercise }) => exercise === it.exercise);
+        return it.exercise && (isSolved || !isWanted(it.exercise))
+          ? { ...it, exercise: undefined, isMinor: true }
+          : it;
+      }),
+  ];
+  return {
+    works: chosen.map((work) => ({
+      ...work,
+      exercise: exerciseFor(/** @type {Exercise} */ (work.exercise), work.language, work.code),
+    })),
+    left: causes,
+    missing: missing.filter((exercise) => !causes.some((cause) => cause.exercise === exercise)),
+  };
+}
+
+/** @param {Found} work one that is not graded @param {boolean} isDone whether all wanted exercises have a work @returns {Left} */
+function causeOf({ file, exercise, isSpare }, isDone) {
+  if (isSpare) {
+    const problem = TEST_FILE.test(file)
+      ? "These are the student's own tests."
+      : `Another file has the work on ${exercise?.id ?? "this exercise"}.`;
+    return { file, problem, isMinor: true };
+  }
+  return {
+    file,
+    problem: "The exercise is not recognised. Name the file after it, or use --exercise.",
+    isMinor: isDone,
+  };
+}

@@ -1,0 +1,132 @@
+// Judges every step of a run by the rules of a protocol, and describes the first broken rule.
+
+import { formatValue } from "../judge.js";
+import { watchClocksClass, watchClocksClassClients } from "../../clocks/monitor/class.js";
+import { watchClocks } from "../../clocks/monitor/index.js";
+import { lineOf } from "./line.js";
+import { watchLocks } from "../../locks/monitor/index.js";
+import { watchLocksClass } from "../../locks/monitor/class.js";
+import { BrokenRule } from "./monitor.js";
+import { wrongOutput } from "./output.js";
+import { watchPaxos } from "../../paxos/monitor/index.js";
+import { watchPaxosClass } from "../../paxos/monitor/class.js";
+import { watchPbft } from "../../pbft/monitor/index.js";
+import { watchPbftClass } from "../../pbft/monitor/class.js";
+import { watchRaft } from "../../raft/monitor/index.js";
+import { watchRaftClass } from "../../raft/monitor/class.js";
+import { stepsOf } from "./steps.js";
+import { watchTextClass } from "../../text/monitor/class.js";
+import { watchText } from "../../text/monitor/index.js";
+
+/** @typedef {import("./steps.js").Step} Step */
+/**
+ * @typedef {object} BrokenStep
+ * @property {number} node
+ * @property {string} action what the node did, and on which line, in sentences
+ * @property {Pick<import("./steps.js").State["input"], "kind" | "who" | "text">} input
+ * @property {import("./output.js").Output} [output] the message or reply that breaks the rule
+ */
+
+/** The monitors that a check can name. @type {Record<string, import("./monitor.js").Monitor>} */
+export const MONITORS = {
+  paxos: watchPaxos,
+  "paxos-class": watchPaxosClass,
+  raft: watchRaft,
+  "raft-class": watchRaftClass,
+  pbft: watchPbft,
+  "pbft-class": watchPbftClass,
+  clocks: watchClocks,
+  "clocks-class": watchClocksClass,
+  "clocks-class-clients": watchClocksClassClients,
+  text: watchText,
+  "text-class": watchTextClass,
+  locks: watchLocks,
+  "locks-class": watchLocksClass,
+};
+
+/** A broken rule, and the step that has shown it. @typedef {{ broken: BrokenRule, last: Step }} Breach */
+
+/**
+ * @param {string | undefined} rules the name of a monitor
+ * @param {Partial<import("./monitor.js").Setup> & { nodes: number }} setup
+ * @returns {import("./monitor.js").Watcher}
+ */
+export function watcherOf(rules, setup) {
+  const made = rules ? MONITORS[rules]({ responds: false, reach: () => {}, ...setup }) : () => {};
+  return typeof made === "function" ? { take: made } : made;
+}
+
+/**
+ * Shows a run to the monitor of a check, up to the first broken rule.
+ * @param {import("../format.js").Expect} expect
+ * @param {CodeScenario} scenario
+ * @param {import("../runner.js").Report} report
+ */
+export function audit({ rules, responds = false }, scenario, { states, end_ms, violations, played }) {
+  /** @type {import("../search/live-run.js").Reached[]} */
+  const reached = [];
+  /** @type {Step | undefined} */
+  let last;
+  const watcher = watcherOf(rules, {
+    nodes: Number(scenario.nodes),
+    responds,
+    reach: (name, detail = "") => void reached.push([name, String(detail), last?.place ?? 0]),
+  });
+  /** @type {BrokenRule | null} */
+  let broken = null;
+  for (const step of rules ? stepsOf(states, scenario) : []) {
+    last = step;
+    broken = judgeStep(() => watcher.take(step), step);
+    if (broken) break;
+  }
+  const isWhole = violations.length === 0 && !played?.symptom;
+  if (last && isWhole) broken ??= judgeStep(() => watcher.end?.(end_ms), { ...last, sent: [] });
+  return { watcher, reached, broken: broken && last ? { broken, last } : null };
+}
+
+/**
+ * @param {Breach} breach
+ * @param {import("./steps.js").State[]} states
+ * @param {string} [code] the learner's code; with it, the failure names a line
+ * @returns {Failure}
+ */
+export function explainBroken({ broken, last }, states, code) {
+  const step = broken.clue.step ?? last;
+  const clue = { ...broken.clue, within: broken.clue.within ?? `handle_${step.message.type}` };
+  const line = code === undefined ? null : lineOf(states, clue.place ?? step.place, clue, code);
+  const [rule, action] = [broken.message, describe(broken, step, line)];
+  const { node, at_ms } = step;
+  const { kind, who, text } = states[step.place].input;
+  const earlier =
+    clue.earlier ?? (clue.since_ms === undefined ? undefined : [{ node, at_ms: clue.since_ms }]);
+  return {
+    ...{ kind: "rule", rule, detail: describe(broken, step, null), text: `Broken rule: ${rule} ${action}` },
+    ...{ at_ms, line, node, ...(earlier && { earlier }) },
+    step: { node, action, input: { kind, who, text }, output: wrongOutput(step, broken) },
+  };
+}
+
+/** @param {() => void} judge @param {Step} step */
+function judgeStep(judge, step) {
+  try {
+    judge();
+    return null;
+  } catch (error) {
+    if (error instanceof BrokenRule) return error;
+    // A monitor reads the fields that the starter describes, so a message of another form makes it fail.
+    const [first] = step.sent;
+    if (!(error instanceof TypeError) || !first) throw error;
+    const rule = "A message has the fields that the starter describes.";
+    return new BrokenRule(rule, `sent ${formatValue(first.message)}`, { command: first.command });
+  }
+}
+
+/** @param {BrokenRule} broken @param {Step} step @param {number | null} line */
+function describe({ action, clue }, { node, started_ms }, line) {
+  const hasRestarted = started_ms > (clue.since_ms ?? Infinity);
+  return [
+    `Node ${node} ${action}.`,
+    ...(hasRestarted ? ["It had restarted in between, so it may have lost what it did not save."] : []),
+    ...(line ? [`See line ${line}.`] : []),
+  ].join(" ");
+}

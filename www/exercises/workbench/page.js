@@ -1,0 +1,468 @@
+// The workbench: an exercise's text, an editor, the stage, and the checks that run while the learner types.
+
+import { html, nothing, render } from "../../lib/dom.js";
+import { choice, tick } from "../../lib/fields.js";
+import { capital } from "../../lib/format.js";
+import { drawSoon, drawWithin } from "../../lib/frames.js";
+import { followPersistence } from "../../lib/persistence.js";
+import { prefer, preference } from "../../lib/preferences.js";
+import { unreachedLines } from "./covered.js";
+import { Files } from "./files.js";
+import { exerciseFor } from "../judge/format.js";
+import { Grader } from "./grader.js";
+import { Guide } from "./guide.js";
+import { openHomework } from "./homework.js";
+import { Hunter } from "./hunter.js";
+import { openLinkedFailure } from "./linked-failure.js";
+import { Meter } from "./meter.js";
+import { MisplacedClass } from "./misplaced-class.js";
+import { RAFT, lineInRaft, ownRaftFor } from "./own-raft.js";
+import { Panes } from "./panes.js";
+import { linkedPart } from "./parts.js";
+import { readExercise } from "../judge/read.js";
+import { drawRequirements } from "./requirements.js";
+import { drawResults, drawStatus } from "./results.js";
+import { StagePanel } from "./stage-panel.js";
+import { withDepth } from "../judge/stages.js";
+import { standingOf } from "./standing.js";
+import { inStyle, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
+import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
+import { WorkStore } from "./work.js";
+import { describePlace, locate, withPlaces } from "../runtime/bundle.js";
+import { driving } from "../runtime/classes.js";
+import { fetched } from "../runtime/python-files.js";
+import { decodeText } from "../../lib/encoding.js";
+import { errorWords, notice } from "../../lib/notices.js";
+import { onRoute, routeHash } from "../../run/links/route.js";
+
+/** @typedef {import("./work.js").Work} Work */
+/** @typedef {import("./styles.js").Style} Style */
+
+/** The pause in typing after which the checks run, in milliseconds. */
+const PAUSE_MS = 250;
+/** How often the page shows the progress of the deep search, in milliseconds. */
+const PROGRESS_MS = 200;
+/** The preference for the style that was chosen last. */
+const LANGUAGE = "exercises-language";
+
+export class ExercisesPage {
+  /** @param {HTMLElement} host */
+  constructor(host) {
+    this.host = host;
+    this.shelf = new WorkStore();
+    /** @type {{ id: string, title: string }[]} */
+    this.list = [];
+    /** The exercise with all its styles. @type {Exercise | null} */
+    this.whole = null;
+    /** The form of the exercise that fits the code. @type {Exercise | null} */
+    this.exercise = null;
+    const preferred = preference(LANGUAGE);
+    /** The style in which an exercise without saved work begins. @type {Style} */
+    this.preferred = preferred === "javascript" || preferred === "class" ? preferred : "python";
+    this.language = languageOf(this.preferred);
+    const draw = () => this.draw();
+    this.grader = new Grader(() => this.graded());
+    this.hunter = new Hunter(this.grader, () =>
+      this.hunter.runs > 0 ? drawWithin(draw, PROGRESS_MS) : drawSoon(draw),
+    );
+    /** @type {import("./code-editor.js").CodeEditor | null} */
+    this.editor = null;
+    /** @type {Work} */
+    this.work = { code: "", hints: 0, shown: false, passed: [] };
+    /** The text that runs: the code in the editor, and the learner's Raft if that code imports it. */
+    this.code = "";
+    /** @type {import("./own-raft.js").OwnRaft | null} */
+    this.raft = null;
+    /** The ID of the exercise that the learner chose last. */
+    this.wanted = "";
+    /** Resolves when the page shows what its address names. */
+    this.arrival = Promise.resolve();
+    /** Removes the notices about a work when the page turns to another. */
+    this.leaving = new AbortController();
+    this.guide = new Guide(this);
+    this.meter = new Meter(this);
+    this.misplaced = new MisplacedClass(this);
+    this.files = new Files(this);
+    this.panes = new Panes(this);
+    this.panel = new StagePanel(this);
+    this.stage = this.panel.stage;
+    this.draw();
+    this.panes.observe(/** @type {Element} */ (host.querySelector("main")));
+    addEventListener("keydown", (event) => this.press(event));
+    onRoute(() => this.panel.suspend());
+    followPersistence(() => this.draw());
+    this.shelf.onChange(() => {
+      if (!this.whole) return;
+      if (this.savedWork(this.whole).code !== this.work.code) this.turn(this.language);
+      else if (this.raft && this.assemble()) this.grade(PAUSE_MS);
+    });
+  }
+
+  /** @param {Route} route */
+  go(route) {
+    return (this.arrival = this.arrive(route));
+  }
+
+  /** @param {Route} route */
+  async arrive(route) {
+    document.title = "Exercises · Synod";
+    try {
+      if (this.list.length === 0) this.list = JSON.parse(decodeText(await read("index.json")));
+      if (!this.editor) {
+        const { CodeEditor } = await import("./code-editor.js");
+        this.editor = new CodeEditor(
+          /** @type {HTMLElement} */ (this.host.querySelector(".exercise-editor")),
+          (code, isReplaced) => this.typed(code, isReplaced),
+        );
+      }
+      if (route.failure !== null) return await openLinkedFailure(this, route);
+      const exists = this.list.some(({ id }) => id === route.lesson);
+      if (route.lesson !== null && !exists)
+        notice(`There is no exercise “${route.lesson}” here.`, { bad: true, stays: true });
+      const { works } = this.shelf;
+      const begun = this.list.find(({ id }) => works[id]);
+      const id = (exists ? route.lesson : this.exercise?.id) ?? (begun ?? this.list[0]).id;
+      this.wanted = id;
+      if (id !== this.exercise?.id) await this.open(id);
+      if (route.part !== null && route.lesson === this.exercise?.id) this.openPart(route.part);
+      const isSet = new URLSearchParams(route.query).has("homework") && !this.host.hidden;
+      if (isSet && this.exercise?.id === route.lesson) openHomework(this.exercise);
+      this.preview();
+    } catch (error) {
+      notice(`The exercise cannot be opened. ${errorWords(error)}`, { bad: true, stays: true });
+    }
+  }
+
+  /** @param {string} id */
+  async read(id) {
+    const exercise = await readExercise(id, read);
+    // Browser tests shorten the search. Neither a link nor stored work can set this.
+    const depth = Reflect.get(window, "synodSearchDepth");
+    return typeof depth === "number" ? withDepth(exercise, depth) : exercise;
+  }
+
+  /** @param {string} id @param {Language} [language] */
+  async open(id, language) {
+    const exercise = await this.read(id);
+    if (id !== this.wanted) return;
+    this.whole = exercise;
+    this.turn(language ?? this.language);
+  }
+
+  /** Opens the saved work on an exercise, and puts that exercise into the address. @param {string} id @param {Language} language */
+  async visit(id, language) {
+    this.wanted = id;
+    await this.open(id, language);
+    if (id === this.wanted && !this.host.hidden) location.hash = routeHash("exercises", { lesson: id });
+  }
+
+  /** @param {string} name of a part in a link */
+  openPart(name) {
+    const part = linkedPart(this.guide.parts, name);
+    if (part) this.choose(part);
+    else notice(`This exercise has no part “${name}”.`, { bad: true, stays: true });
+  }
+
+  /** Switches to a language, and shows the learner's work in it. @param {Language} language */
+  turn(language) {
+    const { whole } = this;
+    if (!whole) return;
+    this.language = language;
+    if (languageOf(this.preferred) !== language) this.preferred = language;
+    this.panel.clear();
+    this.misplaced.withdraw();
+    this.leaving.abort();
+    this.leaving = new AbortController();
+    prefer(LANGUAGE, this.preferred);
+    this.work = this.savedWork(whole);
+    this.assemble();
+    this.exercise = exerciseFor(whole, language, this.code);
+    this.panes.chosen = "checks";
+    this.editor?.show(this.work.code, language);
+    this.guide.open(this.exercise);
+    this.grade(0);
+    this.draw();
+  }
+
+  /** Switches to a language, or between the two styles of Python. @param {Style} style */
+  chooseStyle(style) {
+    const { whole, shelf } = this;
+    const language = languageOf(style);
+    const saved = whole && shelf.workOn(whole.id, language);
+    if (saved) shelf.keep(whole.id, language, inStyle(whole, saved, style));
+    this.preferred = style;
+    this.turn(language);
+  }
+
+  /** @returns {Style} */
+  get style() {
+    return this.whole ? styleOf(this.whole, this.language, this.work.code) : this.language;
+  }
+
+  /** Makes the text that runs from the code in the editor. Returns whether that text has changed. */
+  assemble() {
+    const { code: before, work, whole } = this;
+    const isPython = this.language === "python";
+    const code = isPython ? driving(work.code, whole?.class) : work.code;
+    this.raft = isPython && whole?.id !== RAFT ? ownRaftFor(code, this.shelf) : null;
+    this.code = this.raft?.code ?? code;
+    return this.code !== before;
+  }
+
+  /** Follows code that begins or ceases to define the exercise's class. Returns whether it has. */
+  refit() {
+    const fitting = this.whole && exerciseFor(this.whole, this.language, this.code);
+    if (!fitting || fitting === this.exercise) return false;
+    this.exercise = fitting;
+    this.work.passed = [];
+    this.panel.clear();
+    this.editor?.fold([]);
+    this.guide.divide(fitting);
+    return true;
+  }
+
+  /** The saved work, or else the starter. @param {Exercise} exercise @returns {Work} */
+  savedWork(exercise) {
+    return this.shelf.workOn(exercise.id, this.language) ?? starterWork(exercise, this.preferred);
+  }
+
+  /** @param {string} code @param {boolean} isReplaced whether nothing of the earlier code is left */
+  typed(code, isReplaced) {
+    const before = { ...this.work };
+    this.work.code = code;
+    this.assemble();
+    this.refit();
+    this.misplaced.edited(before);
+    this.guide.edited(isReplaced);
+    this.keep();
+    this.grade(PAUSE_MS);
+    // The earlier verdicts say nothing about entirely different code.
+    if (isReplaced) this.grader.former = [];
+    this.draw();
+  }
+
+  keep(exercise = this.exercise, language = this.language, work = this.work) {
+    if (exercise && !this.shelf.keep(exercise.id, language, work))
+      notice("Your code cannot be saved in this browser. Export it before you leave.", { bad: true });
+  }
+
+  /** @param {number} after_ms */
+  grade(after_ms) {
+    this.hunter.stop();
+    this.meter.clear();
+    const { exercise, language, code, guide } = this;
+    if (exercise) this.grader.grade(exercise, language, code, after_ms, guide.part?.number);
+  }
+
+  /** Called when grading begins, after each check, and when the quick checks have ended. */
+  graded() {
+    const { exercise, grader } = this;
+    if (!exercise) return;
+    // The saved work keeps the previous results until the quick checks have finished.
+    if (grader.state === "done") {
+      this.work.passed = grader.verdicts.filter(({ passed }) => passed).map(({ name }) => name);
+      // Do not save unedited starter code, and do not overwrite newer code from another tab.
+      if (this.shelf.workOn(exercise.id, this.language)?.code === this.work.code) this.keep();
+      if (grader.passesQuickChecks && this.hunter.state === "idle") {
+        void this.meter.measure();
+        void this.hunter.start();
+      }
+    }
+    const { follows } = this.guide;
+    this.guide.follow();
+    const line = this.markFailure()?.line;
+    // The deep search can find a fault in any line. The editor goes there, unless the learner has begun to work.
+    if (line && follows && grader.passesQuickChecks) this.editor?.showLine(line);
+    const isDone = standingOf(exercise, grader, this.hunter).phase === "done";
+    this.editor?.markUnreached(isDone ? unreachedLines(this) : []);
+    this.draw();
+    this.preview();
+  }
+
+  /** Fills the stage once it is in view. It waits for the first verdict, so that it does not delay it. */
+  preview() {
+    if (!this.host.hidden && this.panes.showsRun && this.grader.verdicts.length > 0)
+      void this.panel.preview();
+  }
+
+  showRun() {
+    this.panes.leadTo("run");
+  }
+
+  /** Marks the line of the first failure among the checks that the page shows, and returns that failure. */
+  markFailure() {
+    const { grader, code } = this;
+    const finished = this.guide.checks.filter(({ name }) => !grader.isPending(name));
+    const failure = finished.map(({ name }) => grader.verdictOf(name)?.failure).find((it) => it?.line);
+    this.editor?.mark(failure && { ...failure, text: withPlaces(failure.text, code) });
+    return failure;
+  }
+
+  /** Names a line of the text that runs. @param {number} line */
+  lineWords(line) {
+    return capital(describePlace(locate(this.code, line)));
+  }
+
+  /** Puts the cursor on a line of the text that runs. @param {number} line */
+  goTo(line) {
+    const inRaft = this.raft && lineInRaft(this.raft, this.work.code, line);
+    if (!inRaft) return this.editor?.goTo(line);
+    const failure = this.grader.verdicts.find((it) => it.failure?.line === line)?.failure;
+    void this.openRaft(inRaft, failure && withPlaces(failure.text, this.code));
+  }
+
+  /** Goes to the learner's Raft class, and offers the way back. @param {number} [line] @param {string} [failure] what leads there */
+  async openRaft(line, failure) {
+    const { id = "", title } = this.exercise ?? {};
+    try {
+      await this.visit(RAFT, "python");
+    } catch (error) {
+      return notice(`The exercise cannot be opened. ${errorWords(error)}`, { bad: true });
+    }
+    if (this.style !== "class") this.chooseStyle("class");
+    if (line) {
+      this.guide.follows = false;
+      this.editor?.goTo(line);
+    }
+    notice(failure ? `In “${title}”: ${failure}` : `“${title}” runs on this class.`, {
+      actions: [{ label: `Back to “${title}”`, run: () => void this.visit(id, "python") }],
+      signal: this.leaving.signal,
+    });
+  }
+
+  /** Opens the part of a check. @param {Check} check */
+  showCheck(check) {
+    const part = this.guide.parts.find(({ number }) => number === check.part);
+    if (part) this.choose(part);
+    this.panes.leadTo("checks");
+  }
+
+  /** The browser would search only the lines in view, and save the page. @param {KeyboardEvent} event */
+  press(event) {
+    const { key, ctrlKey, metaKey, altKey, shiftKey, target } = event;
+    if (this.host.hidden || !(ctrlKey || metaKey) || altKey || shiftKey || event.defaultPrevented) return;
+    const isReading = target instanceof Element && target.closest(".exercise-pane, .exercise-run, dialog");
+    if (key === "f" && !isReading) this.editor?.find();
+    else if (key === "s")
+      notice("Your code is kept in this browser as you type. “Save” writes it to a file.");
+    else return;
+    event.preventDefault();
+  }
+
+  /** @param {import("./parts.js").Part} part */
+  choose(part) {
+    this.guide.moveTo(part);
+    this.markFailure();
+    this.panes.open("checks");
+    this.host.querySelector(".exercise-checks")?.scrollTo(0, 0);
+  }
+
+  /** Moves to a part, and the focus to its heading. @param {import("./parts.js").Part} part */
+  goOn(part) {
+    this.choose(part);
+    this.host.querySelector("h1")?.focus();
+  }
+
+  export() {
+    this.files.export();
+  }
+
+  reset() {
+    const { whole, style } = this;
+    if (!whole || !confirm("Reset this exercise? Your code for it is deleted.")) return;
+    const { set_aside } = this.work;
+    this.shelf.keep(whole.id, this.language, set_aside ? { ...starterWork(whole, style), set_aside } : null);
+    this.preferred = style;
+    this.turn(this.language);
+  }
+
+  /** @param {File | undefined} file */
+  async import(file) {
+    await this.files.open(file ? [file] : []);
+  }
+
+  /** Shows one more hint, or the solution. @param {Partial<Work>} change */
+  help(change) {
+    Object.assign(this.work, change);
+    this.guide.follows = false;
+    this.keep();
+    this.draw();
+    const shown = change.shown ? ".exercise-diff" : "[aria-live] > :last-child";
+    if (change.shown !== false)
+      this.host.querySelector(`.exercise-help ${shown}`)?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** @deprecated For scripts that use `window.synod.exercises`. @param {Exercise} exercise */
+  drawResults(exercise) {
+    return drawResults(exercise, this);
+  }
+
+  /** @deprecated Use `files.drawStorage`. */
+  drawStorage() {
+    return this.files.drawStorage();
+  }
+
+  drawHead() {
+    const { guide } = this;
+    const toggleAll = () => {
+      guide.toggleAll();
+      this.draw();
+    };
+    return html`<div class="exercise-head">
+      ${drawExerciseMenu(this)} ${drawSteps(this)}
+      <div>
+        ${guide.part ? tick("All code", guide.showsAll, toggleAll, { title: "Unfold the given code" }) : nothing}
+        ${choice("Language", this.style, stylesOf(this.whole), (chosen) => this.chooseStyle(/** @type {Style} */ (chosen)), { disabled: !this.whole })}
+      </div>
+    </div>`;
+  }
+
+  drawBar() {
+    const { files } = this;
+    return html`<div class="exercise-bar">
+      <button
+        class="quiet"
+        title="Find and replace"
+        aria-keyshortcuts="Control+F Meta+F"
+        @click=${() => this.editor?.find()}
+      >
+        Find
+      </button>
+      ${files.drawButtons()}
+      <button class="quiet" @click=${() => this.reset()}>Reset</button>
+      ${files.drawStorage()}
+    </div>`;
+  }
+
+  draw() {
+    const { exercise, panes, panel } = this;
+    const looks = [panes.isRunApart && "run-apart", this.files.isDropping && "dropping"].filter(Boolean);
+    const drawPanes = (/** @type {Exercise} */ it) => [
+      panes.drawPane("checks", () => drawResults(it, this)),
+      panes.drawPane("requirements", () => drawRequirements(it, this)),
+      panes.drawPane("about", () => drawAbout(it, this.language)),
+    ];
+    render(
+      html`<main class="exercises ${looks.join(" ")}" style="--editor-share: ${panes.divider.share}%">
+        ${this.drawHead()}
+        <section
+          class="exercise-task ${panes.current === "checks" ? "" : "covered"}"
+          aria-label="The task"
+          tabindex=${panes.current === "checks" ? 0 : nothing}
+        >
+          ${exercise ? drawTask(exercise, this) : html`<h1>Loading the exercises</h1>`}
+        </section>
+        <section class="exercise-code" aria-label="Your code">
+          <div class="exercise-editor"></div>
+          ${exercise ? drawStatus(exercise, this) : nothing} ${panel.drawWalk()} ${this.drawBar()}
+        </section>
+        ${panes.divider.draw()} ${exercise ? [panes.drawTabs(), drawPanes(exercise)] : nothing}
+        ${panes.drawRun(panel.draw())}
+      </main>`,
+      this.host,
+    );
+  }
+}
+
+const read = async (/** @type {string} */ path) =>
+  new Uint8Array(await (await fetched(`exercises/${path}`)).arrayBuffer());

@@ -1,0 +1,161 @@
+// Draws the results of the checks: the line below the editor, and the pane "Checks".
+
+import { CircleCheck, CircleX, Hourglass } from "lucide";
+import { html, nothing } from "../../lib/dom.js";
+import { capital, counted } from "../../lib/format.js";
+import { icon } from "../../lib/icons.js";
+import { withPlaces } from "../runtime/bundle.js";
+import { routeHash } from "../../run/links/route.js";
+import { drawCoverage } from "./covered.js";
+import { repetitionOf } from "../judge/faults.js";
+import { hasSolution } from "./styles.js";
+import { isHunt } from "./guide.js";
+import { drawHelp } from "./help.js";
+import { drawOwnRaft } from "./own-raft.js";
+import { standingOf } from "./standing.js";
+
+/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
+
+/** @param {boolean | undefined} passed undefined for a check without a verdict */
+export function drawMark(passed) {
+  const [mark, word, look] =
+    passed === undefined
+      ? ["…", "not run yet", ""]
+      : passed
+        ? ["✓", "passes", "good"]
+        : ["✗", "fails", "bad"];
+  return html`<span class="mark ${look}" role="img" aria-label=${word}>${mark}</span>`;
+}
+
+/** @param {number} share from 0 to 1 @param {string} label */
+const drawProgress = (share, label) =>
+  html`<progress max="100" value=${Math.floor(share * 100)} aria-label=${label}></progress>`;
+
+/** The line below the editor, which stays in view whichever pane is open. @param {Exercise} exercise @param {ExercisesPage} page */
+export function drawStatus(exercise, { grader, hunter, panes }) {
+  const { phase, words } = standingOf(exercise, grader, hunter);
+  return html`<div class="exercise-status ${phase}">
+    ${icon(phase === "done" ? CircleCheck : phase === "fails" ? CircleX : Hourglass)}
+    <p role="status">${words}</p>
+    ${panes.current !== "checks" && (phase === "fails" || phase === "done") ? html`<button class="link" @click=${() => panes.leadTo("checks")}>Show the checks</button>` : nothing}
+    ${grader.loaded === null ? nothing : drawProgress(grader.loaded / 100, "Python loaded so far")}
+    ${hunter.isBusy ? drawProgress(hunter.share, "Deep search so far") : nothing}
+  </div>`;
+}
+
+/** Sets apart the broken rule, what the nodes did, and the harm. @param {Failure} failure @param {string} code */
+function drawFailure({ text, rule }, code) {
+  const headline = `Broken rule: ${rule}`;
+  return withPlaces(text, code)
+    .split(/(?=Broken rule: |The harm: )/)
+    .flatMap((part) =>
+      part.startsWith(headline)
+        ? [html`<strong>${headline}</strong>`, html`<span>${part.slice(headline.length)}</span>`]
+        : html`<span>${part}</span>`,
+    );
+}
+
+/** @param {Check} check @param {ExercisesPage} page @param {Check[]} [above] the checks that stand above it */
+function drawCheck({ name, demands, deep, extra }, page, above = []) {
+  const { grader, panel } = page;
+  const verdict = grader.verdictOf(name);
+  const { failure } = verdict ?? {};
+  const { line } = failure ?? {};
+  const isPending = grader.isPending(name);
+  // A search has no run to show until it finds one.
+  const watch = html`<button
+    aria-pressed=${panel.watched === name ? "true" : "false"}
+    @click=${() => void panel.watch(name)}
+  >
+    ${failure ? "Watch it fail" : "Watch"}
+  </button>`;
+  const isOutdated = deep && isPending;
+  const earlier = above.flatMap((check) => grader.verdictOf(check.name) ?? []);
+  const repetition = failure && repetitionOf(failure, earlier);
+  const words = repetition ? `${capital(repetition)}.` : failure && drawFailure(failure, page.code);
+  return html`<li class=${isPending ? "pending" : ""}>
+    ${drawMark(verdict?.passed)}
+    <h3>${name}${extra && !page.guide.part?.extra ? " (extra)" : ""}</h3>
+    <div class="exercise-acts">
+      ${line && !isOutdated ? html`<button class="link" @click=${() => page.goTo(line)}>${page.lineWords(line)}</button>` : nothing}
+      ${!deep || (failure && !isOutdated) ? watch : nothing}
+    </div>
+    ${failure ? html`<p class="failure bad">${isOutdated ? "Before your last edit: " : ""}${words}</p>` : nothing}
+    ${!repetition && failure?.text.includes(demands) ? nothing : html`<p>${demands}</p>`}
+    ${deep && !verdict && !page.hunter.isBusy ? html`<p>The deep search runs this once the quick checks pass.</p>` : nothing}
+    ${verdict?.figures ? html`<p class="figures">${verdict.figures}</p>` : nothing}
+  </li>`;
+}
+
+/** @param {ExercisesPage} page */
+function drawSearch({ hunter }) {
+  const { isBusy, isShrinking, check, runs } = hunter;
+  const doing = isShrinking ? "has found a fault, and shortens its run" : "is trying to break your code";
+  const idle = "The exercise is done only after the deep search.";
+  return html`<div class="exercise-card exercise-search">
+    <h3>The deep search ${isBusy ? doing : "has stopped"}</h3>
+    <p class="soft">${isBusy ? "You can keep working. After an edit, it begins again." : idle}</p>
+    <div class="exercise-acts">
+      ${isBusy ? drawProgress(hunter.share, "Deep search so far") : nothing}
+      <span class="soft figures"
+        >${isBusy ? `${check}${runs > 0 ? `: ${counted(runs, "run")}` : ""}` : nothing}</span
+      >
+      <button @click=${() => (isBusy ? hunter.pause() : void hunter.start())}>
+        ${isBusy ? "Stop" : "Go on searching"}
+      </button>
+    </div>
+  </div>`;
+}
+
+/** @param {Exercise} exercise @param {number} count of the checks that count @param {ExercisesPage} page */
+function drawDone({ id, title, checks }, count, { list }) {
+  const next = list[list.findIndex((it) => it.id === id) + 1];
+  const searched = checks.some(({ deep, extra }) => deep && !extra)
+    ? ", and the deep search found no fault"
+    : "";
+  return html`<div class="exercise-done">
+    ${icon(CircleCheck)}
+    <div>
+      <h2>${title}: done</h2>
+      <p>
+        ${count === 1 ? "The check passes" : `All ${count} checks pass`}${searched}.
+        ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
+      </p>
+    </div>
+  </div>`;
+}
+
+/** What matters most comes first: the first failure, or how far the code has come. @param {Exercise} exercise @param {ExercisesPage} page */
+export function drawResults(exercise, page) {
+  const { grader, hunter, guide, meter } = page;
+  const { phase, count } = standingOf(exercise, grader, hunter);
+  const { checks, part } = guide;
+  const isUrgent = (/** @type {Check} */ check) => !check.extra || part?.extra || isHunt(check);
+  const first = checks.find((check) => isUrgent(check) && grader.verdictOf(check.name)?.failure);
+  const others = checks.filter((check) => check !== first);
+  const isSearching = phase === "searching" || phase === "stopped";
+  // An extra part has its own work to show.
+  const isDone = phase === "done" && !(first && part?.extra);
+  const { target } = exercise;
+  const showsCost = target && !part?.extra && (part?.isTarget || phase === "done");
+  return html`<h2 class="hidden">Checks</h2>
+    ${drawOwnRaft(page.raft, () => page.openRaft())}
+    ${isDone && hasSolution(exercise, page.language) ? drawDone(exercise, count, page) : nothing}
+    ${isSearching && !(first && part?.extra) ? drawSearch(page) : nothing}
+    ${
+      first
+        ? html`<ol class="first-failure">
+            ${drawCheck(first, page)}
+          </ol>`
+        : nothing
+    }
+    ${showsCost ? meter.draw(target, phase) : nothing} ${isDone ? drawCoverage(exercise, page) : nothing}
+    ${drawHelp(exercise, page)}
+    ${
+      others.length > 0
+        ? html`<ol>
+            ${others.map((check, k) => drawCheck(check, page, [...(first ? [first] : []), ...others.slice(0, k)]))}
+          </ol>`
+        : nothing
+    }`;
+}

@@ -1,8 +1,0 @@
-"""Runs code that defines a class in place of handlers. ../../classes.js names the driver of each class."""
-
-import importlib
-
-
-def driver_for(node, name):
-    """The module `name` of this folder holds its driver in the variable `DRIVER`."""
-    return importlib.import_module(f"{__name__}.{name}").DRIVER(node)
