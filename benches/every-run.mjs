@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { boundsFor, exploreBounds } from "../www/features/course/article/search.js";
 import { Exploration, explorePresets, initSync } from "../www/pkg/hunt.js";
-import { MEMORY_MB } from "../www/run/explore/exploration.js";
+import { MEMORY_MB } from "../www/common/explore/exploration.js";
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(`../www/${path}`, import.meta.url));
 initSync({ module: read("pkg/hunt_bg.wasm") });

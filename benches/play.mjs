@@ -6,7 +6,7 @@ import { momentOf } from "../www/run/picture/moment.js";
 import { paint } from "../www/run/picture/paint.js";
 import { OwnCluster } from "../www/run/play/own-cluster.js";
 import { randomOf } from "../www/run/play/planner.js";
-import { Player } from "../www/run/player.js";
+import { Player } from "../www/run/player/player.js";
 import { Director } from "../www/run/story/director.js";
 import { protocolInfo, startRuns } from "../www/wasm/simulator.js";
 

@@ -5,7 +5,7 @@ import { readData } from "../www/system/data-file.js";
 import { filesBelow, readJson } from "../www/system/files.js";
 import { protocolsWithLessons, readLessons } from "./lessons.js";
 
-/** @import { Entry, Vocabulary } from "../www/run/search/finder.js" */
+/** @import { Entry, Vocabulary } from "../www/features/playground/panels/finder.js" */
 
 const COUNTEREXAMPLES = "www/content/counterexamples";
 const VOCABULARY = fields({ filler: text, synonyms: listOf(listOf(text)), systems: object });

@@ -35,12 +35,12 @@ type PbftView = import("./pkg/types").PbftView;
 type KvView = import("./pkg/types").KvView;
 type SequenceView = import("./pkg/types").SequenceView;
 
-type RunPage = import("./run/page/page.js").RunPage;
-type Panel = import("./run/page/page.js").Panel;
-type Player = import("./run/player.js").Player;
+type RunPage = import("./features/playground/page.js").RunPage;
+type Panel = import("./features/playground/page.js").Panel;
+type Player = import("./run/player/player.js").Player;
 type Play = import("./run/play/types").Play;
 type SharedPlay = import("./run/play/shared.js").SharedPlay;
-type Branch = import("./run/branches.js").Branch;
+type Branch = import("./run/player/branches.js").Branch;
 type Route = import("./run/links/route.js").Route;
 type Pen = import("./lib/svg-pen.js").Pen;
 type Palette = import("./lib/color.js").Palette;

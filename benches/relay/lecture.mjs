@@ -4,9 +4,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
 import { startRelay } from "../../tests/js/relay-program.js";
 import { newKeys, readToken, tokenOf } from "../../www/lib/relay/keys.js";
-import { Follower } from "../../www/run/lecture/follower.js";
-import { Lecturer } from "../../www/run/lecture/lecturer.js";
-import { Poll, nextVote } from "../../www/run/lecture/poll.js";
+import { Follower } from "../../www/common/lecture/follower.js";
+import { Lecturer } from "../../www/common/lecture/lecturer.js";
+import { Poll, nextVote } from "../../www/common/lecture/poll.js";
 import { readJson } from "../../www/system/files.js";
 
 const STEPS = 3;

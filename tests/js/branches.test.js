@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { freeName, divergedAt, without } from "../../www/run/branches.js";
+import { freeName, divergedAt, without } from "../../www/run/player/branches.js";
 import { outcomeOf } from "../../www/run/panels/branches.js";
 import { faultBands } from "../../www/run/stage/bands.js";
 import { started } from "./modules.js";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Scene } from "../../www/protocols/raft/scene.js";
-import { headlineOf } from "../../www/run/page/data.js";
+import { headlineOf } from "../../www/run/view-data.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../www/run/picture/paint.js";
 import { SIZES, directorOf, lessonsOf } from "./lessons.js";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { RunCopy } from "../../www/run/copy.js";
+import { RunCopy } from "../../www/run/player/copy.js";
 import { randomOf } from "../../www/run/play/planner.js";
 import { reachedBy } from "../../www/run/reach.js";
 import { momentOf } from "../../www/run/picture/moment.js";

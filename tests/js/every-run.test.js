@@ -7,8 +7,8 @@ import { boundsFor, exploreBounds, missingRule } from "../../www/features/course
 import * as settings from "../../www/features/hunt/every/settings.js";
 import { DESIGNS, FIRST_SEARCHES } from "../../www/features/hunt/every/words.js";
 import * as wasm from "../../www/pkg/hunt.js";
-import { columnsOf, endWords } from "../../www/run/explore/chart.js";
-import { Exploration, fetchPresets } from "../../www/run/explore/exploration.js";
+import { columnsOf, endWords } from "../../www/common/explore/chart.js";
+import { Exploration, fetchPresets } from "../../www/common/explore/exploration.js";
 import { exploreHandlers } from "../../www/wasm/hunt-explore.js";
 import { sampleOf } from "./sample.js";
 

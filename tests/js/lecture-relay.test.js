@@ -4,9 +4,9 @@ import { EventEmitter, once } from "node:events";
 import { test } from "node:test";
 import { WebSocket } from "ws";
 import { newKeys, readToken, tokenOf } from "../../www/lib/relay/keys.js";
-import { Follower } from "../../www/run/lecture/follower.js";
-import { Lecturer } from "../../www/run/lecture/lecturer.js";
-import { Poll, nextVote } from "../../www/run/lecture/poll.js";
+import { Follower } from "../../www/common/lecture/follower.js";
+import { Lecturer } from "../../www/common/lecture/lecturer.js";
+import { Poll, nextVote } from "../../www/common/lecture/poll.js";
 import { startRelay } from "./relay-program.js";
 
 const RUN = { runs: [{ scenario: { protocol: "raft" }, steps: [] }] };

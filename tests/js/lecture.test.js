@@ -1,9 +1,9 @@
 // A follower shows the lecturer's moment from a slide alone, and a poll counts each browser once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mirrorRun, slideOf } from "../../www/run/lecture/mirror.js";
-import { Poll, nextVote } from "../../www/run/lecture/poll.js";
-import { elsewhere, isSlide } from "../../www/run/lecture/slide.js";
+import { mirrorRun, slideOf } from "../../www/common/lecture/mirror.js";
+import { Poll, nextVote } from "../../www/common/lecture/poll.js";
+import { elsewhere, isSlide } from "../../www/common/lecture/slide.js";
 import { PROTOCOLS, directorOf, guided, lessonsOf } from "./lessons.js";
 
 const sent = (director) => JSON.parse(JSON.stringify(slideOf([{ director }])));

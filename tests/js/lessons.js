@@ -4,7 +4,7 @@ import { protocolsWithLessons, readLessons, scenarioPath, stepsPath } from "../.
 import { encloses, grown, overlap, stretchIn } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
-import { Player } from "../../www/run/player.js";
+import { Player } from "../../www/run/player/player.js";
 import { Director, scenarioOf } from "../../www/run/story/director.js";
 import { protocolInfo, startRuns } from "../../www/wasm/simulator.js";
 import { isChanged } from "./changed.js";

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadView, viewOf } from "../../www/app/views.js";
-import { runHash } from "../../www/run/lesson/built.js";
-import { lessonOfLink } from "../../www/run/lesson/format.js";
+import { runHash } from "../../www/common/lesson/built.js";
+import { lessonOfLink } from "../../www/common/lesson/format.js";
 import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
 import { setViews } from "../../www/run/views.js";

@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadLook } from "../../www/protocols/positions.js";
-import { isSlide } from "../../www/run/lecture/slide.js";
-import { slideOf } from "../../www/run/lecture/mirror.js";
+import { isSlide } from "../../www/common/lecture/slide.js";
+import { slideOf } from "../../www/common/lecture/mirror.js";
 import { embedLink } from "../../www/run/links/address.js";
 import { POSITION_PROTOCOLS, namesPosition, parseRoute, positionHash } from "../../www/run/links/route.js";
 import { encloses } from "../../www/run/picture/geometry.js";
-import { Draft } from "../../www/run/position/draft.js";
-import { EXAMPLES, linkedPosition } from "../../www/run/position/examples.js";
-import { withNames } from "../../www/run/position/names.js";
-import { fitInto, paintPosition, positionSvg } from "../../www/run/position/paint.js";
-import { blankSheet, textOf, withNewNode, withoutNode } from "../../www/run/position/sheet.js";
-import { erase, type } from "../../www/run/position/typing.js";
+import { Draft } from "../../www/common/position/draft.js";
+import { EXAMPLES, linkedPosition } from "../../www/common/position/examples.js";
+import { withNames } from "../../www/common/position/names.js";
+import { fitInto, paintPosition, positionSvg } from "../../www/common/position/paint.js";
+import { blankSheet, textOf, withNewNode, withoutNode } from "../../www/common/position/sheet.js";
+import { erase, type } from "../../www/common/position/typing.js";
 import { faultsOf } from "./lessons.js";
 import { testEngine } from "./position-engine.js";
 

@@ -7,7 +7,7 @@ import { askedMark, partsOf, remarkMark, solvedMark } from "../../www/features/p
 import { Sitting, unfinishedHash } from "../../www/features/position/quiz/sitting.js";
 import { loadLook } from "../../www/protocols/positions.js";
 import { POSITION_PROTOCOLS, parseRoute } from "../../www/run/links/route.js";
-import { paintStill } from "../../www/run/position/paint.js";
+import { paintStill } from "../../www/common/position/paint.js";
 import { testEngine } from "./position-engine.js";
 
 const LEVELS = [null, "easy", "medium", "hard"];

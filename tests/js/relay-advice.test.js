@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { addressIn, likelyAddress, restartCommand } from "../../www/lib/relay/advice.js";
-import { EXERCISE_OF, homeworkHash } from "../../www/run/lecture/homework.js";
+import { EXERCISE_OF, homeworkHash } from "../../www/common/lecture/homework.js";
 import { parseRoute } from "../../www/run/links/route.js";
 
 test("the program takes the port after this page's, or else its first one", () => {

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadView, viewOf } from "../../www/app/views.js";
-import { Draft } from "../../www/run/lesson/draft.js";
-import { lessonOfFile } from "../../www/run/lesson/file.js";
-import { lessonOfLink } from "../../www/run/lesson/format.js";
-import { savedLessons } from "../../www/run/lesson/saved.js";
+import { Draft } from "../../www/common/lesson/draft.js";
+import { lessonOfFile } from "../../www/common/lesson/file.js";
+import { lessonOfLink } from "../../www/common/lesson/format.js";
+import { savedLessons } from "../../www/common/lesson/saved.js";
 import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
 import { OwnCluster } from "../../www/run/play/own-cluster.js";

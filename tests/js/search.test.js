@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { readLessons } from "../../tools/lessons.js";
 import { searchIndex } from "../../tools/search-entries.js";
-import { Finder } from "../../www/run/search/finder.js";
+import { Finder } from "../../www/features/playground/panels/finder.js";
 
 const index = searchIndex(assert.ifError);
 const finder = new Finder(index);

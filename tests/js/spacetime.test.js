@@ -7,7 +7,7 @@ import { conesOf, FUTURE, HERE, NEITHER, PAST } from "../../www/run/cones.js";
 import { timesOf, xOf } from "../../www/lib/process-lines.js";
 import { SvgPen } from "../../www/lib/svg-pen.js";
 import { otherSides, othersWords, STEPS, whyOf } from "../../www/run/why.js";
-import { rootOf } from "../../www/run/panels/why.js";
+import { rootOf } from "../../www/features/playground/panels/why.js";
 import { KIND, Lives, Parts, Stretch, conesAround, placeOf } from "../../www/run/stage/spacetime-data.js";
 import { drawSpacetime } from "../../www/run/stage/spacetime-draw.js";
 import { placeLabels } from "../../www/run/stage/spacetime-labels.js";

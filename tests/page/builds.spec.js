@@ -60,7 +60,8 @@ async function expectEditsToShow(page, position) {
   });
   const script = () => page.evaluate(() => window.synod.player.sim.scenario().script);
   const before = await script();
-  const edit = () => appendFileSync(file("www/run/player.js"), "document.body.dataset.edited = 'yes';");
+  const edit = () =>
+    appendFileSync(file("www/run/player/player.js"), "document.body.dataset.edited = 'yes';");
   await expectReloadWithRun(page, edit, changed);
   await expect(page.locator("body")).toHaveAttribute("data-edited", "yes");
   expect(await script()).toEqual(before);
@@ -80,7 +81,7 @@ async function expectErrorsToShow(page, position) {
   await expect(page.locator("#notices")).not.toContainText("failed");
 
   const overlay = page.locator("vite-error-overlay");
-  for (const path of ["www/run/player.js", "www/content/scenarios/raft/prevote.json"]) {
+  for (const path of ["www/run/player/player.js", "www/content/scenarios/raft/prevote.json"]) {
     const good = readFileSync(file(path));
     appendFileSync(file(path), "const = ;");
     await expect(overlay).toContainText(path);

@@ -7,7 +7,7 @@ import { Notices } from "./notices.js";
 
 const STYLES = [
   "app/base.css",
-  "run/page/page.css",
+  "features/playground/page.css",
   "run/panels/panels.css",
   "run/panels/transport.css",
   "run/stage/stage.css",

@@ -3,7 +3,7 @@
 import { TITLES } from "../run/titles.js";
 import { listed } from "../lib/format.js";
 
-/** @type {Record<string, () => Promise<import("../run/position/types").Look>>} */
+/** @type {Record<string, () => Promise<import("../common/position/types").Look>>} */
 const LOOKS = {
   raft: async () => (await import("./raft/position.js")).raftLook,
   paxos: async () => (await import("./paxos/position.js")).paxosLook,

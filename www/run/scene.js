@@ -14,7 +14,7 @@ import { STEADY, paceWords } from "./pace.js";
 import { speedSlider } from "./panels/clock.js";
 import { drawSteps, drawStops, drawTransport, nextMove } from "./panels/transport.js";
 import { errorWords, notice, noticeError } from "../lib/notices.js";
-import { Player } from "./player.js";
+import { Player } from "./player/player.js";
 import { Stage } from "./stage/stage.js";
 import { Caption, announce } from "./story/caption.js";
 import { Director, scenarioOf } from "./story/director.js";

@@ -10,7 +10,7 @@ import { paint } from "./picture/paint.js";
 import { markupOf } from "./picture/slide.js";
 import { ownScenario } from "./play/scenario.js";
 import { playOf } from "./play/shared.js";
-import { Player } from "./player.js";
+import { Player } from "./player/player.js";
 import { Director } from "./story/director.js";
 import { viewOf } from "./views.js";
 

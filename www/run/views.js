@@ -4,7 +4,7 @@ import { loadAdvice } from "../lib/single-file.js";
 import { protocolInfo, startRuns } from "../wasm/simulator.js";
 import { NONE, choiceWords } from "./options.js";
 
-/** @type {{ loadView: (info: ProtocolInfo) => Promise<unknown>, viewOf: (info: ProtocolInfo) => View, loadLook: (protocol: string) => Promise<import("./position/types").Look> }} */
+/** @type {{ loadView: (info: ProtocolInfo) => Promise<unknown>, viewOf: (info: ProtocolInfo) => View, loadLook: (protocol: string) => Promise<import("../common/position/types").Look> }} */
 let views;
 
 /** Call this before a protocol is loaded. @param {typeof views} source */

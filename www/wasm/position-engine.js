@@ -43,7 +43,7 @@ export class PositionEngine {
   }
 
   /**
-   * Builds the run that shows an answer. www/run/lesson/built.js opens it.
+   * Builds the run that shows an answer. www/common/lesson/built.js opens it.
    * @param {Source} source
    * @param {Question} question
    */

@@ -7,7 +7,7 @@ import { errorWords, notice } from "../../lib/notices.js";
 import { withPlaces } from "../runtime/bundle.js";
 import { programsOf } from "../runtime/options.js";
 import { pageAddress } from "../../run/links/route.js";
-import { TIMELINE, drawPictureChoice } from "../../run/panels/head.js";
+import { TIMELINE, drawPictureChoice } from "../../run/panels/picture-choice.js";
 import { linkSharing } from "../../run/panels/link-sharing.js";
 import {
   drawCaption,

@@ -7,7 +7,7 @@ import { programsOf } from "../runtime/options.js";
 import { trustCode } from "../runtime/trust.js";
 import { routeHash, withFields } from "../../run/links/route.js";
 import { packRun } from "../../run/links/share.js";
-import { TIMELINE } from "../../run/panels/head.js";
+import { TIMELINE } from "../../run/panels/picture-choice.js";
 import { pictureName } from "../../run/picture/paint.js";
 import { entriesOf } from "../../run/press.js";
 import { SceneTimeline } from "../../run/scene-timeline.js";

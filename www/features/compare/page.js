@@ -9,7 +9,7 @@ import { COMMON, listenForKeys, presenting } from "../../lib/keys.js";
 import { menuButton } from "../../lib/menu.js";
 import { notice } from "../../lib/notices.js";
 import { Store } from "../../lib/store.js";
-import { lectureControls } from "../../run/lecture/controls.js";
+import { lectureControls } from "../../common/lecture/controls.js";
 import { writeRoute } from "../../run/links/address-bar.js";
 import { momentAddress } from "../../run/links/address.js";
 import { isInPlaylist } from "../../run/links/kept-playlists.js";

@@ -1,7 +1,7 @@
 // Leads through two runs on one clock. It stops at each named step of either run, or else at each new headline.
 
 import { firstDifference } from "../../lib/search.js";
-import { SAME_MS } from "../../run/player.js";
+import { SAME_MS } from "../../run/player/player.js";
 import { Tour } from "../../run/story/tour.js";
 
 /** How long before the runs diverge a comparison without steps starts, in virtual milliseconds. */

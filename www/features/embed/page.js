@@ -9,7 +9,7 @@ import { greetingOf } from "../../run/links/greeting.js";
 import { namesPosition, withFields } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
 import { offerOtherDefault } from "../../run/panels/earlier-default.js";
-import { TIMELINE } from "../../run/panels/head.js";
+import { TIMELINE } from "../../run/panels/picture-choice.js";
 import { entriesOf } from "../../run/press.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { openingOf } from "../../run/story/narrator.js";
@@ -75,7 +75,7 @@ export class EmbedPage {
       const shared = await unpackRun(run);
       const { scenario, now_ms, position, ahead_ms, play } = shared;
       if (!("lesson" in shared)) return this.open(scenario, { at_ms: now_ms, position, ahead_ms, play });
-      const { lessonOfLink } = await import("../../run/lesson/format.js");
+      const { lessonOfLink } = await import("../../common/lesson/format.js");
       const wrong = await this.scene.showLesson(await lessonOfLink(shared, run), route);
       if (wrong) throw new Error(wrong);
       return;

@@ -3,11 +3,11 @@
 import { ExternalLink } from "lucide";
 import { html, nothing, render } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { runHash } from "../../run/lesson/built.js";
+import { runHash } from "../../common/lesson/built.js";
 import { embedLink } from "../../run/links/address.js";
 import { positionHash } from "../../run/links/route.js";
-import { linkedPosition } from "../../run/position/examples.js";
-import { PositionView } from "../../run/position/view.js";
+import { linkedPosition } from "../../common/position/examples.js";
+import { PositionView } from "../../common/position/view.js";
 
 export class EmbeddedPosition {
   host = Object.assign(document.createElement("main"), { className: "embed-position" });

@@ -1,7 +1,7 @@
 // The isolation levels as a ladder, the strongest at the top. A click judges the history at another level.
 
 import { html, nothing } from "../../lib/dom.js";
-import { OUTCOMES, levelName, outcomeOf } from "../../run/anomaly/levels.js";
+import { OUTCOMES, levelName, outcomeOf } from "../../common/anomaly/levels.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
 

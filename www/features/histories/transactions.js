@@ -3,8 +3,8 @@
 import { html, keyed, nothing, saveFile } from "../../lib/dom.js";
 import { choice, toggle } from "../../lib/fields.js";
 import { capital, counted, listed } from "../../lib/format.js";
-import { drawExample } from "../../run/anomaly/figure.js";
-import { levelName } from "../../run/anomaly/levels.js";
+import { drawExample } from "../../common/anomaly/figure.js";
+import { levelName } from "../../common/anomaly/levels.js";
 import { drawAnomaly } from "../../wasm/check.js";
 import { drawLadder } from "./ladder.js";
 

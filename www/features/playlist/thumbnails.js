@@ -55,7 +55,7 @@ async function fill(element) {
 /** @param {Route} route */
 async function markupOf(route) {
   if (namesPosition(route))
-    return (await import("../../run/position/sketch.js")).sketchPosition(route.protocol ?? "raft", route);
+    return (await import("../../common/position/sketch.js")).sketchPosition(route.protocol ?? "raft", route);
   const subject = await subjectOf(route);
   const protocol = subject?.scenario.protocol ?? "";
   // A user's code runs only on request.
@@ -73,7 +73,7 @@ async function subjectOf(route) {
     const shared = await unpackRun(packed);
     const { scenario, now_ms: now, position, play } = shared;
     if ("lesson" in shared) {
-      const { lessonOfLink } = await import("../../run/lesson/format.js");
+      const { lessonOfLink } = await import("../../common/lesson/format.js");
       return stepSubject(await lessonOfLink(shared, packed), route);
     }
     const subject = subjectAt(scenario, Number(route.at ?? now));

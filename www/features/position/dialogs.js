@@ -8,9 +8,9 @@ import { noticeError } from "../../lib/notices.js";
 import { pageAddress, positionHash } from "../../run/links/route.js";
 import { linkSharing } from "../../run/panels/link-sharing.js";
 import { SLIDE_PICTURE } from "../../run/picture/slide.js";
-import { EXAMPLES } from "../../run/position/examples.js";
-import { paintStill } from "../../run/position/paint.js";
-import { sketchPosition } from "../../run/position/sketch.js";
+import { EXAMPLES } from "../../common/position/examples.js";
+import { paintStill } from "../../common/position/paint.js";
+import { sketchPosition } from "../../common/position/sketch.js";
 import { pngOf, slideCanvas, themedSlide } from "../../run/save-slide.js";
 import { thumbnail } from "../../run/thumbnail.js";
 import { TITLES } from "../../run/titles.js";
@@ -32,7 +32,7 @@ const BOARD_KEYS = [
 export function openExamples(page) {
   const { protocol, example: shown } = page;
   openDialog("Examples", (close) => {
-    const card = (/** @type {import("../../run/position/examples.js").Example} */ example) => {
+    const card = (/** @type {import("../../common/position/examples.js").Example} */ example) => {
       const open = () => {
         close();
         if (example !== shown) page.goTo(positionHash(protocol, { example: example.name }));

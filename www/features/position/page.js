@@ -9,14 +9,14 @@ import { menuButton } from "../../lib/menu.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
-import { lectureControls } from "../../run/lecture/controls.js";
-import { playFrom, runHash } from "../../run/lesson/built.js";
+import { lectureControls } from "../../common/lecture/controls.js";
+import { playFrom, runHash } from "../../common/lesson/built.js";
 import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { POSITION_PROTOCOLS, parseRoute, positionHash, routeHash } from "../../run/links/route.js";
 import { leaveButton } from "../../run/panels/leave-button.js";
-import { EXAMPLES, linkedPosition } from "../../run/position/examples.js";
-import { PositionView } from "../../run/position/view.js";
+import { EXAMPLES, linkedPosition } from "../../common/position/examples.js";
+import { PositionView } from "../../common/position/view.js";
 import { TITLES } from "../../run/titles.js";
 import { openExamples, openHelp, openSharing } from "./dialogs.js";
 
@@ -26,7 +26,7 @@ const LEFT = "synod-positions";
 const ADDRESS_MS = 150;
 /** A longer text is no position, and stays out of the address. */
 const TEXT_MAX = 20_000;
-/** @type {import("../../run/position/types").Question} */
+/** @type {import("../../common/position/types").Question} */
 const POSSIBLE = { ask: "possible" };
 
 export class PositionPage {

@@ -1,7 +1,7 @@
 // Plays one recorded run through one filter, and leads through the steps of its failure. It draws nothing.
 
 import { counted } from "../../lib/format.js";
-import { Player } from "../../run/player.js";
+import { Player } from "../../run/player/player.js";
 import { Tour } from "../../run/story/tour.js";
 import { Excerpt } from "./excerpt.js";
 import { viewOf } from "./picture.js";

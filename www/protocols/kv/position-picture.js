@@ -4,10 +4,10 @@ import { listed } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
 import { centreOf, clamp, rowsOf } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { OUTCOME, columnWidth, drawBelow, drawBeside, heightBelow } from "../../run/position/quorums.js";
-import { HEAD, MARGIN, ROW, cellIn, drawPlus, drawRow, namesWidth } from "../../run/position/rows.js";
+import { OUTCOME, columnWidth, drawBelow, drawBeside, heightBelow } from "../../common/position/quorums.js";
+import { HEAD, MARGIN, ROW, cellIn, drawPlus, drawRow, namesWidth } from "../../common/position/rows.js";
 
-/** @import { BoardPicture, PositionScene } from "../../run/position/types" */
+/** @import { BoardPicture, PositionScene } from "../../common/position/types" */
 /** @typedef {ReturnType<typeof planOf> & { height: number }} Table */
 
 /** The width of a version. It grows in steps, so that typing seldom moves the others. */
@@ -63,7 +63,7 @@ function planOf(scene, width) {
   return { pitch, left, end, right, columns, shape, isBeside, isWide, foot, names };
 }
 
-/** @param {PositionScene} scene @returns {import("../../run/position/quorums.js").Column[]} */
+/** @param {PositionScene} scene @returns {import("../../common/position/quorums.js").Column[]} */
 function columnsOf({ answers }) {
   return (answers?.findings ?? []).flatMap(({ question, nodes }) => {
     if (question.ask !== "read") return [];

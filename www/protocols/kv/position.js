@@ -1,11 +1,11 @@
 // The key-value store on the board: each version has two cells, for its name and for its vector.
 
-import { cardOf } from "../../run/position/marks.js";
-import { rowsOf } from "../../run/position/sheet.js";
+import { cardOf } from "../../common/position/marks.js";
+import { rowsOf } from "../../common/position/sheet.js";
 import { LIMITS } from "../../wasm/position-limits.js";
 import { drawReplicas, readPart, sizeOfReplicas, versionsIn } from "./position-picture.js";
 
-/** @import { Look, Sheet } from "../../run/position/types" */
+/** @import { Look, Sheet } from "../../common/position/types" */
 /** @typedef {{ name: string, vector: [string, number][], dot: [string, number] | null }} Version */
 
 /** @type {Look} */

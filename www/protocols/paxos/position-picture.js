@@ -2,9 +2,9 @@
 
 import { centreOf, clamp, grown } from "../../run/picture/geometry.js";
 import { textWidth } from "../../run/picture/measure.js";
-import { distinctColours } from "../../run/position/colours.js";
-import { findingOf } from "../../run/position/marks.js";
-import { OUTCOME, columnWidth, drawBelow, drawBeside, heightBelow } from "../../run/position/quorums.js";
+import { distinctColours } from "../../common/position/colours.js";
+import { findingOf } from "../../common/position/marks.js";
+import { OUTCOME, columnWidth, drawBelow, drawBeside, heightBelow } from "../../common/position/quorums.js";
 import {
   HEAD,
   MARGIN,
@@ -15,10 +15,10 @@ import {
   drawPlus,
   drawRow,
   namesWidth,
-} from "../../run/position/rows.js";
+} from "../../common/position/rows.js";
 import { orderOf } from "./names.js";
 
-/** @import { Answers, BoardPicture, PositionScene, Sheet } from "../../run/position/types" */
+/** @import { Answers, BoardPicture, PositionScene, Sheet } from "../../common/position/types" */
 /** @typedef {ReturnType<typeof planOf> & { height: number }} Table */
 
 export const NEW_VALUE = "new value";
@@ -191,7 +191,7 @@ function drawChosen(drawing, sheet, { possible, chosen, maybe_chosen }, box) {
     drawing.on("bands", () => drawing.rect(grown(vote, 4), { fill: "good", opacity: 0.16, radius: 10 }));
 }
 
-/** The quorums, in the order of the values that they force. @param {Sheet} sheet @param {Answers} answers @returns {import("../../run/position/quorums.js").Column[]} */
+/** The quorums, in the order of the values that they force. @param {Sheet} sheet @param {Answers} answers @returns {import("../../common/position/quorums.js").Column[]} */
 function columnsOf({ rows }, { findings, forces }) {
   const ballotColour = ballotColours(rows);
   const columns = findings.flatMap(({ question, title, brief, cells }) => {

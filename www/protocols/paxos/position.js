@@ -1,7 +1,7 @@
 // Single-decree Paxos on the board: each acceptor has three cells, for its promise, its vote's value and that vote's ballot.
 
-import { cardOf } from "../../run/position/marks.js";
-import { rowsOf } from "../../run/position/sheet.js";
+import { cardOf } from "../../common/position/marks.js";
+import { rowsOf } from "../../common/position/sheet.js";
 import { LIMITS } from "../../wasm/position-limits.js";
 import {
   NEW_VALUE,
@@ -14,7 +14,7 @@ import {
 
 /** @typedef {{ promise: string | null, vote: { value: string, ballot: string } | null }} Acceptor */
 
-/** @type {import("../../run/position/types").Look} */
+/** @type {import("../../common/position/types").Look} */
 export const paxosLook = {
   protocol: "paxos",
   title: "Acceptors",

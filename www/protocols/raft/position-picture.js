@@ -3,8 +3,8 @@
 import { Check } from "lucide";
 import { centreOf, clamp } from "../../run/picture/geometry.js";
 import { fitText, textWidth } from "../../run/picture/measure.js";
-import { distinctColours } from "../../run/position/colours.js";
-import { findingOf } from "../../run/position/marks.js";
+import { distinctColours } from "../../common/position/colours.js";
+import { findingOf } from "../../common/position/marks.js";
 import {
   HEAD,
   MARGIN,
@@ -15,9 +15,9 @@ import {
   drawPlus,
   drawRow,
   namesWidth,
-} from "../../run/position/rows.js";
+} from "../../common/position/rows.js";
 
-/** @import { BoardPicture, PositionScene } from "../../run/position/types" */
+/** @import { BoardPicture, PositionScene } from "../../common/position/types" */
 /** @import { CellLook } from "../../run/picture/drawing.js" */
 /** @typedef {ReturnType<typeof planOf> & { pitch: number, height: number, bottom: number, reason: number }} Table */
 

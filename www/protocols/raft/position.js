@@ -1,14 +1,14 @@
 // Raft on the board: each cell holds the term of an entry.
 
-import { cardOf } from "../../run/position/marks.js";
-import { rowsOf } from "../../run/position/sheet.js";
+import { cardOf } from "../../common/position/marks.js";
+import { rowsOf } from "../../common/position/sheet.js";
 import { LIMITS } from "../../wasm/position-limits.js";
 import { drawLogs, sizeOfLogs } from "./position-picture.js";
 
-/** @param {import("../../run/position/types").Finding} finding */
+/** @param {import("../../common/position/types").Finding} finding */
 const isPast = ({ question }) => question.ask === "maybe_committed";
 
-/** @type {import("../../run/position/types").Look} */
+/** @type {import("../../common/position/types").Look} */
 export const raftLook = {
   protocol: "raft",
   title: "Logs",

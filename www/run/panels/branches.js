@@ -1,6 +1,6 @@
 // Branches of the run: the one that is shown, those that are kept, and two of them compared.
 
-import { freeName } from "../branches.js";
+import { freeName } from "../player/branches.js";
 import { html, nothing, valueOf } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
 import { duration, listed, nodesListed } from "../../lib/format.js";

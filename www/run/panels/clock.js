@@ -7,7 +7,7 @@ import { speedWords } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { keyCap } from "../../lib/keys.js";
 import { setStopsAtSteps, stopsAtSteps } from "../pace.js";
-import { SPEED_MIN, SPEED_MAX } from "../player.js";
+import { SPEED_MIN, SPEED_MAX } from "../player/player.js";
 import { panelButton } from "./open-panels.js";
 
 /** The icon of each command that has a button here. */

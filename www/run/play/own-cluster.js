@@ -1,7 +1,7 @@
 // "Your own cluster" of one system: it opens the run, keeps it over a reload, and warns near its limits. It draws nothing.
 
-import { without } from "../branches.js";
-import { SCRIPT_MAX, scriptOf } from "../script.js";
+import { without } from "../player/branches.js";
+import { SCRIPT_MAX, scriptOf } from "../player/script.js";
 import { KeptRun, SHARED_SIZE_MAX } from "./kept-run.js";
 import { Planner } from "./planner.js";
 import { OWN_TITLE, ownScenario } from "./scenario.js";

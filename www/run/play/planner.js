@@ -2,9 +2,9 @@
 // on the seed, the period's number and the plan, but not on when they are made.
 
 import { isConnection } from "../clients.js";
-import { SCRIPT_MAX, scriptOf } from "../script.js";
+import { SCRIPT_MAX, scriptOf } from "../player/script.js";
 
-/** @import { Item } from "../script.js" */
+/** @import { Item } from "../player/script.js" */
 /** @import { ClusterPlay, Plan, Random, Switches } from "./types" */
 
 /** The default lengths of periods, in virtual milliseconds. */

@@ -1,6 +1,6 @@
 // The whole run as a line: marks, faults, violations, the branches below, and a handle.
 
-import { divergedAt } from "../branches.js";
+import { divergedAt } from "../player/branches.js";
 import { Canvas, circle, fill, pointOn, setPen, stroke } from "../../lib/canvas.js";
 import { currentPalette } from "../../lib/color.js";
 import { inMs } from "../../lib/format.js";

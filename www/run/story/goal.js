@@ -4,7 +4,7 @@
 import { contains, eventsIn, isEvent } from "./selector.js";
 
 /** @typedef {import("./selector.js").EventSelector} EventSelector */
-/** @typedef {import("../player.js").Place} Place */
+/** @typedef {import("../player/player.js").Place} Place */
 
 /** How many nodes have a role and a status. The status is "up" by default. @typedef {{ role?: string, status?: string, least?: number, most?: number }} Count */
 

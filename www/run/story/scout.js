@@ -1,7 +1,7 @@
 // Walks through a hidden copy of a run, step by step. The run that is shown does not record what the scout has seen.
 
 import { errorKind } from "../../wasm/simulator.js";
-import { RunCopy } from "../copy.js";
+import { RunCopy } from "../player/copy.js";
 import { momentOf } from "../picture/moment.js";
 import { Frame } from "../stage/frame.js";
 

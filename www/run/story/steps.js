@@ -4,7 +4,7 @@ import { withSimulation } from "../../wasm/simulator.js";
 import { Search } from "./selector.js";
 
 /** @typedef {import("../picture/types").Step} Step */
-/** @typedef {Step & { scenario: Scenario, place: import("../player.js").Place }} PlacedStep */
+/** @typedef {Step & { scenario: Scenario, place: import("../player/player.js").Place }} PlacedStep */
 
 /**
  * Returns the steps with their moments. Throws if the event of a step does not happen.

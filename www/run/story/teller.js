@@ -4,7 +4,7 @@
 import { isConnection } from "../clients.js";
 import { capital, listed, nodesListed, spaced } from "../../lib/format.js";
 import { brokenWords, partsAtFault, violationWords } from "../broken.js";
-import { stageStateOf } from "../page/data.js";
+import { stageStateOf } from "../view-data.js";
 import { plainLabel } from "../picture/chosen-messages.js";
 import { actionOf, messageWords, scriptActionWords, timerWords, userActionWords } from "./actions.js";
 import {

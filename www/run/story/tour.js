@@ -1,9 +1,9 @@
 // Leads a player from stop to stop: Back, Next and playback. Its users supply the stops.
 
 import { glidingSpeed, prefersStillness, speedBetween, stopsAtSteps } from "../pace.js";
-import { SAME_MS } from "../player.js";
+import { SAME_MS } from "../player/player.js";
 
-/** @typedef {import("../player.js").Place} Place */
+/** @typedef {import("../player/player.js").Place} Place */
 
 /**
  * A moment of a run with its words and marks.

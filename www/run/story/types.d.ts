@@ -1,6 +1,6 @@
 // The types of a free run's story: its stops, its pseudocode, and why something waits.
 
-import type { Place } from "../player.js";
+import type { Place } from "../player/player.js";
 import type { RequestId } from "../../types.js";
 import type { EventSelector, MessageSelector } from "./selector.js";
 

@@ -6,7 +6,7 @@ import { Mistake } from "../../../lib/data/shapes.js";
 import { Search, eventsIn, isEvent } from "../../../run/story/selector.js";
 
 /** @typedef {import("../../../lib/data/shapes.js").Path} Path */
-/** @typedef {import("../../../run/player.js").Place} Place */
+/** @typedef {import("../../../run/player/player.js").Place} Place */
 
 /**
  * Returns the moment of each stop. Throws if an event does not happen.

@@ -3,14 +3,14 @@
 import { capital, peerName } from "../../../lib/format.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
-import { Player } from "../../../run/player.js";
+import { Player } from "../../../run/player/player.js";
 import { scriptActionWords } from "../../../run/story/actions.js";
 import { opWordsOf } from "../../../run/story/requests.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
 import { lastStepOf } from "../../../run/story/code.js";
 import { scenarioOf } from "./parts.js";
 
-/** @typedef {import("../../../run/player.js").Place} Place */
+/** @typedef {import("../../../run/player/player.js").Place} Place */
 /** The caption and the marks of a moment. @typedef {{ say: string, mark: Mark, isStep: boolean }} Caption */
 /** @typedef {{ chapter: Article, viewOf: (info: ProtocolInfo) => View }} Source */
 

@@ -3,8 +3,8 @@
 import { html, nothing, render } from "../../../lib/dom.js";
 import { toggle } from "../../../lib/fields.js";
 import { drawSoon } from "../../../lib/frames.js";
-import { drawChart } from "../../../run/explore/chart.js";
-import { ExplorationView, stageWords } from "../../../run/explore/view.js";
+import { drawChart } from "../../../common/explore/chart.js";
+import { ExplorationView, stageWords } from "../../../common/explore/view.js";
 import { answersOf } from "../progress.js";
 import { inline } from "./prose.js";
 import { boundsFor, exploreBounds, missingRule } from "./search.js";

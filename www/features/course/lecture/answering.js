@@ -2,8 +2,8 @@
 
 import { html } from "../../../lib/dom.js";
 import { recall, remember } from "../../../lib/session.js";
-import { Mirror } from "../../../run/lecture/mirror.js";
-import { nextVote, readVote } from "../../../run/lecture/poll.js";
+import { Mirror } from "../../../common/lecture/mirror.js";
+import { nextVote, readVote } from "../../../common/lecture/poll.js";
 import { inline } from "../article/prose.js";
 import { QuestionView } from "./question.js";
 
@@ -11,12 +11,12 @@ import { QuestionView } from "./question.js";
 const VOTE = "synod-lecture-vote";
 
 export class Answering {
-  /** @type {import("../../../run/lecture/slide.js").Position | null} */
+  /** @type {import("../../../common/lecture/slide.js").Position | null} */
   target = null;
   /** @type {number[] | null} */
   counts = null;
 
-  /** @param {import("./question.js").LoadedQuestion} question @param {string} poll @param {import("../../../run/lecture/follower.js").Follower} follower */
+  /** @param {import("./question.js").LoadedQuestion} question @param {string} poll @param {import("../../../common/lecture/follower.js").Follower} follower */
   constructor(question, poll, follower) {
     const { run } = question;
     this.poll = poll;
@@ -37,7 +37,7 @@ export class Answering {
     return readVote(recall(VOTE, "localStorage"), this.poll) ?? readVote(this.follower.lastVote, this.poll);
   }
 
-  /** @param {import("../../../run/lecture/slide.js").Slide} slide */
+  /** @param {import("../../../common/lecture/slide.js").Slide} slide */
   show({ content, positions }) {
     [this.target, this.counts] = [positions[0], content.question?.counts ?? null];
     this.view.redraw();

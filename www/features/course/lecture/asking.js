@@ -3,13 +3,13 @@
 import { html } from "../../../lib/dom.js";
 import { isKeyOf } from "../../../lib/keys.js";
 import { counted } from "../../../lib/format.js";
-import { lectureControls } from "../../../run/lecture/controls.js";
-import { positionOf } from "../../../run/lecture/mirror.js";
-import { Poll } from "../../../run/lecture/poll.js";
+import { lectureControls } from "../../../common/lecture/controls.js";
+import { positionOf } from "../../../common/lecture/mirror.js";
+import { Poll } from "../../../common/lecture/poll.js";
 import { control } from "../article/figure.js";
 import { QuestionView } from "./question.js";
 
-/** @typedef {import("../../../run/lecture/poll.js").Vote} Vote */
+/** @typedef {import("../../../common/lecture/poll.js").Vote} Vote */
 /** @typedef {{ chapter: string, step: string, poll: string, votes: Vote[], isOpen: boolean, reached: number }} Asked */
 
 export class Asking {
@@ -60,7 +60,7 @@ export class Asking {
     return { ...name, votes: [...poll.votes.values()], isOpen: poll.isOpen, reached: tour.reached };
   }
 
-  /** @returns {import("../../../run/lecture/slide.js").Slide} */
+  /** @returns {import("../../../common/lecture/slide.js").Slide} */
   get slide() {
     const { player, reached, isAtStop } = this.tour;
     return {

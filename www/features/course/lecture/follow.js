@@ -6,8 +6,8 @@ import { errorWords } from "../../../lib/notices.js";
 import { relayUrl } from "../../../lib/relay/address.js";
 import { readToken, tokenOf } from "../../../lib/relay/keys.js";
 import { NOT_STARTED } from "../../../exercises/runtime/trust.js";
-import { Follower } from "../../../run/lecture/follower.js";
-import { RUNS_MAX, paused } from "../../../run/lecture/slide.js";
+import { Follower } from "../../../common/lecture/follower.js";
+import { RUNS_MAX, paused } from "../../../common/lecture/slide.js";
 import { onRoute } from "../../../run/links/route.js";
 import { timeKeys } from "../../../run/scene.js";
 import { Answering } from "./answering.js";
@@ -15,7 +15,7 @@ import { Consent } from "./consent.js";
 import { FollowedRun } from "./followed-run.js";
 import { loadQuestion } from "./question.js";
 
-/** @typedef {import("../../../run/lecture/slide.js").Slide} Slide */
+/** @typedef {import("../../../common/lecture/slide.js").Slide} Slide */
 
 /** A slide with another key must be loaded. @param {Slide} slide */
 const keyOf = ({ content }) => content.question?.poll ?? JSON.stringify(content.board ?? content.runs);
@@ -134,7 +134,7 @@ export class FollowPage {
     this.display(this.sides.slice(0, runs.length), null);
   }
 
-  /** @param {import("../../../run/lecture/slide.js").SharedPosition} board */
+  /** @param {import("../../../common/lecture/slide.js").SharedPosition} board */
   async showPosition(board) {
     const { FollowedPosition } = await import("./followed-position.js");
     this.position ??= new FollowedPosition();

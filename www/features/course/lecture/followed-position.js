@@ -1,8 +1,8 @@
 // The lecturer's position on a student's page. The student's own device analyses it.
 
-import { runHash } from "../../../run/lesson/built.js";
+import { runHash } from "../../../common/lesson/built.js";
 import { positionHash } from "../../../run/links/route.js";
-import { PositionView } from "../../../run/position/view.js";
+import { PositionView } from "../../../common/position/view.js";
 
 export class FollowedPosition {
   /** @type {PositionView} */
@@ -16,7 +16,7 @@ export class FollowedPosition {
     return positionHash(protocol, fields);
   }
 
-  /** @param {import("../../../run/lecture/slide.js").SharedPosition} position */
+  /** @param {import("../../../common/lecture/slide.js").SharedPosition} position */
   async open(position) {
     this.view.open(await this.view.draftOf(position.protocol), position);
     this.view.state.set({ isLocked: true });

@@ -2,10 +2,10 @@
 
 import { html, nothing } from "../../../lib/dom.js";
 import { clientVerbs } from "../../../run/controls/verbs.js";
-import { mirrorRun } from "../../../run/lecture/mirror.js";
+import { mirrorRun } from "../../../common/lecture/mirror.js";
 import { routeHash, withFields } from "../../../run/links/route.js";
 import { packRun } from "../../../run/links/share.js";
-import { TIMELINE } from "../../../run/panels/head.js";
+import { TIMELINE } from "../../../run/panels/picture-choice.js";
 import { stepCount } from "../../../run/panels/transport.js";
 import { OWN_TITLE } from "../../../run/play/scenario.js";
 import { playOf } from "../../../run/play/shared.js";
@@ -29,12 +29,12 @@ class StudentIntents extends Intents {
 export class FollowedRun {
   /** Null while the run loads, and after the student has branched off. @type {ReturnType<typeof mirrorRun> | null} */
   mirror = null;
-  /** @type {import("../../../run/lecture/slide.js").Position | null} */
+  /** @type {import("../../../common/lecture/slide.js").Position | null} */
   target = null;
   isOwn = false;
   /** Two runs side by side have no room for the controls of requests. */
   isAlone = true;
-  /** @type {import("../../../run/lecture/slide.js").RunSource | null} */
+  /** @type {import("../../../common/lecture/slide.js").RunSource | null} */
   source = null;
 
   /** @param {() => void} onAct called when the student has changed the run */
@@ -95,7 +95,7 @@ export class FollowedRun {
     this.scene.redraw();
   }
 
-  /** Throws if the run is invalid. @param {import("../../../run/lecture/slide.js").RunSource} source */
+  /** Throws if the run is invalid. @param {import("../../../common/lecture/slide.js").RunSource} source */
   async open(source) {
     const { scene } = this;
     [this.mirror, this.target, this.isOwn, this.source] = [null, null, false, source];
@@ -113,7 +113,7 @@ export class FollowedRun {
     };
   }
 
-  /** @param {import("../../../run/lecture/slide.js").Position} target */
+  /** @param {import("../../../common/lecture/slide.js").Position} target */
   show(target) {
     this.target = target;
     this.mirror?.tick(target, performance.now());

@@ -3,8 +3,8 @@
 import { recall, remember } from "../../../lib/session.js";
 import { askTabs } from "../../../lib/tabs.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
-import { LED_LECTURE } from "../../../run/lecture/controls.js";
-import { LIFETIME } from "../../../run/lecture/lecturer.js";
+import { LED_LECTURE } from "../../../common/lecture/controls.js";
+import { LIFETIME } from "../../../common/lecture/lecturer.js";
 import { SHARED_SIZE_MAX } from "../../../run/play/kept-run.js";
 
 /**

@@ -8,11 +8,11 @@ import { icon } from "../../../lib/icons.js";
 import { noticeError } from "../../../lib/notices.js";
 import { findRelay } from "../../../lib/relay/address.js";
 import { readToken, tokenOf } from "../../../lib/relay/keys.js";
-import { lectureControls, setLectureControls } from "../../../run/lecture/controls.js";
-import { Lecturer } from "../../../run/lecture/lecturer.js";
-import { slideOf } from "../../../run/lecture/mirror.js";
-import { randomId } from "../../../run/lecture/poll.js";
-import { SEND_MS, elsewhere, paused } from "../../../run/lecture/slide.js";
+import { lectureControls, setLectureControls } from "../../../common/lecture/controls.js";
+import { Lecturer } from "../../../common/lecture/lecturer.js";
+import { slideOf } from "../../../common/lecture/mirror.js";
+import { randomId } from "../../../common/lecture/poll.js";
+import { SEND_MS, elsewhere, paused } from "../../../common/lecture/slide.js";
 import { routeHash } from "../../../run/links/route.js";
 import { Asking } from "./asking.js";
 import { openInvitation, openQuestions } from "./dialogs.js";
@@ -21,7 +21,7 @@ import { offerNext, withdrawNext } from "./next.js";
 import { loadQuestion } from "./question.js";
 import { pageName, screenOf, shownRuns } from "./screen.js";
 
-/** @typedef {import("../../../run/lecture/slide.js").Slide} Slide */
+/** @typedef {import("../../../common/lecture/slide.js").Slide} Slide */
 
 /** A run that is still loading must not count as a page that the class cannot follow. In real milliseconds. */
 const LOADING_MS = 600;

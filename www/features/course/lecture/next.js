@@ -1,7 +1,7 @@
 // Tells the lecturer that a lecture has ended, and offers what follows it: a quiz on paper, and homework.
 
 import { notice } from "../../../lib/notices.js";
-import { homeworkHash } from "../../../run/lecture/homework.js";
+import { homeworkHash } from "../../../common/lecture/homework.js";
 import { hasPositions, routeHash } from "../../../run/links/route.js";
 
 /** The number of sheets that the quiz's page makes first. */

@@ -1,6 +1,6 @@
 // The lecturer's screen: what the class can follow of it, and how another tab gets the same screen back.
 
-import { saveLesson } from "../../../run/lesson/saved.js";
+import { saveLesson } from "../../../common/lesson/saved.js";
 import { lessonLink } from "../../../run/links/address.js";
 import { isInPlaylist } from "../../../run/links/kept-playlists.js";
 import { lessonFields } from "../../../run/links/place.js";
@@ -33,7 +33,7 @@ import { parseRoute, routeHash, withFields } from "../../../run/links/route.js";
 /** The fields of a route that say which run it opens. */
 const RUN_FIELDS = /** @type {const} */ (["page", "lesson", "rule", "run", "cluster", "counterexample"]);
 
-/** Returns the runs or the position on the screen. @param {Shell} shell @returns {import("../../../run/lecture/mirror.js").ShownRun[]} */
+/** Returns the runs or the position on the screen. @param {Shell} shell @returns {import("../../../common/lecture/mirror.js").ShownRun[]} */
 export function shownRuns({ run, shown }) {
   const { compare, embed, position } = window.synod;
   if (shown === "run") return run?.player.sim ? [run] : [];

@@ -3,8 +3,8 @@
 import { errorWords, notice, noticeError } from "../../../lib/notices.js";
 import { findRelay } from "../../../lib/relay/address.js";
 import { newKeys, readToken, tokenOf } from "../../../lib/relay/keys.js";
-import { INVITE } from "../../../run/lecture/controls.js";
-import { Lecturer } from "../../../run/lecture/lecturer.js";
+import { INVITE } from "../../../common/lecture/controls.js";
+import { Lecturer } from "../../../common/lecture/lecturer.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { withFields } from "../../../run/links/route.js";
 import { openInvitation, openNoRelay } from "./dialogs.js";

@@ -2,10 +2,10 @@
 
 import { peerName } from "../../../lib/format.js";
 import { brokenWords } from "../../../run/broken.js";
-import { headlineOf } from "../../../run/page/data.js";
+import { headlineOf } from "../../../run/view-data.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
-import { Player } from "../../../run/player.js";
+import { Player } from "../../../run/player/player.js";
 import { partsAtFault } from "../../../run/broken.js";
 import { protocolInfo } from "../../../wasm/simulator.js";
 

@@ -3,8 +3,8 @@
 import { html, nothing } from "../../../lib/dom.js";
 import { toggle } from "../../../lib/fields.js";
 import { capital } from "../../../lib/format.js";
-import { drawExample } from "../../../run/anomaly/figure.js";
-import { OUTCOMES, levelName } from "../../../run/anomaly/levels.js";
+import { drawExample } from "../../../common/anomaly/figure.js";
+import { OUTCOMES, levelName } from "../../../common/anomaly/levels.js";
 import { endSetting, play, readSetting, startSetting, stateAfter, valueOf } from "./story.js";
 
 /** @typedef {import("./story.js").Story} Story */

@@ -1,8 +1,8 @@
 // The part of the hunt page that searches every run within bounds. The page itself holds the protocol and the rule.
 
 import { errorWords, notice } from "../../../lib/notices.js";
-import { fetchPresets } from "../../../run/explore/exploration.js";
-import { ExplorationView } from "../../../run/explore/view.js";
+import { fetchPresets } from "../../../common/explore/exploration.js";
+import { ExplorationView } from "../../../common/explore/view.js";
 import { leftOut, rulesOf } from "../../../run/views.js";
 import { rulesWords } from "../words.js";
 import { boundsOf, changesAfter, defaultSettings, sizeOf } from "./settings.js";

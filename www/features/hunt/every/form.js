@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../../../lib/dom.js";
 import { choice, nodeOptions, tick } from "../../../lib/fields.js";
-import { MEMORY_MB } from "../../../run/explore/exploration.js";
+import { MEMORY_MB } from "../../../common/explore/exploration.js";
 import { propertyOf } from "./settings.js";
 import { DESIGNS, LARGE_BOUNDS } from "./words.js";
 

@@ -2,8 +2,8 @@
 
 import { html, nothing } from "../../../lib/dom.js";
 import { duration } from "../../../lib/format.js";
-import { drawChart } from "../../../run/explore/chart.js";
-import { stageWords } from "../../../run/explore/view.js";
+import { drawChart } from "../../../common/explore/chart.js";
+import { stageWords } from "../../../common/explore/view.js";
 import { parseRoute, routeHash } from "../../../run/links/route.js";
 import { TITLES } from "../../../run/titles.js";
 import { drawSuggestions } from "../figures.js";

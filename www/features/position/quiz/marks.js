@@ -1,9 +1,9 @@
 // What the picture of a task marks, and how its answers read.
 
 import { listed } from "../../../lib/format.js";
-import { markOf, partOf } from "../../../run/position/marks.js";
+import { markOf, partOf } from "../../../common/position/marks.js";
 
-/** @import { BoardMark } from "../../../run/position/types" */
+/** @import { BoardMark } from "../../../common/position/types" */
 /** @import { Choice, Remark, Task } from "./types" */
 
 /** The parts of the board that stand for a choice. A choice without any needs a button. @param {Choice} choice */

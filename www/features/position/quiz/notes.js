@@ -1,6 +1,6 @@
 // What one must know to answer, besides the protocol.
 
-/** @import { Look } from "../../../run/position/types" */
+/** @import { Look } from "../../../common/position/types" */
 /** @import { Task } from "./types" */
 
 const RESTARTED = "No message is under way, and all nodes have restarted.";

@@ -2,13 +2,13 @@
 
 import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 import { html, nothing } from "../../../lib/dom.js";
-import { positionSvg } from "../../../run/position/paint.js";
+import { positionSvg } from "../../../common/position/paint.js";
 import { TITLES } from "../../../run/titles.js";
 import { LEVELS, RISING, quizHash } from "./address.js";
 import { answerWords, askedMark, isPointed, partsOf, solvedMark } from "./marks.js";
 import { assumptionsOf } from "./notes.js";
 
-/** @import { BoardMark, Look } from "../../../run/position/types" */
+/** @import { BoardMark, Look } from "../../../common/position/types" */
 /** @import { Order, Task } from "./types" */
 
 /** The room of a picture on a sheet and in the key, in the picture's units. The paper's column gives its width. */

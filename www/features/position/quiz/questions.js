@@ -2,18 +2,18 @@
 
 import { html, nothing, render } from "../../../lib/dom.js";
 import { noticeError } from "../../../lib/notices.js";
-import { runHash } from "../../../run/lesson/built.js";
+import { runHash } from "../../../common/lesson/built.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { positionHash } from "../../../run/links/route.js";
-import { Board } from "../../../run/position/board.js";
-import { partOf } from "../../../run/position/marks.js";
+import { Board } from "../../../common/position/board.js";
+import { partOf } from "../../../common/position/marks.js";
 import { LEVELS, newSeed, quizHash } from "./address.js";
 import { drawHead } from "./head.js";
 import { answerWords, askedMark, isPointed, partsOf, pickedParts, remarkMark, solvedMark } from "./marks.js";
 import { assumptionsOf } from "./notes.js";
 import { drawResults, drawVerdict, signOf, stateOf } from "./verdict.js";
 
-/** @import { Look } from "../../../run/position/types" */
+/** @import { Look } from "../../../common/position/types" */
 /** @import { Sitting } from "./sitting.js" */
 /** @import { Remark, Task } from "./types" */
 

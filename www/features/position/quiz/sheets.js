@@ -2,13 +2,13 @@
 
 import { live } from "lit-html/directives/live.js";
 import { guard, html, nothing, render, valueOf } from "../../../lib/dom.js";
-import { homeworkHash } from "../../../run/lecture/homework.js";
+import { homeworkHash } from "../../../common/lecture/homework.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { SHEETS_MAX, newSeed, quizHash } from "./address.js";
 import { drawHead } from "./head.js";
 import { drawKey, drawSheet } from "./paper.js";
 
-/** @import { Look } from "../../../run/position/types" */
+/** @import { Look } from "../../../common/position/types" */
 /** @import { Engine } from "./sitting.js" */
 /** @import { Address, Order, Task } from "./types" */
 
@@ -53,7 +53,7 @@ export class SheetsView {
     for (const { text, solution } of tasks ?? []) {
       const [remark] = solution.remarks;
       if (remark.run?.ask !== "possible") continue;
-      /** @type {import("../../../run/lesson/built.js").BuiltRun | null} */
+      /** @type {import("../../../common/lesson/built.js").BuiltRun | null} */
       const built = await this.engine.run({ protocol: order.protocol, text }, remark.run);
       if (!built) return null;
       remark.why += ` ${built.story}`;

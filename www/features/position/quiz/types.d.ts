@@ -1,6 +1,6 @@
 // The JSON of src/position/quiz, which explains each field.
 
-import type { Finding, Question } from "../../../run/position/types";
+import type { Finding, Question } from "../../../common/position/types";
 
 export type Level = "easy" | "medium" | "hard";
 

@@ -4,7 +4,7 @@ import { Check, ChevronDown, X } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { routeHash } from "../../../run/links/route.js";
-import { runLabel } from "../../../run/position/cards.js";
+import { runLabel } from "../../../common/position/cards.js";
 import { PROTOCOLS } from "../../../run/titles.js";
 import { answerWords } from "./marks.js";
 

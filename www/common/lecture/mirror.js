@@ -1,0 +1,115 @@
+// Describes the lecturer's run, and moves a follower's run to the same position. It draws nothing.
+
+import { lessonFields } from "../../run/links/place.js";
+import { playOf, readPlay } from "../../run/play/shared.js";
+import { scenarioOf } from "../../run/story/director.js";
+import { leftOut } from "../../run/views.js";
+import { SEND_MS } from "./slide.js";
+
+/** @typedef {import("./slide.js").Position} Position */
+/** @typedef {import("./slide.js").RunSource} RunSource */
+/** A run on the lecturer's screen, or the board. @typedef {{ director?: Director | null, picture?: string, board?: import("./slide.js").SharedPosition }} ShownRun */
+
+/** A follower takes a little longer than the next position does, so that the motion is steady. In real milliseconds. */
+const GLIDE_MS = 1.5 * SEND_MS;
+
+/** Returns the slide of the runs on a screen, or null if there is none. @param {ShownRun[]} shown @returns {import("./slide.js").Slide | null} */
+export function slideOf(shown) {
+  const [runs, positions] = [/** @type {RunSource[]} */ ([]), /** @type {Position[]} */ ([])];
+  for (const { director, picture, board } of shown) {
+    if (board) return { content: { runs: [], board }, positions: [] };
+    if (!director?.player.sim || director.player.dead) return null;
+    runs.push(sourceOf(director));
+    positions.push(positionOf(director.player, director.spot, picture || director.picture));
+  }
+  return runs.length > 0 ? { content: { runs }, positions } : null;
+}
+
+/** @param {Director} director @returns {RunSource} */
+function sourceOf(director) {
+  const { player, view, lesson, rule, variant, recap, isGuided } = director;
+  const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
+  const missing = lesson?.rules.find(({ missing = false }, k) => missing !== (k === rule));
+  const {
+    about: _,
+    expect: __,
+    ...scenario
+  } = isGuided && lesson ? scenarioOf(lesson, rule) : player.scenario;
+  return {
+    ...{
+      scenario,
+      touched: player.touched,
+      acted: player.acted,
+      play: isGuided ? lesson?.play : playOf(player.branch),
+    },
+    ...(isGuided ? { steps: variant?.steps ?? [], recap } : { steps: [], recap: "" }),
+    ...(isGuided && (lesson?.name || lesson?.source) && { link: { ...lessonFields(director), step: "" } }),
+    leftOut: missing?.rule ?? leftOut(view, mutant) ?? "",
+  };
+}
+
+/** @param {Player} player @param {{ reached: number, isAtStep: boolean }} step @returns {Position} */
+export function positionOf({ now, position, playing, held, isOver }, { reached, isAtStep }, picture = "") {
+  return { now, position, reached, isAtStep, isMoving: playing && held === 0, isOver, picture };
+}
+
+/** Starts a director whose player has loaded the source's scenario, and returns its mirror. @param {Director} director @param {RunSource} source */
+export function mirrorRun(director, { scenario, steps, recap, touched, acted, play: sent }) {
+  const { player } = director;
+  const play = readPlay(sent, scenario);
+  const guide = /** @type {Lesson["guide"]} */ ({ steps });
+  director.begin(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide, play } : null);
+  player.restoreChanges(touched, acted, play);
+  // A step also loads its script.
+  return new Mirror(player, (step) => void (steps.length > 0 && director.show(Math.max(0, step))));
+}
+
+/** Keeps a player at the lecturer's position. It never runs ahead, so the devices need no common clock. */
+export class Mirror {
+  /** @type {Position | null} */
+  target = null;
+  /** The virtual and the real time at which the player began to move to the target. */
+  start = { now: 0, realNow: 0 };
+  /** The player's version when it arrived. */
+  version = -1;
+
+  /** @param {Player} player @param {(index: number) => void} showStep */
+  constructor(player, showStep) {
+    this.player = player;
+    this.showStep = showStep;
+  }
+
+  /** Call this in each frame. @param {Position} target @param {number} realNow */
+  tick(target, realNow) {
+    const { player } = this;
+    if (target !== this.target) {
+      if (target.reached !== this.target?.reached) this.showStep(target.reached);
+      const glides = this.target && target.isMoving && target.now > player.now;
+      this.start = { now: player.now, realNow: glides ? realNow : -Infinity };
+      [this.target, this.version] = [target, -1];
+    }
+    const share = (realNow - this.start.realNow) / GLIDE_MS;
+    player.endAt(target.isOver ? target.now : Infinity);
+    player.follow({ playing: target.isMoving });
+    if (share < 1) this.advanceTo(this.start.now + share * (target.now - this.start.now));
+    else if (player.version !== this.version) this.arrive(target);
+  }
+
+  /** @param {number} ms */
+  advanceTo(ms) {
+    const { player } = this;
+    if (ms > player.now) player.guard(() => player.simulation.advance_ms(ms - player.now));
+  }
+
+  /** @param {Position} target */
+  arrive(target) {
+    const { player } = this;
+    player.seek(target.now);
+    // A run with custom code stops where the sandbox has stopped. This asks it for more, and the player then changes.
+    if (player.now < target.now - 1) this.advanceTo(target.now);
+    else player.seekPlace(target);
+    player.frame();
+    player.judge(0);
+    this.version = player.version;
+  }
+}

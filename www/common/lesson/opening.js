@@ -1,0 +1,54 @@
+// Opens lessons on the page of a run.
+
+import { errorWords, notice } from "../../lib/notices.js";
+import { navigate } from "../../run/links/address-bar.js";
+import { goToPlace } from "../../run/links/place.js";
+import { lessonHash, lessonOfLink } from "./format.js";
+import { saveLesson } from "./saved.js";
+
+/**
+ * Opens the lesson of a link at its step. Returns an error message, or "". Throws if the lesson is damaged.
+ * @param {RunPage} run
+ * @param {import("../../run/links/share.js").SharedRun} shared
+ * @param {Route} route
+ * @param {() => boolean} isLeft
+ */
+export async function openLessonLink(run, shared, route, isLeft) {
+  const lesson = await lessonOfLink(shared, route.run ?? "");
+  if (isLeft()) return "";
+  const wrong = run.open(lesson.scenario, { play: lesson.play });
+  if (wrong) return wrong;
+  run.director.begin(lesson);
+  run.state.set({ trying: false, face: "" });
+  run.director.start();
+  const missing = goToPlace(run.director, route);
+  if (missing) notice(missing, { bad: true, stays: true });
+  return "";
+}
+
+/** Goes to a lesson's first step. @param {{ protocol: string, packed: string }} lesson */
+export function goToLesson({ protocol, packed }) {
+  const hash = lessonHash(protocol, packed);
+  navigate(hash);
+}
+
+/** Keeps a lesson in this browser, and opens it. Returns its id, or "". @param {import("./format.js").OwnLesson} lesson @param {string} [replaced] an id */
+export function saveAndOpen({ scenario, source: { packed } }, replaced) {
+  const [protocol, title] = [scenario.protocol ?? "", scenario.title ?? ""];
+  const id = saveLesson({ protocol, title, packed }, replaced);
+  goToLesson({ protocol, packed });
+  if (id) notice("The lesson is saved in your list of scenarios. You can now present it or share it.");
+  else notice("The browser does not keep this lesson. Under Share, save it as a file.", { stays: true });
+  return id;
+}
+
+/** Returns an error message, or "". @param {string} name @param {Blob} content */
+export async function openLessonFile(name, content) {
+  try {
+    const { lessonOfFile } = await import("./file.js");
+    saveAndOpen(await lessonOfFile(name, content));
+    return "";
+  } catch (error) {
+    return errorWords(error);
+  }
+}

@@ -1,0 +1,49 @@
+// The dialog that leaves a rule out of the user's own cluster.
+
+import { openDialog } from "../../../lib/dialog.js";
+import { html, nothing } from "../../../lib/dom.js";
+import { capital } from "../../../lib/format.js";
+import { routeHash } from "../../../run/links/route.js";
+import { replay } from "../options.js";
+import { notice } from "../../../lib/notices.js";
+import { compareRule } from "./rules.js";
+
+/** @param {View} view */
+export const breakableRules = ({ options }) => options.find(({ name }) => name === "mutant")?.choices ?? [];
+
+/** @param {RunPage} run */
+export function openBreakRule(run) {
+  const { player, view, info } = run;
+  const { mutant = null } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
+  openDialog("Break a rule", (close) => {
+    const choose = (/** @type {string | null} */ name) => {
+      close();
+      const wrong = name === mutant ? "" : replay(run, { options: { mutant: name } });
+      if (wrong) notice(wrong, { bad: true });
+    };
+    const row = (/** @type {import("../../../types.js").Named} */ { name, label, help }) =>
+      html`<li>
+        <button aria-pressed=${name === mutant} @click=${() => choose(name)}>
+          <span><b>${capital(label)}</b> <span class="soft">${help}</span></span>
+        </button>
+        <a href=${routeHash(info.name, { counterexample: name })} aria-label=${`See it fail: ${label}`}
+          >See it fail</a
+        >
+      </li>`;
+    return html`<h1>Break a rule</h1>
+      <p class="soft">
+        Choose a bug. Synod replays your actions with it, and you can try to make the cluster fail.
+      </p>
+      ${
+        mutant
+          ? html`<div class="actions">
+              <button class="primary" @click=${() => choose(null)}>Put the rule back</button>
+              <button @click=${() => void compareRule(run)}>With and without the rule</button>
+            </div>`
+          : nothing
+      }
+      <ul class="found">
+        ${breakableRules(view).map(row)}
+      </ul>`;
+  });
+}

@@ -1,0 +1,122 @@
+// The list of events: filtered, and drawn only where it is seen.
+
+import { html, render, valueOf } from "../../../lib/dom.js";
+import { choice, nodeOptions } from "../../../lib/fields.js";
+import { spaced } from "../../../lib/format.js";
+import { drawSoon } from "../../../lib/frames.js";
+import { eventRow } from "./event-row.js";
+
+const ROW = 26;
+/** Events looked through for one drawing at most; the rest follows as one scrolls. */
+const CHUNK = 20_000;
+
+/** @type {[kind: string, words: string][]} */
+const KINDS = [
+  ["", "everything"],
+  ["milestone", "protocol steps"],
+  ["deliver", "deliveries"],
+  ["lose", "losses"],
+  ["fire", "timers"],
+  ["action", "faults and other actions"],
+  ["request answer refused retry give_up", "clients"],
+  ["ignore", "ignored"],
+  ["violation", "violations"],
+];
+
+export class EventList {
+  /** @param {HTMLElement} host @param {RunPage} run */
+  constructor(host, run) {
+    this.host = host;
+    this.run = run;
+    /** @type {TraceEvent[]} */
+    this.rows = [];
+    /** How many events were looked through, and of which run under which filter. */
+    this.read = 0;
+    this.history = "";
+    this.seen = "";
+  }
+
+  focus() {
+    this.host.querySelector("select")?.focus();
+  }
+
+  /** @param {Partial<RunPage["shown"]["filter"]>} change */
+  look(change) {
+    this.run.state.set({ filter: { ...this.run.shown.filter, ...change } });
+  }
+
+  /** Reads on in the trace, a bounded part at a time. */
+  more() {
+    const { player, shown } = this.run;
+    const { kind, node, text } = shown.filter;
+    const history = JSON.stringify([player.histories, kind, node, text]);
+    if (history !== this.history) Object.assign(this, { history, rows: [], read: 0 });
+    const kinds = kind.split(" ");
+    const words = text.toLowerCase();
+    const isWanted = (/** @type {TraceEvent} */ event) =>
+      (kind === "" || kinds.includes(event.kind)) &&
+      (node === "" || event.node === Number(node)) &&
+      `${event.text} ${event.line} ${spaced(event.name)}`.toLowerCase().includes(words);
+    const to = Math.min(player.length, this.read + CHUNK);
+    if (this.read < to) this.rows.push(...player.simulation.trace(this.read, to).filter(isWanted));
+    this.read = Math.max(this.read, to);
+  }
+
+  /** Draws the list, and of its rows those that are in sight. */
+  draw = () => {
+    this.more();
+    const { rows, read } = this;
+    const wanted = this.run.shown.filter;
+    const { position, length, frameReader } = this.run.player;
+    const box = this.host.querySelector(".rows");
+    const height = box?.clientHeight || 400;
+    const edge = rows.findIndex((event) => event.id >= position);
+    const at = edge < 0 ? rows.length : edge;
+    const state = `${position} ${rows.length}`;
+    const moved = state !== this.seen && !box?.matches(":hover, :focus-within");
+    this.seen = state;
+    // No further than one can scroll, or the first rows would never be drawn.
+    const most = Math.max(0, rows.length * ROW - height);
+    const top = Math.max(0, Math.min(most, moved ? at * ROW - height + ROW : (box?.scrollTop ?? 0)));
+    const first = Math.max(0, Math.floor(top / ROW) - 4);
+    const shown = rows.slice(first, first + Math.ceil(height / ROW) + 8);
+    const nodes = nodeOptions(frameReader.nodes);
+    render(
+      html`<h2 class="events-head">
+          Events <button class="link" @click=${() => this.run.toggleEvents(false)}>close</button>
+        </h2>
+        <div class="filters" role="group" aria-label="Filter events">
+          ${choice("Kind of event", wanted.kind, KINDS, (kind) => this.look({ kind }))}
+          ${choice("Node", wanted.node, [["", "every node"], ...nodes], (node) => this.look({ node }))}
+          <input
+            type="search"
+            placeholder="search"
+            aria-label="Search the events"
+            .value=${wanted.text}
+            @input=${(/** @type {Event} */ event) => this.look({ text: valueOf(event) })}
+          />
+        </div>
+        <p class="note">${rows.length} of ${length} events${read < length ? ", still reading" : ""}</p>
+        <div
+          class="rows"
+          tabindex="0"
+          role="region"
+          aria-label="Events found"
+          @scroll=${() => drawSoon(this.draw)}
+        >
+          <div style=${`height:${rows.length * ROW}px;position:relative`}>
+            <div style=${`position:absolute;left:6px;right:6px;top:${first * ROW}px`}>
+              ${shown.map((event) => eventRow(this.run, event))}
+            </div>
+          </div>
+        </div>`,
+      this.host,
+    );
+    const list = /** @type {Element} */ (this.host.querySelector(".rows"));
+    if (list.scrollTop !== top) list.scrollTop = top;
+    if (box) return;
+    // Only now it is known how high the list is.
+    this.seen = "";
+    drawSoon(this.draw);
+  };
+}

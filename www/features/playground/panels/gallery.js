@@ -1,0 +1,106 @@
+// The gallery: the user's own cluster, the ready scenarios, and the search.
+
+import { Grid3x3 } from "lucide";
+import { openDialog, redrawDialog } from "../../../lib/dialog.js";
+import { html, nothing, onFile } from "../../../lib/dom.js";
+import { icon } from "../../../lib/icons.js";
+import { errorWords, noticeError } from "../../../lib/notices.js";
+import { savedLessons } from "../../../common/lesson/saved.js";
+import { hasPositions, ownHash, positionHash } from "../../../run/links/route.js";
+import { OWN_TITLE } from "../../../run/play/scenario.js";
+import { galleryGroups, prepareSteps } from "../../../run/story/lessons.js";
+import { lessonThumbnail, ownThumbnail } from "../../../run/thumbnail.js";
+import { Search } from "./search.js";
+
+/** @param {RunPage} run */
+export function openGallery(run) {
+  const { player, view, info, current } = run;
+  // The focus in the field would open a keyboard over the gallery.
+  const isTouched = matchMedia("(pointer: coarse)").matches;
+  /** @type {Search | undefined} */
+  let search;
+  /** @type {import("../../../common/lesson/gallery.js").SavedSection | undefined} */
+  let saved;
+  let wrong = "";
+  const fail = (/** @type {unknown} */ error) => {
+    wrong = errorWords(error);
+    redrawDialog();
+  };
+  if (current.lessons.length === 0) current.read.then(redrawDialog, fail);
+  const openFile = (/** @type {File} */ file) =>
+    import("../../../common/lesson/opening.js")
+      .then(({ openLessonFile }) => openLessonFile(file.name, file))
+      .then(fail, fail);
+  openDialog("Scenarios", (close, redraw) => {
+    if (!search && savedLessons(info.name).length > 0)
+      import("../../../common/lesson/gallery.js").then(({ SavedSection }) => {
+        saved = new SavedSection(run, close, redraw);
+        redraw();
+      }, fail);
+    search ??= new Search(info.name, redraw, close);
+    const card = (/** @type {Lesson} */ lesson) => {
+      const open = () => {
+        close();
+        prepareSteps([lesson]).then(
+          () => run.isShown && run.player === player && run.openLesson(lesson.name),
+          noticeError,
+        );
+      };
+      return html`<li>
+        <button
+          data-lesson=${lesson.name}
+          aria-current=${lesson.name === run.lesson ? "true" : nothing}
+          @click=${open}
+        >
+          ${lessonThumbnail(lesson)} <span>${lesson.scenario.title ?? lesson.name}</span>
+        </button>
+      </li>`;
+    };
+    const openOwn = () => {
+      close();
+      location.hash = ownHash(info.name);
+    };
+    const ownCard = () =>
+      html`<li>
+        <button id="own-cluster" aria-current=${run.isOwn ? "true" : nothing} @click=${openOwn}>
+          ${ownThumbnail(view)} <span><b>${OWN_TITLE}</b></span>
+        </button>
+      </li>`;
+    const openBoard = () => {
+      close();
+      location.hash = positionHash(info.name);
+    };
+    const elsewhere = html`<p>
+      You can also find out yourself:
+      <button class="link" @click=${openOwn}>try it in your own cluster</button
+      >${hasPositions(info.name) ? html`, or <button class="link" @click=${openBoard}>set up a position</button>` : nothing}.
+    </p>`;
+    const groups = search.isAsked ? [] : [...galleryGroups(current.lessons)];
+    return html`<div id="gallery">
+      <h1 tabindex="-1" ?autofocus=${isTouched}>${view.title}: scenarios</h1>
+      ${search.draw(current.own ? elsewhere : nothing)}
+      ${hasPositions(info.name) && !search.isAsked ? html`<button id="own-position" @click=${openBoard}>${icon(Grid3x3)} Set up a position</button>` : nothing}
+      ${groups.map(
+        ([title, group], k) =>
+          html`<section>
+              <h2>${title}</h2>
+              <ul class="lessons">
+                ${k === 0 && current.own ? ownCard() : nothing} ${group.map(card)}
+              </ul>
+            </section>
+            ${k === 0 ? saved?.draw() : nothing}`,
+      )}
+      <p class="lesson-file" ?hidden=${search.isAsked}>
+        To add your own, act in any run and press “Make a lesson”, or
+        <label
+          >open a lesson file<input
+            class="hidden"
+            type="file"
+            accept=".json,application/json"
+            @change=${onFile(openFile)} /></label
+        >.
+      </p>
+      ${wrong ? html`<p class="wrong" role="alert">${wrong}</p>` : nothing}
+    </div>`;
+  });
+}

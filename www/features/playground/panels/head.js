@@ -1,0 +1,55 @@
+// The row above the headline: the protocol, the scenario, the choice of picture, and Present, Share and Help.
+
+import { ChevronDown, Info } from "lucide";
+import { html, nothing } from "../../../lib/dom.js";
+import { icon } from "../../../lib/icons.js";
+import { menuButton } from "../../../lib/menu.js";
+import { drawLessonButton } from "../../../common/lesson/button.js";
+import { ownHash, routeHash } from "../../../run/links/route.js";
+import { OWN_TITLE } from "../../../run/play/scenario.js";
+import { drawPictureChoice, facesOf } from "../../../run/panels/picture-choice.js";
+import { TITLES, hasOwnCluster } from "../../../run/titles.js";
+import { openGallery } from "./gallery.js";
+import { openHelp } from "./help.js";
+import { panelButton } from "../../../run/panels/open-panels.js";
+import { openSharing } from "./sharing.js";
+
+/** @type {Panel} */
+export function drawCrumbs(run) {
+  const { view, player, lessons, lesson } = run;
+  // Exercises and links open users' code.
+  const protocols = () =>
+    Object.entries(TITLES)
+      .filter(([name]) => name !== "custom")
+      .map(([name, label]) => ({
+        label,
+        run: () => void (location.hash = (run.isOwn && hasOwnCluster(name) ? ownHash : routeHash)(name)),
+      }));
+  const about = html`${icon(Info)}<span>About this run</span>`;
+  const named = lessons.find(({ name }) => name === lesson)?.scenario.title ?? player.scenario.title;
+  // A link or a file from an own cluster opens as a copy.
+  const title = run.isOwn ? OWN_TITLE : named === OWN_TITLE ? "A shared cluster" : named || "Scenarios";
+  return html`${menuButton(view.title, protocols, { kind: "quiet", title: "Protocols", id: "protocols" })}
+    <button id="scenarios" class="quiet" aria-haspopup="dialog" @click=${() => openGallery(run)}>
+      <span>${title}</span> ${icon(ChevronDown)}
+    </button>
+    ${player.scenario.about || lesson || run.isOwn ? panelButton(run, "about", about, "quiet about-button") : nothing}
+    ${drawLessonButton(run, "make-lesson")}`;
+}
+
+/** @type {Panel} */
+export function drawFaces(run) {
+  const faces = facesOf(run);
+  const choose = (/** @type {string} */ face) => run.state.set({ face });
+  // A phone has room only for a menu.
+  const items = () => faces.map(([face, label]) => ({ label, run: () => choose(face) }));
+  const [, shown] = faces.find(([name]) => name === run.picture) ?? faces[0];
+  return html`${drawPictureChoice(run, run.picture, choose, "The run as a space-time diagram (t)")}
+  ${menuButton(shown, items, { kind: "quiet", title: "Pictures" })}`;
+}
+
+/** @type {Panel} */
+export const drawTools = (run) =>
+  html`<button class="quiet" @click=${() => run.state.set({ presents: true })}>Present</button>
+    <button class="quiet" @click=${() => openSharing(run)}>Share</button>
+    <button class="quiet" @click=${() => openHelp(run)}>Help</button>`;

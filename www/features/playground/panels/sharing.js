@@ -1,0 +1,93 @@
+// The dialog that shares a run as a link, a frame or a file, and opens a scenario from a file or text.
+
+import { html, nothing, onFile, onSubmit, saveFile, valueOf } from "../../../lib/dom.js";
+import { fileText } from "../../../lib/encoding.js";
+import { fileName } from "../../../lib/format.js";
+import { Store } from "../../../lib/store.js";
+import { drawLessonButton } from "../../../common/lesson/button.js";
+import { lessonLink } from "../../../run/links/address.js";
+import { linkSharing } from "../../../run/panels/link-sharing.js";
+import { openSaving } from "./saving.js";
+import { openDialog, redrawDialog } from "../../../lib/dialog.js";
+import { errorWords, notice } from "../../../lib/notices.js";
+
+/** @param {RunPage} run */
+export async function openSharing(run) {
+  if (!run.player.sim) return notice("The run is still loading. Try again in a moment.");
+  const scenario = run.player.simulation.scenario();
+  const [bare, json] = [lessonLink(run) || (await run.link()), JSON.stringify(scenario, null, 2)];
+  const lesson = run.director.isGuided ? run.director.lesson?.source?.file : undefined;
+  const save = () =>
+    saveFile(
+      `${fileName(scenario.title || "run")}${lesson ? ".lesson" : ""}.json`,
+      lesson ? JSON.stringify(lesson, null, 2) : json,
+    );
+  // `pasted`: the scenario to open.
+  const state = new Store({ showsJson: false, pasted: "", error: "" }, redrawDialog);
+  const load = async (/** @type {string} */ text, /** @type {() => void} */ close, name = "The text") => {
+    const error = await openText(run, text, name);
+    if (error) state.set({ error });
+    else close();
+  };
+  const drawLink = linkSharing(bare, scenario.title ?? "");
+  openDialog("Share this run", (close) => {
+    const { showsJson, pasted, error } = state.now;
+    return html`<h1>Share this run</h1>
+      <p class="soft">The link opens this run at the current moment, with the same picture.</p>
+      ${location.protocol === "file:" ? html`<p class="note">Synod is open as a file, so this link works only on this computer. To share the run, save it as a file.</p>` : nothing}
+      ${drawLink(
+        html`<button @click=${save}>Save as a file</button>
+          <button @click=${() => openSaving(run)}>Save as a picture</button>
+          ${lesson ? nothing : drawLessonButton(run)}`,
+      )}
+      <section>
+        <h2>Open a scenario or a lesson</h2>
+        <div class="actions">
+          <input
+            type="file"
+            accept=".json,application/json"
+            aria-label="Scenario file"
+            @change=${onFile(async (file) => load(await fileText(file), close, file.name))}
+          />
+          <button aria-expanded=${showsJson} @click=${() => state.set({ showsJson: !showsJson, error: "" })}>
+            Paste or edit JSON
+          </button>
+        </div>
+        <form ?hidden=${!showsJson} @submit=${onSubmit(() => load(pasted, close))}>
+          <label for="paste">Scenario as JSON</label>
+          <textarea
+            id="paste"
+            spellcheck="false"
+            placeholder='{ "protocol": "raft", "nodes": 5 }'
+            .value=${pasted}
+            @input=${(/** @type {Event} */ event) => state.set({ pasted: valueOf(event) })}
+          ></textarea>
+          <div class="actions">
+            <button type="submit">Run it</button>
+            <button type="button" @click=${() => state.set({ pasted: json })}>
+              Fill in this run's scenario
+            </button>
+          </div>
+        </form>
+        ${error ? html`<p class="wrong" role="alert" id="paste-error">${error}</p>` : nothing}
+      </section>`;
+  });
+}
+
+/** Opens a scenario or a lesson. Returns an error message, or "". @param {RunPage} run @param {string} text @param {string} name of its file */
+async function openText(run, text, name) {
+  let scenario;
+  try {
+    scenario = JSON.parse(text);
+  } catch (error) {
+    return `This is not JSON: ${errorWords(error)}`;
+  }
+  if (scenario?.lesson !== undefined)
+    return import("../../../common/lesson/opening.js").then(
+      ({ openLessonFile }) => openLessonFile(name, new Blob([text])),
+      errorWords,
+    );
+  const wrong = (await run.fetchRuns(scenario)) || run.open(scenario, { keep: true });
+  if (!wrong) run.player.play();
+  return wrong;
+}

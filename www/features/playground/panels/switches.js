@@ -1,0 +1,126 @@
+// What acts on a run besides the user: traffic, random faults, held messages, and a ready scenario's script and clients.
+
+import { openDialog } from "../../../lib/dialog.js";
+import { byId, html, nothing } from "../../../lib/dom.js";
+import { tick } from "../../../lib/fields.js";
+import { capital, counted, duration } from "../../../lib/format.js";
+import { scriptSentence } from "../../../run/script-words.js";
+
+/** @typedef {{ label: string, help: string, isOn: boolean, set: (on: boolean) => void }} Switch */
+
+/** @param {RunPage} run @returns {Switch[]} */
+export function switchesOf(run) {
+  const { callbacks, current, view } = run;
+  const own = run.isOwn ? current.own : null;
+  const ofCluster = (
+    /** @type {"traffic" | "faults"} */ name,
+    /** @type {string} */ label,
+    /** @type {string} */ help,
+  ) =>
+    own && {
+      ...{ label, help, isOn: own.switches[name] },
+      set: (/** @type {boolean} */ on) => void callbacks.attempt(() => own.setSwitch(name, on)),
+    };
+  return [
+    view.play?.traffic && ofCluster("traffic", "Traffic", "Another client keeps sending requests."),
+    ofCluster("faults", "Random faults", "Nodes crash and links break now and then."),
+    {
+      ...{
+        label: "Hold all messages",
+        help: "Each message waits until you click it.",
+        isOn: callbacks.manual,
+      },
+      set: (/** @type {boolean} */ on) => void callbacks.act({ do: "manual", on }),
+    },
+  ].filter((each) => !!each);
+}
+
+/** The line below the picture names everything that acts by itself, with its switch. @type {Panel} */
+export function drawSwitches(run) {
+  if (!run.player.touched) return nothing;
+  const on = switchesOf(run).filter(({ isOn }) => isOn);
+  const turnOff = (/** @type {Switch} */ { set }) => {
+    set(false);
+    // The box disappears, and the menu has the same switch.
+    byId("more").focus();
+  };
+  return html`${run.isOwn ? nothing : drawScript(run)}
+  ${on.map((each) => html`<button class="chip" title=${each.help} aria-label=${`Switch off: ${each.label}`} @click=${() => turnOff(each)}>${each.label} <span aria-hidden="true">✕</span></button>`)}`;
+}
+
+/** @param {RunPage} run */
+function drawScript(run) {
+  const { remainingScript } = run.player;
+  const { count, clients } = remainingScript;
+  if (count === 0 && clients === 0) return nothing;
+  const script = scriptSentence(remainingScript, run.player.frame().everyNode());
+  const asking = automaticClients(run).filter(({ is_paused }) => !is_paused).length;
+  const traffic =
+    asking > 0
+      ? `${capital(counted(asking, "automatic client"))} ${asking === 1 ? "keeps" : "keep"} asking.`
+      : "";
+  return html`${count > 0 ? scriptSwitch(run) : clientsSwitch(run)}
+    <button id="script" class="link" aria-haspopup="dialog" @click=${() => openScript(run)}>
+      ${`${script} ${traffic}`.trim() || "They are paused."}
+    </button>`;
+}
+
+/** @param {RunPage} run */
+const automaticClients = ({ player }) => player.clients.filter(({ is_automatic }) => is_automatic);
+
+/** @param {RunPage} run */
+const scriptSwitch = ({ player, callbacks }) =>
+  tick(
+    "Run the script",
+    player.remainingScript.isOn,
+    (on) => void callbacks.attempt(() => player.keepScript(on)),
+  );
+
+/** @param {RunPage} run */
+function clientsSwitch(run) {
+  const clients = automaticClients(run);
+  const turn = (/** @type {boolean} */ on) => {
+    const others = clients.filter(({ is_paused }) => is_paused === on);
+    const actions = others.map(
+      ({ id }) => /** @type {Action} */ ({ do: on ? "resume_client" : "pause_client", client: id }),
+    );
+    run.callbacks.attempt(() => run.player.act(actions));
+  };
+  return tick(
+    "Run the clients",
+    clients.some(({ is_paused }) => !is_paused),
+    turn,
+  );
+}
+
+/** @param {RunPage} run */
+function openScript(run) {
+  openDialog("The rest of this scenario", () => {
+    const { isOn, count, entries, clients } = run.player.remainingScript;
+    const script = html`<section>
+      ${scriptSwitch(run)}
+      <p class="soft">
+        ${isOn ? "From now on, the script will:" : "Your action has stopped the script. From now on, it would:"}
+      </p>
+      <dl class="facts">
+        ${entries.map(
+          ({ in_ms, text }) =>
+            html`<dt>${in_ms > 0 ? `in ${duration(in_ms)}` : "at once"}</dt>
+              <dd>${text}</dd>`,
+        )}
+      </dl>
+      ${count > entries.length ? html`<p>And ${counted(count - entries.length, "more action")}.</p>` : nothing}
+    </section>`;
+    const automatic = html`<section>
+      ${clientsSwitch(run)}
+      <p class="soft">
+        This scenario has ${counted(clients, "automatic client")}. Such a client sends request after request
+        until you pause it.
+      </p>
+    </section>`;
+    return html`<div class="switches">
+      <h1>The rest of this scenario</h1>
+      ${count > 0 ? script : nothing} ${clients > 0 ? automatic : nothing}
+    </div>`;
+  });
+}

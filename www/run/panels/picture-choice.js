@@ -1,0 +1,28 @@
+// The choice among the pictures of a run.
+
+import { html } from "../../lib/dom.js";
+import { toggle } from "../../lib/fields.js";
+import { picturesOf } from "../picture/paint.js";
+
+/** The name of the space-time diagram among the pictures. */
+export const TIMELINE = "time";
+
+/** The names and titles of a run's pictures. @param {{ view: View, player: Player }} run */
+export const facesOf = ({ view, player }) => [
+  ...picturesOf(view, player.scenario.options).map(([name, { title }]) => [name, title]),
+  [TIMELINE, "Timeline"],
+];
+
+/**
+ * A button for each picture.
+ * @param {{ view: View, player: Player }} run
+ * @param {string} shown
+ * @param {(name: string) => void} choose
+ * @param {string} [hint] the tooltip of the timeline
+ */
+export function drawPictureChoice(run, shown, choose, hint) {
+  const buttons = facesOf(run).map(([name, title]) =>
+    toggle(title, name === shown, () => choose(name), { title: name === TIMELINE ? hint : undefined }),
+  );
+  return html`<div class="segments">${buttons}</div>`;
+}
