@@ -258,3 +258,13 @@ test("Raft's logs stand as aligned rows beside the cards, and an entry that arri
   const lights = ({ markup }) => markup.messages.match(/<rect [^>]*fill="none"/g)?.length ?? 0;
   assert.deepEqual([lights(drawing) >= 2, lights(film.take(12_000).at(-1).drawing)], [true, 0]);
 });
+
+test("Back passes traffic a little at a time, and Next returns", async () => {
+  const run = await freePlay("raft");
+  run.own.setSwitch("traffic", true);
+  run.player.seek(20_000);
+  run.back();
+  assert.equal(run.player.now, 19_900);
+  run.next();
+  assert.equal(run.player.now, 20_000);
+});

@@ -148,9 +148,12 @@ export class FreeTour extends Tour {
       this.land();
       return this.arriveAhead(this.nextTarget(), player.position);
     }
-    while (this.neighbour(-1) < 0 && finder.extendBack());
+    // Traffic has no stops. So Back passes it as Next does, a little at a time.
+    const earliest = player.switches.traffic ? player.now - NEAR_MS : 0;
+    while (this.neighbour(-1) < 0 && finder.from_ms >= earliest && finder.extendBack());
     const index = this.neighbour(-1);
-    if (index >= 0) this.goTo(index);
+    if (this.stops[index]?.place.now >= earliest) this.goTo(index);
+    else if (earliest > 0) this.arrive({ now: player.now - PASSING_MS });
     else this.arrive({ now: 0 });
   }
 

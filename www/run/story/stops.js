@@ -27,6 +27,8 @@ export class Stops {
   list = [];
   from = 0;
   to = 0;
+  /** The time at `from`. */
+  from_ms = 0;
   /** The time of the last step before `to`, and whether a further step exists. */
   reached_ms = 0;
   isExhausted = false;
@@ -75,7 +77,7 @@ export class Stops {
   restart(position) {
     this.list.length = 0;
     this.cut(Math.max(0, position));
-    this.from = position > 0 ? this.to : 0;
+    [this.from, this.from_ms] = position > 0 ? [this.to, this.reached_ms] : [0, 0];
   }
 
   /** How many stops of the list are at or before a position. @param {number} position */
