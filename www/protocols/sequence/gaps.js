@@ -34,7 +34,9 @@ export function editWords(moment, edit, most = QUOTED) {
 /** Names one or two edits, and only the first of more. @param {Moment} moment @param {Edit[]} edits @param {number} [most] letters of each */
 export function editsWords(moment, edits, most = QUOTED) {
   if (edits.length > 2) return `${editWords(moment, edits[0], most)} and other edits`;
-  return listed(edits.map((edit) => editWords(moment, edit, edits.length > 1 ? Math.min(most, 12) : most)));
+  // After a deletion, an insertion would read as deleted too.
+  const ordered = edits[1]?.kind === "insert" && edits[0].kind !== "insert" ? [edits[1], edits[0]] : edits;
+  return listed(ordered.map((edit) => editWords(moment, edit, edits.length > 1 ? Math.min(most, 12) : most)));
 }
 
 /** The edit to which an operation belongs, in words. @param {Moment} moment @param {string} id */

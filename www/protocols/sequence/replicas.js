@@ -80,7 +80,7 @@ function freeLabel(message, moment, colour) {
   });
   if (edits.length > CARGO_MAX) cargo.push({ text: `+${edits.length - CARGO_MAX}`, colour: "soft" });
   const { verb, what } = editWords(moment, first);
-  const name = isOne && first.kind === "insert" ? `Message ${what}` : "The message";
+  const name = isOne && first.kind === "insert" && first.text?.trim() ? `Message ${what}` : "The message";
   return {
     text: isOne ? verb : "Edits",
     colour,
