@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findProgram, startRelay } from "../tests/js/relay-program.js";
+import { findProgram, startRelay } from "../tests/relay/program.js";
 import { withBrowser } from "./browser.js";
 
 /** @typedef {import("@playwright/test").Page} Page */

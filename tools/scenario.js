@@ -10,7 +10,7 @@ import { dataFileAt, readData } from "../www/system/data-file.js";
 import { protocolsWithLessons, scenarioPath, stepsPath } from "./lessons.js";
 
 const HASHES = "tests/data/gallery-hashes.json";
-const STEP_TESTS = ["tests/js/steps.test.js", "tests/js/rules.test.js"];
+const STEP_TESTS = ["tests/playground/slow/steps.test.js", "tests/playground/slow/rules.test.js"];
 
 /** Returns the lines to print. @param {string} argument */
 async function register(argument) {
@@ -84,7 +84,7 @@ async function hashOf(protocol, path) {
   }
 }
 
-/** In the order in which tests/sim/gallery.rs writes the hashes. @template T @param {Record<string, T>} record */
+/** In the order in which tests/simulator/gallery.rs writes the hashes. @template T @param {Record<string, T>} record */
 const sorted = (record) => Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 /** @param {string} path @param {unknown} value */

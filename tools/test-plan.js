@@ -1,7 +1,7 @@
 // Which tests each suite of `./build.sh test` runs.
 import { readFileSync, readdirSync } from "node:fs";
 
-/** The default suite runs the browser tests with this tag (tests/page/long.js). */
+/** The default suite runs the browser tests with this tag (tests/common/long.js). */
 const JOURNEY = "@journey";
 
 /**
@@ -41,7 +41,7 @@ export const testFilesIn = (folder) =>
     .filter((file) => file.endsWith(".test.js"))
     .map((file) => `${folder}/${file}`);
 
-/** Whether the default suite leaves out a file or some of its cases (tests/js/sample.js). @param {string} file */
+/** Whether the default suite leaves out a file or some of its cases (tests/common/sample.js). @param {string} file */
 const isLeftOver = (file) =>
   SLOW_FILES.includes(file) || /import \{[^}]*\bisAll\b/.test(readFileSync(file, "utf8"));
 

@@ -37,7 +37,7 @@ const LONG_ONLY = ["runtimes::long_", "hunts::long_"];
 /** Unit tests and wasm tests each need their own compilation of the library. Optimising it takes longer than they run without. */
 const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
-/** The kinds with tests that start the program (tests/js/relay-program.js). */
+/** The kinds with tests that start the program (tests/relay/program.js). */
 const WITH_PROGRAM = ["js", "page", "nginx"];
 
 const API_TEST = "tests/library/api.test.js";

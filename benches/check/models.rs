@@ -1,4 +1,4 @@
-//! Generates a `history.edn` for each model, with ten clients on each key. `tests/check/growth.rs` uses it too.
+//! Generates a `history.edn` for each model, with ten clients on each key. `tests/checker/slow/growth.rs` uses it too.
 
 use serde_json::{Value, json};
 use std::collections::VecDeque;

@@ -2,7 +2,7 @@
 // One process does the work of all devices here, so load.mjs measures the delays instead.
 import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocket } from "ws";
-import { startRelay } from "../../tests/js/relay-program.js";
+import { startRelay } from "../../tests/relay/program.js";
 import { newKeys, readToken, tokenOf } from "../../www/lib/relay/keys.js";
 import { Follower } from "../../www/common/lecture/follower.js";
 import { Lecturer } from "../../www/common/lecture/lecturer.js";

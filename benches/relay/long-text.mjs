@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { startRelay } from "../../tests/js/relay-program.js";
-import { shareText } from "../../tests/page/relay-sharing.js";
+import { startRelay } from "../../tests/relay/program.js";
+import { shareText } from "../../tests/relay/sharing.js";
 import { withBrowser } from "../../tools/browser.js";
 import { pathOf } from "../../tools/public-data.js";
 import { TextReplica, initSync } from "../../www/pkg/text.js";

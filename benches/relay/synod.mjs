@@ -3,7 +3,7 @@
 import { createHash, generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import { once } from "node:events";
 import { WebSocket } from "ws";
-import { startRelay } from "../../tests/js/relay-program.js";
+import { startRelay } from "../../tests/relay/program.js";
 
 const FRAME = { join: 2, append: 3, record: 17, loaded: 19, refused: 25 };
 const ROLE = { reader: 0, writer: 1 };

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { WebSocket } from "ws";
-import { freePort } from "../../tests/js/relay-program.js";
+import { freePort } from "../../tests/relay/program.js";
 
 export const YJS_FOLDER = "benches/relay/yjs";
 const loadPackage = createRequire(resolve(YJS_FOLDER, "package.json"));

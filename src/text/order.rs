@@ -18,7 +18,7 @@
 //! 3. with both origins equal, the lower identity comes first.
 //!
 //! This module does not build the tree. It scans the elements between `L` and `R`. There are none unless others typed
-//! concurrently at the same place. `tests/text/oracle.rs` builds the tree, and the tests compare the two orders.
+//! concurrently at the same place. `tests/editor/oracle.rs` builds the tree, and the tests compare the two orders.
 
 use super::Omission;
 use super::id::Id;

@@ -1,4 +1,4 @@
-//! The terminal and the server of `synod open`. tests/page/open.spec.js tests the page.
+//! The terminal and the server of `synod open`. tests/cli/slow/open.spec.js tests the page.
 
 use super::{GOOD, PROGRAM, VIOLATED, command, folder, synod, write};
 use serde_json::{Value, json};

@@ -7,9 +7,9 @@ import { test } from "node:test";
 import { withBrowser } from "../../tools/browser.js";
 import { newKeys } from "../../www/lib/relay/keys.js";
 import { setRelay } from "../../www/package/set-relay.js";
-import { freePort, startRelay } from "../js/relay-program.js";
-import { read, visit } from "../js/relay-visit.js";
-import { shareText } from "../page/relay-sharing.js";
+import { freePort, startRelay } from "../relay/program.js";
+import { read, visit } from "../relay/visit.js";
+import { shareText } from "../relay/sharing.js";
 import { startNginx } from "./nginx.js";
 
 /** The rooms are random. One relay gets all of them less than once in a billion runs. */

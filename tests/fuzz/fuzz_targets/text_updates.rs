@@ -1,6 +1,6 @@
 #![no_main]
 
-#[path = "../../text/checksum.rs"]
+#[path = "../../editor/checksum.rs"]
 mod checksum;
 #[path = "../properties/text_documents.rs"]
 #[allow(dead_code)] // only `check_replica` is used

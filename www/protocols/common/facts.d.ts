@@ -1,5 +1,5 @@
 // What the views read of an event's `fact`, by the name of the fact. An event has one of them. The schemas do not
-// cover these enums; tests/js/views.test.js checks the names against `describe`.
+// cover these enums; tests/playground/views.test.js checks the names against `describe`.
 
 import type { KvContext, RequestId, StoredItem } from "../../pkg/types";
 

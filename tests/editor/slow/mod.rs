@@ -1,0 +1,4 @@
+//! The default suite skips these tests.
+
+mod forged;
+mod order;

@@ -1,0 +1,180 @@
+// The editor's first visit: a sample text in two editors, which never mixes with the user's own texts.
+import { expect, test } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import { barriersIn } from "../../common/barriers.js";
+import {
+  choose,
+  converge,
+  errors,
+  inSync,
+  openTab,
+  opened,
+  put,
+  stored,
+  textOf,
+  watchErrors,
+} from "../tabs.js";
+
+watchErrors();
+
+/** Opens the editor without naming a text. */
+async function visit(context) {
+  const page = await context.newPage();
+  page.on("pageerror", (error) => errors.push(String(error)));
+  await page.goto("./#/editor");
+  await page.waitForFunction(() => window.synod?.editor?.view);
+  return page;
+}
+
+const docOf = (page) => page.evaluate(() => window.synod.editor.doc);
+const secondOf = (page) => page.frameLocator("#editor-second iframe");
+
+test("the first visit leads from going offline to a merged text", async ({ context }) => {
+  const page = await visit(context);
+  const [left, right] = [page.locator(".cm-content"), secondOf(page).locator(".cm-content")];
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(right).toContainText("Picnic on Saturday");
+  await expect(left).toBeFocused();
+  const [a, b] = [await left.boundingBox(), await right.boundingBox()];
+  expect(a.x + a.width).toBeLessThan(b.x);
+  expect(await barriersIn(page)).toEqual([]);
+  await page.getByRole("button", { name: "Light or dark" }).click();
+  await expect(secondOf(page).locator("html")).toHaveAttribute("data-theme", "dark");
+
+  await page.getByRole("button", { name: "Go offline" }).click();
+  await page.keyboard.type("apples");
+  await right.pressSequentially("juice");
+  await expect(page.locator("#editor-story")).toContainText("is offline");
+  expect(await textOf(page)).not.toContain("juice");
+  await page.getByRole("button", { name: "Go online again" }).click();
+  await expect.poll(() => textOf(page)).toMatch(/- (applesjuice|juiceapples)$/);
+  await expect(right).toContainText("apples");
+  await expect(page.locator("#editor-story")).toContainText("Both editors show the same text again");
+
+  // The button reconnects the second editor too.
+  await secondOf(page).getByLabel("Offline").check();
+  await page.getByRole("button", { name: "Go online again" }).click();
+  await expect(secondOf(page).getByLabel("Offline")).not.toBeChecked();
+
+  const merged = await textOf(page);
+  await page.getByRole("button", { name: "Start your own text" }).click();
+  await page.keyboard.type("mine");
+  await page.keyboard.press("Enter");
+  await opened(page, "mine");
+  await put(page, 0, "My words.");
+  expect(await textOf(page)).toBe("My words.");
+  await page.goBack();
+  await expect.poll(() => textOf(page).catch(() => "opening")).toBe(merged);
+});
+
+test("two first visits at once get the sample once, and a later visit finds what was typed", async ({
+  context,
+}) => {
+  // Neither tab can store or send the sample before the other has made its own.
+  await context.addInitScript(() => {
+    if (sessionStorage.isConnected) return;
+    const [{ postMessage }, { add }] = [BroadcastChannel.prototype, IDBObjectStore.prototype];
+    BroadcastChannel.prototype.postMessage = () => {};
+    IDBObjectStore.prototype.add = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+    if (window !== top) return;
+    window.connect = () => {
+      sessionStorage.isConnected = true;
+      BroadcastChannel.prototype.postMessage = postMessage;
+      IDBObjectStore.prototype.add = add;
+    };
+  });
+  const tabs = await Promise.all([visit(context), visit(context)]);
+  const sample = await textOf(tabs[0]);
+  expect(sample.match(/Picnic/g)).toHaveLength(1);
+  await put(tabs[1], 0, "Typed. ");
+  for (const tab of tabs) await tab.evaluate(() => window.connect());
+  await converge(tabs, "Typed. ");
+  await inSync(tabs);
+  expect(await textOf(tabs[0])).toBe(`Typed. ${sample}`);
+  await stored(tabs[1]);
+  for (const tab of tabs) await tab.close();
+  expect(await textOf(await visit(context))).toBe(`Typed. ${sample}`);
+});
+
+test("a user who has a text gets no sample", async ({ context }) => {
+  const first = await openTab(context);
+  expect(await textOf(first)).toBe("");
+  await put(first, 0, "My notes.");
+  await stored(first);
+  await first.close();
+  const page = await visit(context);
+  expect(await textOf(page)).toBe("My notes.");
+  await expect(page.locator(".docs a")).toHaveText(["notes"]);
+  await expect(page.locator("#editor-second")).toBeHidden();
+});
+
+test("a user whose only text was rescued from a closing tab gets no sample", async ({ context }) => {
+  const first = await openTab(context);
+  await first.evaluate(() => (window.synod.editor.text.shelf.add = () => new Promise(() => {})));
+  await put(first, 0, "Last words.");
+  await first.evaluate(() => window.synod.editor.text.rescue());
+  await first.close();
+  expect(await textOf(await visit(context))).toBe("Last words.");
+});
+
+test("a file that began as the sample is not merged into another device's sample", async ({
+  context,
+  browser,
+  baseURL,
+}) => {
+  const there = await browser.newContext({ baseURL });
+  const [ann, bob] = [await visit(context), await visit(there)];
+  await put(ann, 0, "Ann. ");
+  await put(bob, 0, "Bob. ");
+  const [sample, before] = [await docOf(bob), await textOf(bob)];
+  await choose(ann, "Save as a file");
+  const [download] = await Promise.all([
+    ann.waitForEvent("download"),
+    ann.getByRole("button", { name: ".synod" }).click(),
+  ]);
+  const buffer = readFileSync(await download.path());
+  await bob.locator("#editor-file").setInputFiles({ name: "a.synod", mimeType: "application/gzip", buffer });
+  await opened(bob, "Sample 2");
+  expect(await textOf(bob)).toBe(await textOf(ann));
+  await bob.goBack();
+  await opened(bob, sample);
+  expect(await textOf(bob)).toBe(before);
+  await there.close();
+});
+
+test("the sample can be deleted once the second editor is closed", async ({ context }) => {
+  const page = await visit(context);
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await choose(page, "Delete this text");
+  await expect(page.locator("#notices")).toContainText("close it in the second editor");
+  await choose(page, "Second editor");
+  await expect(page.locator("#editor-status")).toContainText("No other tab");
+  await choose(page, "Delete this text");
+  await page.getByRole("button", { name: "Delete", exact: true }).click();
+  await opened(page, "notes");
+  await expect(page.locator(".docs a")).toHaveText(["notes"]);
+});
+
+test("the other person's name covers no letter", async ({ context }) => {
+  const page = await visit(context);
+  await expect(page.locator(".caret span")).toHaveCount(1);
+  const { flag, above, own } = await page.evaluate(() => {
+    const name = document.querySelector(".caret span");
+    const line = name.closest(".cm-line");
+    const lettersOf = (element) => {
+      const range = document.createRange();
+      range.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode());
+      return range.getBoundingClientRect().toJSON();
+    };
+    return {
+      flag: name.getBoundingClientRect().toJSON(),
+      above: lettersOf(line.previousElementSibling),
+      own: lettersOf(line),
+    };
+  });
+  // The font leaves 3 px free above its tallest letters.
+  expect(flag.top).toBeGreaterThanOrEqual(above.bottom - 1);
+  expect(flag.bottom).toBeLessThanOrEqual(own.top + 3);
+});

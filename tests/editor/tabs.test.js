@@ -1,0 +1,200 @@
+// The tabs' sync in its wasm module, with the editor's presence and annotations. tests/editor/sync.rs tests the protocol itself.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { Annotations } from "../../www/features/editor/annotations.js";
+import { TabRoom } from "../../www/features/editor/tab-room.js";
+import { Wire } from "../../www/features/editor/wire.js";
+import { TabSync, TextReplica, initSync } from "../../www/pkg/text.js";
+import { World } from "./tabs-world.js";
+
+initSync({ module: readFileSync("www/pkg/text_bg.wasm") });
+
+const CHANNEL = "synod-text/notes";
+const [ANN, BOB, EVE] = ["aa", "bb", "ee"].map((digits) => digits.padStart(16, "0"));
+const FROM_BOB = { mark: "synod-text", protocol: 1, from: BOB };
+const BOB_HELLO = {
+  ...FROM_BOB,
+  kind: "hello",
+  version: new Uint8Array(),
+  person: { name: "Bob", tone: 1 },
+  cursors: [],
+};
+
+/** What a tab of release d60f3611 sent in the session of the first test. */
+const RELEASED = JSON.parse(readFileSync("tests/data/tabs-protocol-1.json", "utf8"), (_, value) =>
+  value?.hex === undefined ? value : Uint8Array.from(Buffer.from(value.hex, "hex")),
+);
+
+function editor(name, person = { name, tone: 1 }) {
+  const text = new TextReplica(name);
+  const annotations = new Annotations("notes", name, (own) => own && room.shareAnnotations([own]));
+  const reverts = [];
+  const room = new TabRoom({
+    text,
+    person,
+    annotations,
+    apply: (changes) => text.apply(changes),
+    onChange() {},
+    onRevert: (who) => reverts.push(who.name),
+  });
+  const type = (letters, at = text.length) => {
+    text.insert(at, letters);
+    room.share(text.takeChanges());
+  };
+  return {
+    text,
+    annotations,
+    room,
+    reverts,
+    type,
+    enter: (wire = new Wire(false)) => room.enter("notes", wire),
+  };
+}
+
+test("a tab sends the messages that a released tab sent", (t) => {
+  const world = new World(t);
+  const { text, annotations, room, type, enter } = editor(ANN, {
+    id: "00000000000000a1",
+    name: "Ann",
+    tone: 2,
+  });
+  type("Hello");
+  enter();
+  type(" 🙂");
+  room.point([{ anchor: text.anchor(0, true), head: text.anchor(5, false) }]);
+  for (const message of [{ ...FROM_BOB, kind: "cursors", cursors: [] }, BOB_HELLO]) {
+    world.pass(100);
+    world.broadcast(CHANNEL, message);
+  }
+  world.pass(100);
+  annotations.set("title", "Greeting");
+  room.announceRevert();
+  room.leave();
+  // The order of the heartbeat and the answer is random.
+  const byKind = (messages) => messages.toSorted((a, b) => a.kind.localeCompare(b.kind));
+  assert.deepEqual(byKind(world.posted), byKind(RELEASED));
+  assert.equal(new Set(RELEASED.map(({ kind }) => kind)).size, 7);
+  assert.deepEqual([world.channels.size, world.due], [0, []], "no channel or timer is left");
+});
+
+test("a tab understands the messages of a released tab", (t) => {
+  const world = new World(t);
+  const { text, annotations, room, reverts, enter } = editor(BOB);
+  enter();
+  for (const message of RELEASED.slice(0, -1)) world.broadcast(CHANNEL, message);
+  world.pass(10);
+  assert.deepEqual([text.text(), annotations.get("title"), reverts], ["Hello 🙂", "Greeting", ["Ann"]]);
+  const { person, cursors, wasFirst } = room.peers.get(ANN);
+  assert.deepEqual([person.name, text.resolve(cursors[0].head), wasFirst], ["Ann", 5, false]);
+  world.broadcast(CHANNEL, RELEASED.at(-1));
+  world.pass(10);
+  assert.deepEqual([room.peers.size, room.counts.garbage], [0, 0]);
+});
+
+test("texts and annotations reach everybody, whatever the channel loses", (t) => {
+  const world = new World(t, 7);
+  const editors = [ANN, BOB, EVE].map((name) => editor(name));
+  editors[0].annotations.set("title", "made before anybody was here");
+  for (const { enter } of editors) enter(new Wire(true, world.random));
+  for (const [k, { annotations, type }] of editors.entries()) {
+    annotations.set("title", `by ${k}`);
+    annotations.set(`comment/${k}`, { text: "?" });
+    for (const letter of "words") type(letter);
+  }
+  world.pass(60_000);
+  for (const { text, annotations, room } of editors) {
+    assert.ok(room.wire.counts.dropped > 0 && room.wire.counts.duplicated > 0);
+    assert.deepEqual([text.text(), annotations.all().length], ["words".repeat(3), 4]);
+    assert.deepEqual([annotations.get("title"), room.counts.garbage], ["by 0", 0]);
+  }
+});
+
+test("malformed and foreign messages are counted and change nothing", (t) => {
+  const world = new World(t);
+  const { text, room, type, enter } = editor(ANN);
+  enter();
+  type("sound");
+  const bytes = new Uint8Array([0xa1, 1, 2, 3, 4, 5, 6, 7]);
+  const changed = (field, values) => values.map((value) => ({ ...BOB_HELLO, [field]: value }));
+  const malformed = [
+    ...[42, null, undefined, "hello", [], bytes, new Map(), { mark: "synod-text" }],
+    ...changed("mark", [undefined, "other"]),
+    ...changed("protocol", [undefined, "1", 1.5]),
+    ...changed("kind", [undefined, 1, "constructor", "ping", "changes", "missing"]),
+    ...changed("from", [undefined, 1, "bb", BOB.toUpperCase(), `+${BOB.slice(1)}`, "é".repeat(16)]),
+    ...changed("to", [null, "bob"]),
+    ...changed("version", [undefined, null, [], bytes, new Uint8Array(12)]),
+    ...changed("changes", [bytes, new Uint8Array(), "x", { length: 4e9 }]),
+    ...changed("person", [undefined, 1, { name: "Bob" }, { name: "x".repeat(201), tone: 1 }]),
+    ...changed("cursors", [undefined, "abc", [null], new Array(1), [{ anchor: 1, head: 2 }]]),
+    ...changed("digest", ["1"]),
+    ...changed("reverted", [0.5]),
+    ...changed("entries", [{}]),
+  ];
+  for (const [k, data] of malformed.entries()) {
+    world.broadcast(CHANNEL, data);
+    world.pass(1);
+    assert.deepEqual([room.counts.garbage, room.peers.size], [k + 1, 0], JSON.stringify(data));
+  }
+  world.broadcast(CHANNEL, { ...BOB_HELLO, protocol: 2 });
+  world.pass(1);
+  assert.deepEqual([room.foreign, room.peers.size, text.text()], [true, 0, "sound"]);
+  world.pass(10_000);
+  assert.equal(room.foreign, false);
+  const bob = editor(BOB);
+  bob.enter();
+  world.pass(100);
+  assert.equal(bob.text.text(), "sound");
+});
+
+test("a sync without hooks joins an editor, and is missed when its channel dies", (t) => {
+  const world = new World(t);
+  const { room, type, enter } = editor(ANN);
+  enter();
+  type("from the editor");
+  const text = new TextReplica(BOB);
+  const sync = new TabSync(text, CHANNEL);
+  world.pass(100);
+  assert.deepEqual([text.text(), sync.peers], ["from the editor", [{ name: ANN, wasFirst: true }]]);
+  assert.deepEqual([room.peers.get(BOB).person.name, room.counts.garbage], ["Somebody", 0]);
+  [...world.channels][1].postMessage = () => {};
+  world.pass(12_000);
+  assert.equal(room.peers.size, 0);
+});
+
+test("a hook may edit, throw or close the sync", (t) => {
+  const world = new World(t);
+  const ann = editor(ANN);
+  ann.enter();
+  const text = new TextReplica(BOB);
+  let react = () => {
+    text.insert(text.length, " pong");
+    sync.share(text.takeChanges());
+  };
+  const sync = new TabSync(text, CHANNEL, { onPatches: () => react() });
+  ann.type("ping");
+  world.pass(100);
+  assert.equal(ann.text.text(), "ping pong");
+
+  react = () => assert.fail("the caller's error");
+  ann.type("!");
+  assert.throws(() => world.pass(100), /the caller's error/);
+
+  react = () => {
+    sync.close();
+    sync.free();
+  };
+  ann.type("?");
+  world.pass(100);
+  ann.type(" unheard");
+  world.pass(10_000);
+  assert.deepEqual([text.text(), ann.room.peers.size], ["ping pong!?", 0]);
+});
+
+test("a sync that cannot start leaves nothing open", (t) => {
+  const world = new World(t);
+  const onSend = (message) => (message.notCopyable = () => {});
+  assert.throws(() => new TabSync(new TextReplica(ANN), CHANNEL, { onSend }), { name: "DataCloneError" });
+  assert.deepEqual([world.channels.size, world.due], [0, []]);
+});

@@ -1,0 +1,15 @@
+//! Tests of the lock manager.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../common/allocator.rs"]
+mod allocator;
+#[path = "../common/mod.rs"]
+mod common;
+
+mod designs;
+mod detector;
+mod fixture;
+mod robust;
+mod rules;
+mod waits;
+mod slow;

@@ -1,0 +1,3 @@
+//! The default suite skips these tests.
+
+mod seeds;

@@ -1,0 +1,153 @@
+// Paxos on the page: two proposers, one value.
+import { expect, test } from "@playwright/test";
+import { chooseMore, failOnErrors, openLesson, openOwn, openRun, seek, tryIt } from "../../common/runs.js";
+
+failOnErrors();
+
+/** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
+const open = (page, lesson, ms) => openLesson(page, "paxos", lesson, ms);
+
+/** @param {import("@playwright/test").Page} page what each node knows to be chosen */
+const decided = (page) =>
+  page.evaluate(() =>
+    window.synod.player
+      .frame()
+      .everyNode()
+      .map((/** @type {any} */ node) => window.synod.simulation.node(node.id)?.view.decided),
+  );
+
+/** Types a value into a proposer's card. */
+async function propose(page, value, node) {
+  const field = page.getByRole("group", { name: `Node ${node}`, exact: true }).getByLabel("Value");
+  await field.fill(value);
+  await field.press("Enter");
+}
+
+test("two proposers that are asked by hand come to one value @journey", async ({ page }) => {
+  await openOwn(page, "paxos");
+  await expect(page.locator("#headline")).toHaveText("Nobody has proposed anything yet");
+  await propose(page, "tea", 0);
+  await propose(page, "coffee", 2);
+  await page.evaluate(() => window.synod.player.seek(15));
+  await expect(page.locator("#headline")).toContainText(/propose|prepare/i);
+  await seek(page, 1500);
+  const values = await decided(page);
+  expect(new Set(values).size).toBe(1);
+  expect(["tea", "coffee"]).toContain(values[0]);
+  await expect(page.locator("#headline")).toHaveText(`“${values[0]}” is chosen`);
+  // Both clients received the same value.
+  const history = await page.evaluate(() => window.synod.simulation.report().history);
+  expect(history.map((/** @type {any} */ asked) => asked.result)).toEqual([values[0], values[0]]);
+  await expect(page.locator("#verdict")).toContainText("At most one value is chosen");
+  // Whoever comes later hears of it.
+  await propose(page, "water", 1);
+  await seek(page, 2000);
+  const late = () => page.evaluate(() => window.synod.simulation.report().history.at(-1));
+  await expect.poll(async () => (await late()).result).toBe(values[0]);
+  expect(JSON.stringify((await late()).op)).toContain("water");
+});
+
+test("a click on a node's card as proposer opens the node's menu", async ({ page }) => {
+  await openOwn(page, "paxos");
+  const { x, y } = await page.getByRole("button", { name: "Propose at node 1" }).boundingBox();
+  await page.mouse.click(x, y - 30);
+  await page.getByRole("menuitem", { name: "Crash" }).click();
+  await expect(page.locator("#headline")).toHaveText("You crashed node 1");
+});
+
+test("what a proposer must propose is said, with the vote that binds it", async ({ page }) => {
+  await open(page, "second-adopts");
+  await page.evaluate(() => window.synod.player.seek(128));
+  await page.locator('[data-node="4"]').click();
+  await page.keyboard.press("Escape");
+  await expect(page.locator("#inspector")).toContainText("It must: node 1 accepted A in ballot 1.0");
+  await expect(page.locator('[data-node="4"]')).toHaveAttribute("aria-label", /A, \d of 3 votes/);
+  const rows = page.locator("#diagram tbody tr");
+  await expect(rows).toHaveCount(2);
+  await expect(rows.nth(1)).toContainText("adopted");
+  // Whose promises it counted, and where they meet the earlier vote.
+  await expect(rows.nth(1).locator("td.counted")).toHaveCount(3);
+  await expect(rows.nth(0).locator("td.binds")).toHaveCount(1);
+  await expect(rows.nth(0).locator("td").nth(2)).toHaveClass(/binds/);
+  await expect(page.locator("#diagram .why")).toContainText("Node 1 had accepted A in ballot 1.0");
+  // A paused run shows its state, not what the scenario says to watch for.
+  await expect(page.locator("#watch")).toContainText("Node 1 accepted A in ballot 1.0");
+});
+
+test("a clicker reaches the step at which the shared acceptor forces the value", async ({ page }) => {
+  await openRun(page, "paxos?lesson=shared-acceptor");
+  const headline = page.locator("#headline");
+  await expect(headline).toHaveText("Node 0 proposes A in ballot 1.0");
+  for (let step = 1; step < 5; step++) await page.keyboard.press("PageDown");
+  await expect(headline).toHaveText("Node 4 must propose A, not B");
+  for (const words of ["In both majorities", "I accepted A in ballot 1.0", "Quorum that promised ballot 2.4"])
+    await expect(page.locator("#stage")).toContainText(words);
+});
+
+test("quorums that share no acceptor are shown to", async ({ page }) => {
+  await open(page, "quorums-that-miss");
+  await page.evaluate(() => window.synod.player.seek(90));
+  const diagram = page.locator("#diagram");
+  await expect(diagram).toContainText(
+    "The votes in ballot 1.0 (nodes 0 and 1) and the promises for ballot 1.2 (nodes 2 and 3) share no acceptor",
+  );
+  await open(page, "flexible");
+  await expect(diagram).toContainText("Any 5 promises and 2 votes of 6 acceptors share an acceptor");
+});
+
+test("thirty-one acceptors have their columns, and what they choose its mark", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  await page.evaluate(() =>
+    window.synod.load({
+      protocol: "paxos",
+      nodes: 31,
+      options: { mode: "single" },
+      script: [{ at_ms: 10, do: "request", node: 30, op: { propose: "a value of several words" } }],
+      until_ms: 400,
+    }),
+  );
+  await page.evaluate(() => {
+    window.synod.player.pause();
+    window.synod.player.seek(300);
+  });
+  const row = page.locator("#diagram tr.chosen");
+  await expect(row).toHaveCount(1);
+  await expect(row.locator(".cell")).toHaveCount(31);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
+
+test("ballots that are shared break the promise of one value, and the page says so", async ({ page }) => {
+  await open(page, "shared-ballots");
+  await seek(page, 140);
+  // The cause first: the two values of one ballot. What follows from it is counted beside it.
+  const verdict = page.locator("#verdict");
+  await expect(verdict).toContainText("One ballot has two values");
+  await expect(verdict).toContainText("more violations");
+  await verdict.getByRole("button", { name: "Show it" }).click();
+  // The violation is a step of this scenario.
+  await expect(page.locator("#headline.broken")).toHaveText("Node 2 promises again, and node 1 proposes B");
+});
+
+test("Multi-Paxos asks for registers, and a node can be asked to lead", async ({ page }) => {
+  await open(page, "one-leader");
+  await tryIt(page);
+  await expect(page.getByRole("button", { name: "Write", exact: true })).toBeVisible();
+  await seek(page, 300);
+  await expect(page.locator("#headline")).toContainText("Node 1");
+  await page.locator('[data-node="3"]').click();
+  await page.getByRole("menuitem", { name: "Try to lead" }).click();
+  await seek(page, 360);
+  await expect(page.locator('[data-node="3"]')).toHaveAttribute("aria-label", /leader/);
+  await expect(page.locator("#diagram")).toContainText("promised");
+});
+
+test("quorums that can miss each other are refused, and why is said", async ({ page }) => {
+  await open(page, "flexible");
+  await chooseMore(page, "Options");
+  await page.locator("#option-phase1_quorum").fill("2");
+  await page.locator("#option-phase1_quorum").blur();
+  await page.getByRole("button", { name: "Run with these" }).click();
+  await expect(page.locator("#options-error")).toContainText("at least 5");
+  await expect(page.locator("#options-error")).toContainText("share an acceptor");
+});

@@ -1,0 +1,86 @@
+// A ready scenario with and without a rule: the comparison finds the steps of both runs, and shows each of them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { guidesOf } from "../../../www/features/compare/guides.js";
+import { Pair } from "../../../www/features/compare/pair.js";
+import { bothWays } from "../../../www/run/story/rules.js";
+import { PROTOCOLS, directorOf, lessonsOf } from "../../common/lessons.js";
+import { sampleOf } from "../../common/sample.js";
+
+async function pairOf(scenarios, lessons) {
+  const end = Math.max(...scenarios.map(({ until_ms }) => until_ms));
+  const directors = [await directorOf(scenarios[0]), await directorOf(scenarios[1])];
+  const guides = guidesOf(scenarios, lessons);
+  directors.forEach((director, side) => {
+    director.begin(guides?.[side]?.lesson);
+    director.player.seek(end);
+  });
+  const hasRecap = directors.map((_, side) => guides?.[side]?.isWhole === true);
+  return new Pair(directors, hasRecap, end, 0);
+}
+
+/** Moves to one end, and returns the step of each run at every stop. */
+function walk(pair, way) {
+  const seen = [];
+  for (;;) {
+    seen.push(pair.directors.map(({ index }) => index));
+    const [left, right] = pair.players.map(({ now }) => now);
+    if (!pair.isRecap) assert.ok(Math.abs(left - right) < 0.001, `the runs are at ${left} and ${right} ms`);
+    if (!(way > 0 ? pair.hasNext : pair.hasPrevious)) return seen;
+    pair.move(way);
+  }
+}
+
+for (const protocol of PROTOCOLS.filter((name) => name !== "custom"))
+  test(`${protocol}: Next shows every step of both runs on one clock, and Back retraces them`, async () => {
+    const lessons = lessonsOf(protocol);
+    for (const lesson of sampleOf(lessons.filter(({ guide }) => guide)))
+      for (const [k, rule] of lesson.rules.entries()) {
+        const name = `${lesson.name}, rule ${k + 1}`;
+        const pair = await pairOf(bothWays(lesson.scenario, rule), [lesson]);
+        const variant = pair.directors[rule.missing ? 0 : 1];
+        assert.equal(variant.steps.length, lesson.guide.without[k].steps.length, name);
+        pair.restart();
+        const forward = walk(pair, 1);
+        assert.equal(variant.story().watch, rule.then, name);
+        pair.directors.forEach(({ steps }, side) => {
+          const skipped = steps.filter((_, index) => !forward.some((stop) => stop[side] === index));
+          assert.deepEqual(skipped, [], name);
+        });
+        assert.deepEqual(walk(pair, -1).reverse(), forward, name);
+        for (const { sim } of pair.players) sim.free();
+      }
+  });
+
+test("a run that gets the other run's faults keeps only its steps before them", async () => {
+  const lessons = lessonsOf("pbft");
+  const lesson = lessons.find(({ name }) => name === "silent-primary");
+  const also = [{ at_ms: 500, do: "crash", node: 3 }];
+  const changed = { ...lesson, rules: [{ ...lesson.rules[0], also }] };
+  const pair = await pairOf(bothWays(lesson.scenario, changed.rules[0]), [changed]);
+  assert.deepEqual(
+    pair.directors[0].steps.map(({ name }) => name),
+    lesson.guide.steps.slice(0, 2).map(({ name }) => name),
+  );
+  assert.deepEqual(pair.hasRecap, [false, true]);
+});
+
+test("a change of the time stays in the future that a step has chosen", async () => {
+  const lesson = lessonsOf("raft").find(({ name }) => name === "figure-8");
+  const pair = await pairOf(bothWays(lesson.scenario, lesson.rules[0]), [lesson]);
+  const [left] = pair.directors;
+  const branch = left.steps.findIndex(({ script }) => script);
+  for (const step of [branch - 1, branch]) {
+    pair.goToStep(0, step);
+    pair.seek(pair.clock.now + 0.01);
+    assert.equal(left.loaded.scenario, left.steps[step].scenario);
+    pair.move(-1);
+    assert.equal(left.index, step);
+  }
+});
+
+test("runs that no ready scenario describes have no named steps", async () => {
+  const lessons = lessonsOf("pbft");
+  const scenarios = bothWays({ ...lessons[0].scenario, seed: 987 }, lessons[0].rules[0]);
+  assert.equal((await pairOf(scenarios, lessons)).isGuided, false);
+});

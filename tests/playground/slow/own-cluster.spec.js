@@ -1,0 +1,206 @@
+// The page around free play: its route, Undo, reloads, the switches, and a layout that stays still.
+import { expect, test } from "@playwright/test";
+import { TITLES, hasOwnCluster } from "../../../www/run/titles.js";
+import { button } from "../../common/controls.js";
+import { expectFonts } from "../../common/fonts.js";
+import { chooseMore, chooseOnNode, chooseProtocol, failOnErrors, openOwn, openRun, tryIt } from "../../common/runs.js";
+
+failOnErrors();
+
+const SYSTEMS = Object.keys(TITLES).filter(hasOwnCluster);
+const [LAPTOP, PHONE] = [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+];
+test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
+
+const node = (page, id) => page.locator(`#stage [data-node="${id}"]`).first();
+const you = (page) => page.locator('#stage [data-client][aria-label^="You"]').first();
+const state = (page) =>
+  page.evaluate(() => [
+    window.synod.player.position,
+    window.synod.player.now,
+    window.synod.simulation.trace_hash(),
+  ]);
+
+async function reload(page) {
+  await page.reload();
+  await page.waitForFunction(() => window.synod?.player?.sim && window.synod.player.touched);
+}
+
+test("write a value in one's own cluster, follow it, undo a crash, reload and start again @journey", async ({
+  page,
+}) => {
+  await page.goto("./");
+  await page.getByRole("link", { name: "Playground", exact: true }).click();
+  await expect(page).toHaveURL(/#\/raft\?cluster=own$/);
+  await expect(page.locator("#scenarios")).toHaveText("Your own cluster");
+  await page.locator("#stage").getByLabel("Value").fill("77");
+  await button(page, "Write").click();
+  await expect(page.locator("#headline")).toContainText("x = 77");
+  const lit = new Set();
+  for (let presses = 0; !/77: ok/.test(await you(page).getAttribute("aria-label")); presses++) {
+    expect(presses).toBeLessThan(10);
+    const before = await page.locator("#headline").textContent();
+    await page.locator("#transport .next").click();
+    await expect(page.locator("#headline")).not.toHaveText(before);
+    for (const line of await page.locator("#lit-above").allTextContents()) lit.add(line);
+  }
+  expect(lit.size).toBeGreaterThan(1);
+
+  const written = await state(page);
+  await chooseOnNode(page, 1, "Crash");
+  await expect(node(page, 1)).toHaveAttribute("aria-label", /crashed/);
+  // A text field keeps its own undo.
+  await page.locator("#stage").getByLabel("Value").press("ControlOrMeta+z");
+  expect(await state(page)).not.toEqual(written);
+  await page.locator("#headline").click();
+  await page.keyboard.press("ControlOrMeta+z");
+  expect(await state(page)).toEqual(written);
+  await page.keyboard.press("ControlOrMeta+Shift+z");
+  await expect(node(page, 1)).toHaveAttribute("aria-label", /crashed/);
+  await button(page, "Undo").click();
+  expect(await state(page)).toEqual(written);
+
+  await reload(page);
+  expect(await state(page)).toEqual(written);
+  await expect(you(page)).toHaveAttribute("aria-label", /77: ok/);
+  await chooseMore(page, "Start again");
+  await expect(you(page)).not.toHaveAttribute("aria-label", /77/);
+});
+
+test("the address follows the run between the own cluster and the ready scenarios", async ({ page }) => {
+  await openOwn(page, "raft");
+  await chooseOnNode(page, 1, "Crash");
+  await chooseProtocol(page, "Paxos");
+  await expect(page).toHaveURL(/#\/paxos\?cluster=own$/);
+  await page.evaluate(() => (location.hash = "#/raft"));
+  await expect(page).toHaveURL(/#\/raft\?lesson=leader-crash$/);
+  await page.locator("#scenarios").click();
+  await page.locator("#gallery li button").first().click();
+  await expect(page).toHaveURL(/#\/raft\?cluster=own$/);
+  await expect(node(page, 1)).toHaveAttribute("aria-label", /crashed/);
+  await page.evaluate(() => window.synod.load({ protocol: "raft", nodes: 4 }));
+  await expect(page).toHaveURL(/#\/raft$/);
+  await page.evaluate(() => (location.hash = "#/commit?cluster=own"));
+  await expect(page.locator("#notices")).toContainText("Two-phase commit has only ready scenarios");
+  await expect(button(page, "Try it yourself")).toHaveAttribute("aria-pressed", "true");
+});
+
+test("a changed scenario shows what its script would do, and survives a reload", async ({ page }) => {
+  await openRun(page, "raft?lesson=leader-crash");
+  await chooseOnNode(page, 1, "Crash");
+  await expect(page.locator("#script")).toContainText("It would crash node 3");
+  await page.getByLabel("Run the script").check();
+  await expect(page.locator("#script")).toContainText("It will crash node 3");
+  await page.evaluate(() => window.synod.player.seek(900));
+  await expect(node(page, 3)).toHaveAttribute("aria-label", /crashed/);
+  const changed = await state(page);
+  await reload(page);
+  expect(await state(page)).toEqual(changed);
+  await button(page, "Back to the steps").click();
+  await expect(node(page, 1)).not.toHaveAttribute("aria-label", /crashed/);
+});
+
+test("a switch that is on stands below the picture, and a broken rule keeps the user's actions", async ({
+  page,
+}) => {
+  await openOwn(page, "raft");
+  await chooseMore(page, "Traffic");
+  const requests = () =>
+    page.evaluate(() => {
+      const { player, simulation } = window.synod;
+      const from = player.position;
+      player.seek(player.now + 3000);
+      return simulation.trace(from, player.position).filter(({ kind }) => kind === "request").length;
+    });
+  expect(await requests()).toBeGreaterThan(1);
+  await button(page, "Switch off: Traffic").click();
+  expect(await requests()).toBe(0);
+  await chooseOnNode(page, 1, "Crash");
+  await button(page, "Break a rule").click();
+  await page.locator("dialog .found button").first().click();
+  await expect(page.locator("#verdict")).toContainText("Deliberate bug");
+  await expect(node(page, 1)).toHaveAttribute("aria-label", /crashed/);
+  await button(page, "Undo").click();
+  await expect(page.locator("#verdict")).not.toContainText("Deliberate bug");
+});
+
+test("near the simulator's limit the page says so, and offers a fresh start", async ({ page }) => {
+  await openOwn(page, "raft");
+  await chooseOnNode(page, 1, "Crash");
+  // Playing up to the real limit takes minutes.
+  await page.evaluate(() => {
+    const { sim } = window.synod.player;
+    const progress = sim.progress();
+    sim.progress = () => ({ ...progress, used: progress.budget * 0.9 });
+    window.synod.page.drawPanelsNow();
+  });
+  const notices = page.locator("#notices");
+  await expect(notices).toContainText("close to the simulator’s limit");
+  await notices.getByRole("button", { name: "Start again" }).click();
+  await expect(node(page, 1)).not.toHaveAttribute("aria-label", /crashed/);
+  await expect(notices).not.toContainText("limit");
+});
+
+test("each system opens with at most 30 controls besides nodes, clients and messages", async ({ page }) => {
+  expect(SYSTEMS).toHaveLength(6);
+  const CONTROL =
+    ":is(a[href], button, input, select, textarea, summary, [role=button], [role=slider]):visible";
+  for (const protocol of SYSTEMS) {
+    await openOwn(page, protocol);
+    const names = await page
+      .locator(`${CONTROL}:not([data-node], [data-client], [data-message])`)
+      .evaluateAll((all) => all.map((each) => each.ariaLabel ?? each.textContent.trim()));
+    expect.soft(names.length, `${protocol}: ${names.join(", ")}`).toBeLessThanOrEqual(30);
+  }
+});
+
+for (const size of [LAPTOP, PHONE])
+  test(`at ${size.width} px the picture keeps its place and size while the user acts`, async ({ page }) => {
+    await page.setViewportSize(size);
+    const place = () =>
+      page.evaluate(() => {
+        window.synod.page.drawPanelsNow();
+        const { scrollHeight, clientHeight } = document.querySelector(".run-page");
+        return {
+          ...document.getElementById("stage").getBoundingClientRect().toJSON(),
+          scrolls: scrollHeight > clientHeight,
+        };
+      });
+    const openings = [
+      () => openOwn(page, "raft"),
+      () => openRun(page, "raft?lesson=leader-crash").then(() => tryIt(page)),
+    ];
+    for (const open of openings) {
+      await open();
+      await expectFonts(page);
+      const first = await place();
+      expect(first.scrolls).toBe(false);
+      expect(first.height).toBeGreaterThanOrEqual(460);
+      const next = () => page.locator("#transport .next").click();
+      const moves = [
+        () => button(page, "Write").click(),
+        ...[next, next, () => button(page, "Back").click(), () => chooseOnNode(page, 0, "Crash")],
+        ...[next, next, next, () => chooseMore(page, "Hold all messages"), next],
+      ];
+      for (const [k, move] of moves.entries()) {
+        await move();
+        expect(await place(), `after move ${k + 1}`).toEqual(first);
+      }
+    }
+  });
+
+test("the gallery's search leads to a scenario of another system", async ({ page }) => {
+  await openOwn(page, "raft");
+  await page.locator("#scenarios").click();
+  const field = page.getByRole("searchbox");
+  await field.fill("banana");
+  await expect(page.locator("#gallery [role=status]")).toHaveText(
+    "No scenario answers that. No run mentions “banana”.",
+  );
+  await button(page, "deadlock").click();
+  await expect(page.locator("#gallery .found li").first()).toContainText("Lock manager");
+  await field.press("Enter");
+  await expect(page).toHaveURL(/#\/locks\?lesson=/);
+});

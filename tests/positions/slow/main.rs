@@ -1,0 +1,19 @@
+//! Tests of positions: their text, their answers against brute force, their runs, and quizzes.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../../common/public_path.rs"]
+mod public_path;
+#[path = "../../common/sample.rs"]
+mod sample;
+
+mod built_runs;
+mod kv;
+mod paxos;
+mod paxos_brute;
+mod paxos_runs;
+mod quiz;
+mod raft;
+mod raft_brute;
+mod read;
+mod real_runs;
+mod shared;

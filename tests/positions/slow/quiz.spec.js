@@ -1,0 +1,79 @@
+// The quiz, as a learner answers it and as a teacher prints it.
+
+import { expect, test } from "@playwright/test";
+import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { barriersIn } from "../../common/barriers.js";
+import { failOnErrors } from "../../common/runs.js";
+
+failOnErrors();
+
+/** Opens the first hard question of Raft's that passes a test, and returns its task. */
+async function openTask(page, passes) {
+  await page.goto("./#/quiz?protocol=raft&seed=2014&level=hard&sheet=3");
+  await expect(page.locator(".quiz-steps button")).toHaveCount(8);
+  const tasks = await page.evaluate(() => window.synod.quiz.questions.sitting.tasks);
+  const place = tasks.findIndex(passes);
+  await page.getByRole("button", { name: `Question ${place + 1},` }).click();
+  await expect(page.locator("#quiz h1")).toHaveText(tasks[place].prompt);
+  return tasks[place];
+}
+
+test("a wrong answer leads to the run that refutes it, and back", { tag: "@journey" }, async ({ page }) => {
+  const { choices, solution } = await openTask(page, ({ topic }) => topic === "last_safe");
+  const { label, cells } = choices.at(-2);
+  expect(solution.picked).not.toContain(choices.length - 2);
+  await page.locator(`#quiz [data-part="entry ${cells[0].index} at ${cells[0].node}"]`).click();
+  await expect(page.locator(".quiz-verdict")).toContainText("Not right");
+  await expect(page.locator(".quiz-claim")).toHaveText(`${label} can be lost`);
+  const address = page.url();
+  await page.getByRole("button", { name: "Watch it be lost" }).click();
+  await expect(page.locator("body")).toHaveAttribute("data-page", "run");
+  await page.reload();
+  await page.getByRole("button", { name: "Back to the quiz" }).click();
+  await expect(page).toHaveURL(address);
+  await expect(page.locator(".quiz-verdict")).toContainText(label);
+});
+
+test("the keyboard answers on a phone's board", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const { choices, solution } = await openTask(page, ({ topic }) => topic === "winners");
+  await expect(page.locator("#quiz h1")).toBeFocused();
+  await page.keyboard.press("Tab");
+  for (const place of choices.keys()) {
+    if (solution.picked.includes(place)) await page.keyboard.press("Space");
+    await page.keyboard.press("ArrowDown");
+  }
+  expect(await barriersIn(page)).toEqual([]);
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("button", { name: "Check" })).toBeInViewport();
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".quiz-verdict h2")).toHaveText("Right");
+  await expect(page.locator(".quiz-verdict")).toBeFocused();
+  expect(await barriersIn(page)).toEqual([]);
+  expect(await page.locator("#quiz").evaluate((host) => host.scrollWidth - host.clientWidth)).toBe(0);
+});
+
+test("each sheet is one page without answers, and the key has them", async ({ page }) => {
+  const printed = async () => {
+    const data = new Uint8Array(await page.pdf({ format: "Letter" }));
+    const pdf = await getDocument({ data, verbosity: 0 }).promise;
+    const pages = [];
+    for (let number = 1; number <= pdf.numPages; number++) {
+      const { items } = await (await pdf.getPage(number)).getTextContent();
+      pages.push(items.map(({ str }) => str).join(""));
+    }
+    return pages;
+  };
+  await page.goto("./#/quiz?protocol=paxos&seed=987654&sheets=2");
+  await page.getByLabel("Sheets").fill("3");
+  await page.getByLabel("Sheets").press("Enter");
+  await expect(page.locator(".quiz-sheet")).toHaveCount(3);
+  const sheets = await printed();
+  expect(sheets.map((text) => text.match(/^Paxos: sheet (\d)/)?.[1])).toEqual(["1", "2", "3"]);
+  expect(sheets.join()).not.toMatch(/987654|misconception|Print/);
+  await page.getByRole("button", { name: "Answer key" }).click();
+  await expect(page.locator(".quiz-reasons")).toHaveCount(3);
+  const [overview, ...reasons] = await printed();
+  expect(overview).toContain("seed 987654");
+  expect(reasons.join()).toMatch(/key to sheet 1.*misconception.*key to sheet 3/);
+});

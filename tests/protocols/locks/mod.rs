@@ -1,9 +1,0 @@
-//! Tests of the lock manager.
-
-mod designs;
-mod detector;
-mod fixture;
-mod robust;
-mod rules;
-mod seeds;
-mod waits;

@@ -1,9 +1,0 @@
-//! Tests of Raft.
-
-mod desk;
-mod leadership;
-mod members;
-mod progress;
-mod rules;
-mod seeds;
-mod snapshots;

@@ -1,0 +1,15 @@
+//! Tests of Raft.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../common/allocator.rs"]
+mod allocator;
+#[path = "../common/mod.rs"]
+mod common;
+
+mod desk;
+mod leadership;
+mod members;
+mod progress;
+mod rules;
+mod snapshots;
+mod slow;

@@ -1,0 +1,201 @@
+// The commands of each release keep their flags, their exit codes and the keys of their JSON, and open what they stored.
+import assert from "node:assert/strict";
+import { spawn, spawnSync } from "node:child_process";
+import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { test } from "node:test";
+import { findProgram } from "../relay/program.js";
+import { copyOf, pathOf, read, readJson } from "./samples.js";
+
+const PROGRAM = await findProgram();
+const RELEASE = "d60f3611";
+const [expected, cli] = ["expected.json", "cli.json"].map((name) => readJson(RELEASE, name));
+const api = readJson("debd4afc", "api.json");
+
+/** Only the long tests give the grader's deep search its whole budget. */
+const env = { ...process.env, SYNOD_DEPTH: process.env.SYNOD_LONG ? "1" : "0.01" };
+
+function run(command, args, cwd, variables = {}) {
+  const { status, stdout, stderr } = spawnSync(command, args, {
+    cwd,
+    env: { ...env, ...variables },
+    encoding: "utf8",
+    maxBuffer: Infinity,
+  });
+  return { status, stdout, all: `${args.join(" ")}\n${stdout}${stderr}` };
+}
+const synod = (args, cwd = pathOf(RELEASE, "")) => run(PROGRAM, args, cwd);
+const npxSynod = (args, cwd) => run(process.execPath, [resolve("www/package/synod.js"), ...args], cwd);
+
+/** The program reads the words before `--help`, and does nothing else. */
+const accepts = (...words) => synod([...words, "--help"]).status === 0;
+
+const flagsIn = (release) =>
+  Object.entries(readJson(release, "cli.json").commands).map(([command, { flags }]) => [command, flags]);
+
+for (const [release, commands] of Object.entries({
+  "27b35a5c": flagsIn("27b35a5c"),
+  [RELEASE]: flagsIn(RELEASE),
+  debd4afc: Object.entries(api.commands),
+}))
+  test(`the program accepts each flag of ${release}`, () => {
+    for (const [command, flags] of commands) {
+      assert.equal(accepts(command, "--no-such-flag"), false, command);
+      for (const [flag, value] of Object.entries(flags))
+        assert.ok(accepts(command, flag, ...(value === null ? [] : [value])), `${command} ${flag}`);
+    }
+  });
+
+test("the program accepts the released names of workloads, challenges, faults and shells", () => {
+  for (const [flag, names] of Object.entries(cli.test_names)) {
+    assert.equal(accepts("test", flag, "no-such-name"), false, flag);
+    for (const name of names) assert.ok(accepts("test", flag, name), `${flag} ${name}`);
+  }
+  for (const shell of cli.shells) assert.equal(synod(["completions", shell]).status, 0, shell);
+});
+
+/** Whether a path such as `rules[].name` leads to a value. */
+function hasKey(value, [first, ...rest]) {
+  if (first === undefined) return true;
+  const inner = value?.[first.replace("[]", "")];
+  return inner !== undefined && (first.endsWith("[]") ? inner : [inner]).some((it) => hasKey(it, rest));
+}
+
+test("the program's JSON has the released keys", () => {
+  for (const { args, exit, keys } of cli.json_keys) {
+    const { status, stdout, all } = synod(args);
+    assert.equal(status, exit, all);
+    const missing = keys.filter((key) => !hasKey(JSON.parse(stdout), key.split(".")));
+    assert.deepEqual(missing, [], args.join(" "));
+  }
+});
+
+for (const release of [RELEASE, "debd4afc"])
+  for (const { args, exit, prints = "", keys = [] } of readJson(release, "expected.json").commands)
+    test(`synod ${args.join(" ")} ends with ${exit}`, (t) => {
+      const { status, stdout, all } = synod(args, copyOf(t, release));
+      assert.equal(status, exit, all);
+      assert.ok(stdout.includes(prints), all);
+      for (const key of keys) assert.ok(key in JSON.parse(stdout), key);
+    });
+
+test("a released plan, which has no version, gives the history that was stored with it", (t) => {
+  const folder = copyOf(t, RELEASE);
+  synod(["test", "--replay", "test-run/stored", "--bin", "test-run/forgetful.py"], folder);
+  const results = (history) => history.replaceAll(/:time \d+/g, "");
+  const history = readFileSync(join(folder, "store/latest/history.edn"), "utf8");
+  assert.equal(results(history), results(read(RELEASE, "test-run/stored/history.edn")));
+});
+
+test("the trace of a run has the form that 27b35a5c wrote", () => {
+  const linesOf = (text) => text.trimEnd().split("\n");
+  const [head, ...events] = linesOf(read("27b35a5c", "trace.jsonl")).map((line) => JSON.parse(line));
+  const input = JSON.stringify(head.scenario);
+  const traceOf = (...args) =>
+    linesOf(spawnSync(PROGRAM, ["run", "-", "--trace", "-", ...args], { input, encoding: "utf8" }).stdout);
+  const [newHead, ...newEvents] = traceOf().map((line) => JSON.parse(line));
+  assert.deepEqual([newHead.synod_trace, newHead.events, newHead.end_ms], [1, head.events, head.end_ms]);
+  const core = ({ id, at_ms, node, client, cause, kind, name }) => [
+    id,
+    at_ms,
+    node,
+    client,
+    cause,
+    kind,
+    name,
+  ];
+  assert.deepEqual(newEvents.map(core), events.map(core));
+  // Sentences may change.
+  const withoutSentences = (lines) => lines.map((line) => line.replace(/^.* (?=\([\d.]+ ms\)$)/, ""));
+  assert.deepEqual(
+    withoutSentences(traceOf("--shiviz")),
+    withoutSentences(linesOf(read("27b35a5c", "trace-shiviz.log"))),
+  );
+});
+
+for (const release of [RELEASE, "debd4afc"])
+  test(`scenarios of ${release} keep their results`, () => {
+    for (const { file, exit, results, violated } of readJson(release, "expected.json").scenarios) {
+      const { status, stdout } = synod(["run", file, "--json"], pathOf(release, ""));
+      const { history, violations } = JSON.parse(stdout);
+      const names = [...new Set(violations.map(({ invariant }) => invariant))].sort();
+      assert.deepEqual(
+        [status, history.map(({ result }) => result), names],
+        [exit, results, violated.toSorted()],
+        file,
+      );
+    }
+  });
+
+test("a node reads its released journal", async (t) => {
+  const { folder, key, value } = expected.node;
+  const args = ["node", "raft", "--election-timeout", "10", "--data", join(copyOf(t, RELEASE), folder)];
+  const node = spawn(PROGRAM, args, { stdio: ["pipe", "pipe", "ignore"] });
+  const send = (body) => node.stdin.write(`${JSON.stringify({ src: "c1", dest: "n0", body })}\n`);
+  send({ type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0"] });
+  const answers = [];
+  for await (const line of createInterface({ input: node.stdout })) {
+    const { body } = JSON.parse(line);
+    // The node refuses requests until it has elected itself.
+    if (body.type === "init_ok" || body.code === 11) send({ type: "read", key, msg_id: 2 });
+    else {
+      answers.push(body.value);
+      node.stdin.end();
+    }
+  }
+  assert.deepEqual(answers, [value]);
+});
+
+for (const { file, as, flags, exit } of expected.grading)
+  test(`synod grade takes ${file}`, (t) => {
+    const folder = copyOf(t, RELEASE);
+    mkdirSync(join(folder, "handed-in"));
+    copyFileSync(join(folder, file), join(folder, "handed-in", as));
+    const { status, all } = npxSynod(["grade", "handed-in", "--csv", "marks.csv", ...flags], folder);
+    assert.equal(status, exit, all);
+    const [head, row] = readFileSync(join(folder, "marks.csv"), "utf8").trimStart().split(/\r?\n/);
+    assert.equal(head, expected.csv_head);
+    const [, , , , passed, checks] = row.split(",");
+    assert.ok(passed > 0 && passed === checks, row);
+  });
+
+test("a student's folder of debd4afc reaches today's grader, and replays its recording", (t) => {
+  const { file, folder, work, check, keys } = readJson("debd4afc", "expected.json").workspace;
+  const copy = copyOf(t, "debd4afc");
+  assert.equal(run("tar", ["-xzf", file], copy).status, 0);
+  const python = (...args) => run("python3", args, join(copy, folder), { SYNOD_PACKAGE: resolve(".") });
+  // The folder's tests for pytest pass these arguments.
+  const grade = (flag) => python("-m", "synod", "grade", work, "--for-tests", "--exercise", "echo", flag);
+  const checkIn = ({ stdout }) => JSON.parse(stdout)[0].checks.find(({ name }) => name === check);
+  assert.ok(checkIn(grade("--list")), check);
+  const graded = grade(`--check=${check}`);
+  assert.equal(graded.status, 1, graded.all);
+  const verdict = checkIn(graded);
+  for (const key of keys) assert.ok(key in verdict, key);
+  assert.equal(verdict.result, "fails");
+  const { status, stdout, all } = python(".synod/replay.py");
+  assert.ok(status === 0 && stdout.includes(check), all);
+});
+
+test("the npm package and build.sh offer their released commands", () => {
+  const released = ["27b35a5c", RELEASE].map((release) => readJson(release, "package-api.json"));
+  const assertNames = (text, names) => {
+    const words = text.split(/[\s,:()[\]]+/);
+    for (const name of names) assert.ok(words.includes(name), `${name} is not in: ${text}`);
+  };
+  const [, { bin, grade_flags }] = released;
+  assertNames(
+    npxSynod(["no-such-command"]).all,
+    bin.map((usage) => usage.split(" ")[1]),
+  );
+  for (const [command, flags] of [["grade", grade_flags], ...Object.entries(api.package.commands)])
+    assertNames(npxSynod([command, "--help"]).stdout, [command, ...flags]);
+  const help = run(process.execPath, ["tools/cli.js", "help"]).stdout.split("\n");
+  const helpOn = (verb) => help.find((line) => line.startsWith(`  ${verb} `)) ?? "";
+  for (const { build_verbs, test_kinds, bench_kinds } of released) {
+    for (const verb of build_verbs) assertNames(helpOn(verb), [verb]);
+    assertNames(helpOn("test"), test_kinds);
+    assertNames(helpOn("bench"), bench_kinds);
+  }
+});

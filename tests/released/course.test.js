@@ -1,0 +1,113 @@
+// The course, the exercises and the viewer of recordings open what the releases stored, and keep the names that their links carry.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { chapterShape } from "../../www/features/course/article/format.js";
+import { answersOf } from "../../www/features/course/progress.js";
+import { puzzleShape } from "../../www/features/course/puzzle/format.js";
+import { played } from "../../www/features/course/puzzle/game.js";
+import { unpackSolution } from "../../www/features/course/puzzle/solution.js";
+import { standingOf } from "../../www/features/course/puzzle/solved.js";
+import { verifyPuzzle } from "../../www/features/course/puzzle/verify.js";
+import { takeResults } from "../../www/features/course/results.js";
+import { partsOf } from "../../www/exercises/workbench/parts.js";
+import { WorkStore, readWorks } from "../../www/exercises/workbench/work.js";
+import { TRANSACTION_EXAMPLES } from "../../www/features/histories/transaction-examples.js";
+import { readRecording } from "../../www/features/recording/file.js";
+import { Playback } from "../../www/features/recording/playback.js";
+import { loadExercise } from "../../www/exercises/grader/exercises.js";
+import { DataFile } from "../../www/lib/data/file.js";
+import { parseRoute } from "../../www/run/links/route.js";
+import { startRuns } from "../../www/wasm/simulator.js";
+import { playChapter } from "../course/chapter-player.js";
+import { viewFor } from "../common/modules.js";
+import { linkOf, pathOf, read, readJson, useStorage } from "./samples.js";
+
+const RELEASE = "d60f3611";
+const expected = readJson(RELEASE, "expected.json");
+const { names } = readJson(RELEASE, "page-api.json");
+const [chapter, puzzle, recording] = expected.files;
+
+const dataFile = (path) => new DataFile(path, readFileSync(path));
+
+async function loadPuzzle(path) {
+  const file = dataFile(path);
+  const puzzle = file.read(puzzleShape);
+  const view = await viewFor(puzzle.run.protocol);
+  await startRuns(puzzle.run.protocol);
+  return { file, puzzle, view };
+}
+
+function assertShows(value, words) {
+  for (const each of words) assert.ok(JSON.stringify(value).includes(each), each);
+}
+
+test("each released link to a puzzle's solution, without a version or of version 1, still solves it", async () => {
+  const { hash } = linkOf("debd4afc", "a solution of a puzzle");
+  const links = [...readJson(RELEASE, "course/solutions.json"), hash].map(
+    (hash) => new URLSearchParams(parseRoute(hash).query),
+  );
+  assert.deepEqual(
+    links.map((fields) => fields.get("puzzle")),
+    [...names.puzzles, "done-twice"],
+  );
+  for (const fields of links) {
+    const { puzzle } = await loadPuzzle(`www/content/puzzles/${fields.get("puzzle")}.json`);
+    const game = played(puzzle, unpackSolution(puzzle, fields.get("moves")));
+    assert.ok(game.isSolved, String(fields));
+    game.close();
+  }
+});
+
+test("a teacher's chapter plays", async () => {
+  const file = dataFile(pathOf(RELEASE, chapter.file));
+  const figures = [];
+  await playChapter(file, (_, __, { figure }) => figures.push(figure));
+  assert.ok(figures.length > 0);
+  assertShows(file.read(chapterShape), chapter.shows);
+});
+
+test("a teacher's puzzle plays", async () => {
+  const { file, puzzle: own, view } = await loadPuzzle(pathOf(RELEASE, puzzle.file));
+  file.read(() => verifyPuzzle(own, view));
+  assertShows(own, puzzle.shows);
+});
+
+test("a recording plays, with its whole and its shrunk run", async () => {
+  const { whole, shrunk } = await readRecording(new Blob([readFileSync(pathOf(RELEASE, recording.file))]));
+  assert.ok(shrunk.messages.length < whole.messages.length);
+  const stories = [whole, shrunk].map((run) => new Playback(run, run.failure.subject, () => {}).story());
+  assertShows(stories, recording.shows.slice(0, 1));
+});
+
+for (const [source, load] of Object.entries({
+  "a browser's storage": () => useStorage(readJson(RELEASE, "storage.json").localStorage),
+  "a learner's export": () => {
+    useStorage({});
+    const text = read(RELEASE, expected.course.file);
+    takeResults({ name: "results.json", value: JSON.parse(text) });
+    const { works, left } = readWorks(text, [expected.work.id]);
+    assert.deepEqual(left, []);
+    new WorkStore().keep(expected.work.id, "python", works[expected.work.id].python);
+  },
+}))
+  test(`${source} keeps the answers, the solved puzzle and both styles of the exercise`, () => {
+    load();
+    const { course, work } = expected;
+    assert.deepEqual(answersOf(course.chapter)[course.step], { done: true, misses: 1 });
+    assert.ok(standingOf(course.puzzle).isSolved);
+    const { code, set_aside, part_hints } = new WorkStore().workOn(work.id, "python");
+    const firstLines = [code, set_aside].map((text) => text.split("\n")[0]);
+    assert.deepEqual(firstLines, [work.first_lines.class, work.first_lines.python]);
+    assert.deepEqual(part_hints, { "class 1": 1 });
+  });
+
+test("each released part of an exercise and each example of transactions exists", async () => {
+  for (const [id, count] of Object.entries(names.exercise_parts))
+    assert.ok(partsOf(await loadExercise(".", id)).length >= count, id);
+  for (const name of names.histories)
+    assert.ok(
+      TRANSACTION_EXAMPLES.some((each) => each.name === name),
+      name,
+    );
+});

@@ -1,0 +1,82 @@
+// The playground opens the clusters and lessons that debd4afc stored.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { loadView, viewOf } from "../../www/app/views.js";
+import { Draft } from "../../www/common/lesson/draft.js";
+import { lessonOfFile } from "../../www/common/lesson/file.js";
+import { lessonOfLink } from "../../www/common/lesson/format.js";
+import { savedLessons } from "../../www/common/lesson/saved.js";
+import { parseRoute } from "../../www/run/links/route.js";
+import { unpackRun } from "../../www/run/links/share.js";
+import { OwnCluster } from "../../www/run/play/own-cluster.js";
+import { setViews } from "../../www/run/views.js";
+import { directorOf, guided } from "../common/lessons.js";
+import { started } from "../common/modules.js";
+import { linkOf, read, readJson, useStorage } from "./samples.js";
+
+const RELEASE = "debd4afc";
+const { own: clusters, lesson: expected } = readJson(RELEASE, "expected.json");
+const { localStorage: stored } = readJson(RELEASE, "storage.json");
+/** The names are listed as the page showed them, with spaces that do not break. */
+const STEPS = expected.steps.map((name) => name.replaceAll("\u00a0", " "));
+
+setViews({ loadView, viewOf });
+
+/** Opens a stored cluster. No frame is played, so its time stands still. */
+async function openCluster(protocol) {
+  useStorage({ ...stored });
+  const director = await directorOf({ protocol });
+  assert.equal(new OwnCluster(director.player, director.view).open(), "");
+  director.begin(null);
+  return director;
+}
+
+for (const { protocol, now_ms, script } of clusters)
+  test(`a stored ${protocol} cluster opens at its moment, with its actions and settings`, async () => {
+    const { player } = await openCluster(protocol);
+    assert.deepEqual([player.now, player.scenario.script], [now_ms, script]);
+    const { scenario, origins } = JSON.parse(stored[`synod-own-${protocol}`]);
+    assert.deepEqual(player.branch.origins, origins);
+    const { run } = await started(protocol);
+    const [now, then] = [player.scenario, scenario].map((it) => run({ ...it, until_ms: now_ms + 1000 }));
+    assert.equal(now.trace_hash, then.trace_hash);
+  });
+
+test("the stored draft of a lesson keeps its author's words", async () => {
+  const draft = new Draft(await openCluster("raft"), "cluster");
+  const { scenario, steps } = draft.file();
+  draft.free();
+  // The page writes the words of the other steps.
+  const [{ name, headline, why }] = steps;
+  assert.deepEqual(
+    [scenario.title, name, headline, why],
+    [expected.title, STEPS[0], expected.headline, expected.sentence],
+  );
+});
+
+const unpackLesson = async (packed) => lessonOfLink(await unpackRun(packed), packed);
+
+for (const [source, open] of Object.entries({
+  "a file": () => lessonOfFile(expected.file, new Blob([read(RELEASE, expected.file)])),
+  "a link": () => unpackLesson(parseRoute(linkOf(RELEASE, "a lesson").hash).run),
+  "a browser's storage": () => {
+    useStorage({ ...stored });
+    return unpackLesson(savedLessons("raft")[0].packed);
+  },
+}))
+  test(`a lesson from ${source} has its steps and its author's words`, async () => {
+    await started("raft");
+    const director = await guided(await open());
+    assert.deepEqual(
+      director.steps.map(({ name }) => name),
+      STEPS,
+    );
+    director.goTo(0);
+    const { headline, watch } = director.story();
+    assert.deepEqual(
+      [director.player.scenario.title, headline, watch],
+      [expected.title, expected.headline, expected.sentence],
+    );
+    director.goTo(STEPS.length - 1);
+    assert.equal(director.player.simulation.node(1).status, "crashed");
+  });

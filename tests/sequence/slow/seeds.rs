@@ -1,0 +1,80 @@
+//! The replicated text in bulk: small groups of replicas under a mixed load of faults, with every
+//! invariant watched. Once the network is healed and nobody types any more, all replicas show the same
+//! text. A run that fails prints its scenario.
+
+use crate::storm::{apart, storm};
+use crate::common::runs::{catches, converges};
+use crate::common::sample;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use synod::hunt::{Hunt, Order};
+use synod::scenario::describe;
+
+const SEEDS: u64 = 2_000;
+
+#[test]
+fn no_invariant_is_violated_under_faults_and_replicas_converge() {
+    let runs = sample::count(SEEDS);
+    let mut sums: BTreeMap<String, u64> = BTreeMap::new();
+    let mut letters = 0;
+    for seed in 0..runs {
+        let report = converges(&storm(seed), apart, &mut sums);
+        let length = report.final_nodes[0].view.pointer("/length");
+        letters += length.and_then(Value::as_u64).unwrap_or_default();
+    }
+    let answered = sums["answers"];
+    println!("{letters} letters, {sums:#?}");
+    // The faults must have effects, and clients must still be able to edit.
+    assert!(answered > 50 * runs, "only {answered} answers");
+    assert!(letters > 100 * runs, "only {letters} letters");
+    for (what, least) in [
+        ("wrote", 40 * runs),
+        ("took", 60 * runs),
+        ("even", 10 * runs),
+        ("waits", runs),
+        ("reborn", runs / 2),
+        ("edits that came early", runs),
+        ("edits that came again", 5 * runs),
+    ] {
+        let found = sums.get(what).copied().unwrap_or_default();
+        assert!(found > least, "{what}: only {found}");
+    }
+}
+
+#[test]
+fn the_storm_finds_every_rule_that_is_left_out() {
+    for (mutant, invariant) in [
+        ("ties_by_arrival", "strong eventual consistency"),
+        ("right_origin_ignored", "maximal non-interleaving"),
+        ("no_causal_delivery", "intention of deletions"),
+        ("tombstones_dropped", "intention of insertions"),
+        ("reused_name", "uniqueness of names"),
+        ("applied_twice", "exactness of versions"),
+        ("version_overwritten", "exactness of versions"),
+    ] {
+        let found = (0..2 * SEEDS).find(|seed| catches(storm(*seed), mutant, invariant));
+        println!("{mutant}: {found:?}");
+        assert!(found.is_some(), "{mutant} is not found");
+    }
+}
+
+/// How many runs it takes a hunt to find something; none if it finds nothing in so many.
+fn hunted(mutant: Option<&str>, most: u64) -> Option<(u64, String)> {
+    let order = json!({ "protocol": "sequence", "mutant": mutant, "seed": 1 });
+    let order: Order = serde_json::from_value(order).expect("an order");
+    let mut hunt = Hunt::new(&order).expect("it is known");
+    (0..most).find_map(|_| {
+        let caught = hunt.run(&mut |_| true).expect("what it makes is sound");
+        caught.map(|it| (it.run, format!("{:?}", it.breach)))
+    })
+}
+
+#[test]
+fn the_hunt_finds_every_rule_that_is_left_out_and_nothing_else() {
+    for mutant in describe("sequence").expect("it is registered").mutants {
+        let found = hunted(Some(&mutant), 40_000);
+        println!("{mutant}: {found:?}");
+        assert!(found.is_some(), "{mutant} is not found");
+    }
+    assert_eq!(hunted(None, 2_000), None);
+}

@@ -1,0 +1,23 @@
+//! Tests of the simulator, the scenario formats and the released Rust API.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../common/allocator.rs"]
+mod allocator;
+#[path = "../common/mod.rs"]
+mod common;
+#[path = "../common/findings.rs"]
+mod findings;
+
+mod client_pauses;
+mod custom;
+mod describe;
+mod gallery;
+mod hashes;
+mod minimal;
+mod released;
+mod replay;
+mod scenario;
+mod scenarios;
+mod schema;
+mod spacetime;
+mod slow;

@@ -1,0 +1,195 @@
+// The routes of the page, and states that they can be in. routes.spec.js checks each for barriers and for its width on a phone.
+import { expect } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { gzipSync } from "node:zlib";
+import { TITLES } from "../../www/run/titles.js";
+import { sample } from "../harness/recordings.js";
+import {
+  chooseMore,
+  chooseOnNode,
+  openLesson,
+  openOwn,
+  openRun,
+  openWithoutSteps,
+  seek,
+  tryIt,
+} from "../common/runs.js";
+import { expectGreen, giveEchoRequirements, open as openExercise, openTab, type } from "../workbench/workbench.js";
+
+const hosts = readFileSync("www/index.html", "utf8").matchAll(/id="(\w+)" class="\1-page" hidden/g);
+/** The pages that are no run of a protocol. */
+export const PAGES = [...hosts].map(([, name]) => name);
+/** The protocol `custom` has no page without code. */
+export const ROUTES = [...Object.keys(TITLES).filter((name) => name !== "custom"), ...PAGES];
+
+const ADDRESSES = {
+  home: "",
+  compare: "compare?protocol=raft&mutant=half_quorum",
+  embed: "embed?protocol=raft&lesson=leader-crash&title=A+crash",
+};
+/** What a page shows last, if that is not its heading. */
+const LAST_SHOWN = {
+  home: ".step",
+  compare: "[data-node]",
+  embed: "[data-node]",
+  position: ".answer-card button[aria-disabled=false]",
+  lab: ".lab-table tbody tr",
+  experiments: ".experiment-thumbnail:has(path)",
+};
+
+/** Goes to a route, waits until it shows, and pauses its run. */
+export async function visit(page, name) {
+  await page.goto(`./#/${ADDRESSES[name] ?? name}`);
+  if (name in TITLES)
+    await page.waitForFunction((it) => window.synod?.page?.info.name === it && window.synod.player.sim, name);
+  else await shown(page, `#${name} ${LAST_SHOWN[name] ?? ":is(h1, [data-node])"}`);
+  await page.evaluate(() => window.synod.player?.pause());
+}
+
+const shown = (page, selector) => expect(page.locator(`${selector}:visible`).first()).toBeVisible();
+const at = (address, selector) => (page) => page.goto(`./#/${address}`).then(() => shown(page, selector));
+const lesson = (protocol, name, ms) => (page) => openLesson(page, protocol, name, ms);
+const press = (name) => (page) => page.getByRole("button", { name, exact: true }).click();
+const own = (protocol) => (page) => openOwn(page, protocol);
+const ask = (question, selector) => (page) =>
+  page
+    .getByRole("searchbox")
+    .fill(question)
+    .then(() => shown(page, selector));
+const tab = (name) => (page) =>
+  page.locator(".diagram-tabs").getByRole("button", { name, exact: true }).click();
+
+async function dropRecording(page) {
+  await page.goto("./#/recording");
+  await expect(page.locator(".recording-start")).toBeAttached();
+  await page.evaluate(
+    (bytes) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(bytes)], "run.gz"));
+      dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    },
+    [...gzipSync(JSON.stringify(sample()))],
+  );
+  await expect(page.locator("#recording h1:visible")).toHaveText("Node n3 never got value 7");
+}
+
+async function playToEnd(page) {
+  await openLesson(page, "paxos", "one-proposer");
+  await page.keyboard.press("End");
+  await seek(page, await page.evaluate(() => window.synod.player.until));
+  await expect(page.locator("#recap")).toContainText("Leave it out");
+}
+
+async function openTimeline(page) {
+  await openWithoutSteps(page, "raft", "leader-crash");
+  await page.evaluate(() => window.synod.page.togglePanel("tables", false));
+  await seek(page, 1000);
+  await press("Timeline")(page);
+  await press("Legend")(page);
+}
+
+/** Each state with the steps that lead to it. The page is checked after each step. */
+export const STATES = {
+  "the tables of Paxos": [lesson("paxos", "two-proposers", 150), lesson("paxos", "leader-gap", 150)],
+  "the tables of PBFT": [
+    (page) => openLesson(page, "pbft", "two-liars", 128).then(() => shown(page, "#inspector .facts")),
+  ],
+  "the tables of two-phase commit": [
+    lesson("commit", "coordinator-returns", 250),
+    lesson("commit", "coordinator-crashes", 500),
+  ],
+  "the tables of the store": [
+    lesson("kv", "two-themes", 700),
+    ...["Lines", "Hash ring", "Node vectors", "Counts"].map(tab),
+    (page) => tab("Versions")(page).then(() => press("Resolve with a function…")(page)),
+  ],
+  "a deadlock": [lesson("locks", "deadlock", 725), tab("Log")],
+  "a long queue": [lesson("locks", "herd", 900), tab("Log")],
+  "a paused holder, and a long cycle": [
+    lesson("locks", "sleeper", 1200),
+    tab("Log"),
+    lesson("locks", "deadlock-of-five", 1100),
+    tab("Log"),
+  ],
+  "the tables of the text": [lesson("sequence", "five-typists", 4400), tab("Vectors")],
+  "three different texts": [lesson("sequence", "one-place", 700), tab("Vectors")],
+  "the cluster of PBFT": [
+    (page) =>
+      visit(page, "pbft").then(() => page.locator("#faces").getByRole("button", { name: "Cluster" }).click()),
+  ],
+  "a recap": [playToEnd],
+  "the gallery": [
+    (page) => visit(page, "raft").then(() => page.locator("#scenarios").click()),
+    ask("two leaders", ".found"),
+    ask("banana", "#gallery .actions"),
+  ],
+  "the own clusters of Raft, Paxos and PBFT": ["raft", "paxos", "pbft"].map(own),
+  "the own clusters of the store, the locks and the text": ["kv", "locks", "sequence"].map(own),
+  "free play": [
+    async (page) => {
+      await openOwn(page, "raft");
+      await press("Write")(page);
+      await press("Next step")(page);
+      await chooseMore(page, "Traffic");
+    },
+    press("About this run"),
+    press("Present"),
+    (page) => page.keyboard.press("Escape").then(() => press("Break a rule")(page)),
+  ],
+  "a lesson from free play": [
+    async (page) => {
+      await openOwn(page, "raft");
+      await press("Write")(page);
+      await press("Make a lesson")(page);
+      await page.getByRole("checkbox", { name: "Keep Start" }).uncheck();
+    },
+    (page) => page.getByRole("radio", { name: "Recap" }).check(),
+    (page) => press("Save and open")(page).then(() => shown(page, "button:text('Edit the lesson')")),
+    (page) =>
+      page
+        .locator("#scenarios")
+        .click()
+        .then(() => shown(page, ".saved-lessons li")),
+  ],
+  "the example of a playlist": [(page) => visit(page, "playlist").then(() => press("open an example")(page))],
+  "a changed scenario with its script": [
+    async (page) => {
+      await openRun(page, "raft?lesson=leader-crash");
+      await tryIt(page);
+      await chooseOnNode(page, 1, "Crash");
+    },
+    (page) => page.locator("#script").click(),
+  ],
+  "the boards of Paxos and the store": [
+    at("position?protocol=paxos", ".answer-card button"),
+    at("position?protocol=kv", ".answer-items"),
+    (page) => page.locator(".position-crumbs [aria-haspopup=dialog]").click(),
+  ],
+  "an impossible position, a wrong text, and a position in a frame": [
+    at("position?protocol=raft&text=2+1/1+down/-", "h1.broken"),
+    at("position?protocol=raft&text=1%0A1+x%0A1", ".position-lines .wrong"),
+    at("embed?protocol=raft&example=figure-7", "#embed .answer-card button"),
+  ],
+  "the timeline with its legend": [openTimeline],
+  "the note of a link": [at("raft?lesson=leader-crash&at=700&title=A+crash&note=Look", "dialog[open]")],
+  "a history with several keys": [at("histories?lesson=map", ".history-drawing")],
+  "an anomaly": [at("histories?lesson=write-skew", ".anomaly svg")],
+  "a prediction": [at("learn?chapter=paxos&step=highest", '[data-step="highest"] .figure-caption')],
+  "a search of every run": [
+    at("hunt?search=every&protocol=paxos&preset=two-proposers", "#hunt-search"),
+    (page) => press("Search")(page).then(() => shown(page, ".explore-witness")),
+    at("learn?chapter=paxos&step=every-run", ".explore-chart"),
+  ],
+  "the list of puzzles": [at("learn?puzzle", "#learn h1")],
+  "a solved exercise": [
+    async (page) => {
+      await giveEchoRequirements(page);
+      await openExercise(page, "javascript", "echo");
+      await type(page, textOf(readFileSync("www/content/exercises/echo/solution.js", "utf8"), "solution"));
+      await expectGreen(page);
+    },
+    (page) => openTab(page, "Requirements").then(() => press("Find")(page)),
+  ],
+  "a recording": [dropRecording, press("Details")],
+};

@@ -1,0 +1,104 @@
+// Which wasm modules `./build.sh serve` serves after a change of Rust. tests/tools/slow/builds.spec.js tests the open page.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { constants, getPriority } from "node:os";
+import { join } from "node:path";
+import test from "node:test";
+import { LONG } from "../../common/sample.js";
+import { servedCheckout } from "../served-checkout.js";
+
+const LIMIT = { timeout: 180_000 };
+
+/** @param {import("node:test").TestContext} t */
+async function checkout(t) {
+  const served = await servedCheckout();
+  t.after(served.remove);
+  return { ...served, module: () => served.get("pkg/raft_bg.wasm") };
+}
+
+test("the draft is served first, and the optimised modules replace it", LIMIT, async (t) => {
+  const { root, compiler, printed, start, get, module } = await checkout(t);
+  const address = await start("draft one");
+  const optimiser = await compiler("quick one");
+  assert.equal(getPriority(optimiser.pid), constants.priority.PRIORITY_LOW);
+  const [draft, script] = await Promise.all([module(), get("pkg/raft.js?try=1")]);
+  assert.equal(draft, "draft one");
+  assert.match(script, /draft one/);
+  assert.deepEqual(readFileSync(join(root, "wrapped"), "utf8").match(/\w+\.wasm/g), ["raft.wasm"]);
+  assert.equal((await fetch(`${address}lessons/raft/absent.json`)).status, 404);
+
+  optimiser.end();
+  await printed("The optimised build is ready");
+  assert.equal(await module(), "quick one");
+  await start("quick one");
+  assert.equal(await module(), "quick one");
+});
+
+test("a save does not wait for the optimiser, whose outdated modules are never served", LIMIT, async (t) => {
+  const { save, compiler, printed, start, module } = await checkout(t);
+  await start("draft one");
+  const outdated = await compiler("quick one");
+  save("two");
+  (await compiler("draft two")).end();
+  await printed("Rust: built in");
+  outdated.end();
+  const failing = await compiler("quick two");
+  assert.equal(await module(), "draft two");
+
+  failing.end(false);
+  await printed("The server keeps serving the unoptimised modules");
+  save("broken");
+  (await compiler("draft broken")).end(false);
+  await printed("The server keeps serving the last good modules");
+  assert.equal(await module(), "draft two");
+
+  save("two");
+  (await compiler("draft two")).end();
+  (await compiler("quick two")).end();
+  await printed("The optimised build is ready");
+  assert.equal(await module(), "quick two");
+});
+
+test(
+  "stopping the server ends the optimiser, and the next server starts with the draft",
+  { ...LIMIT, ...LONG },
+  async (t) => {
+    const { save, compiler, printed, start, stop } = await checkout(t);
+    await start("draft one");
+    (await compiler("quick one")).end();
+    await printed("The optimised build is ready");
+    save("two");
+    (await compiler("draft two")).end();
+    const optimiser = await compiler("quick two");
+    await start("draft two");
+    await optimiser.gone;
+    await compiler("quick two");
+    await stop();
+    save("one");
+    await start("draft one");
+  },
+);
+
+test("a file that is saved during a compilation is compiled again", LIMIT, async (t) => {
+  const { root, save, compiler, lines, printed, launch } = await checkout(t);
+  const { first } = await launch("draft one");
+  const port = readFileSync(join(root, "target/serve/port"), "utf8");
+  assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /Synod is being built/);
+  save("two");
+  first.end();
+  const second = await compiler("draft two");
+  save("three");
+  second.end();
+  const third = await compiler("draft three");
+  assert.doesNotMatch(lines.values.join("\n"), /Rust: built/);
+  third.end();
+  await printed("Rust: built in");
+  const response = await fetch(`http://127.0.0.1:${port}/pkg/raft_bg.wasm`);
+  assert.equal(await response.text(), "draft three");
+});
+
+test("a first compilation that fails ends the server", LIMIT, async (t) => {
+  const { ended, first } = await (await checkout(t)).launch("draft one");
+  first.end(false);
+  assert.deepEqual(await ended, [1, null]);
+});

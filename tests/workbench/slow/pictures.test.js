@@ -1,0 +1,199 @@
+// What the protocols' pictures show of a learner's nodes, and where the stage stops in a failing run.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isConstant } from "../../../www/exercises/pictures/constants.js";
+import { momentOf } from "../../../www/run/picture/moment.js";
+import { paint, picturesOf } from "../../../www/run/picture/paint.js";
+import { startPython } from "../../exercises/run.js";
+import { checkAt, failing, textsIn } from "../stage.js";
+import { SIZES, faultsOf, painted } from "../../common/lessons.js";
+
+await startPython();
+
+const SIZE = { width: 760, height: 480 };
+const shown = (director, part, picture) => textsIn(painted(director, SIZE, picture), part).join(" | ");
+const allTexts = (drawing) => drawing.texts.map(({ text }) => text).join(" | ");
+const replacing = (from, to) => (code) => (assert.ok(code.includes(from), from), code.replace(from, to));
+
+/** For each exercise: a check, its picture, and what a part shows at the check's end. */
+const ENDS = {
+  paxos: ["One proposer", "Quorums", "node 1", /promised \| ballot 3 \| accepted \| green \| in ballot 3/],
+  raft: ["Replication", "Entries", "node 2", /Leader · term 1 \| Committed up to entry 3/],
+  clocks: [
+    "Concurrent writes",
+    "Versions",
+    "node 2",
+    /dark \| node 0 \| node 1 \| 1 \| 0 \| light \| node 0 \| node 1 \| 0 \| 1/,
+  ],
+  text: ["Same on all nodes", "Texts", "node 2", /^Node 2 \| \d+ letters \| \w/],
+  pbft: [
+    "One order",
+    "Votes",
+    "node 0",
+    /Primary · view 0 \| prepare no. 3 \| \w: 3 of 3 .*commit no. 3 \| \w: 3 of 3 .*executed( \| [abc]){3}$/,
+  ],
+  locks: ["One holder", "Locks", "lock door", /^Lock door \| token 1$/],
+};
+
+for (const [id, [name, title, part, expected]] of Object.entries(ENDS)) {
+  for (const language of ["javascript", "python"])
+    test(`${id} in ${language} has its protocol's picture, beside the variables`, async () => {
+      const director = await checkAt(id, name, { style: language });
+      const titles = picturesOf(director.view, director.player.scenario.options).map(([, it]) => it.title);
+      assert.deepEqual(titles, [title, "Variables"]);
+      assert.match(shown(director, part), expected);
+    });
+
+  test(`${id}: the picture fits each box throughout a run with faults`, async () => {
+    const director = await checkAt(
+      id,
+      { pbft: "Stress test", paxos: "Stress test", text: "Stress test", clocks: "Writes after a crash" }[
+        id
+      ] ?? "Any cluster",
+    );
+    const { player } = director;
+    for (let position = 0; position < player.length; position += Math.ceil(player.length / 6)) {
+      player.seekEvent(position);
+      for (const size of Object.values(SIZES)) assert.deepEqual(faultsOf(painted(director, size)), []);
+    }
+  });
+
+  test(`${id}: no value in a variable or a message breaks the picture`, async () => {
+    const director = await checkAt(id, name);
+    const { player, view } = director;
+    const messages = player.simulation.trace(0, player.length).flatMap(({ message }) => message ?? []);
+    player.frame();
+    const moment = momentOf(player);
+    for (const memory of oddCopies(moment.detail(0).view.memory)) {
+      const detail = (node) => ({ ...moment.detail(node), view: { memory, saved: null } });
+      assert.deepEqual(
+        faultsOf(paint(view, undefined, { ...moment, detail }, SIZE)),
+        [],
+        JSON.stringify(memory),
+      );
+    }
+    for (const message of new Map(messages.map(moment.message).map((it) => [it.kind, it])).values())
+      for (const body of oddCopies(message.body))
+        assert.doesNotMatch(
+          JSON.stringify(view.label({ ...message, body }, moment)),
+          /undefined|NaN|\[object/,
+        );
+  });
+}
+
+/** For each class: a check, and what node 0 or another part shows at its end. */
+const CLASS_ENDS = {
+  paxos: ["One proposer", /promised \| ballot 3 \| accepted \| green/],
+  raft: ["Replication", /Leader · term 1 \| Committed up to entry 2/],
+  clocks: ["Concurrent writes", /key cart \| \{item: milk\} .*clock \| 1 \| 0 \| 0/],
+  text: ["Typing", /12 letters \| .*a12345678bc$/],
+  pbft: ["One order", /Primary · view 0 .*c: 3 of 3 \| executed \| “abc”/],
+  locks: ["One holder", /^Lock door \| held$/, "lock door"],
+};
+
+for (const [id, [name, expected, part = "node 0"]] of Object.entries(CLASS_ENDS))
+  test(`${id}: a class has the same picture`, async () => {
+    assert.match(shown(await checkAt(id, name, { style: "class" }), part), expected);
+  });
+
+/** Copies of a value in which one part is odd. Of a list, only the first item varies. */
+function* oddCopies(value) {
+  yield* [null, -1.5, 1e300, "", "<b>".repeat(99), [null], { constructor: [] }];
+  if (typeof value !== "object" || value === null) return;
+  for (const key of Array.isArray(value) ? Object.keys(value).slice(0, 1) : Object.keys(value))
+    if (key !== "lines that ran" && !/^c\d|:/.test(key))
+      for (const odd of oddCopies(value[key])) yield Object.assign(structuredClone(value), { [key]: odd });
+}
+
+test("a solution of another shape gets the default cards, without its constants", async () => {
+  const edit = (code) => `const RETRY_MS = 60;\n${code.replace(/(?<![."])\bpromised\b/g, "floor")}`;
+  const texts = shown(await checkAt("paxos", "One proposer", { edit, ms: 5 }), "node 1");
+  assert.equal(texts, "Node 1 | floor | 0 | highest | 0");
+});
+
+test("a name in Python is a constant unless a function can change it", () => {
+  const code = "WAIT = 5\nKINDS = []\nseen = []\nCOUNT = 0\ndef f():\n    global a, COUNT\n";
+  const values = { WAIT: 5, KINDS: [], seen: [], COUNT: 0, term: 0 };
+  const constants = Object.keys(values).filter((name) =>
+    isConstant({ language: "python", code }, name, values[name]),
+  );
+  assert.deepEqual(constants, ["WAIT", "KINDS"]);
+});
+
+test("a crashed node shows only what it has saved", async () => {
+  assert.match(
+    shown(await checkAt("paxos", "Promise after a crash", { ms: 55 }), "node 0"),
+    /Crashed \| promised \| ballot 8/,
+  );
+  const edit = replacing("save({ promised, accepted })", "save({ accepted })");
+  assert.equal(
+    shown(await checkAt("paxos", "Promise after a crash", { ms: 55, edit }), "node 0"),
+    "Node 0 | Crashed",
+  );
+});
+
+test("PBFT counts no forged vote, and a test node lists what it has sent", async () => {
+  const director = await checkAt("pbft", "Forged votes");
+  assert.match(
+    shown(director, "node 1"),
+    /prepare no. 1 \| forged: 1 of 3 \| commit no. 1 \| forged: 1 of 3/,
+  );
+  assert.match(shown(director, "node 3"), /Test node \| Sent: Forged for node/);
+});
+
+test("a lock manager that lets owners wait for each other shows the cycle", async () => {
+  const edit = (code) => code.replace(/if \(is_deadlock\(.*/, "");
+  const director = await failing("locks", "Deadlock", edit);
+  director.tour.goTo(0);
+  assert.match(allTexts(painted(director, SIZE)), /1st in the queue.*Deadlock.*✕ \w+ asks for/);
+  assert.doesNotMatch(allTexts(painted(await checkAt("locks", "Deadlock"), SIZE)), /Deadlock/);
+});
+
+/** Plays until playback pauses. */
+function playOut(director) {
+  for (let frame = 0; director.player.playing; frame++) {
+    assert.ok(frame < 1200, "playback does not pause");
+    director.tick(director.player.lastTick + 16);
+  }
+}
+
+test("a failing run stops at the broken rule, and Next plays on to the harm", async () => {
+  const director = await failing(
+    "paxos",
+    "Stress test",
+    replacing("last ? last.value : proposal.value", "proposal.value"),
+  );
+  director.player.play();
+  playOut(director);
+  const { headline, watch, mark } = director.story();
+  assert.match(headline, /^Broken rule: A proposer takes the accepted value/);
+  const [, node] = /^Node (\d) asked to accept "\w+", but .* See line \d+\.$/.exec(watch);
+  assert.deepEqual(mark.wrong, [`node ${node}`]);
+  const labels = painted(director, SIZE).messages.flatMap(({ label }) => label || []);
+  assert.match(labels[0], new RegExp(`^✕ Accept in \\d+ \\w+, from node ${node}`));
+  assert.match(labels[1], new RegExp(`^Promise .* to node ${node}$`));
+  director.move(1);
+  assert.ok(director.player.playing);
+  playOut(director);
+  assert.match(director.story().watch, /^Client \d received \w+, but client/);
+  assert.match(director.story().mark.wrong[0], /^client/);
+  // Back does not pass the broken rule.
+  const seen = Array.from(
+    { length: 8 },
+    () => (director.move(-1), director.player.frame(), director.story().headline),
+  );
+  assert.ok(seen.includes(headline), seen.join());
+});
+
+test("the stage marks the message that the sentence quotes, or the one that got no answer", async () => {
+  const marked = async (...how) => {
+    const director = await failing(...how);
+    director.tour.goTo(0);
+    return painted(director, SIZE).messages.find(({ label }) => label.startsWith("✕")).label;
+  };
+  // The node also answers its client in that step.
+  assert.match(await marked("clocks", "Concurrent writes", replacing(") + 1", ")")), /^✕ Write theme/);
+  const silence = replacing('send(sender, { type: "promise"', 'void ({ type: "promise"');
+  assert.match(await marked("paxos", "Any requests", silence), /^✕ Prepare/);
+});
