@@ -50,7 +50,8 @@ function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
     const name = `Message ${id} (${text})`;
     known.delete(id);
     if (!old) {
-      const isSent = sent_ms >= before.moment.now || copy || fate === "waiting";
+      const wasInStack = before.moment.flights.some((each) => each.id === id && each.flags & FLAG.held);
+      const isSent = sent_ms >= before.moment.now || copy || fate === "waiting" || wasInStack;
       // A picture may have had no card for one of its ends.
       const hadRoute = cardsOf(before.drawing).length >= cardsOf(drawing).length;
       assert.ok(isSent || !hadRoute, `${name} appears in mid-air`);
@@ -111,11 +112,11 @@ export class Film {
 
   /** Pausing changes neither the headline nor the place of anything. */
   pause() {
-    const { headline } = this.last.story;
+    // The words on screen may be some frames old.
+    const { headline } = this.run.director.story();
     this.run.player.pause();
     const { story } = this.frame();
-    if (!this.run.stop && headline !== this.run.player.scenario.title)
-      assert.equal(story.headline, headline, "A pause changes the headline");
+    if (!this.run.stop) assert.equal(story.headline, headline, "A pause changes the headline");
   }
 
   /** Presses Next, and films the way there. */

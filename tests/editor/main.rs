@@ -22,7 +22,7 @@ mod merge;
 mod oracle;
 mod pair;
 mod revert;
+mod slow;
 mod sync;
 mod traces;
 mod undo;
-mod slow;

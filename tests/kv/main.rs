@@ -12,6 +12,6 @@ mod desk;
 mod members;
 mod recovery;
 mod rules;
+mod slow;
 mod storm;
 mod versions;
-mod slow;

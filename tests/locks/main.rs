@@ -11,5 +11,5 @@ mod detector;
 mod fixture;
 mod robust;
 mod rules;
-mod waits;
 mod slow;
+mod waits;

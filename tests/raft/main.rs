@@ -11,5 +11,5 @@ mod leadership;
 mod members;
 mod progress;
 mod rules;
-mod snapshots;
 mod slow;
+mod snapshots;

@@ -9,5 +9,5 @@ mod common;
 mod desk;
 mod recovery;
 mod rules;
-mod storm;
 mod slow;
+mod storm;

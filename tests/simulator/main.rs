@@ -19,5 +19,5 @@ mod replay;
 mod scenario;
 mod scenarios;
 mod schema;
-mod spacetime;
 mod slow;
+mod spacetime;

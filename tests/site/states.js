@@ -15,7 +15,13 @@ import {
   seek,
   tryIt,
 } from "../common/runs.js";
-import { expectGreen, giveEchoRequirements, open as openExercise, openTab, type } from "../workbench/workbench.js";
+import {
+  expectGreen,
+  giveEchoRequirements,
+  open as openExercise,
+  openTab,
+  type,
+} from "../workbench/workbench.js";
 
 const hosts = readFileSync("www/index.html", "utf8").matchAll(/id="(\w+)" class="\1-page" hidden/g);
 /** The pages that are no run of a protocol. */

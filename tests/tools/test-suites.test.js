@@ -22,7 +22,10 @@ test("the default suite and the rest together run everything of `all`", () => {
     [["@journey"], [""], ["@journey", ""]],
   );
   assert.deepEqual([usual.env.SYNOD_QUICK, rest.env.SYNOD_QUICK], ["1", undefined]);
-  assert.ok(rest.nodeFiles.includes("tests/playground/slow/steps.test.js"), "the default suite runs a sample of it");
+  assert.ok(
+    rest.nodeFiles.includes("tests/playground/slow/steps.test.js"),
+    "the default suite runs a sample of it",
+  );
   assert.deepEqual([usual.hasOtherBrowsers, rest.hasOtherBrowsers], [false, true]);
   assert.deepEqual(SLOW_FILES.filter(existsSync), SLOW_FILES);
 });

@@ -2,9 +2,9 @@
 //! every invariant watched. Once the network is healed and nobody writes any more, all replicas
 //! hold the same data. A run that fails prints its scenario.
 
-use crate::storm::storm;
 use crate::common::runs::{catches, converges, report};
 use crate::common::sample;
+use crate::storm::storm;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use synod::scenario::Report;

@@ -2,9 +2,9 @@
 //! Every safety property and the clients' history are checked. A run that fails prints its
 //! scenario.
 
-use crate::made_up::{CALM_MS, lease, multi, single};
 use crate::common::blame::check_names;
 use crate::common::sample;
+use crate::made_up::{CALM_MS, lease, multi, single};
 use serde_json::Value;
 use synod::scenario::{BUDGET, Report, Scenario, Verdict, run};
 

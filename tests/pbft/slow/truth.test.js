@@ -172,7 +172,8 @@ function checkPicture(story, { views }, { picture, size, drawing }, { moment, as
       if (label) assert.equal(numbersIn(label)[0], Number(named), `The card of node ${id} shows “${label}”`);
     }
   const wanted = /(?:wants?|for|to|of|into) view (\d+)/.exec(headline)?.[1];
-  if (wanted && drawing.parts.has("pre-prepare"))
+  // One replica that the user has sent ahead changes nothing while the others go on voting.
+  if (wanted && !headline.startsWith("You made") && drawing.parts.has("pre-prepare"))
     assert.fail(`The headline names view ${wanted}, and the picture a number`);
   if (wanted && drawing.parts.has("new view"))
     assert.ok(texts.some((text) => new RegExp(`^(Change to v|To v|V)iew ${wanted}$`).test(text)));

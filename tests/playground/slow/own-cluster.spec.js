@@ -3,7 +3,15 @@ import { expect, test } from "@playwright/test";
 import { TITLES, hasOwnCluster } from "../../../www/run/titles.js";
 import { button } from "../../common/controls.js";
 import { expectFonts } from "../../common/fonts.js";
-import { chooseMore, chooseOnNode, chooseProtocol, failOnErrors, openOwn, openRun, tryIt } from "../../common/runs.js";
+import {
+  chooseMore,
+  chooseOnNode,
+  chooseProtocol,
+  failOnErrors,
+  openOwn,
+  openRun,
+  tryIt,
+} from "../../common/runs.js";
 
 failOnErrors();
 

@@ -1,6 +1,13 @@
 // The page of a run, used as a person would, in a real browser.
 import { expect, test } from "@playwright/test";
-import { chooseLesson, chooseMore, chooseProtocol, failOnErrors, openLesson, tryIt } from "../../common/runs.js";
+import {
+  chooseLesson,
+  chooseMore,
+  chooseProtocol,
+  failOnErrors,
+  openLesson,
+  tryIt,
+} from "../../common/runs.js";
 
 const errors = failOnErrors();
 

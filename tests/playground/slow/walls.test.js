@@ -2,7 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cutAlong } from "../../../www/run/picture/drawn-line.js";
-import { between, centreOf, crossingsOf, distanceToLine, straight } from "../../../www/run/picture/geometry.js";
+import {
+  between,
+  centreOf,
+  crossingsOf,
+  distanceToLine,
+  straight,
+} from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../../www/run/picture/paint.js";
 import { groupsOf } from "../../../www/run/picture/sides.js";

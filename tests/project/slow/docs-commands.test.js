@@ -24,7 +24,10 @@ const RUN_ELSEWHERE = {
   "cargo run --example own_protocol": [INSTALL, "cargo adds the library from git"],
   "cargo doc --open": ["tools/lint.js", '"doc"'],
   [`npm install ./synod-${version}.tgz`]: [INSTALL, 'released(".tgz")'],
-  "python3 -m synod grade paxos.py --watch": ["tests/grader/slow/workspace-grade.test.js", "--watch grades each save"],
+  "python3 -m synod grade paxos.py --watch": [
+    "tests/grader/slow/workspace-grade.test.js",
+    "--watch grades each save",
+  ],
   "pytest -k test_paxos": ["tests/grader/slow/workspace-init.test.js", '"-k", "test_paxos"'],
 };
 

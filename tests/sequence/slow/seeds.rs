@@ -2,9 +2,9 @@
 //! invariant watched. Once the network is healed and nobody types any more, all replicas show the same
 //! text. A run that fails prints its scenario.
 
-use crate::storm::{apart, storm};
 use crate::common::runs::{catches, converges};
 use crate::common::sample;
+use crate::storm::{apart, storm};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use synod::hunt::{Hunt, Order};
