@@ -4,7 +4,8 @@ import { findChromium } from "../tools/needs.js";
 import { LATE_OPTIMISER } from "../tools/test-plan.js";
 
 export default defineConfig({
-  testDir: "page",
+  testDir: ".",
+  testMatch: "*.spec.js",
   outputDir: "../test-results",
   reporter: "list",
   forbidOnly: !!process.env.CI,

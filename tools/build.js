@@ -1,12 +1,12 @@
 // `./build.sh build`: the optimised modules into www/pkg, and the page with them into dist.
 import { existsSync } from "node:fs";
-import { compileModules, wrapModules, writeImports, writeTypes } from "./modules.js";
+import { compileModules, useModules, wrapModules, writeImports, writeTypes } from "./modules.js";
 import { bindgenPath, compileBindgen, hasPackages, installPackages, needRust } from "./needs.js";
 import { writeCrateNotices } from "./notices.js";
 import { hashSources, isPageCurrent, stampPage } from "./page-stamp.js";
 import { Steps } from "./run.js";
 
-/** @param {"module" | "tested"} [profile] */
+/** @param {"module" | "tested" | "quick"} [profile] */
 export async function build(profile = "module") {
   await needRust({ wasm: true });
   const sources = hashSources();
@@ -16,10 +16,14 @@ export async function build(profile = "module") {
   await Promise.all([
     packages || steps.take("Installing the npm packages", installPackages),
     bindgen || steps.take("Compiling wasm-bindgen (once)", compileBindgen),
-    steps.take("Compiling and optimising the wasm modules", (step) => compileModules(step, profile)),
+    steps.take(
+      profile === "quick" ? "Compiling the wasm modules" : "Compiling and optimising the wasm modules",
+      (step) => compileModules(step, profile),
+    ),
   ]);
   await steps.take("Making the page", async (step) => {
     await wrapModules(step, profile);
+    useModules(profile);
     await writeTypes(step);
     writeImports();
     await writeCrateNotices();

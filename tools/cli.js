@@ -50,7 +50,7 @@ const verbs = {
     run: async () => (await import("./release.js")).release(),
   },
   test: {
-    help: "the default suite; or: all (adds more browsers and cases), rest (only what all adds), long (the slow tests), lint, or the kinds native js page wasm api packages library postgres nginx (docs/internals/testing.md)",
+    help: "the default suite; or: a part in full (a folder of tests, such as raft or editor), all (every part in full), rest (only what all adds), long (the slow tests), lint, or the kinds native js page wasm api packages library postgres nginx (docs/internals/testing.md)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
@@ -111,7 +111,7 @@ async function bench(kinds) {
 async function lint() {
   await needRust({ wasm: true });
   const { lint, lintFailure } = await import("./lint.js");
-  const failed = await lint((await import("./build.js")).build("tested"));
+  const failed = await lint((await import("./build.js")).build("quick"));
   if (failed.length > 0) throw new Failure(lintFailure(failed));
 }
 

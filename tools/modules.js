@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import {
   copyFileSync,
+  cpSync,
   existsSync,
   mkdirSync,
   readFileSync,
@@ -16,13 +17,14 @@ import { bindgenPath, target } from "./needs.js";
 /** @typedef {import("./run.js").Step} Step */
 
 /**
- * The ways to build: `draft` and `quick` for `./build.sh serve`, `tested` for `./build.sh test`, and `module` for what is published.
+ * The ways to build: `draft` and `quick` for `./build.sh serve`. `./build.sh test` reuses `quick`. `tested` is for
+ * `./build.sh test all`, whose slow tests repay optimising, and `module` for what is published.
  * With SIMD, which every supported browser has, a message is copied in half as many steps.
  */
 const PROFILES = {
   draft: { out: join(target, "serve", "draft"), flags: "" },
   quick: { out: join(target, "serve", "pkg"), flags: "" },
-  tested: { out: "www/pkg", flags: "-C target-feature=+simd128" },
+  tested: { out: join(target, "tested-pkg"), flags: "-C target-feature=+simd128" },
   module: { out: "www/pkg", flags: "-C target-feature=+simd128" },
 };
 
@@ -97,6 +99,11 @@ export async function wrapModules(step, profile, names = moduleNames) {
     for (let next = left.shift(); next; next = left.shift()) await wrap(next);
   };
   await Promise.all([lane(), lane()]);
+}
+
+/** Puts a profile's modules into www/pkg, where the page's build and the tests read them. @param {Profile} profile */
+export function useModules(profile) {
+  if (profile !== "module") cpSync(packageOf(profile), packageOf("module"), { recursive: true });
 }
 
 /** The small program of tools/bindgen has these options built in. */

@@ -2,9 +2,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { Failure } from "../www/system/script.js";
-
-/** The crates with native tests: all but the wasm modules and the build's own tool. */
-export const CRATES = ["--workspace", "--exclude", "synod-wasm-*", "--exclude", "synod-bindgen"];
+import { CRATES } from "./test-plan.js";
 
 /** With these arguments cargo reuses the build of the native tests. */
 const FOR_TESTS = ["test", ...CRATES, "--test", "cli", "--no-run"];

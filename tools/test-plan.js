@@ -1,20 +1,50 @@
-// Which tests each suite of `./build.sh test` runs.
-import { readFileSync, readdirSync } from "node:fs";
-
-/** The default suite runs the browser tests with this tag (tests/common/long.js). */
-const JOURNEY = "@journey";
+// Which tests each suite of `./build.sh test` runs. Folders decide: each part has one in `tests`, and the default suite
+// leaves out what is below a folder `slow`.
+import { existsSync, readdirSync } from "node:fs";
+import { filesBelow } from "../www/system/files.js";
 
 /**
- * The default suite leaves out these files of tests/js. They test the build's tools, or repeat one check for many programs or
- * moments. Quicker files cover the same routes, commands and formats.
+ * What belongs to a part beside its folder.
+ * @typedef {object} Part
+ * @property {string[]} [modules] those of the library whose unit tests it runs
+ * @property {string[]} [crates] the folders in `crates` whose tests it runs
+ * @property {boolean} [hasProgram] whether its tests in Node or in a browser start the program `synod`
  */
-export const SLOW_FILES = `page-build serve-rust docs-scenario
-  claims claims-kv claims-locks claims-pbft claims-sequence comparison consensus-truth experiments-causes experiments-hunts
-  class-clocks class-locks class-pbft class-text grade-guard
-  exercise-class-parts exercise-pictures exercise-rules exercise-target exercise-verdicts lesson
-  workspace-grade workspace-replay`
-  .split(/\s+/)
-  .map((name) => `tests/js/${name}.test.js`);
+
+/** @type {Record<string, Part>} */
+export const PARTS = {
+  paxos: { modules: ["protocol::paxos"] },
+  raft: { modules: ["protocol::raft", "protocol::machine"] },
+  pbft: { modules: ["protocol::pbft"] },
+  kv: { modules: ["protocol::kv"] },
+  locks: { modules: ["protocol::locks", "protocol::machine"] },
+  editor: { modules: ["text"], hasProgram: true },
+  sequence: { modules: ["protocol::sequence"] },
+  commit: { modules: ["protocol::commit", "protocol::crdt"] },
+  simulator: { modules: ["base", "sim", "scenario"], crates: ["types"] },
+  playground: {},
+  course: { hasProgram: true },
+  exercises: {},
+  runtime: {},
+  workbench: {},
+  grader: {},
+  hunt: { modules: ["hunt"] },
+  positions: { modules: ["position"], hasProgram: true },
+  checker: { crates: ["check"], hasProgram: true },
+  harness: { crates: ["harness", "supervisor"], hasProgram: true },
+  relay: { crates: ["relay"], hasProgram: true },
+  cli: { hasProgram: true },
+  site: { hasProgram: true },
+  released: { hasProgram: true },
+  tools: {},
+  project: { hasProgram: true },
+};
+
+/** The crates with native tests: all but the wasm modules and the build's own tool. */
+export const CRATES = ["--workspace", "--exclude", "synod-wasm-*", "--exclude", "synod-bindgen"];
+
+/** Unit tests need their own compilation of the library. Optimising it takes longer than they run without. */
+const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 
 /**
  * With this flag V8 optimises a wasm function a hundred times later than usual. Most tests end before optimising pays, and it takes
@@ -25,67 +55,118 @@ export const LATE_OPTIMISER = "--wasm-tiering-budget=200000000";
 /** The words that choose a suite, and not a kind of test. `long` is both. */
 export const SUITES = ["all", "rest"];
 
+/** The kinds of tests that the parts' folders hold. */
+const OF_PARTS = ["native", "js", "page"];
+
+/** Cargo's test programs, and the arguments that choose among their tests. @typedef {{ names: string[], filter: string[] }} RustRun */
+
 /**
  * @typedef {object} Plan
  * @property {string[]} kinds the kinds of tests to run
  * @property {Record<string, string | undefined>} env for the native tests and those in Node
+ * @property {RustRun[]} rustRuns
+ * @property {string[][]} unitRuns cargo's arguments for each run of unit tests, doc tests or examples
  * @property {string[]} nodeFiles the files of the kind `js`
- * @property {string[]} pageFilter Playwright's arguments that choose among the page's tests
+ * @property {string[]} pageFiles the files of the kind `page`
+ * @property {string[]} pageFilter Playwright's arguments that choose among their tests
  * @property {boolean} hasOtherBrowsers whether some of those tests need Firefox or WebKit
- * @property {"tested" | "module"} profile how the wasm modules are compiled
+ * @property {boolean} hasProgram
+ * @property {"quick" | "tested" | "module"} profile how the wasm modules are compiled
  */
 
-/** @param {string} folder */
-export const testFilesIn = (folder) =>
-  readdirSync(folder)
-    .filter((file) => file.endsWith(".test.js"))
-    .map((file) => `${folder}/${file}`);
+/** @param {string} folder @param {string} ending of the files' names */
+export const filesIn = (folder, ending) =>
+  (existsSync(folder) ? filesBelow(folder) : []).flatMap((file) =>
+    file.endsWith(ending) ? [`${folder}/${file}`] : [],
+  );
 
-/** Whether the default suite leaves out a file or some of its cases (tests/common/sample.js). @param {string} file */
-const isLeftOver = (file) =>
-  SLOW_FILES.includes(file) || /import \{[^}]*\bisAll\b/.test(readFileSync(file, "utf8"));
+/** @param {string} file */
+const isSlow = (file) => file.includes("/slow/");
+
+/** The test programs of a folder in `crates`. @param {string} crate */
+function programsOf(crate) {
+  const folder = `crates/${crate}/tests`;
+  return (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((name) => name.endsWith(".rs") || existsSync(`${folder}/${name}/main.rs`))
+    .map((name) => name.replace(/\.rs$/, ""));
+}
+
+/** The runs of some parts' test programs. @param {string[]} parts @param {"quick" | "slow" | "both"} share @returns {RustRun[]} */
+function rustRunsOf(parts, share) {
+  const mixed = parts.filter((part) => existsSync(`tests/${part}/main.rs`));
+  const slow = [
+    ...parts.filter((part) => existsSync(`tests/${part}/slow/main.rs`)),
+    ...parts.flatMap((part) => PARTS[part].crates ?? []).flatMap(programsOf),
+  ];
+  const runs = {
+    quick: [{ names: mixed, filter: ["--skip", "slow::"] }],
+    slow: [
+      { names: mixed, filter: ["slow::"] },
+      { names: slow, filter: [] },
+    ],
+    both: [{ names: [...mixed, ...slow], filter: [] }],
+  };
+  return runs[share].filter(({ names }) => names.length > 0);
+}
+
+/** @param {string[]} parts @returns {Plan["unitRuns"]} */
+function unitRunsOf(parts) {
+  const modules = parts.flatMap((part) => PARTS[part].modules ?? []).map((name) => `${name}::`);
+  const crates = parts.flatMap((part) => PARTS[part].crates ?? []).map((name) => `--package=synod-${name}`);
+  return [
+    ...(modules.length > 0 ? [["--package=synod", "--lib", ...UNOPTIMISED, "--", ...modules]] : []),
+    ...(crates.length > 0 ? [[...crates, "--lib"]] : []),
+  ];
+}
+
+const ALL_UNIT_RUNS = [["--lib", ...UNOPTIMISED], ["--doc"], ["--examples"]].map((args) => [
+  ...CRATES,
+  ...args,
+]);
 
 /**
  * Returns what to run for the words that the user has given. No word means the default suite, and `rest` means what `all` adds
- * to it. A kind that is named runs as in `all`.
+ * to it. The names of parts and of kinds narrow `all`.
  * @param {string[]} words
  * @returns {Plan}
  */
 export function planFor(words) {
-  const named = words.filter((word) => !SUITES.includes(word));
-  const withNamed = (/** @type {string[]} */ ...kinds) => [...new Set([...named, ...kinds])];
-  /** @type {Plan} */
-  const all = {
-    kinds: words.includes("all") ? withNamed("native", "js", "page", "wasm", "api") : withNamed(),
-    env: { SYNOD_QUICK: undefined },
-    nodeFiles: testFilesIn("tests/js"),
-    pageFilter: ["--grep-invert", "@long"],
-    hasOtherBrowsers: true,
-    profile: "tested",
-  };
-  if (words.includes("long"))
-    return {
-      ...all,
-      kinds: withNamed(...all.kinds, "native", "js", "page", "packages", "library", "postgres", "nginx"),
-      // SYNOD_RUNS is meant for the optimised random runs only.
-      env: { ...all.env, SYNOD_LONG: "1", SYNOD_RUNS: undefined },
-      pageFilter: all.kinds.includes("page") ? [] : ["--grep", `@long|${JOURNEY}`],
-      profile: "module",
-    };
-  if (words.includes("rest") && !words.includes("all"))
-    return {
-      ...all,
-      kinds: withNamed("js", "page", "wasm", "api"),
-      nodeFiles: all.nodeFiles.filter(isLeftOver),
-      pageFilter: ["--grep-invert", `@long|${JOURNEY}`],
-    };
-  if (words.length > 0) return all;
+  const has = (/** @type {string} */ word) => words.includes(word);
+  const namedParts = words.filter((word) => Object.hasOwn(PARTS, word));
+  const namedKinds = words.filter((word) => !SUITES.includes(word) && !namedParts.includes(word));
+  const isWhole = namedParts.length === 0;
+  const parts = isWhole ? Object.keys(PARTS) : namedParts;
+  const isRest = has("rest") && !has("all") && !has("long");
+  const share = words.length === 0 ? "quick" : isRest ? "slow" : "both";
+  const filesOf = (/** @type {string} */ ending) =>
+    parts
+      .flatMap((part) => filesIn(`tests/${part}`, ending))
+      .filter((file) => share === "both" || isSlow(file) === (share === "slow"));
+  const [nodeFiles, pageFiles] = [".test.js", ".spec.js"].map(filesOf);
+  const rustRuns = rustRunsOf(parts, share);
+  const unitRuns = share === "quick" ? [] : isWhole ? ALL_UNIT_RUNS : unitRunsOf(parts);
+  const isSuite = has("all") || has("rest");
+  const kinds = new Set([
+    ...namedKinds,
+    ...(isSuite || has("long") || namedKinds.length === 0 ? OF_PARTS : []),
+    ...(isWhole && isSuite ? ["wasm", "api"] : []),
+    ...(isWhole && has("long") ? ["packages", "library", "postgres", "nginx"] : []),
+  ]);
+  if (nodeFiles.length === 0) kinds.delete("js");
+  if (pageFiles.length === 0) kinds.delete("page");
+  if (rustRuns.length + unitRuns.length === 0) kinds.delete("native");
+  const longPages = has("all") || has("page") ? [] : ["--grep", String.raw`@long|^(?!.*\bslow[\\/])`];
   return {
-    ...all,
-    kinds: ["native", "js", "page"],
-    env: { SYNOD_QUICK: "1" },
-    nodeFiles: all.nodeFiles.filter((file) => !SLOW_FILES.includes(file)),
-    pageFilter: ["--grep", JOURNEY],
-    hasOtherBrowsers: false,
+    kinds: [...kinds],
+    // SYNOD_RUNS is meant for the optimised random runs only.
+    env: has("long") ? { SYNOD_LONG: "1", SYNOD_RUNS: undefined } : {},
+    rustRuns,
+    unitRuns,
+    nodeFiles,
+    pageFiles,
+    pageFilter: has("long") ? longPages : ["--grep-invert", "@long"],
+    hasOtherBrowsers: pageFiles.some((file) => /firefox|webkit/.test(file)),
+    hasProgram: parts.some((part) => PARTS[part].hasProgram),
+    profile: has("long") ? "module" : isWhole && share !== "quick" ? "tested" : "quick",
   };
 }

@@ -1,7 +1,7 @@
 // The kinds of tests: what each needs, and how it is run.
-import { cpSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { once } from "../www/lib/once.js";
 import { Failure } from "../www/system/script.js";
 import { build } from "./build.js";
@@ -19,11 +19,11 @@ import {
   needWasmPack,
   needWebKit,
 } from "./needs.js";
-import { CRATES, buildProgram } from "./program.js";
+import { buildProgram } from "./program.js";
 import { missingPublicData } from "./public-data.js";
 import { Steps, say, seconds } from "./run.js";
 import { countTests, fileTimes } from "./test-output.js";
-import { LATE_OPTIMISER, SUITES, planFor, testFilesIn } from "./test-plan.js";
+import { CRATES, LATE_OPTIMISER, PARTS, SUITES, filesIn, planFor } from "./test-plan.js";
 
 /** @typedef {import("./run.js").Step} Step */
 /** @typedef {import("./test-plan.js").Plan} Plan */
@@ -34,8 +34,8 @@ const LONG_RUNS = "32000";
 /** These native tests are marked `#[ignore]`, and count as skipped except in the long tests. */
 const LONG_ONLY = ["runtimes::long_", "hunts::long_"];
 
-/** Unit tests and wasm tests each need their own compilation of the library. Optimising it takes longer than they run without. */
-const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
+/** The parts whose random runs take their number from `SYNOD_RUNS` (tests/common/seeds.rs). */
+export const RANDOM_PARTS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "commit"];
 
 /** The kinds with tests that start the program (tests/relay/program.js). */
 const WITH_PROGRAM = ["js", "page", "nginx"];
@@ -75,6 +75,46 @@ export function publicDataArguments(missing, isCi) {
   return missing.length === 0 || isCi ? ["--", "--include-ignored"] : [];
 }
 
+/** @param {string[]} names of test programs */
+const programsNamed = (names) => names.map((name) => `--test=${name}`);
+
+/** @type {Kind["run"]} */
+async function runNative(step, { env, rustRuns, unitRuns }, onCompiled) {
+  /** @param {string[][]} runs cargo's arguments for each */
+  const testEach = async (runs) => {
+    const ended = [];
+    for (const args of runs)
+      ended.push(await step.output("cargo", ["test", "--no-fail-fast", ...args], { env }));
+    return ended;
+  };
+  const all = rustRuns.flatMap(({ names }) => names);
+  const ignored = publicDataArguments(missingPublicData(), Boolean(process.env.CI)).slice(1);
+  const skipped = LONG_ONLY.flatMap((name) => ["--skip", name]);
+  // An error here shows again in the next command.
+  if (all.length > 0) await testEach([[...CRATES, ...programsNamed(all), "--no-run"]]);
+  // Many tests use one core only, so the unit tests and the other kinds compile while they run.
+  const programs = testEach(
+    rustRuns.map(({ names, filter }) => [
+      ...CRATES,
+      ...programsNamed(names),
+      "--",
+      ...ignored,
+      ...skipped,
+      ...filter,
+    ]),
+  );
+  const others = await testEach(unitRuns);
+  onCompiled();
+  if (all.includes("supervisor")) {
+    const ifLong = env.SYNOD_LONG ? ["--include-ignored"] : [];
+    const names = programsNamed(["supervisor", "harness"]);
+    others.push(...(await testEach([[...CRATES, ...names, "--", ...LONG_ONLY, ...ifLong]])));
+  }
+  const ended = [...(await programs), ...others];
+  const failed = ended.some(({ code }) => code !== 0);
+  return { code: Number(failed), output: ended.map(({ output }) => output).join("") };
+}
+
 /**
  * @typedef {object} Kind
  * @property {string} what
@@ -88,23 +128,7 @@ const KINDS = {
   native: {
     what: "Native tests",
     prepare: (step, { kinds }) => needNodeLanguages(step, { long: kinds.includes("long") }),
-    async run(step, { env }, onCompiled) {
-      const test = (/** @type {string[]} */ ...args) =>
-        step.output("cargo", ["test", "--no-fail-fast", ...CRATES, ...args], { env });
-      const ignored = publicDataArguments(missingPublicData(), Boolean(process.env.CI));
-      // An error here shows again in the next command.
-      await test("--test", "*", "--examples", "--no-run");
-      // Many tests use one core only, so the other kinds compile while they run.
-      const skipped = LONG_ONLY.flatMap((name) => ["--skip", name]);
-      const integration = test("--test", "*", "--examples", "--", ...ignored.slice(1), ...skipped);
-      const others = [await test("--lib", ...UNOPTIMISED), await test("--doc")];
-      onCompiled();
-      const ifLong = env.SYNOD_LONG ? ["--include-ignored"] : [];
-      others.push(await test("--test", "supervisor", "--test", "harness", "--", ...LONG_ONLY, ...ifLong));
-      const parts = [await integration, ...others];
-      const failed = parts.some(({ code }) => code !== 0);
-      return { code: Number(failed), output: parts.map(({ output }) => output).join("") };
-    },
+    run: runNative,
   },
   js: {
     what: "Tests in Node",
@@ -119,8 +143,8 @@ const KINDS = {
       await needFirefox(step);
       await needWebKit(step);
     },
-    run: (step, { pageFilter, profile }) =>
-      step.output("playwright", ["test", "--config", "tests", ...pageFilter], {
+    run: (step, { pageFiles, pageFilter, profile }) =>
+      step.output("playwright", ["test", "--config", "tests", ...pageFiles, ...pageFilter], {
         env: { SYNOD_PROFILE: profile },
       }),
   },
@@ -129,16 +153,10 @@ const KINDS = {
     prepare: needChromeDriver,
     run: async (step) => {
       await needWasmPack(step);
-      const args = ["--log-level", "error", "test", "--mode", "no-install", "--headless", "--chrome"];
-      // These tests run for seconds, so optimising gains nothing. Node and the page test the optimised modules.
-      const env = {
-        WASM_BINDGEN_TEST_TIMEOUT: "120",
-        CARGO_PROFILE_DEV_OPT_LEVEL: "0",
-        CARGO_PROFILE_DEV_DEBUG: "0",
-      };
-      // The only file with such tests.
-      const only = ["--chromedriver", `${process.env.CHROMEDRIVER}`, "--", "--test", "web", ...UNOPTIMISED];
-      return step.output("wasm-pack", [...args, ...only], { env });
+      // The README's command, as it is typed. wasm-pack looks for ChromeDriver on PATH before it downloads one.
+      const driver = `${process.env.CHROMEDRIVER}`;
+      const PATH = [...(isAbsolute(driver) ? [dirname(driver)] : []), process.env.PATH].join(delimiter);
+      return step.output("wasm-pack", ["test", "--headless", "--chrome"], { env: { PATH } });
     },
   },
   api: {
@@ -151,7 +169,7 @@ const KINDS = {
   },
   library: {
     what: "Each cargo feature alone, and the released Rust API",
-    run: (step) => inNode(step, testFilesIn("tests/library")),
+    run: (step) => inNode(step, filesIn("tests/library", ".test.js")),
   },
   postgres: {
     what: "Histories from a real PostgreSQL",
@@ -165,8 +183,10 @@ const KINDS = {
   },
   long: {
     what: `Random runs, ${process.env.SYNOD_RUNS ?? LONG_RUNS} for each protocol`,
-    run: (step) => {
-      const tests = ["--test", "protocols", "--", ...randomRunModules()];
+    run: async (step, { rustRuns }) => {
+      const names = rustRuns.flatMap((each) => each.names).filter((name) => RANDOM_PARTS.includes(name));
+      if (names.length === 0) return { code: 0, output: "" };
+      const tests = programsNamed(names);
       const env = { SYNOD_RUNS: process.env.SYNOD_RUNS ?? LONG_RUNS };
       return step.output("cargo", ["test", "--profile", "long", "--no-fail-fast", ...tests], { env });
     },
@@ -176,14 +196,16 @@ const KINDS = {
 /** @typedef {{ what: string, ms: number, code: number | null, output: string }} Result */
 
 /**
- * Runs the suites and kinds of tests that the words name (tools/test-plan.js). `lint` adds the checks of `./build.sh lint`.
+ * Runs the suites, parts and kinds of tests that the words name (tools/test-plan.js). `lint` adds the checks of `./build.sh lint`.
  * @param {string[]} words
  */
 export async function test(words) {
-  const known = [...SUITES, ...Object.keys(KINDS), "lint"];
+  const [kinds, parts] = [[...SUITES, ...Object.keys(KINDS), "lint"], Object.keys(PARTS)];
   for (const word of words)
-    if (!known.includes(word))
-      throw new Failure(`There are no tests of kind “${word}”. There are: ${known.join(", ")}.`);
+    if (![...kinds, ...parts].includes(word))
+      throw new Failure(
+        `There are no tests of kind “${word}”. There are: ${kinds.join(", ")}.\nThe parts are: ${parts.join(", ")}.`,
+      );
   const lints = words.includes("lint");
   const plan = planFor(words.filter((word) => word !== "lint"));
   const wants = (/** @type {string[]} */ ...kinds) => kinds.some((kind) => plan.kinds.includes(kind));
@@ -212,7 +234,7 @@ async function runKinds(plan, built, linted) {
   const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
     if (!plan.kinds.includes(kind)) return;
     const { what, run } = KINDS[kind];
-    if (WITH_PROGRAM.includes(kind)) await needProgram();
+    if (plan.hasProgram && WITH_PROGRAM.includes(kind)) await needProgram();
     const started = performance.now();
     const { code, output } = await steps.take(what, (step) => run(step, plan, onCompiled));
     results.push({ what, ms: performance.now() - started, code, output });
@@ -260,12 +282,4 @@ async function provideProgram() {
   rmSync(copy, { force: true });
   cpSync(built, copy);
   process.env.SYNOD_PROGRAM = copy;
-}
-
-/** Returns a test filter for each module of `tests/protocols` that takes its number of runs from `SYNOD_RUNS`. */
-export function randomRunModules() {
-  return readdirSync("tests/protocols", { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".rs"))
-    .filter((file) => readFileSync(join("tests/protocols", file), "utf8").includes("seeds::seeds"))
-    .map((file) => file.replaceAll(/[\\/]|\.rs$/g, "::"));
 }

@@ -1,16 +1,13 @@
 // The ready scenarios with their steps, played and painted without a browser.
 
-import { protocolsWithLessons, readLessons, scenarioPath, stepsPath } from "../../tools/lessons.js";
+import { protocolsWithLessons, readLessons } from "../../tools/lessons.js";
 import { encloses, grown, overlap, stretchIn } from "../../www/run/picture/geometry.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { paint } from "../../www/run/picture/paint.js";
 import { Player } from "../../www/run/player/player.js";
 import { Director, scenarioOf } from "../../www/run/story/director.js";
 import { protocolInfo, startRuns } from "../../www/wasm/simulator.js";
-import { isChanged } from "./changed.js";
-import { names } from "./link-names.js";
 import { started, viewFor } from "./modules.js";
-import { isAll } from "./sample.js";
 
 export const PROTOCOLS = protocolsWithLessons().filter((name) => name !== "custom");
 
@@ -28,19 +25,6 @@ export const lessonsOf = (protocol) =>
   readLessons(protocol, (mistake) => {
     throw mistake;
   });
-
-/** The default suite takes one in so many of the released scenarios. */
-const QUICK_ONE_IN = 6;
-
-/** The lessons for a slow test. A sample includes each scenario that is not released yet, or that an author has changed. */
-export const sampledLessonsOf = (protocol) =>
-  lessonsOf(protocol).filter(
-    ({ name }, k) =>
-      isAll ||
-      k % QUICK_ONE_IN === 0 ||
-      !names.steps[`${protocol}?lesson=${name}`] ||
-      [scenarioPath(protocol, name), stepsPath(protocol, name)].some(isChanged),
-  );
 
 /** Returns a director whose player has loaded a scenario. */
 export async function directorOf(scenario, lesson = null, rule = -1) {

@@ -8,6 +8,3 @@ export const ONE_IN = process.env.SYNOD_LONG ? 1 : 4;
 
 /** The cases to run. The first one is always among them. @template T @param {T[]} cases */
 export const sampleOf = (cases) => cases.filter((_, k) => k % ONE_IN === 0);
-
-/** Whether the slow files run their usual cases. The default suite sets SYNOD_QUICK, and they run fewer. */
-export const isAll = !process.env.SYNOD_QUICK;

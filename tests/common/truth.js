@@ -11,10 +11,9 @@ import { Film } from "./film.js";
 import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
 import { faultsOf, guided, lessonsOf } from "./lessons.js";
 import { randomMove } from "./random-moves.js";
-import { isAll } from "./sample.js";
 
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG, SYNOD_SAVE } = process.env;
-const RUNS = Number(SYNOD_RUNS ?? (SYNOD_LONG ? 1000 : isAll ? 24 : 8));
+const RUNS = Number(SYNOD_RUNS ?? (SYNOD_LONG ? 1000 : 24));
 const SEEDS = SYNOD_SEED ? SYNOD_SEED.split(",").map(Number) : Array.from({ length: RUNS }, (_, k) => k + 1);
 /** A film costs as much as several other runs. */
 const FILMED = SYNOD_SEED ? SEEDS : SEEDS.slice(0, Math.max(4, RUNS / 6));

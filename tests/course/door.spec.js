@@ -2,6 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { keyboard, mouse } from "./gestures.js";
+import { longUnless } from "../common/long.js";
 import { failOnErrors } from "../common/runs.js";
 
 failOnErrors();
@@ -11,7 +12,7 @@ const { steps } = JSON.parse(readFileSync("www/content/course/door.json", "utf8"
 for (const [name, hand] of Object.entries({ mouse, keyboard })) {
   test(
     `the front door leads to a first insight, and takes its run to the playground, by ${name}`,
-    { tag: hand === mouse ? "@journey" : "@long" },
+    longUnless(hand === mouse),
     async ({ page }) => {
       test.slow(hand === keyboard, "the Tab key has many stops");
       await page.emulateMedia({ reducedMotion: "no-preference" });

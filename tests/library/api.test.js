@@ -8,7 +8,7 @@ import { dirname, join } from "node:path";
 import test from "node:test";
 import { gunzipSync } from "node:zlib";
 import { CRATES as PUBLISHED } from "../../tools/crates.js";
-import { CRATES as TESTED } from "../../tools/program.js";
+import { CRATES as TESTED } from "../../tools/test-plan.js";
 import { METADATA, cargo } from "./cargo.js";
 
 const RELEASES = "tests/data/released";

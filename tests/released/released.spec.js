@@ -10,14 +10,14 @@ import { drawn, openIn, textOf, watchErrors } from "../editor/tabs.js";
 watchErrors();
 
 for (const release of RELEASES)
-  test(`texts that ${release} stored open whole @journey`, async ({ page }) => {
+  test(`texts that ${release} stored open whole`, async ({ page }) => {
     for (const [name, text] of await storeReleased(page, release)) {
       await openIn(page, encodeURIComponent(name));
       await expect.poll(() => textOf(page)).toBe(text);
     }
   });
 
-test("links of the released version open at their moment @journey", async ({ page }) => {
+test("links of the released version open at their moment", async ({ page }) => {
   for (const { hash, protocol, now_ms, title } of read("cb12141", "links.json")) {
     await page.goto("about:blank");
     await page.goto(`./${hash}`);
@@ -30,7 +30,7 @@ test("links of the released version open at their moment @journey", async ({ pag
   }
 });
 
-test("released frames, comparisons and playlists open at their moment @journey", async ({ page }) => {
+test("released frames, comparisons and playlists open at their moment", async ({ page }) => {
   const links = read("27b35a5c", "links.json").filter(({ hash }) =>
     /^#\/(embed|compare|playlist)/.test(hash),
   );
@@ -51,7 +51,7 @@ test("released frames, comparisons and playlists open at their moment @journey",
   await page.waitForFunction(() => window.synod.player?.sim && window.synod.player.now === 700);
 });
 
-test("links of d60f3611 open their pictures, frames and comparisons @journey", async ({ page }) => {
+test("links of d60f3611 open their pictures, frames and comparisons", async ({ page }) => {
   const headlines = new Map();
   for (const { hash, run, same_headline_as } of read("d60f3611", "links.json")) {
     await page.goto("about:blank");
@@ -69,9 +69,7 @@ test("links of d60f3611 open their pictures, frames and comparisons @journey", a
   }
 });
 
-test("links of debd4afc open their runs, lessons, positions, sheets and failures @journey", async ({
-  page,
-}) => {
+test("links of debd4afc open their runs, lessons, positions, sheets and failures", async ({ page }) => {
   // No run plays by itself.
   await page.emulateMedia({ reducedMotion: "reduce" });
   for (const { kind, hash, run, shows = [], cells = {}, has_code } of read("debd4afc", "links.json"))
@@ -114,24 +112,21 @@ test("scripts of d60f3611 find their members of window.synod.exercises", async (
   });
 });
 
-withRelay(
-  "a browser of d60f3611 keeps its texts, keys, name and panel @journey",
-  async ({ device, relay }) => {
-    const { text, storage, relay: links } = read("d60f3611", "expected.json");
-    await restoreRelay(relay, pathOf("d60f3611", links.folder));
-    const owner = await device();
-    await storeReleased(owner, "d60f3611");
-    await visit(owner, `./#/editor?doc=${storage.doc}`);
-    await saved(owner);
-    expect(await owner.evaluate(() => window.synod.editor.text.person.name)).toBe(storage.name);
-    for (const comment of text.comments) await expect(owner.locator("#editor")).toContainText(comment);
-    // The relay's data lacks one sentence, which only this browser has.
-    const reader = await device(`./${links.read}`);
-    await expect.poll(() => textOf(reader)).toContain(storage.unsent);
-    expect((await textOf(reader)).replace(storage.unsent, "").trim()).toBe(text.text.trim());
-    await visit(owner, `./#/editor?doc=${storage.unshared.doc}`);
-    expect(await textOf(owner)).toBe(storage.unshared.text);
-    await owner.goto("./#/raft");
-    await expect(owner.locator(`[data-panel=${storage.panel}]`)).toBeVisible();
-  },
-);
+withRelay("a browser of d60f3611 keeps its texts, keys, name and panel", async ({ device, relay }) => {
+  const { text, storage, relay: links } = read("d60f3611", "expected.json");
+  await restoreRelay(relay, pathOf("d60f3611", links.folder));
+  const owner = await device();
+  await storeReleased(owner, "d60f3611");
+  await visit(owner, `./#/editor?doc=${storage.doc}`);
+  await saved(owner);
+  expect(await owner.evaluate(() => window.synod.editor.text.person.name)).toBe(storage.name);
+  for (const comment of text.comments) await expect(owner.locator("#editor")).toContainText(comment);
+  // The relay's data lacks one sentence, which only this browser has.
+  const reader = await device(`./${links.read}`);
+  await expect.poll(() => textOf(reader)).toContain(storage.unsent);
+  expect((await textOf(reader)).replace(storage.unsent, "").trim()).toBe(text.text.trim());
+  await visit(owner, `./#/editor?doc=${storage.unshared.doc}`);
+  expect(await textOf(owner)).toBe(storage.unshared.text);
+  await owner.goto("./#/raft");
+  await expect(owner.locator(`[data-panel=${storage.panel}]`)).toBeVisible();
+});

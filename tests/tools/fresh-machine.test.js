@@ -9,8 +9,9 @@ import { copyCheckout } from "./checkout-copy.js";
 const root = copyCheckout();
 after(() => rmSync(root, { recursive: true }));
 for (const made of ["node_modules", "www/pkg"]) rmSync(join(root, made), { recursive: true, force: true });
-for (const folder of ["bin", "tests/js"]) mkdirSync(join(root, folder), { recursive: true });
-cpSync("tests/data/public.json", join(root, "tests/data/public.json"));
+mkdirSync(join(root, "bin"));
+for (const path of ["tests/data/public.json", "tests/raft"])
+  cpSync(path, join(root, path), { recursive: true });
 
 /** PATH holds only these mocks. That of npm fails, which ends the verb. */
 const MOCKS = {

@@ -1,33 +1,61 @@
 // Which tests each suite of `./build.sh test` runs, and what it reports.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import test from "node:test";
 import { apt } from "../../tools/system-packages.js";
 import { countTests, fileTimes } from "../../tools/test-output.js";
-import { SLOW_FILES, planFor } from "../../tools/test-plan.js";
-import { randomRunModules } from "../../tools/tests.js";
+import { PARTS, filesIn, planFor } from "../../tools/test-plan.js";
+import { RANDOM_PARTS } from "../../tools/tests.js";
 
-/** Whether Playwright runs a test with this tag. */
-const runs = ({ pageFilter: [flag, pattern] }, tag) =>
-  !flag || new RegExp(pattern).test(tag) === (flag === "--grep");
-const TAGS = ["@journey", "", "@long"];
+const programsOf = ({ rustRuns }) => rustRuns.flatMap(({ names }) => names);
 
 test("the default suite and the rest together run everything of `all`", () => {
   const [usual, rest, all] = [[], ["rest"], ["all"]].map(planFor);
-  for (const field of ["kinds", "nodeFiles"])
-    assert.deepEqual(new Set([...usual[field], ...rest[field]]), new Set(all[field]), field);
-  assert.deepEqual(
-    [usual, rest, all].map((plan) => TAGS.filter((tag) => runs(plan, tag))),
-    [["@journey"], [""], ["@journey", ""]],
-  );
-  assert.deepEqual([usual.env.SYNOD_QUICK, rest.env.SYNOD_QUICK], ["1", undefined]);
-  assert.ok(
-    rest.nodeFiles.includes("tests/playground/slow/steps.test.js"),
-    "the default suite runs a sample of it",
-  );
+  assert.deepEqual(new Set([...usual.kinds, ...rest.kinds]), new Set(all.kinds));
+  for (const field of ["nodeFiles", "pageFiles", "unitRuns"])
+    assert.deepEqual([...usual[field], ...rest[field]].sort(), all[field].toSorted(), field);
+  assert.deepEqual(programsOf(rest), programsOf(all));
+  assert.deepEqual(rest.rustRuns[0], { names: programsOf(usual), filter: ["slow::"] });
+  assert.deepEqual(usual.rustRuns[0].filter, ["--skip", "slow::"]);
   assert.deepEqual([usual.hasOtherBrowsers, rest.hasOtherBrowsers], [false, true]);
-  assert.deepEqual(SLOW_FILES.filter(existsSync), SLOW_FILES);
+  assert.equal(usual.profile, "quick", "it reuses the modules of `serve`");
+});
+
+test("no file of tests is left out", () => {
+  const all = planFor(["all"]);
+  const ofOtherKinds = /^tests\/(library|packages|postgres|nginx|data)\//;
+  const files = [".test.js", ".spec.js"].flatMap((ending) => filesIn("tests", ending));
+  assert.deepEqual(
+    new Set(files.filter((file) => !ofOtherKinds.test(file))),
+    new Set([...all.nodeFiles, ...all.pageFiles]),
+  );
+  const args = ["metadata", "--no-deps", "--format-version=1"];
+  const { packages } = JSON.parse(spawnSync("cargo", args, { encoding: "utf8" }).stdout);
+  const programs = packages.flatMap(({ targets }) => targets).filter(({ kind }) => kind.includes("test"));
+  assert.deepEqual(programs.map(({ name }) => name).sort(), [...programsOf(all), "web"].sort());
+});
+
+test("the default suite checks each system in Rust, in Node and in a browser", () => {
+  const plan = planFor([]);
+  for (const part of ["paxos", "raft", "pbft", "kv", "locks", "sequence", "editor"]) {
+    assert.ok(programsOf(plan).includes(part), part);
+    for (const files of [plan.nodeFiles, plan.pageFiles])
+      assert.ok(
+        files.some((file) => file.startsWith(`tests/${part}/`)),
+        part,
+      );
+  }
+});
+
+test("a part runs its own tests in full, and needs only the kinds that it has", () => {
+  const editor = planFor(["editor"]);
+  assert.deepEqual(editor.pageFiles, filesIn("tests/editor", ".spec.js"));
+  assert.deepEqual(editor.rustRuns, [{ names: ["editor"], filter: [] }]);
+  assert.deepEqual(planFor(["exercises"]).kinds, ["js"]);
+  assert.deepEqual(planFor(["raft", "native"]).kinds, ["native"]);
+  assert.deepEqual(programsOf(planFor(["harness"])), ["harness", "supervisor"]);
+  for (const part of Object.keys(PARTS)) assert.ok(readdirSync("tests").includes(part), part);
 });
 
 test("a kind that is named runs as in `all`", () => {
@@ -38,19 +66,18 @@ test("the long tests run every case that the others leave out, with the publishe
   const long = planFor(["long"]);
   assert.deepEqual(long.kinds, ["long", "native", "js", "page", "packages", "library", "postgres", "nginx"]);
   assert.deepEqual([long.env.SYNOD_LONG, long.profile], ["1", "module"]);
+  const titles = ["kv/journey.spec.js one", "kv/slow/kv.spec.js two", "kv/slow/kv.spec.js three @long"];
   assert.deepEqual(
-    TAGS.filter((tag) => runs(long, tag)),
-    ["@journey", "@long"],
+    titles.map((title) => new RegExp(long.pageFilter[1]).test(title)),
+    [true, false, true],
   );
   for (const word of ["page", "all"]) assert.deepEqual(planFor([word, "long"]).pageFilter, []);
 });
 
 test("the long tests make their many random runs of every system", () => {
-  const systems = readdirSync("tests/protocols").filter((name) => name !== "main.rs");
-  assert.deepEqual(
-    new Set(randomRunModules().map((module) => module.split("::")[0])),
-    new Set(systems.map((name) => name.replace(/\.rs$/, ""))),
-  );
+  const hasRuns = (part) =>
+    filesIn(`tests/${part}`, ".rs").some((file) => readFileSync(file, "utf8").includes("seeds::seeds"));
+  assert.deepEqual(RANDOM_PARTS, Object.keys(PARTS).filter(hasRuns));
 });
 
 test("what the test runners say they ran is added up", () => {

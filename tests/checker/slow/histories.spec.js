@@ -2,25 +2,14 @@
 import { expect, test } from "@playwright/test";
 import { EXAMPLES } from "../../../www/features/histories/examples.js";
 import { failOnErrors, openLesson } from "../../common/runs.js";
+import { open, said, title } from "../page.js";
 
 failOnErrors();
-
-/**
- * @param {import("@playwright/test").Page} page
- * @param {string} example
- */
-async function open(page, example) {
-  await page.goto(`./#/histories?lesson=${example}`);
-  await page.waitForFunction((name) => window.synod?.histories?.example === name, example);
-}
 
 async function chooseExample(page, name) {
   await page.locator("#history-examples").click();
   await page.getByRole("menuitem", { name }).click();
 }
-
-const title = (/** @type {import("@playwright/test").Page} */ page) => page.locator("#histories h1");
-const said = (/** @type {import("@playwright/test").Page} */ page) => page.locator("#history-said");
 
 test("an example shows both verdicts, and the menu lists the others", async ({ page }) => {
   await open(page, "stale");
@@ -78,26 +67,6 @@ test("the pointer finds an operation, and the user can choose another key", asyn
   });
   await page.mouse.move((box?.x ?? 0) + place.x, (box?.y ?? 0) + place.y);
   await expect(said(page)).toContainText("Bo: put 5 (y)");
-});
-
-test("what is pasted is judged, and what is wrong with it said @journey", async ({ page }) => {
-  await open(page, "overlap");
-  await page.locator(".history-form summary").click();
-  const field = page.getByLabel("A history", { exact: true });
-  await field.fill("INFO jepsen.util - 1 :invoke :write 3\nINFO jepsen.util - 1 :ok :write 3\n");
-  await page.getByRole("button", { name: "Check it" }).click();
-  await expect(page.locator(".history-verdicts")).toContainText("1 operation by 1 process");
-  await expect(title(page)).toBeInViewport();
-  await expect(title(page)).toHaveText("Linearizable");
-  await field.fill(
-    '{"version": 1, "model": "register", "operations": [{"process": 1, "op": "read", "call": 5, "return": 1}]}',
-  );
-  await page.getByRole("button", { name: "Check it" }).click();
-  await expect(title(page)).toHaveText("This history cannot be judged");
-  await expect(page.locator("#history-sentence")).toHaveText(
-    "operations[0].return: found 1, before its call (line 1), expected 5 or later.",
-  );
-  await expect(page.locator(".history-formats")).toContainText("Supported formats: a history as JSON");
 });
 
 test("a scenario is run for its history, and a file can be opened", async ({ page }) => {

@@ -35,9 +35,7 @@ test("an anomaly is drawn, judged at another level, and saved", async ({ page })
   await expect(page.locator(".history-case h2")).toHaveText("Write skew G2-item");
 });
 
-test("the folder of a test is judged at its level, and its long keys fit a phone @journey", async ({
-  page,
-}, info) => {
+test("the folder of a test is judged at its level, and its long keys fit a phone", async ({ page }, info) => {
   const folder = info.outputPath("test");
   mkdirSync(folder);
   writeFileSync(

@@ -99,7 +99,7 @@ Bo,txn,[[:r :y] [:w :x 1]],[[:r :y 0] [:w :x 1]],0,10`;
   await expect(verdict).toHaveClass("good");
 });
 
-test("a counterexample and a ready scenario are played @journey", async ({ page }) => {
+test("a counterexample and a ready scenario are played", async ({ page }) => {
   const stored = JSON.parse(readFileSync("www/content/scenarios/raft/stale-read.json", "utf8"));
   await page.goto(await open(write("found.json", utf16(JSON.stringify({ ...stored, title: "Mine, é" })))));
   await expect.poll(() => page.evaluate(() => window.synod?.player?.branch?.name)).toBe("Mine, é");

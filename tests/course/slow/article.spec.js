@@ -144,9 +144,7 @@ test("a link to a step that does not exist says so, and opens the chapter", asyn
   await expect(page.locator("#learn h1")).toHaveText(read("elections").title);
 });
 
-test("a wrong guess gets its explanation, and the right one lets the run go on @journey", async ({
-  page,
-}) => {
+test("a wrong guess gets its explanation, and the right one lets the run go on", async ({ page }) => {
   const section = await visit(page, "paxos", "overlap");
   const [wrong, right] = stepOf("overlap").predict.guesses;
   await keyboard.press(page, button(section, wrong.label));
@@ -200,7 +198,7 @@ test("a print has every figure, and the text that follows each question", async 
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(5000);
 });
 
-test("links and progress of the earlier course are kept, and an export shows a teacher both @journey", async ({
+test("links and progress of the earlier course are kept, and an export shows a teacher both", async ({
   page,
 }) => {
   await page.goto("./#/learn?chapter=no-leader&step=3");
@@ -236,7 +234,7 @@ const openFile = (page, text) =>
     buffer: Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le"),
   });
 
-test("a teacher's file opens without a build, its text stays text, and a mistake has its place @journey", async ({
+test("a teacher's file opens without a build, its text stays text, and a mistake has its place", async ({
   page,
 }) => {
   await page.goto("./#/learn");

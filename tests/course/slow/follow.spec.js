@@ -175,7 +175,7 @@ test("a student sees the lecturer's board, and can change a copy", async ({ page
   await expect(student.locator(".analysis h1")).toHaveText("A is chosen");
 });
 
-test("the class answers a prediction, with one vote for each browser @journey", async ({ page, browser }) => {
+test("the class answers a prediction, with one vote for each browser", async ({ page, browser }) => {
   const link = await invite(page);
   const [ada, bo] = [await join(browser, link), await join(browser, link)];
   await press(page, "Ask the class");

@@ -75,7 +75,7 @@ test("keys play a puzzle; clicking through, hints and a replay solve nothing", a
   await expect(page.locator(".puzzle-page > header")).toContainText("solved");
 });
 
-test("a link replays its solution, and a damaged link says so @journey", async ({ page, context }) => {
+test("a link replays its solution, and a damaged link says so", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "short-log");
   await solve(page, read("short-log"));

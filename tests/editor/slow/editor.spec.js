@@ -20,15 +20,6 @@ import {
 
 watchErrors();
 
-test("two tabs type at the same place at once, and no word is torn apart @journey", async ({ context }) => {
-  const [ann, bob] = [await openTab(context), await openTab(context)];
-  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
-  await Promise.all([ann.locator(".cm-content").focus(), bob.locator(".cm-content").focus()]);
-  await Promise.all([ann.keyboard.type("Hello", { delay: 10 }), bob.keyboard.type("World", { delay: 10 })]);
-  await converge([ann, bob], "Hello", "World");
-  expect(["HelloWorld", "WorldHello"]).toContain(await textOf(ann));
-});
-
 test("a tab goes offline, both write, and it returns", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await put(ann, 0, "shared. ");
@@ -117,7 +108,7 @@ test("a duplicated tab is somebody else", async ({ context }) => {
   await expect.poll(async () => (await person(copy)) !== (await person(ann))).toBe(true);
 });
 
-test("a hostile channel loses, doubles and reorders, and all converge @journey", async ({ context }) => {
+test("a hostile channel loses, doubles and reorders, and all converge", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
   test.slow();

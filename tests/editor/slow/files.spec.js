@@ -38,7 +38,7 @@ const openFile = (page, name, content) =>
     .locator("#editor-file")
     .setInputFiles({ name, mimeType: "application/octet-stream", buffer: Buffer.from(content) });
 
-test("a text goes to another device as a file, is edited on both, and merged back @journey", async ({
+test("a text goes to another device as a file, is edited on both, and merged back", async ({
   browser,
   baseURL,
 }) => {

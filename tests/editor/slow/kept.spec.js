@@ -19,7 +19,7 @@ import {
 
 watchErrors();
 
-test("a tab is killed while it types, and opened again @journey", async ({ context }) => {
+test("a tab is killed while it types, and opened again", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await toggle(ann, "Offline"); // so that nobody else has what it wrote
   await ann.locator(".cm-content").focus();

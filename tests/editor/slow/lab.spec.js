@@ -49,7 +49,7 @@ test("shows who mixes letters and who keeps words whole", async ({ page }) => {
   expect(errors).toEqual([]);
 });
 
-test("replicas differ while the network is off, and agree whatever order changes come in @journey", async ({
+test("replicas differ while the network is off, and agree whatever order changes come in", async ({
   page,
 }) => {
   const errors = await open(page);

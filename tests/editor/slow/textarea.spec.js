@@ -26,7 +26,7 @@ const select = (area, from, to = from) =>
   area.evaluate((it, range) => it.setSelectionRange(...range), [from, to]);
 const selected = (area) => area.evaluate((it) => it.value.slice(it.selectionStart, it.selectionEnd));
 
-test("the example syncs a text area between tabs, and keeps the caret @journey", async ({ context }) => {
+test("the example syncs a text area between tabs, and keeps the caret", async ({ context }) => {
   const ann = await openExample(context);
   await ann.fill("one 🙂 three");
   const bob = await openExample(context);

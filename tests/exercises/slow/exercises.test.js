@@ -7,8 +7,6 @@ import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { scenarioOf, textOf } from "../../../www/exercises/judge/format.js";
 import { checkAll, exerciseOf, run, runTraced, startPython, withHandlerTime } from "../run.js";
 import { WRONG, withMistake } from "../wrong.js";
-import { isChanged } from "../../common/changed.js";
-import { isAll } from "../../common/sample.js";
 
 /** @type {{ id: string }[]} */
 const list = JSON.parse(readFileSync("www/content/exercises/index.json", "utf8"));
@@ -179,11 +177,7 @@ test("a variable can have the name of a call", () => {
   assert.equal(complaint("Promise", ["function remember", "let time = 0;\nfunction remember"]), "");
 });
 
-/** The default suite takes a short exercise, one with rules, and those that an author has changed. */
-const isSampled = ({ id }) =>
-  isAll || ["echo", "paxos"].includes(id) || isChanged(`www/content/exercises/${id}/`);
-
-for (const exercise of exercises.filter(isSampled)) {
+for (const exercise of exercises) {
   const { id, source } = exercise;
   const checks = exercise.checks.filter(({ deep }) => !deep);
   for (const language of /** @type {const} */ (["javascript", "python"])) {

@@ -17,9 +17,7 @@ async function drop(page, bytes) {
   }, bytes.toString("base64"));
 }
 
-test("a dropped recording opens on its failure, and a node's output stays text @journey", async ({
-  page,
-}) => {
+test("a dropped recording opens on its failure, and a node's output stays text", async ({ page }) => {
   const file = gzipSync(
     JSON.stringify({ synod_recording: 1, whole: treeBroadcast(25, 50), shrunk: sample().whole }),
   );

@@ -9,9 +9,7 @@ failOnErrors();
 
 const WORK = { timeout: 60_000 };
 
-test("a search is violated without a rule, holds with it, and its link repeats it @journey", async ({
-  page,
-}) => {
+test("a search is violated without a rule, holds with it, and its link repeats it", async ({ page }) => {
   test.slow();
   await page.goto("./#/hunt?protocol=paxos&mutant=keeps_own_value");
   await button(page, "Every run within bounds").click();

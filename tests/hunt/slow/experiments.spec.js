@@ -70,7 +70,7 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
   await expect(page.locator("#experiment-progress")).toHaveText(/^\d+ runs$/);
 });
 
-test("a chart has no barriers, and each point is a link to its run @journey", async ({ page }) => {
+test("a chart has no barriers, and each point is a link to its run", async ({ page }) => {
   await openQuestion(page, "question=rules");
   expect(await barriersIn(page)).toEqual([]);
   const point = page.locator("#experiment-chart svg a").last();

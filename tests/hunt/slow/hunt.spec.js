@@ -364,7 +364,7 @@ for (const [what, name, broken] of UNAVOIDABLE)
     expect(await page.evaluate(() => window.synod.player.position)).toBeGreaterThan(known.point.event);
   });
 
-test("the example in which nobody has to lie is hunted without liars @journey", async ({ page }) => {
+test("the example in which nobody has to lie is hunted without liars", async ({ page }) => {
   test.setTimeout(180_000);
   await page.goto("./#/hunt");
   const example = page.getByRole("link", { name: "No replica has to lie" });

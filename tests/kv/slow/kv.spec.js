@@ -1,82 +1,10 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, openOwn, openRun, tryIt } from "../../common/runs.js";
+import { failOnErrors, openOwn, openRun, tryIt } from "../../common/runs.js";
+import { RESOLVE, open, resolveWith, themes, values } from "../page.js";
 
 failOnErrors();
-
-/** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
-const open = (page, lesson, ms) => openLesson(page, "kv", lesson, ms);
-
-/**
- * The values of a key at each node.
- * @param {import("@playwright/test").Page} page
- * @param {string} key
- */
-const values = (page, key) =>
-  page.evaluate((name) => {
-    const { simulation, player } = window.synod;
-    const ids = player
-      .frame()
-      .everyNode()
-      .map((/** @type {any} */ node) => node.id);
-    return ids.map((/** @type {number} */ id) => {
-      const keys = simulation.node(id).view.keys;
-      return keys.find((/** @type {any} */ each) => each.key === name)?.values ?? [];
-    });
-  }, key);
-
-const themes = [{ theme: "dark" }, { theme: "light" }];
-
-const RESOLVE = "Resolve with a function…";
-
-/**
- * Opens the dialog on the first scenario's conflict, and runs a resolver.
- * @param {import("@playwright/test").Page} page
- * @param {string} code
- */
-async function resolveWith(page, code) {
-  if (!(await page.getByRole("dialog").isVisible()))
-    await page.getByRole("button", { name: RESOLVE }).click();
-  await page.getByLabel("Your resolver, in JavaScript").fill(code);
-  await page.getByRole("button", { name: /Run it/ }).click();
-}
-
-test("two themes are shown as a conflict, and one's own resolver merges them @journey", async ({
-  page,
-  context,
-}) => {
-  await open(page, "two-themes", 700);
-  await expect(page.locator("#headline")).toContainText("“config” has conflicting versions");
-  await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /1 conflict/);
-  await expect(page.locator(".kv-graph")).toHaveAttribute("aria-label", /theme dark and theme light/);
-  expect(await values(page, "config")).toEqual([themes, themes]);
-
-  await resolveWith(
-    page,
-    `function resolve(versions, key) {
-       const names = versions.map((version) => version.value.theme).sort();
-       return { theme: names.join("+"), key };
-     }`,
-  );
-  const merged = { key: "config", theme: "dark+light" };
-  await page.waitForFunction(() =>
-    [0, 1].every((id) => window.synod.simulation.node(id).view.keys[0].values.length === 1),
-  );
-  expect(await values(page, "config")).toEqual([[merged], [merged]]);
-  await expect(page.getByRole("button", { name: RESOLVE })).toHaveCount(0);
-
-  // The run is its script: a put with its context. Somebody else's page needs no resolver.
-  const put = await page.evaluate(() => window.synod.player.scenario.script.at(-1));
-  expect(put.op.put.slice(0, 2)).toEqual(["config", merged]);
-  expect(put.op.put[2].clock).toEqual({ 0: 1, 1: 1 });
-  await page.evaluate(() => window.synod.player.pause());
-  const hash = await page.evaluate(() => window.synod.simulation.trace_hash());
-  const other = await context.newPage();
-  await other.goto(await page.evaluate(() => window.synod.link()));
-  await other.waitForFunction(() => window.synod?.player?.sim && window.synod.player.position > 0);
-  expect(await other.evaluate(() => window.synod.simulation.trace_hash())).toBe(hash);
-});
 
 test("a resolver that hangs is stopped, and the versions stay", async ({ page }) => {
   await open(page, "two-themes", 700);
@@ -113,7 +41,7 @@ test("a resolver that throws, or returns nonsense, gets an error message, and th
   }
 });
 
-test("a resolver reaches no network, no storage and no page @journey", async ({ page }) => {
+test("a resolver reaches no network, no storage and no page", async ({ page }) => {
   await open(page, "two-themes", 700);
   /** @type {string[]} */
   const asked = [];

@@ -1,51 +1,12 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
 import { chooseMore, failOnErrors, openLesson, openOwn, openRun, seek, tryIt } from "../../common/runs.js";
+import { propose } from "../page.js";
 
 failOnErrors();
 
 /** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
 const open = (page, lesson, ms) => openLesson(page, "paxos", lesson, ms);
-
-/** @param {import("@playwright/test").Page} page what each node knows to be chosen */
-const decided = (page) =>
-  page.evaluate(() =>
-    window.synod.player
-      .frame()
-      .everyNode()
-      .map((/** @type {any} */ node) => window.synod.simulation.node(node.id)?.view.decided),
-  );
-
-/** Types a value into a proposer's card. */
-async function propose(page, value, node) {
-  const field = page.getByRole("group", { name: `Node ${node}`, exact: true }).getByLabel("Value");
-  await field.fill(value);
-  await field.press("Enter");
-}
-
-test("two proposers that are asked by hand come to one value @journey", async ({ page }) => {
-  await openOwn(page, "paxos");
-  await expect(page.locator("#headline")).toHaveText("Nobody has proposed anything yet");
-  await propose(page, "tea", 0);
-  await propose(page, "coffee", 2);
-  await page.evaluate(() => window.synod.player.seek(15));
-  await expect(page.locator("#headline")).toContainText(/propose|prepare/i);
-  await seek(page, 1500);
-  const values = await decided(page);
-  expect(new Set(values).size).toBe(1);
-  expect(["tea", "coffee"]).toContain(values[0]);
-  await expect(page.locator("#headline")).toHaveText(`“${values[0]}” is chosen`);
-  // Both clients received the same value.
-  const history = await page.evaluate(() => window.synod.simulation.report().history);
-  expect(history.map((/** @type {any} */ asked) => asked.result)).toEqual([values[0], values[0]]);
-  await expect(page.locator("#verdict")).toContainText("At most one value is chosen");
-  // Whoever comes later hears of it.
-  await propose(page, "water", 1);
-  await seek(page, 2000);
-  const late = () => page.evaluate(() => window.synod.simulation.report().history.at(-1));
-  await expect.poll(async () => (await late()).result).toBe(values[0]);
-  expect(JSON.stringify((await late()).op)).toContain("water");
-});
 
 test("a click on a node's card as proposer opens the node's menu", async ({ page }) => {
   await openOwn(page, "paxos");

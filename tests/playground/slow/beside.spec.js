@@ -124,7 +124,7 @@ test("playback stops at the last step and at the recap, and Play there starts ag
   await expect(count(page)).toHaveText(/of 7/);
 });
 
-test("a mutant is compared with the correct protocol @journey", async ({ page }) => {
+test("a mutant is compared with the correct protocol", async ({ page }) => {
   await page.goto("./#/compare?protocol=raft&mutant=half_quorum");
   const titles = page.locator("#compare h2");
   await expect(titles).toHaveText(["With all rules", /Deliberate bug/]);

@@ -8,7 +8,7 @@ import { reachedBy } from "../../../www/run/reach.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { FLAG, holdMessage } from "../../../www/run/stage/frame.js";
 import { withSimulation } from "../../../www/wasm/simulator.js";
-import { PROTOCOLS, directorOf, lessonsOf, sampledLessonsOf } from "../../common/lessons.js";
+import { PROTOCOLS, directorOf, lessonsOf } from "../../common/lessons.js";
 
 const RAFT = { version: 2, protocol: "raft", nodes: 3, until_ms: 3000 };
 const put = (value, more = {}) => ({ do: "request", client: 0, op: { put: ["x", value] }, ...more });
@@ -46,7 +46,7 @@ const leaderOf = (player) =>
 
 for (const protocol of PROTOCOLS)
   test(`${protocol}: an action gives the same run whatever was seen before, and undo gives the old run`, async () => {
-    for (const [k, { name, scenario }] of sampledLessonsOf(protocol).entries()) {
+    for (const [k, { name, scenario }] of lessonsOf(protocol).entries()) {
       const random = randomOf([k, protocol.length]);
       const end = Math.min(scenario.until_ms ?? 5000, 2500);
       const blind = await playerOf(scenario, random(end * 0.6));
@@ -82,7 +82,7 @@ for (const protocol of PROTOCOLS)
 
 test("each entry of each ready scenario has words", async () => {
   for (const protocol of PROTOCOLS)
-    for (const { scenario } of sampledLessonsOf(protocol)) {
+    for (const { scenario } of lessonsOf(protocol)) {
       const { player } = await directorOf(scenario);
       for (const { text } of player.remainingScript.entries)
         assert.doesNotMatch(text, /undefined|null|[{_]|^$/);

@@ -64,7 +64,7 @@ test("Figure 8 embeds with its logs and its steps, and fits the frame even with 
   await expect((await opened).locator("#headline")).toHaveText(steps[2].headline);
 });
 
-test("a frame keeps the variant, the step and the timeline @journey", async ({ page }) => {
+test("a frame keeps the variant, the step and the timeline", async ({ page }) => {
   await page.goto("./#/locks?lesson=sleeper&rule=1&step=overwritten");
   await page.getByRole("button", { name: "Timeline" }).click();
   const frame = await embed(page, "Look");

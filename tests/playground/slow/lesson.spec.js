@@ -8,9 +8,7 @@ test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 
 const field = (page, name) => page.getByRole("textbox", { name, exact: true });
 
-test("play, name the stops, and then open, link, embed, save and edit the lesson @journey", async ({
-  page,
-}, info) => {
+test("play, name the stops, and then open, link, embed, save and edit the lesson", async ({ page }, info) => {
   const headline = page.locator("#headline");
   await openOwn(page, "raft");
   await button(page, "Write").click();

@@ -69,7 +69,7 @@ test("a link that is damaged or too long says what is wrong, at the front door",
   }
 });
 
-test("a playlist is made of links, presented by key, and opens again from its own link @journey", async ({
+test("a playlist is made of links, presented by key, and opens again from its own link", async ({
   page,
   context,
 }) => {

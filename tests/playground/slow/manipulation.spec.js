@@ -81,9 +81,7 @@ for (const [name, { drag, press }] of Object.entries(POINTERS)) {
   });
 }
 
-test("the keyboard loses a message, partitions the cluster and heals it at the wall @journey", async ({
-  page,
-}) => {
+test("the keyboard loses a message, partitions the cluster and heals it at the wall", async ({ page }) => {
   const message = await openVotes(page);
   await page.keyboard.press("g");
   for (const group of ["Clients", "Messages"]) {

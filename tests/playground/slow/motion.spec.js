@@ -17,9 +17,7 @@ async function moves(page) {
   return (await now(page)) > before;
 }
 
-test("a cluster runs when it opens, and answers two quick writes without another click @journey", async ({
-  page,
-}) => {
+test("a cluster runs when it opens, and answers two quick writes without another click", async ({ page }) => {
   await openOwn(page, "raft");
   expect(await moves(page)).toBe(true);
   await expect(page.locator("#pace-words")).toHaveText(/^\d+ ms · ×1$/);

@@ -12,70 +12,12 @@ import {
   openRun,
   tryIt,
 } from "../../common/runs.js";
+import { LAPTOP, PHONE, node, reload, state } from "../../raft/page.js";
 
 failOnErrors();
 
 const SYSTEMS = Object.keys(TITLES).filter(hasOwnCluster);
-const [LAPTOP, PHONE] = [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-];
 test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
-
-const node = (page, id) => page.locator(`#stage [data-node="${id}"]`).first();
-const you = (page) => page.locator('#stage [data-client][aria-label^="You"]').first();
-const state = (page) =>
-  page.evaluate(() => [
-    window.synod.player.position,
-    window.synod.player.now,
-    window.synod.simulation.trace_hash(),
-  ]);
-
-async function reload(page) {
-  await page.reload();
-  await page.waitForFunction(() => window.synod?.player?.sim && window.synod.player.touched);
-}
-
-test("write a value in one's own cluster, follow it, undo a crash, reload and start again @journey", async ({
-  page,
-}) => {
-  await page.goto("./");
-  await page.getByRole("link", { name: "Playground", exact: true }).click();
-  await expect(page).toHaveURL(/#\/raft\?cluster=own$/);
-  await expect(page.locator("#scenarios")).toHaveText("Your own cluster");
-  await page.locator("#stage").getByLabel("Value").fill("77");
-  await button(page, "Write").click();
-  await expect(page.locator("#headline")).toContainText("x = 77");
-  const lit = new Set();
-  for (let presses = 0; !/77: ok/.test(await you(page).getAttribute("aria-label")); presses++) {
-    expect(presses).toBeLessThan(10);
-    const before = await page.locator("#headline").textContent();
-    await page.locator("#transport .next").click();
-    await expect(page.locator("#headline")).not.toHaveText(before);
-    for (const line of await page.locator("#lit-above").allTextContents()) lit.add(line);
-  }
-  expect(lit.size).toBeGreaterThan(1);
-
-  const written = await state(page);
-  await chooseOnNode(page, 1, "Crash");
-  await expect(node(page, 1)).toHaveAttribute("aria-label", /crashed/);
-  // A text field keeps its own undo.
-  await page.locator("#stage").getByLabel("Value").press("ControlOrMeta+z");
-  expect(await state(page)).not.toEqual(written);
-  await page.locator("#headline").click();
-  await page.keyboard.press("ControlOrMeta+z");
-  expect(await state(page)).toEqual(written);
-  await page.keyboard.press("ControlOrMeta+Shift+z");
-  await expect(node(page, 1)).toHaveAttribute("aria-label", /crashed/);
-  await button(page, "Undo").click();
-  expect(await state(page)).toEqual(written);
-
-  await reload(page);
-  expect(await state(page)).toEqual(written);
-  await expect(you(page)).toHaveAttribute("aria-label", /77: ok/);
-  await chooseMore(page, "Start again");
-  await expect(you(page)).not.toHaveAttribute("aria-label", /77/);
-});
 
 test("the address follows the run between the own cluster and the ready scenarios", async ({ page }) => {
   await openOwn(page, "raft");

@@ -58,7 +58,7 @@ test("opens at the first step, with a headline and its sentence, and plays on re
   await page.waitForFunction((then) => window.synod.player.now > then, first);
 });
 
-test("crash the leader, see another; go back, branch, and share the very event @journey", async ({
+test("crash the leader, see another; go back, branch, and share the very event", async ({
   page,
   context,
 }) => {

@@ -49,9 +49,7 @@ for (const [protocol, name] of [
     },
   );
 
-test("the timeline names the steps, and a reload returns to the step and the picture @journey", async ({
-  page,
-}) => {
+test("the timeline names the steps, and a reload returns to the step and the picture", async ({ page }) => {
   const { steps } = guideOf("pbft", "three-phases");
   await openRun(page, "pbft");
   const timeline = page.getByRole("slider", { name: "Steps" });

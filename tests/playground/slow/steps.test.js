@@ -5,17 +5,7 @@ import { stepsPath } from "../../../tools/lessons.js";
 import { picturesOf } from "../../../www/run/picture/paint.js";
 import { scenarioOf } from "../../../www/run/story/director.js";
 import { dataFileAt } from "../../../www/system/data-file.js";
-import {
-  PROTOCOLS,
-  SIZES,
-  directorOf,
-  faultsOf,
-  guided,
-  lessonsOf,
-  painted,
-  sampledLessonsOf,
-} from "../../common/lessons.js";
-import { isAll } from "../../common/sample.js";
+import { PROTOCOLS, SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "../../common/lessons.js";
 
 const WORDS_MAX = { name: 3, headline: 10, why: 24, opening: 24, recap: 40, firstScreen: 85 };
 const MANUAL = "docs/authoring/scenario.md";
@@ -101,7 +91,7 @@ async function startFault(lesson, rule, { message }) {
 for (const protocol of PROTOCOLS) {
   const lessons = lessonsOf(protocol);
 
-  for (const lesson of sampledLessonsOf(protocol))
+  for (const lesson of lessonsOf(protocol))
     test(`${protocol}/${lesson.name} has steps that are drawn whole, with and without its rules`, async () => {
       const path = stepsPath(protocol, lesson.name);
       assert.ok(lesson.guide, `Write the steps of this scenario into ${path}. See ${MANUAL}.`);
@@ -126,7 +116,7 @@ for (const protocol of PROTOCOLS) {
 
   test(`${protocol}: small, large and partitioned clusters are drawn without overlaps`, async () => {
     const faults = [];
-    for (const nodes of isAll ? [4, 7, 13, protocol === "pbft" ? PBFT_NODES_MAX : 40] : [7]) {
+    for (const nodes of [4, 7, 13, protocol === "pbft" ? PBFT_NODES_MAX : 40]) {
       const ids = [...Array(nodes).keys()];
       const script = [
         {

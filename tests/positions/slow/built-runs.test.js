@@ -9,7 +9,7 @@ import { parseRoute } from "../../../www/run/links/route.js";
 import { unpackRun } from "../../../www/run/links/share.js";
 import { setViews } from "../../../www/run/views.js";
 import { freePlay } from "../../common/free-play.js";
-import { SIZES, directorOf, faultsOf, guided, painted, sampledLessonsOf } from "../../common/lessons.js";
+import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "../../common/lessons.js";
 import { testEngine } from "../engine.js";
 
 setViews({ loadView, viewOf });
@@ -83,7 +83,7 @@ test("one's own cluster goes on from a position, and the earlier cluster stays a
 for (const protocol of ["raft", "paxos", "kv"])
   test(`each step of the scenarios of ${protocol} is a position, or is refused with its cause`, async () => {
     let count = 0;
-    for (const lesson of sampledLessonsOf(protocol)) {
+    for (const lesson of lessonsOf(protocol)) {
       const director = await guided(lesson);
       for (const k of director.steps.keys()) {
         director.goTo(k);

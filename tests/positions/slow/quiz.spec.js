@@ -18,7 +18,7 @@ async function openTask(page, passes) {
   return tasks[place];
 }
 
-test("a wrong answer leads to the run that refutes it, and back", { tag: "@journey" }, async ({ page }) => {
+test("a wrong answer leads to the run that refutes it, and back", async ({ page }) => {
   const { choices, solution } = await openTask(page, ({ topic }) => topic === "last_safe");
   const { label, cells } = choices.at(-2);
   expect(solution.picked).not.toContain(choices.length - 2);

@@ -12,7 +12,8 @@ const PAGE = "docs/authoring/scenario.md";
 test("the manual's scenario can be registered, and passes the tests of its steps", (t) => {
   const cwd = copyCheckout();
   t.after(() => rmSync(cwd, { recursive: true }));
-  for (const folder of ["tests/js", "tests/data"]) cpSync(folder, join(cwd, folder), { recursive: true });
+  for (const folder of ["tests/common", "tests/playground", "tests/data"])
+    cpSync(folder, join(cwd, folder), { recursive: true });
   const paths = [...proseOf(PAGE).matchAll(/Save this as `(.*?)`/g)].map(([, path]) => path);
   // With this variable, a nested `node --test` would report to this run.
   const { NODE_TEST_CONTEXT: _, ...env } = process.env;

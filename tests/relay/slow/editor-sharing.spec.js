@@ -51,7 +51,7 @@ async function confirm(page, label) {
   await button(page, label).click();
 }
 
-test("two devices write together and apart, and the relay learns no word @journey", async ({
+test("two devices write together and apart, and the relay learns no word", async ({
   device,
   relay,
   traffic,

@@ -1,26 +1,16 @@
 // The replicated text's page, used as a person would: type at two nodes at once, cut one off and bring it
 // back, look at deleted letters and version vectors, leave a rule out.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson, openOwn, seek, tryIt } from "../../common/runs.js";
+import { failOnErrors, openOwn, seek } from "../../common/runs.js";
+import { field, open, texts } from "../page.js";
 
 failOnErrors();
-
-/** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */
-const open = (page, lesson, ms) => openLesson(page, "sequence", lesson, ms);
 
 /**
  * @param {import("@playwright/test").Page} page
  * @param {string} name
  */
 const tab = (page, name) => page.locator(".diagram-tabs").getByRole("button", { name, exact: true }).click();
-
-/** @param {import("@playwright/test").Page} page the nodes' texts */
-const texts = (page) =>
-  page.evaluate(() => {
-    const { simulation, player } = window.synod;
-    const nodes = player.frame().everyNode();
-    return nodes.map((/** @type {any} */ { id }) => simulation.node(id).view.text);
-  });
 
 test("two people type in one place: texts differ, and become one", async ({ page }) => {
   await open(page, "one-place", 640);
@@ -34,22 +24,8 @@ test("two people type in one place: texts differ, and become one", async ({ page
   expect(new Set(await texts(page)).size).toBe(1);
 });
 
-/** @param {import("@playwright/test").Page} page @param {number} node */
-const field = (page, node) => page.getByRole("textbox", { name: `Text of node ${node}` });
-
 /** Lets the messages arrive, and leaves the focus where it is. @param {import("@playwright/test").Page} page */
 const settle = (page) => page.evaluate(() => window.synod.player.seek(window.synod.player.now + 2000));
-
-test("what is typed in a ready scenario comes to all @journey", async ({ page }) => {
-  await open(page, "by-comparison-alone", 400);
-  await tryIt(page);
-  await field(page, 3).pressSequentially("ahead of a ");
-  await seek(page, 2500);
-  const all = await texts(page);
-  expect(new Set(all).size).toBe(1);
-  expect(all[0]).toContain("ahead of a ");
-  expect(all[0]).toContain("rumour");
-});
 
 test("a burst of typing is one action, and the caret stays at its letter when edits arrive", async ({
   page,

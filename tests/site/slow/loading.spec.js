@@ -1,6 +1,7 @@
 // What the page does where its code does not arrive, and where the browser is too old.
 import AxeBuilder from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
+import { longUnless } from "../../common/long.js";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { chooseProtocol, openOwn } from "../../common/runs.js";
@@ -42,30 +43,36 @@ test("a protocol whose code could not be fetched comes at the next try, without 
   await page.waitForFunction(() => window.synod.page.info.name === "kv");
 });
 
+const PROFILE = process.env.SYNOD_PROFILE;
 /** The budget is for the published modules. Without their link-time optimisation, Raft's is larger by these bytes. */
-const UNOPTIMISED_BYTES = process.env.SYNOD_PROFILE === "module" ? 0 : 35_000;
+const UNOPTIMISED_BYTES = PROFILE === "module" ? 0 : 35_000;
 
-test("one's own cluster plays a write after few requests, and at most 750 KB gzipped @journey", async ({
-  page,
-}) => {
-  /** @type {string[]} */
-  const paths = [];
-  page.on("request", (request) => paths.push(new URL(request.url()).pathname.replace(/\/$/, "/index.html")));
-  await openOwn(page, "raft");
-  await page.locator("#stage").getByLabel("Value").fill("77");
-  await page.getByRole("button", { name: "Write", exact: true }).click();
-  await page.getByRole("button", { name: "Play", exact: true }).click();
-  await expect(page.locator('#stage [data-client][aria-label*="77: ok"]').first()).toBeAttached();
-  expect(paths.length, paths.join("\n")).toBeLessThanOrEqual(24);
-  expect(paths).toContain("/pkg/raft_bg.wasm");
-  expect(paths.filter((path) => path.endsWith(".woff2"))).toHaveLength(2);
-  const bytes = paths.reduce(
-    (sum, path) => sum + gzipSync(readFileSync(`${process.env.SYNOD_DIST ?? "dist"}${path}`)).length,
-    0,
-  );
-  console.log(`One's own Raft cluster: ${bytes} bytes gzipped, in ${paths.length} requests`);
-  expect(bytes).toBeLessThanOrEqual(750_000 + UNOPTIMISED_BYTES);
-});
+test(
+  "one's own cluster plays a write after few requests, and at most 750 KB gzipped",
+  longUnless(PROFILE !== "module"),
+  async ({ page }) => {
+    /** @type {string[]} */
+    const paths = [];
+    page.on("request", (request) =>
+      paths.push(new URL(request.url()).pathname.replace(/\/$/, "/index.html")),
+    );
+    await openOwn(page, "raft");
+    await page.locator("#stage").getByLabel("Value").fill("77");
+    await page.getByRole("button", { name: "Write", exact: true }).click();
+    await page.getByRole("button", { name: "Play", exact: true }).click();
+    await expect(page.locator('#stage [data-client][aria-label*="77: ok"]').first()).toBeAttached();
+    expect(paths.length, paths.join("\n")).toBeLessThanOrEqual(24);
+    expect(paths).toContain("/pkg/raft_bg.wasm");
+    expect(paths.filter((path) => path.endsWith(".woff2"))).toHaveLength(2);
+    const bytes = paths.reduce(
+      (sum, path) => sum + gzipSync(readFileSync(`${process.env.SYNOD_DIST ?? "dist"}${path}`)).length,
+      0,
+    );
+    console.log(`One's own Raft cluster: ${bytes} bytes gzipped, in ${paths.length} requests`);
+    // The modules of `serve` are far larger.
+    if (PROFILE !== "quick") expect(bytes).toBeLessThanOrEqual(750_000 + UNOPTIMISED_BYTES);
+  },
+);
 
 test("one's own cluster needs no ready scenario, and its gallery fetches them", async ({ page }) => {
   await page.route("**/points/raft.json", (route) => route.abort(), { times: 1 });

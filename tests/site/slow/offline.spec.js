@@ -1,5 +1,6 @@
 // After one visit every page opens without a network. A new version is offered, and takes over when somebody says so.
 import { expect, test } from "@playwright/test";
+import { longUnless } from "../../common/long.js";
 import {
   appendFileSync,
   cpSync,
@@ -33,7 +34,7 @@ const SAMPLE = ["kv", "learn", "histories"];
 for (const isSample of [true, false])
   test(
     `${isSample ? "a sample of the pages" : "each page"} opens without a network after one visit`,
-    { tag: isSample ? "@journey" : "@long" },
+    longUnless(isSample),
     async ({ page, context }) => {
       test.slow(!isSample, "it loads the page some twenty times");
       page.on("pageerror", (error) => errors.push(String(error)));

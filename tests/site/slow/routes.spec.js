@@ -52,7 +52,7 @@ test("the pages are found", () => expect(PAGES).toEqual(expect.arrayContaining([
 
 for (const name of ROUTES) {
   const steps = [(page) => visit(page, name)];
-  test(`the route “${name}” opens, has no barriers, and fits a phone @journey`, check(steps, OF_ROUTES));
+  test(`the route “${name}” opens, has no barriers, and fits a phone`, check(steps, OF_ROUTES));
   test(`the route “${name}” has no barriers in the other looks @long`, check(steps, besides(OF_ROUTES)));
 }
 

@@ -7,7 +7,6 @@ import { run } from "../../../www/wasm/nodes.js";
 import { startPython } from "../../exercises/run.js";
 import { barriersIn } from "../../common/barriers.js";
 import { longUnless } from "../../common/long.js";
-import { openPanels } from "../../common/runs.js";
 import {
   PLAYED,
   check,
@@ -15,16 +14,12 @@ import {
   content,
   expectGreen,
   expectPassed,
-  headline,
   open,
   openTab,
   scene,
-  showCheck,
   type,
 } from "../workbench.js";
-
-const source = readFileSync("www/content/exercises/paxos/solution.js", "utf8");
-const solution = textOf(source, "solution");
+import { solution, source } from "../page.js";
 const pythonSolution = textOf(readFileSync("www/content/exercises/paxos/solution.py", "utf8"), "solution");
 
 /** @typedef {import("@playwright/test").Page} Page */
@@ -93,28 +88,7 @@ test("the tab Run shows the learner's nodes, paused, beside their code", async (
   await expect(page.locator(".cm-line.ran").first()).toBeVisible();
 });
 
-test("a failing check is watched on the stage, with the lines that ran @journey", async ({ page }) => {
-  await open(page);
-  await type(page, solution.replace("last ? last.value : proposal.value", "proposal.value"));
-  const failing = await showCheck(page, "Stress test");
-  await expect(failing.getByRole("img")).toHaveAccessibleName("fails");
-  await failing.getByRole("button", { name: "Watch it fail" }).click();
-  await expect(headline(page)).toContainText("Broken rule", PLAYED);
-  await expect(scene(page).locator(".scene-stage")).toBeVisible();
-  await expect(page.locator(".exercise-editor .cm-line.ran").first()).toBeVisible();
-  await page.getByRole("button", { name: "Share" }).click();
-  await expect(page.locator("#share-link")).toHaveValue(/#\/custom\?run=/);
-  await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "Open with all tools" }).click();
-  await expect(page.locator("#stage [data-node]").first()).toBeVisible();
-  await openPanels(page, "tables", "time");
-  await expect(page.locator("#diagram").getByRole("rowheader", { name: "majority" })).toBeAttached();
-  await page.evaluate(() => window.synod.player.seek(window.synod.player.scenario.until_ms));
-  await page.getByText("History as intervals").click();
-  await page.waitForFunction(() => window.synod.histories?.judgement?.keys[0].linearizable === "no");
-});
-
-test("an endless loop is stopped with its line, and the code is safe @journey", async ({ page }) => {
+test("an endless loop is stopped with its line, and the code is safe", async ({ page }) => {
   await open(page);
   await type(page, "function on_start() {\n  while (true) {}\n}\n");
   await expect(check(page, "Promise")).toContainText("Endless loop");
@@ -129,7 +103,7 @@ test("an endless loop is stopped with its line, and the code is safe @journey", 
   await expectPassed(page, "Promise");
 });
 
-test("code reaches no network, storage, channel or page @journey", async ({ page }) => {
+test("code reaches no network, storage, channel or page", async ({ page }) => {
   await open(page);
   const verdict = await page.evaluate(async () => {
     const { sandbox } = /** @type {any} */ (window).synod.exercises.hunter; // a check would refuse this code
@@ -181,7 +155,7 @@ test("code cannot take over its worker, but can add a method to arrays", async (
   await expectPassed(page, "Promise");
 });
 
-test("a learner solves Paxos in Python, and is shown the line of an error @journey", async ({ page }) => {
+test("a learner solves Paxos in Python, and is shown the line of an error", async ({ page }) => {
   await open(page, "python");
   await type(page, pythonSolution.replace("promised = ballot", "promised = ballots"));
   await expect(check(page, "Promise")).toContainText("name 'ballots' is not defined");

@@ -117,7 +117,7 @@ test("the learner reads and types while Python loads", async ({ page }) => {
   await expect(check(page, "Echo").getByRole("img")).toHaveAccessibleName("passes");
 });
 
-test("work of a release opens, and its stored verdicts are computed again @journey", async ({ page }) => {
+test("work of a release opens, and its stored verdicts are computed again", async ({ page }) => {
   const passed = JSON.parse(read("paxos/exercise.json")).checks.map(({ name }) => name);
   const code = paxos.replace("highest = promised;", "");
   await page.addInitScript(
