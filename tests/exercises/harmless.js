@@ -1,4 +1,4 @@
-// The mutants of exercise-mutants.js that are still correct solutions, by exercise and reason.
+// The mutants of mutants.js that are still correct solutions, by exercise and reason.
 
 export const HARMLESS = {
   echo: {

@@ -22,7 +22,7 @@ export function copyOf(t, release) {
   return folder;
 }
 
-/** Replaces the data of a running relay (relay-program.js) with a copy of a released folder. */
+/** Replaces the data of a running relay (tests/relay/program.js) with a copy of a released folder. */
 export async function restoreRelay(relay, folder) {
   await relay.kill();
   rmSync(relay.folder, { recursive: true });

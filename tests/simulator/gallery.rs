@@ -31,7 +31,7 @@ fn names_in(hashes: &Hashes) -> impl Iterator<Item = (&String, &String)> {
     hashes.iter().flat_map(|(protocol, runs)| runs.keys().map(move |name| (protocol, name)))
 }
 
-/// The same here and in Node (tests/js). `UPDATE=1` writes tests/data/gallery-hashes.json again.
+/// The same here and in Node (gallery-hashes.test.js). `UPDATE=1` writes tests/data/gallery-hashes.json again.
 #[test]
 fn runs_have_the_hashes_that_were_written_down() {
     let hash = |(name, scenario): (String, Scenario)| {

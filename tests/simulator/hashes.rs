@@ -1,4 +1,4 @@
-//! Fifty scenarios and their trace hashes: the same natively here, in Node (tests/js) and in Chrome
+//! Fifty scenarios and their trace hashes: the same natively here, in Node (hashes.test.js) and in Chrome
 //! (tests/web.rs). `UPDATE=1` writes tests/data/hashes.json again.
 
 use serde_json::{Value, json};

@@ -1,5 +1,5 @@
 //! The JSON Schemas of the public formats: made from the Rust types, checked in under docs/, and held
-//! against the Rust reader. `UPDATE=1 cargo test --test sim schema::` rewrites them.
+//! against the Rust reader. `UPDATE=1 cargo test --test simulator schema::` rewrites them.
 
 use crate::common::mutate::{gallery, mutation};
 use schemars::generate::{SchemaGenerator, SchemaSettings};

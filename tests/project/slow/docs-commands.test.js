@@ -17,6 +17,7 @@ const INSTALL = "tests/packages/install.test.js";
 const RUN_ELSEWHERE = {
   "./build.sh serve": ["tests/tools/slow/serve-rust.test.js", "the draft is served first"],
   "./build.sh test": [".ci/run", "./build.sh test"],
+  "wasm-pack test --headless --chrome": ["tools/tests.js", '"wasm-pack", ["test", "--headless", "--chrome"]'],
   "./build.sh build": ["tests/tools/slow/page-build.test.js", "the released addresses stay"],
   "./build.sh single": ["tests/site/slow/single.spec.js", "one file holds every page"],
   "./build.sh release": [INSTALL, 'run("./build.sh", ["release"]'],

@@ -1,4 +1,4 @@
-// The plans of a lock manager's adversary, for both styles. locks-moves.js plays them.
+// The plans of a lock manager's adversary, for both styles. moves.js plays them.
 
 import { range } from "../../judge/generators/script.js";
 import { SITUATIONS } from "./clients.js";

@@ -15,7 +15,7 @@ import { majorityOf } from "../../judge/rules/monitor.js";
  * @property {number[]} warmUp how often the proposers of the first rounds fail beforehand, so that their ballots differ in length
  */
 /**
- * A round of paxos-adversary.js, with these differences. Its lists name nodes by their distance from the proposer, so
+ * A round of adversary.js, with these differences. Its lists name nodes by their distance from the proposer, so
  * that it still makes sense at another proposer.
  * @typedef {object} RoundMove
  * @property {number} node an index into the proposers, or `OLDEST`

@@ -1,5 +1,5 @@
 // The rules of Raft for the class `RaftNode`. The learner chooses the messages, so these rules read the fields that the
-// driver notes. This file has the rules of terms. raft-class-votes.js and raft-class-logs.js have the others.
+// driver notes. This file has the rules of terms. class-votes.js and class-logs.js have the others.
 
 import { BrokenRule } from "../../judge/rules/monitor.js";
 import { Logs } from "./class-logs.js";

@@ -1,4 +1,4 @@
-// The rules of Raft for voters and followers. raft-leader.js has those for leaders.
+// The rules of Raft for voters and followers. leader.js has those for leaders.
 
 import { formatValue } from "../../judge/judge.js";
 import { BrokenRule, majorityOf } from "../../judge/rules/monitor.js";
