@@ -1,7 +1,7 @@
 // Changes to a plain VectorClockStore. Each replaces the bodies of some methods, and may put `code` before the class.
 
 import { readFileSync } from "node:fs";
-import { withBodies } from "./sheet.js";
+import { withBodies } from "./edits.js";
 
 export const PLAIN = readFileSync("tests/data/class-solutions/clocks-resolver-stamps.py", "utf8");
 

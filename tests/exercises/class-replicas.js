@@ -8,7 +8,7 @@ import { shrinkFailure } from "../../www/exercises/judge/shrink.js";
 import { isExtra } from "../../www/exercises/judge/stages.js";
 import { exerciseOf, run, startPython } from "./run.js";
 import { ONE_IN, sampleOf } from "../common/sample.js";
-import { lineIn, withBodies } from "./sheet.js";
+import { lineIn, withBodies } from "./edits.js";
 
 /** The exercise for a class, with ways to judge code by it. Without `isWhole`, these run only the quick checks that count. */
 export async function benchOf(id, isWhole = true) {

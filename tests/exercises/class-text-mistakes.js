@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { textOf } from "../../www/exercises/judge/format.js";
-import { replaced } from "./sheet.js";
+import { replaced } from "./edits.js";
 
 const FOLDER = "tests/data/class-solutions";
 

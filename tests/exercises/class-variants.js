@@ -5,7 +5,7 @@ import { runCheck } from "../../www/exercises/judge/checks.js";
 import { textOf } from "../../www/exercises/judge/format.js";
 import { exerciseOf, forDesign, run, startPython } from "./run.js";
 import { LONG } from "../common/sample.js";
-import { replaced } from "./sheet.js";
+import { replaced } from "./edits.js";
 
 /** Loads the exercise for a class, and returns ways to judge code by it. */
 export async function classExercise(id) {

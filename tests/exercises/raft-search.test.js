@@ -1,7 +1,6 @@
 // The adversary of the Raft exercise finds mistakes for which it has no script, and passes correct designs of any shape.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { runCheck } from "../../www/exercises/judge/checks.js";
@@ -11,10 +10,9 @@ import { Random } from "../../www/exercises/judge/search/random.js";
 import { historyOf } from "../../www/exercises/raft/adversary/history.js";
 import { exerciseOf, forDesign, run, startPython } from "./run.js";
 import { CORRECT, UNSAFE, WRONG } from "./raft-variants.js";
+import { CASES, caseOf, needs } from "./shared.js";
 import { LONG } from "../common/sample.js";
 
-const CASES = "../shared/reports/turn4/exercises";
-const WITH_CASES = existsSync(CASES) ? LONG : { skip: `${CASES} is missing` };
 /** These also run outside the long tests. */
 const SAMPLE = ["handlers keep their votes", "an append frees the vote", "handlers have a fixed timeout"];
 const optionsFor = (name) => (SAMPLE.includes(name) ? {} : LONG);
@@ -56,18 +54,18 @@ for (const [name, variant] of Object.entries(CORRECT))
 
 test(
   "the reported solutions get their verdicts, the unsafe one within a third of the budget",
-  WITH_CASES,
+  needs(CASES, LONG),
   () => {
-    const caseOf = (name) => ({ language: "python", code: readFileSync(`${CASES}/raft-${name}.py`, "utf8") });
-    assert.match(failureOf(caseOf("fixed-timeout"), ["Random timeouts"]).rule, /random timeout/);
+    const reported = (name) => ({ language: "python", code: caseOf(`raft-${name}`) });
+    assert.match(failureOf(reported("fixed-timeout"), ["Random timeouts"]).rule, /random timeout/);
     for (const seed of [1, 2]) {
-      const failure = failureOf(caseOf("batches-commit-to-log-end"), ["Logs that differ"], {
+      const failure = failureOf(reported("batches-commit-to-log-end"), ["Logs that differ"], {
         adjusted: (check) => ({ ...check, steps: check.steps / 3 }),
         seed,
       });
       assert.match(failure?.rule ?? "", /only as far as their logs match/);
     }
-    assert.equal(failureOf(caseOf("control"))?.text, undefined);
+    assert.equal(failureOf(reported("control"))?.text, undefined);
   },
 );
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { textOf } from "../../www/exercises/judge/format.js";
 import { withMistake } from "./wrong.js";
-import { replaced } from "./sheet.js";
+import { replaced } from "./edits.js";
 
 const solutionOf = (file) => textOf(readFileSync(`www/content/exercises/raft/${file}`, "utf8"), "solution");
 const variantOf =

@@ -1,7 +1,6 @@
-// The class VectorClockStore: our own, and that of the exercise sheet.
+// The class VectorClockStore: our own, and the stand-in for the sheet's starter.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { scenarioOf, textOf } from "../../../www/exercises/judge/format.js";
@@ -10,7 +9,10 @@ import * as variants from "../class-clocks-variants.js";
 import { benchOf, testOwnClass } from "../class-replicas.js";
 import { exerciseOf, forDesign, run } from "../run.js";
 import { LONG, sampleOf } from "../../common/sample.js";
-import { NEEDS_SHEET, lineIn, replaced, starterOf, withBodies, withLine } from "../sheet.js";
+import { lineIn, replaced, withBodies, withLine } from "../edits.js";
+import { CASES, caseOf, needs } from "../shared.js";
+import { KEEP_DIFFERENT, completed, mended, withClockForEachKey } from "../starters/clocks.js";
+import { standInFor } from "../starters/read.js";
 
 const bench = await benchOf("clocks");
 const { assertFinds } = bench;
@@ -72,19 +74,15 @@ for (const [name, wrong] of sampleOf(Object.entries(variants.SUBTLE)))
     assert.ok(failure.line);
   });
 
-const CASES = "../shared/reports/turn4/exercises";
-const NEEDS_CASES = { skip: !existsSync(CASES) && `${CASES} is missing` };
-const caseOf = (name) => readFileSync(`${CASES}/clocks-${name}.py`, "utf8");
-
-test("the adversary finds the reported mistakes early", NEEDS_CASES, () => {
+test("the adversary finds the reported mistakes early", needs(CASES), () => {
   const check = checkOf("Adversary");
-  for (const name of ["fixed-members", "ignores-resolver"])
+  for (const name of ["clocks-fixed-members", "clocks-ignores-resolver"])
     for (const seed of [1, 2])
       assert.equal(verdictOf(caseOf(name), { ...check, steps: check.steps / 3 }, seed).failure?.kind, "rule");
 });
 
-test("the reported control passes", LONG.skip ? LONG : NEEDS_CASES, () =>
-  assertPasses(caseOf("control"), REQUIRED),
+test("the reported control passes", needs(CASES, LONG), () =>
+  assertPasses(caseOf("clocks-control"), REQUIRED),
 );
 
 test("a write that is dropped for an equal value is not blamed on a clock", () => {
@@ -140,40 +138,23 @@ test("a request with a wrong field is refused, and changes nothing", () => {
   );
 });
 
-const pasted = () => starterOf("VectorClockStore");
-const completed = (body = variants.KEEP_NEWEST) => withBodies(pasted(), { _find_concurrent_versions: body });
+const standIn = standInFor("clocks");
 
-/** Another correct completion. It keeps different values that have the same clock. */
-const KEEP_DIFFERENT = `
-  different = [one for at, one in enumerate(versions) if one not in versions[:at]]
-  return [one for one in different if all(it.clock.compare(one.clock) != "happens-after" for it in different)]`;
-
-const OWN_CLOCK =
-  'self.clock = vars(self).setdefault("clocks", {}).setdefault(key, VectorClock(self.node_id))';
-const withClockForEachKey = (code) => withLine(code, "put", /increment/, `${OWN_CLOCK}\n$&`);
-const withNewClock = (code) =>
-  withLine(
-    code,
-    "_default_resolver",
-    /return/,
-    `${OWN_CLOCK}\nmerged_clock = self.clock.merge(merged_clock).increment().copy()\n$&`,
-  );
-
-test("the sheet's untouched starter has an empty method", NEEDS_SHEET, () => {
-  const line = lineIn(pasted(), "_find_concurrent_versions");
-  assertFinds(pasted(), "Concurrent writes", /this method is still empty/, line);
+test("the untouched stand-in has an empty method", () => {
+  const line = lineIn(standIn, "_find_concurrent_versions");
+  assertFinds(standIn, "Concurrent writes", /this method is still empty/, line);
 });
 
-test("one clock for all keys erases a version that nobody has read", NEEDS_SHEET, () => {
-  for (const code of [completed(), completed(KEEP_DIFFERENT)]) {
+test("one clock for all keys erases a version that nobody has read", () => {
+  for (const code of [completed(), completed(standIn, KEEP_DIFFERENT)]) {
     const text = /Broken rule: A write replaces only .* erased "milk"/;
     assertFinds(code, "A blind write", text, lineIn(code, "put", /clock=/));
     assert.match(firstFailure(code).text, text);
   }
 });
 
-test("a resolved version needs a new clock", NEEDS_SHEET, () => {
-  for (const code of [completed(), completed(KEEP_DIFFERENT), withClockForEachKey(completed())]) {
+test("a resolved version needs a new clock", () => {
+  for (const code of [completed(), completed(standIn, KEEP_DIFFERENT), withClockForEachKey(completed())]) {
     const line = lineIn(code, "_default_resolver", /clock=/);
     assertFinds(
       code,
@@ -184,7 +165,7 @@ test("a resolved version needs a new clock", NEEDS_SHEET, () => {
   }
 });
 
-test("a resolver that raises its counter must not let the next write take the same one", NEEDS_SHEET, () => {
+test("a resolver that raises its counter must not let the next write take the same one", () => {
   const raised = "merged_clock.increment(self.node_id)\n$&";
   const code = withLine(withClockForEachKey(completed()), "_default_resolver", /return/, raised);
   assertFinds(
@@ -195,8 +176,8 @@ test("a resolver that raises its counter must not let the next write take the sa
   );
 });
 
-test("the sheet's store passes once both bugs are mended", NEEDS_SHEET, () => {
-  assertPasses(withNewClock(withClockForEachKey(completed())));
+test("the stand-in passes once both bugs are mended", () => {
+  assertPasses(mended());
 });
 
 test("a learner's own VectorClock wins", () => {

@@ -1,17 +1,19 @@
-// `DistributedLockManager`: the sheet's starter, our own, and solutions with mistakes or of other shapes.
+// `DistributedLockManager`: a stand-in for the sheet's starter, our own, and solutions with mistakes or of other shapes.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { isExtra, withDepth } from "../../../www/exercises/judge/stages.js";
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { RACES } from "../../../www/exercises/locks/adversary/races.js";
-import { OTHER_SHAPES, WRONG, WRONG_SHAPES, completed, mended } from "../class-locks-variants.js";
+import { OTHER_SHAPES, WRONG, WRONG_SHAPES } from "../class-locks-variants.js";
 import { changed, classExercise } from "../class-variants.js";
 import { exerciseOf, run } from "../run.js";
 import { LONG } from "../../common/sample.js";
-import { NEEDS_SHEET, lineIn, starterOf } from "../sheet.js";
+import { lineIn } from "../edits.js";
+import { CASES, caseOf, needs } from "../shared.js";
+import { completed, mended } from "../starters/locks.js";
+import { standInFor } from "../starters/read.js";
 
 const { exercise, checkOf, solution, starter, verdictOf, failureOf, failuresOf } =
   await classExercise("locks");
@@ -24,14 +26,14 @@ const requiredFailuresOf = (code, depth = LONG.skip ? 1 : 0.2) =>
 const shrunk = (code, name) =>
   shrinkFailure(run, exercise, checkOf(name), verdictOf(code, name), () => true).failure;
 
-test("the untouched sheet has an empty method", NEEDS_SHEET, () => {
-  const code = starterOf("DistributedLockManager");
+test("the untouched stand-in has an empty method", () => {
+  const code = standInFor("locks");
   const { text, line } = failureOf(code, "One holder");
   assert.match(text, /_grant_lock: this method is still empty/);
   assert.equal(line, lineIn(code, "_grant_lock"));
 });
 
-test("the completed sheet decides before it replicates", NEEDS_SHEET, () => {
+test("the completed stand-in decides before it replicates", () => {
   const code = completed();
   for (const name of ["One holder", "First come, first served"])
     assert.ok(verdictOf(code, name).passed, name);
@@ -43,14 +45,14 @@ test("the completed sheet decides before it replicates", NEEDS_SHEET, () => {
   assert.equal(line, lineIn(code, "acquire", /return True/));
 });
 
-test("the completed sheet leaves a deadlocked waiter in the queue", NEEDS_SHEET, () => {
+test("the completed stand-in leaves a deadlocked waiter in the queue", () => {
   const code = completed();
   const { text, line } = shrunk(code, "Deadlock");
   assert.match(text, /No cycle of waiting owners stays.*"door", by: "bob".*stayed in the queue/);
   assert.equal(line, lineIn(code, "acquire", /append/));
 });
 
-test("the mended sheet passes", NEEDS_SHEET, () => assert.deepEqual(requiredFailuresOf(mended()), []));
+test("the mended stand-in passes", () => assert.deepEqual(requiredFailuresOf(mended()), []));
 
 test("our solution passes, and our starter has empty methods", () => {
   assert.deepEqual(failuresOf(solution), []);
@@ -116,7 +118,6 @@ const REPORTED = {
 };
 
 for (const [name, failure] of Object.entries(REPORTED))
-  test(`${name} gets its verdict`, LONG.skip ? LONG : NEEDS_SHEET, () => {
-    const code = readFileSync(`../shared/reports/turn4/exercises/${name}.py`, "utf8");
-    assert.match(requiredFailuresOf(code, 1).join("\n"), failure);
+  test(`${name} gets its verdict`, needs(CASES, LONG), () => {
+    assert.match(requiredFailuresOf(caseOf(name), 1).join("\n"), failure);
   });

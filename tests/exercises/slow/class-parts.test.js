@@ -1,4 +1,5 @@
-// A Python class can be written one part at a time, from our starter or from the sheet's, and its target can be beaten.
+// A Python class can be written one part at a time, from our starter or from a stand-in for the sheet's.
+// Its target can be beaten.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,27 +8,18 @@ import { beats, checkOfTarget } from "../../../www/exercises/judge/cost.js";
 import { outlineOf, partCommentsIn } from "../../../www/exercises/workbench/outline.js";
 import { linkedPart, partsOf } from "../../../www/exercises/workbench/parts.js";
 import { CLASSES } from "../../../www/exercises/runtime/classes.js";
-import * as pbft from "../class-pbft-variants.js";
 import { changed, classExercise, solvedUpTo } from "../class-variants.js";
 import { FASTER_CLASSES } from "../faster-classes.js";
 import { exerciseOf, run } from "../run.js";
 import { LONG } from "../../common/sample.js";
-import * as paxos from "../sheet-paxos.js";
-import * as raft from "../sheet-raft.js";
-import { NEEDS_SHEET, lineIn, starterOf, withBodies } from "../sheet.js";
+import { lineIn, withBodies } from "../edits.js";
+import * as paxos from "../starters/paxos.js";
+import * as pbft from "../starters/pbft.js";
+import * as raft from "../starters/raft.js";
+import { FIRST_METHOD, standInFor } from "../starters/read.js";
 
-/** The method of the sheet at which the editor opens. */
-const FIRST_METHOD = {
-  paxos: "handle_prepare",
-  raft: "request_vote",
-  clocks: "_find_concurrent_versions",
-  text: "_generate_position_between",
-  pbft: "handle_prepare",
-  locks: "_grant_lock",
-};
-
-/** The sheet's code after part 1, after part 2, and so on. */
-const SHEET_STAGES = {
+/** The stand-in's code after part 1, after part 2, and so on. */
+const STAGES = {
   paxos: () => [paxos.completed(), paxos.withOwnNumbers(paxos.completed())],
   raft: () => [
     withBodies(raft.completed(), { send_append_entries: "pass", handle_append_entries: "pass" }),
@@ -37,7 +29,7 @@ const SHEET_STAGES = {
     [pbft.completed(), pbft.mended()].map((it) => withBodies(it, { _initiate_view_change: "pass" })),
 };
 
-for (const [className, id] of Object.entries(CLASSES)) {
+for (const id of Object.values(CLASSES)) {
   const { exercise, starter, solution, designFailuresOf } = await classExercise(id);
   const parts = partsOf(exercise);
   const failuresIn = (number, code) => designFailuresOf(code, parts[number - 1].checks);
@@ -51,8 +43,8 @@ for (const [className, id] of Object.entries(CLASSES)) {
       assert.ok(linkedPart(parts, String(number)).matches.includes(number));
   });
 
-  test(`${id}: the editor finds each part in the sheet's starter`, NEEDS_SHEET, () => {
-    const code = starterOf(className);
+  test(`${id}: the editor finds each part in the stand-in`, () => {
+    const code = standInFor(id);
     for (const part of parts) assert.ok(outlineOf(code, starter, part, parts), part.title);
     assert.equal(outlineOf(code, starter, parts[0], parts).top, lineIn(code, FIRST_METHOD[id]));
     for (const name of parts.flatMap(({ methods = [], shows = [] }) => [...methods, ...shows]))
@@ -67,9 +59,9 @@ for (const [className, id] of Object.entries(CLASSES)) {
     }
   });
 
-  if (SHEET_STAGES[id])
-    test(`${id}: the sheet's first parts pass in turn`, LONG.skip ? LONG : NEEDS_SHEET, () => {
-      for (const [index, code] of SHEET_STAGES[id]().entries()) {
+  if (STAGES[id])
+    test(`${id}: the stand-in's first parts pass in turn`, LONG, () => {
+      for (const [index, code] of STAGES[id]().entries()) {
         assert.deepEqual(failuresIn(index + 1, code), []);
         assert.notDeepEqual(failuresIn(index + 2, code), []);
       }

@@ -1,8 +1,7 @@
-// `PBFTNode`: the sheet's starter, our own, and solutions with mistakes or of other shapes.
+// `PBFTNode`: a stand-in for the sheet's starter, our own, and solutions with mistakes or of other shapes.
 
 import assert from "node:assert/strict";
 import { createHmac } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { scenarioOf, textOf } from "../../../www/exercises/judge/format.js";
@@ -10,25 +9,28 @@ import { substituted } from "../../../www/exercises/pbft/adversary/parts.js";
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { HISTORIES } from "../../../www/exercises/pbft/adversary/stories.js";
 import { DESIGNS, MISTAKES, PAPER, TRUSTS_ONE_CHECKPOINT } from "../class-pbft-paper.js";
-import { OTHER_SHAPES, WRONG, completed, mended } from "../class-pbft-variants.js";
+import { OTHER_SHAPES, WRONG } from "../class-pbft-variants.js";
 import { changed, classExercise } from "../class-variants.js";
 import { exerciseOf, run } from "../run.js";
 import { LONG } from "../../common/sample.js";
-import { NEEDS_SHEET, lineIn, starterOf } from "../sheet.js";
+import { lineIn } from "../edits.js";
+import { CASES, caseOf, needs } from "../shared.js";
+import { completed, mended } from "../starters/pbft.js";
+import { standInFor } from "../starters/read.js";
 
 const { exercise, checkOf, solution, starter, verdictOf, failureOf, failuresOf, designFailuresOf } =
   await classExercise("pbft");
 /** Only the long tests run the deep checks of more than one correct solution. */
 const usualChecks = exercise.checks.filter(({ deep }) => !(deep && LONG.skip));
 
-test("the untouched sheet has an empty method", NEEDS_SHEET, () => {
-  const code = starterOf("PBFTNode");
+test("the untouched stand-in has an empty method", () => {
+  const code = standInFor("pbft");
   const { text, line } = failureOf(code, "One order");
   assert.match(text, /handle_prepare: this method is still empty/);
   assert.equal(line, lineIn(code, "handle_prepare"));
 });
 
-test("the completed sheet signs only the digest", NEEDS_SHEET, () => {
+test("the completed stand-in signs only the digest", () => {
   const [code, name] = [completed(), "A copied signature"];
   for (const other of ["One order", "Forged votes", "A silent primary"])
     assert.ok(verdictOf(code, other).passed, other);
@@ -37,7 +39,7 @@ test("the completed sheet signs only the digest", NEEDS_SHEET, () => {
   assert.equal(failure.line, lineIn(code, "_send_prepare", /_sign\(/));
 });
 
-test("the completed sheet counts votes for any digest", NEEDS_SHEET, () => {
+test("the completed stand-in counts votes for any digest", () => {
   const code = completed();
   for (const [name, method] of [
     ["Votes for another request", "handle_prepare"],
@@ -49,9 +51,7 @@ test("the completed sheet counts votes for any digest", NEEDS_SHEET, () => {
   }
 });
 
-test("the mended sheet passes", NEEDS_SHEET, () =>
-  assert.deepEqual(designFailuresOf(mended(), usualChecks), []),
-);
+test("the mended stand-in passes", () => assert.deepEqual(designFailuresOf(mended(), usualChecks), []));
 
 test("our solution passes, and our starter has empty methods", () => {
   assert.deepEqual(failuresOf(solution, usualChecks), []);
@@ -213,12 +213,12 @@ for (const language of ["javascript", "python"])
       assert.equal(runCheck(run, handlers, check, language, code).failure?.text, undefined);
   });
 
-const CASES = "../shared/reports/turn4/exercises";
-const cases = existsSync(CASES) ? JSON.parse(readFileSync(`${CASES}/expected.json`, "utf8")) : [];
+for (const name of ["forgets-proofs-in-new-view", "one-view-change-thrice", "proof-mixes-views"])
+  test(`pbft-${name} must fail`, needs(CASES, LONG), () =>
+    assert.equal(deepFailureOf(caseOf(`pbft-${name}`))?.kind, "rule"),
+  );
 
-for (const { file, want } of cases.filter((it) => it.exercise === "pbft"))
-  test(`${file} must ${want}`, LONG, () => {
-    const code = readFileSync(`${CASES}/${file}`, "utf8");
-    if (want === "pass") assert.deepEqual(failuresOf(code), []);
-    else assert.equal(deepFailureOf(code)?.kind, "rule");
-  });
+for (const name of ["waits-for-quorum-before-next-view", "control"])
+  test(`pbft-${name} must pass`, needs(CASES, LONG), () =>
+    assert.deepEqual(failuresOf(caseOf(`pbft-${name}`)), []),
+  );

@@ -1,7 +1,6 @@
 // The adversary of Paxos finds mistakes that need a rare run, and passes correct designs of other shapes.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { exerciseFor } from "../../../www/exercises/judge/format.js";
@@ -11,8 +10,8 @@ import { judgeRun } from "../../../www/exercises/judge/trial.js";
 import { exerciseOf, run, startPython } from "../run.js";
 import { CORRECT, WRONG } from "../paxos-variants.js";
 import { LONG } from "../../common/sample.js";
+import { CASES, caseOf, needs } from "../shared.js";
 
-const CASE = "../shared/reports/turn4/exercises/paxos-same-value-counts-as-chosen.py";
 /** The search finds these in its first runs, so the default suite has them too. */
 const SOON = /^(a retry skips|a proposer gives way|handlers keep their|handlers have one digit)/;
 
@@ -52,12 +51,12 @@ test("a stalled proposer's failure says what it lacks", () => {
 
 test(
   "the run of a proposer that trusts equal values tells two clients different ones",
-  existsSync(CASE) ? LONG : { skip: `${CASE} is missing` },
+  needs(CASES, LONG),
   () => {
     for (const name of ["Any promises", "Ballot after ballot"]) {
       const { check, scenario } = verdictOf({
         language: "python",
-        code: readFileSync(CASE, "utf8"),
+        code: caseOf("paxos-same-value-counts-as-chosen"),
         check: name,
       });
       assert.match(

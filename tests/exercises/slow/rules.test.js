@@ -1,7 +1,7 @@
 // Rule monitors and generated checks: a mistake breaks its rule, and a correct design of another shape passes.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { textOf } from "../../../www/exercises/judge/format.js";
@@ -9,6 +9,7 @@ import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { parseExercise } from "../../../www/exercises/judge/validate.js";
 import { readWorks } from "../../../www/exercises/workbench/work.js";
 import { checkAll, exerciseOf, run, startPython } from "../run.js";
+import { needs } from "../shared.js";
 import { withMistake } from "../wrong.js";
 import { sampleOf } from "../../common/sample.js";
 
@@ -39,7 +40,7 @@ const changed = (exercise, changes) =>
   );
 
 for (const [file, [name, rule]] of sampleOf(Object.entries(REPORTED)))
-  test(`${file} breaks its rule`, { skip: !existsSync(REPORTS) && `${REPORTS} is missing` }, async () => {
+  test(`${file} breaks its rule`, needs(REPORTS), async () => {
     await startPython();
     const exercise = await exerciseOf(file.split("-")[0], 1);
     const code = readFileSync(`${REPORTS}/${file}.py`, "utf8");

@@ -1,7 +1,6 @@
 // The adversary, the long runs and the rules of the exercise on a shared text.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { exerciseFor, textOf } from "../../../www/exercises/judge/format.js";
@@ -9,10 +8,8 @@ import { inStages, isExtra } from "../../../www/exercises/judge/stages.js";
 import { DESIGNS, MISTAKES } from "../class-text-mistakes.js";
 import { exerciseOf, forDesign, run, startPython, withHandlerTime } from "../run.js";
 import { LONG } from "../../common/sample.js";
-import { replaced } from "../sheet.js";
-
-const CASES = "../shared/reports/turn4/exercises";
-const NEEDS_CASES = LONG.skip ? LONG : { skip: !existsSync(CASES) && `${CASES} is missing` };
+import { replaced } from "../edits.js";
+import { CASES, caseOf, needs } from "../shared.js";
 
 await startPython();
 const handlers = await exerciseOf("text", 1);
@@ -148,9 +145,8 @@ test("our handlers pass at full depth, and those that halve a place fail only th
   });
 });
 
-test("the reported classes are judged rightly", NEEDS_CASES, () => {
-  const codeOf = (name) => readFileSync(`${CASES}/text-${name}.py`, "utf8");
-  assert.match(verdictOf(codeOf("decimal-midpoint"), "Long texts").failure.rule, /where it was typed/);
-  assert.match(verdictOf(codeOf("rga-recursive"), "Long texts").failure.text, /RecursionError/);
-  assert.deepEqual(failedBy(codeOf("control")), ["(Unmixed words)"]);
+test("the reported classes are judged rightly", needs(CASES, LONG), () => {
+  assert.match(verdictOf(caseOf("text-decimal-midpoint"), "Long texts").failure.rule, /where it was typed/);
+  assert.match(verdictOf(caseOf("text-rga-recursive"), "Long texts").failure.text, /RecursionError/);
+  assert.deepEqual(failedBy(caseOf("text-control")), ["(Unmixed words)"]);
 });

@@ -2,8 +2,9 @@
 import { expect, firefox, test } from "@playwright/test";
 import { existsSync, readFileSync } from "node:fs";
 import { textOf } from "../../../www/exercises/judge/format.js";
-import { completed, withTermCheck, withWaitForCommit } from "../../exercises/sheet-raft.js";
-import { NEEDS_SHEET, lineIn, starterOf } from "../../exercises/sheet.js";
+import { completed, withTermCheck, withWaitForCommit } from "../../exercises/starters/raft.js";
+import { standInFor } from "../../exercises/starters/read.js";
+import { lineIn } from "../../exercises/edits.js";
 import { openTab, searchTo } from "../workbench.js";
 
 /** Python takes seconds to start, and much longer on a busy machine. */
@@ -29,9 +30,8 @@ test.beforeEach(async ({ page }) => {
   await expect(content(page)).toContainText("Raft", SLOW);
 });
 
-test("the sheet's Raft gets its messages on its own lines @long", async ({ page }) => {
-  test.skip(Boolean(NEEDS_SHEET.skip), "the sheet is missing");
-  const starter = starterOf("RaftNode");
+test("a pasted Raft gets its messages on its own lines @long", async ({ page }) => {
+  const starter = standInFor("raft");
   await paste(page, starter);
   await expect(page.locator(".exercise-brief")).toContainText("await call_peer");
   const line = lineIn(starter, "request_vote");

@@ -1,6 +1,7 @@
-// The sheet's Raft as a learner might complete it, with wrong variants and correct ones of other shapes.
+// The starter of `RaftNode` as a learner might complete it, with wrong variants and correct ones of other shapes.
 
-import { replaced, starterOf, withBodies, withLine, withMethods } from "./sheet.js";
+import { replaced, withBodies, withLine, withMethods } from "../edits.js";
+import { standInFor } from "./read.js";
 
 const BODIES = {
   request_vote: `
@@ -68,8 +69,8 @@ const METHODS = `
           self.reset_election_timer()
       return {"term": self.current_term, "vote_granted": granted}`;
 
-export function completed() {
-  const code = withMethods(withBodies(starterOf("RaftNode"), BODIES), "request_vote", METHODS);
+export function completed(starter = standInFor("raft")) {
+  const code = withMethods(withBodies(starter, BODIES), "request_vote", METHODS);
   return withLine(code, "replicate_command", /#/, "await self.send_heartbeats()");
 }
 
@@ -77,7 +78,7 @@ export const withTermCheck = (code) =>
   withLine(
     code,
     "start_election",
-    /gather/,
+    /= await /,
     "asked = self.current_term\n$&\nif self.current_term != asked or self.state != NodeState.CANDIDATE:\n    return",
   );
 
@@ -94,7 +95,7 @@ export const withWaitForCommit = (code) =>
     return False`,
   );
 
-export const mended = () => withWaitForCommit(withTermCheck(completed()));
+export const mended = (starter) => withWaitForCommit(withTermCheck(completed(starter)));
 
 const changed =
   (...texts) =>

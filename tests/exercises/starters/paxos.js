@@ -1,6 +1,7 @@
-// The sheet's Paxos as a learner might complete it, with wrong variants and correct ones of other shapes.
+// The starter of `PaxosNode` as a learner might complete it, with wrong variants and correct ones of other shapes.
 
-import { replaced, starterOf, withBodies, withLine, withMethods } from "./sheet.js";
+import { replaced, withBodies, withLine, withMethods } from "../edits.js";
+import { standInFor } from "./read.js";
 
 const BODIES = {
   handle_prepare: `
@@ -18,11 +19,11 @@ const BODIES = {
 };
 const NUMBER = "self.proposal_number = (self.proposal_number // 10 + 1) * 10 + int(self.node_id[4:])";
 
-export const completed = () => withBodies(starterOf("PaxosNode"), BODIES);
+export const completed = (starter = standInFor("paxos")) => withBodies(starter, BODIES);
 export const withOwnNumbers = (code, text = NUMBER) => withLine(code, "propose", /\+=/, text);
 export const withHonestResult = (code) =>
   withLine(code, "propose", /return/, "$& and proposal.value == value");
-export const mended = () => withHonestResult(withOwnNumbers(completed()));
+export const mended = (starter) => withHonestResult(withOwnNumbers(completed(starter)));
 
 const changed = (from, to) => () => replaced(mended(), from, to);
 

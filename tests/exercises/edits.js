@@ -1,20 +1,6 @@
-// Reads the starters of the exercise sheet, which is not part of the repository, and edits them as a learner would.
+// Edits Python code as a learner would.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
-
-const SHEET = "../shared/exercises.md";
-
-/** The options of a test that needs the sheet. */
-export const NEEDS_SHEET = { skip: !existsSync(SHEET) && `${SHEET} is missing` };
-
-/** The block of the sheet that defines a class. */
-export function starterOf(className) {
-  const blocks = [...readFileSync(SHEET, "utf8").matchAll(/^```python\n(.*?)^```/gms)].map(
-    ([, code]) => code,
-  );
-  return blocks.find((code) => new RegExp(`^class ${className}\\b`, "m").test(code));
-}
 
 /** The indexes of a method's `def` line, of its first line after the signature, and of the line after its end. */
 function placeOf(lines, name) {

@@ -1,4 +1,5 @@
-// The sheet's PaxosNode and RaftNode: the checks find their given bugs and a learner's mistakes, and pass correct designs.
+// The stand-ins for the sheet's PaxosNode and RaftNode: the checks find their given bugs and a learner's mistakes, and
+// pass correct designs.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,14 +8,14 @@ import { classStarter, exerciseFor, textOf } from "../../../www/exercises/judge/
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { isExtra } from "../../../www/exercises/judge/stages.js";
 import { exerciseOf, forDesign, run, startPython } from "../run.js";
-import { ONE_IN } from "../../common/sample.js";
-import * as paxos from "../sheet-paxos.js";
-import * as raft from "../sheet-raft.js";
-import { NEEDS_SHEET, lineIn, replaced, starterOf, withBodies, withLine } from "../sheet.js";
+import { LONG, ONE_IN } from "../../common/sample.js";
+import * as paxos from "../starters/paxos.js";
+import * as raft from "../starters/raft.js";
+import { standInFor } from "../starters/read.js";
+import { lineIn, replaced, withBodies, withLine } from "../edits.js";
 
 await startPython();
 const EXERCISES = { paxos: await exerciseOf("paxos"), raft: await exerciseOf("raft") };
-const LONG = ONE_IN === 1 ? NEEDS_SHEET : { skip: "a long test" };
 
 /** The first check that counts and fails. Outside the long tests, a generated check runs only two seeds. */
 function firstFailure(id, code, adjusted = (check) => check) {
@@ -40,12 +41,12 @@ function assertFails(id, code, text, line) {
   return failure;
 }
 
-test("paxos: an untouched starter names its empty method", NEEDS_SHEET, () => {
-  const code = starterOf("PaxosNode");
+test("paxos: an untouched starter names its empty method", () => {
+  const code = standInFor("paxos");
   assertFails("paxos", code, /handle_prepare: this method is still empty/, lineIn(code, "handle_prepare"));
 });
 
-test("paxos: success is reported although another value has won", NEEDS_SHEET, () => {
+test("paxos: success is reported although another value has won", () => {
   const code = paxos.completed();
   const { check, verdict } = assertFails(
     "paxos",
@@ -57,17 +58,17 @@ test("paxos: success is reported although another value has won", NEEDS_SHEET, (
   assert.match(failure.text, /The harm: .*was "blue"/);
 });
 
-test("paxos: all proposers use the same numbers", NEEDS_SHEET, () => {
+test("paxos: all proposers use the same numbers", () => {
   const code = paxos.withHonestResult(paxos.completed());
   assertFails("paxos", code, /used number 1, as node \d had done/, lineIn(code, "propose", /\+=/));
 });
 
-test("raft: an untouched starter names its empty method", NEEDS_SHEET, () => {
-  const code = starterOf("RaftNode");
+test("raft: an untouched starter names its empty method", () => {
+  const code = standInFor("raft");
   assertFails("raft", code, /request_vote: this method is still empty/, lineIn(code, "request_vote"));
 });
 
-test("raft: success is reported before the commit", NEEDS_SHEET, () => {
+test("raft: success is reported before the commit", () => {
   const code = raft.completed();
   const { check, verdict } = assertFails(
     "raft",
@@ -80,7 +81,7 @@ test("raft: success is reported before the commit", NEEDS_SHEET, () => {
   assert.equal(small.failure.line, verdict.failure.line);
 });
 
-test("raft: votes are counted after the term has changed", NEEDS_SHEET, () => {
+test("raft: votes are counted after the term has changed", () => {
   const code = raft.withWaitForCommit(raft.completed());
   assertFails(
     "raft",
@@ -90,7 +91,7 @@ test("raft: votes are counted after the term has changed", NEEDS_SHEET, () => {
   );
 });
 
-test("raft: a vote that is not asked for, or not counted, is explained", NEEDS_SHEET, () => {
+test("raft: a vote that is not asked for, or not counted, is explained", () => {
   const silent = withBodies(raft.mended(), { request_vote: "return {}" });
   assertFails("raft", silent, /has not voted.*call_peer/, lineIn(silent, "request_vote", /return/));
   const code = replaced(raft.mended(), '"vote_granted": granted', '"granted": granted');
@@ -108,23 +109,19 @@ const failureIn = (name, code) => {
   ).failure;
 };
 
-test(
-  "raft: a leader may give up early, so that the next leader commits the client's retry",
-  NEEDS_SHEET,
-  () => {
-    const result = "return self.current_term == entry.term and self.commit_index >= entry.index";
-    const code = withLine(raft.withTermCheck(raft.completed()), "replicate_command", /return/, result);
-    assert.equal(failureIn("No success without a majority", code)?.text, undefined);
-  },
-);
+test("raft: a leader may give up early, so that the next leader commits the client's retry", () => {
+  const result = "return self.current_term == entry.term and self.commit_index >= entry.index";
+  const code = withLine(raft.withTermCheck(raft.completed()), "replicate_command", /return/, result);
+  assert.equal(failureIn("No success without a majority", code)?.text, undefined);
+});
 
-test("raft: after one round of appends, the commit index alone proves no success", NEEDS_SHEET, () => {
+test("raft: after one round of appends, the commit index alone proves no success", () => {
   const result = "return self.commit_index >= entry.index";
   const code = withLine(raft.withTermCheck(raft.completed()), "replicate_command", /return/, result);
   assert.match(failureIn("A replaced entry", code)?.text ?? "", /reported success .* 0 of the 3 nodes/);
 });
 
-test("raft: a commit on a wrong match_index points at the line that set it", NEEDS_SHEET, () => {
+test("raft: a commit on a wrong match_index points at the line that set it", () => {
   const code = raft.WRONG["a reply confirms the log as it is by now"][0]();
   const { text, line } = failureIn("A few terms", code);
   assert.match(text, /match_index for node \d is \d+, but their logs match only up to/);
@@ -132,9 +129,8 @@ test("raft: a commit on a wrong match_index points at the line that set it", NEE
 });
 
 for (const [id, { mended, WRONG, OTHER_SHAPES }] of Object.entries({ paxos, raft })) {
-  test(`${id}: the mended sheet passes`, NEEDS_SHEET, () =>
-    assert.equal(firstFailure(id, mended(), forDesign)?.text, undefined),
-  );
+  test(`${id}: the mended stand-in passes`, () =>
+    assert.equal(firstFailure(id, mended(), forDesign)?.text, undefined));
 
   test(`${id}: our own class passes, and its starter names an empty method`, () => {
     assert.equal(firstFailure(id, textOf(EXERCISES[id].classes.source.python, "solution"))?.text, undefined);
