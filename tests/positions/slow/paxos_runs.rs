@@ -90,10 +90,10 @@ fn check_runs(position: &Position, quorums_max: usize) {
 }
 
 #[test]
-fn the_shared_positions_have_their_answers_and_their_runs() {
-    let Ok(cases) = std::fs::read_to_string(public_path("positions/paxos.json")) else {
-        return eprintln!("skipped: shared/positions/paxos.json is missing");
-    };
+#[ignore = "needs the folder `shared` beside the checkout: see docs/internals/testing.md"]
+fn the_positions_in_shared_have_their_answers_and_their_runs() {
+    let cases =
+        std::fs::read_to_string(public_path("positions/paxos.json")).expect("the positions");
     for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
         let lines: Vec<String> = serde_json::from_value(case["lines"].clone()).expect("lines");
         let position = parsed(&lines.join("\n"));

@@ -13,12 +13,11 @@ fn sorted(value: &Value) -> Value {
 }
 
 #[test]
-fn the_shared_positions_have_their_answers() {
+#[ignore = "needs the folder `shared` beside the checkout: see docs/internals/testing.md"]
+fn the_positions_in_shared_have_their_answers() {
     for protocol in PROTOCOLS {
         let file = format!("positions/{protocol}.json");
-        let Ok(cases) = std::fs::read_to_string(public_path(&file)) else {
-            return eprintln!("skipped: shared/{file} is missing");
-        };
+        let cases = std::fs::read_to_string(public_path(&file)).expect(&file);
         for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
             let lines = case.get("lines").unwrap_or(&case["logs"]).clone();
             let text = serde_json::from_value::<Vec<String>>(lines).expect("lines").join("\n");

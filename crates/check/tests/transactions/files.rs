@@ -24,12 +24,8 @@ struct Row {
 }
 
 #[test]
-#[ignore = "needs the public histories: see docs/internals/testing.md"]
-fn each_labelled_history_has_its_verdict_at_each_level() {
-    // These files cannot be downloaded, so a hosted CI service does not have them.
-    if !path("transactions").exists() {
-        return eprintln!("skipped: {} is missing", path("transactions").display());
-    }
+#[ignore = "needs the folder `shared` beside the checkout: see docs/internals/testing.md"]
+fn each_labelled_history_in_shared_has_its_verdict_at_each_level() {
     let rows: Vec<Row> = serde_json::from_str(&read("transactions/expected.json")).expect("rows");
     assert!(rows.len() > 300);
     for Row { file, level, valid, anomalies } in rows {
