@@ -1,5 +1,5 @@
 // The kinds of tests: what each needs, and how it is run.
-import { cpSync, rmSync } from "node:fs";
+import { cpSync, existsSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { once } from "../www/lib/once.js";
@@ -31,8 +31,15 @@ import { CRATES, LATE_OPTIMISER, PARTS, SUITES, filesIn, planFor } from "./test-
 /** Runs of each protocol in the long tests. At least 20,000 of them change members or have a liar, and must recover. */
 const LONG_RUNS = "32000";
 
-/** These native tests are marked `#[ignore]`, and count as skipped except in the long tests. */
-const LONG_ONLY = ["runtimes::long_", "hunts::long_"];
+/**
+ * Rust's tests cannot skip themselves. Those that have one of these `names` in theirs are marked `#[ignore]` with a reason, and count
+ * as skipped unless their condition holds.
+ * @type {{ names: string[], holds: (env: Plan["env"]) => boolean }[]}
+ */
+const CONDITIONAL = [
+  { names: ["runtimes::long_", "hunts::long_"], holds: (env) => Boolean(env.SYNOD_LONG) },
+  { names: ["_in_shared_"], holds: () => existsSync("../shared") },
+];
 
 /** The parts whose random runs take their number from `SYNOD_RUNS` (tests/common/seeds.rs). */
 export const RANDOM_PARTS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "commit"];
@@ -60,7 +67,7 @@ const inNode = (step, files, env) =>
   );
 
 /**
- * Rust's tests cannot skip themselves while they run, so those that need public data are marked `#[ignore]`.
+ * The native tests that need public data are marked `#[ignore]` too.
  * Returns cargo's arguments that include them if the data is there. In CI they always run, and fail without the data.
  * @param {string[]} missing the paths of the missing files
  * @param {boolean} isCi
@@ -89,7 +96,7 @@ async function runNative(step, { env, rustRuns, unitRuns }, onCompiled) {
   };
   const all = rustRuns.flatMap(({ names }) => names);
   const ignored = publicDataArguments(missingPublicData(), Boolean(process.env.CI)).slice(1);
-  const skipped = LONG_ONLY.flatMap((name) => ["--skip", name]);
+  const skipped = CONDITIONAL.flatMap(({ names }) => names).flatMap((name) => ["--skip", name]);
   // An error here shows again in the next command.
   if (all.length > 0) await testEach([[...CRATES, ...programsNamed(all), "--no-run"]]);
   // Many tests use one core only, so the unit tests and the other kinds compile while they run.
@@ -105,10 +112,9 @@ async function runNative(step, { env, rustRuns, unitRuns }, onCompiled) {
   );
   const others = await testEach(unitRuns);
   onCompiled();
-  if (all.includes("supervisor")) {
-    const ifLong = env.SYNOD_LONG ? ["--include-ignored"] : [];
-    const names = programsNamed(["supervisor", "harness"]);
-    others.push(...(await testEach([[...CRATES, ...names, "--", ...LONG_ONLY, ...ifLong]])));
+  for (const { names, holds } of all.length > 0 ? CONDITIONAL : []) {
+    const filter = [...names, ...(holds(env) ? ["--include-ignored"] : [])];
+    others.push(...(await testEach([[...CRATES, ...programsNamed(all), "--", ...filter]])));
   }
   const ended = [...(await programs), ...others];
   const failed = ended.some(({ code }) => code !== 0);
