@@ -6,6 +6,8 @@ import { numbersIn, textsIn } from "../common/reading.js";
 const sorted = (ids) => ids.toSorted((a, b) => a - b);
 const NODES = String.raw`[Nn]odes? (\d+(?:(?:, | and )\d+)*)`;
 const WRITE = String.raw`(\w+) = (-?\d+)(?![\d…])`;
+/** How a headline begins that says how a leader or a candidate stands. */
+const STANDING = /^Node \d+ (?:leads|copies|asks|hands|changes|has entry)\b/;
 
 /** The state of a cluster. */
 class Truth {
@@ -131,6 +133,7 @@ const SENTENCES = [
     (t, id, index, needed) => {
       const { peers, config } = t.view(id);
       return (
+        t.leads(id) &&
         needed === t.needed(config.voters.length) &&
         !peers.some(({ node, match }) => match >= index && config.voters.includes(node))
       );
@@ -194,9 +197,9 @@ function checkSentences(truth, { headline, watch }) {
   for (const text of [headline, watch])
     for (const [says, holds] of SENTENCES) {
       const groups = says.exec(text)?.slice(1);
-      // An action's sentence quotes a headline of its own.
+      // An action's sentence quotes a headline of its own. So does the sentence below a headline that has stayed.
       const [id = first] =
-        text === watch && /^You|^Node \d+ has (crashed|restarted)/.test(headline)
+        text === watch && (/^You|^Node \d+ has (crashed|restarted)/.test(headline) || STANDING.test(watch))
           ? numbersIn(/\bnodes? \d+/i.exec(watch)?.[0] ?? "")
           : [];
       if (!groups || (id === undefined && !/node/i.test(says.source))) continue;

@@ -10,7 +10,7 @@ import { followed, followedAmong, followedAt, followedIn, isOpen, wasOverwritten
 import { lacksReplies } from "./reach.js";
 import { pastOf } from "./record.js";
 import { joined, stopAt } from "./step.js";
-import { effectOf, valueAt, valueWords } from "./values.js";
+import { effectOf, nounOf, valueAt, valueWords } from "./values.js";
 
 /** @typedef {import("./step.js").Step} Step */
 /** @typedef {import("./step.js").Telling} Telling */
@@ -133,11 +133,11 @@ function committedRequests(step) {
   return followedAmong(step, step.event.notes?.committed?.[1] ?? []).filter(({ index }) => index > known);
 }
 
-/** Puts the band around the nodes that the leader has counted. @param {Step} step @param {Command & { index: number }} [command] @returns {Mark} */
-const commitMark = ({ event, id, fact }, command) => ({
+/** Puts the band around the nodes that the leader has counted. @param {Step} step @param {number} at the entry that the headline names @param {Command} [command] @returns {Mark} */
+const commitMark = ({ event, id, fact }, at, command) => ({
   focus: {
     ...copiesMark(fact.index, id, command).focus,
-    at: command?.index,
+    at,
     counted: event.notes?.committed?.[0],
   },
 });
@@ -178,7 +178,7 @@ function committed(step) {
       result,
     ),
     request,
-    mark: commitMark(step, command),
+    mark: commitMark(step, index, command),
     claims: {
       entry: { node: id, index, op: command.op, isCommitted: true },
       commits: { node: id, index: fact.index },
@@ -198,7 +198,7 @@ function committedEmpty(step) {
     name: "The leader commits",
     headline: `Node ${id} commits entry ${empty.index}, its no-op of term ${view.term}`,
     why: joined(quorumWords(step), "Now it knows how far the log is committed, and can answer reads."),
-    mark: commitMark(step),
+    mark: commitMark(step, empty.index),
     claims: { commits: { node: id, index: fact.index } },
   };
 }
@@ -287,9 +287,12 @@ function overwritten(step) {
       claims,
     };
   const { isLost, why } = fateOf(step, command);
-  const lost = { node: id, index: command.index, text: effectOf(command.op) };
+  const { op } = command;
+  const lost = { node: id, index: command.index, text: effectOf(op) };
+  // A key keeps its spelling.
+  const request = op.put || op.cas ? lost.text : capital(nounOf(op));
   return {
-    name: isLost ? `${lost.text} is lost` : `Node ${id} overwrites`,
+    name: isLost ? `${request} is lost` : `Node ${id} overwrites`,
     headline: isLost
       ? `${capital(command.owned)} is lost: node ${id} has overwritten it`
       : `Node ${id} overwrites its copy of ${command.owned}`,
