@@ -5,6 +5,8 @@ import { centreOf, contains } from "../../www/run/picture/geometry.js";
 /** The whole numbers in a text. */
 export const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
 
-/** The texts that stand in a part of a drawing. */
+/** The texts that stand in a part of a drawing. A part that is not drawn has none. */
 export const textsIn = ({ texts, parts }, part) =>
-  texts.filter(({ box }) => contains(parts.get(part), centreOf(box))).map(({ text }) => text);
+  texts
+    .filter(({ box }) => parts.has(part) && contains(parts.get(part), centreOf(box)))
+    .map(({ text }) => text);

@@ -1,5 +1,5 @@
-// Plays seeded random actions of a user. At each stop it checks the words and the picture, and calls the system's oracle.
-// Some further runs are filmed, and checked from frame to frame.
+// Feeds a protocol's oracle (see oracle.js) from its ready runs, and from seeded random actions of a user. In random play
+// it also checks the form of the words and of the picture. Some further runs are filmed, and checked from frame to frame.
 // SYNOD_SEED=3,17 plays those runs, and SYNOD_RUNS=N so many. SYNOD_SAVE=FOLDER saves each stop as a slide with its link.
 
 import assert from "node:assert/strict";
@@ -10,7 +10,10 @@ import { waitingWords } from "../../www/run/story/waiting.js";
 import { Film } from "./film.js";
 import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
 import { faultsOf, guided, lessonsOf } from "./lessons.js";
+import { falsehoodsIn, judgeRun } from "./oracle.js";
 import { randomMove } from "./random-moves.js";
+import { momentsIn, readyRuns } from "./ready-runs.js";
+import { LONG, sampleOf } from "./sample.js";
 
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG, SYNOD_SAVE } = process.env;
 const RUNS = Number(SYNOD_RUNS ?? (SYNOD_LONG ? 1000 : 24));
@@ -102,8 +105,8 @@ class Trial {
   log = [];
   checked = 0;
 
-  constructor(run, random, oracle, name) {
-    Object.assign(this, { run, random, oracle, name });
+  constructor(run, random, judge, name) {
+    Object.assign(this, { run, random, judge, name });
     const { view, player, director } = run;
     const offered = picturesOf(view, player.scenario.options).map(([picture]) => picture);
     const usual = (player.isOwn && view.play.picture) || director.picture;
@@ -132,7 +135,7 @@ class Trial {
     const moment = momentOf(player, story);
     checkWords(run, story, moment);
     for (const drawn of drawings) checkPicture(drawn, story, stop, player.isOwn && picture === this.first);
-    this.oracle({ stop: run.stop, story, player, sim: player.simulation, moment, drawings, assert });
+    this.judge(run, story, drawings);
   }
 
   /** Returns false if the simulator refuses the move, as it may refuse a user. */
@@ -213,30 +216,69 @@ async function open(protocol, seed, random, variants) {
 
 /**
  * @param {string} protocol
- * @param {(seen: object) => void} oracle gets `{ stop, story, player, sim, moment, drawings, assert }`, and throws at a false claim
- * @param {{ variants?: object[] }} [how] `variants` change the system's own cluster
+ * @param {object} oracle
+ * @param {{ variants?: object[], paintsReady?: boolean }} [how] `variants` change the system's own cluster; a protocol
+ *   without that list gets no random play. `paintsReady`: the oracle judges the pictures of ready runs too
  */
-export function testTruth(protocol, oracle, { variants = [] } = {}) {
-  const runs = (seeds, way) => (context) => tryAll(context, { protocol, oracle, variants }, seeds, way);
-  test(
-    `${protocol}: words and picture are true in ${SEEDS.length} runs of random actions`,
-    runs(SEEDS, "play"),
+export function testTruth(protocol, oracle, { variants, paintsReady = false } = {}) {
+  const heard = new Set();
+  test(`${protocol}: the words are true in ready runs`, { skip: Boolean(SYNOD_SEED) }, () =>
+    tryReady(protocol, oracle, paintsReady, heard),
   );
-  test(`${protocol}: nothing jumps in ${FILMED.length} films of random actions`, runs(FILMED, "film"));
+  if (variants) {
+    const judge = (run, story, drawings) => judgeRun(oracle, run, story, drawings, heard);
+    const runs = (seeds, way) => (context) => tryAll(context, { protocol, judge, variants }, seeds, way);
+    test(
+      `${protocol}: words and picture are true in ${SEEDS.length} runs of random actions`,
+      runs(SEEDS, "play"),
+    );
+    test(`${protocol}: nothing jumps in ${FILMED.length} films of random actions`, runs(FILMED, "film"));
+  }
+  // A pattern that matches nothing protects nothing. Only all runs together say every sentence.
+  test(`${protocol}: each sentence of the oracle is said in some run`, LONG, () => {
+    const unsaid = [...oracle.sentences, ...oracle.lessons].filter(
+      ([pattern, , isRare]) => !isRare && !heard.has(pattern),
+    );
+    assert.deepEqual(
+      unsaid.map(([pattern]) => String(pattern)),
+      [],
+    );
+  });
 }
 
-async function tryAll(context, { protocol, oracle, variants }, seeds, way) {
+async function tryReady(protocol, oracle, paints, heard) {
+  /** The first failure of each kind. */
+  const failures = new Map();
+  for (const { name, scenario } of sampleOf(readyRuns(protocol)))
+    for await (const seen of momentsIn(scenario, { paints })) {
+      const fail = (kind, fault) =>
+        failures.has(kind) || failures.set(kind, `${name} at ${seen.player.now} ms: ${fault}`);
+      const { headline, node } = seen.story;
+      const named = nodesIn(headline);
+      if (named.length > 0 && !named.includes(node)) fail("subject", `“${headline}” selects node ${node}`);
+      try {
+        for (const { pattern, fault } of falsehoodsIn(oracle, seen, heard)) fail(pattern, fault);
+      } catch (error) {
+        const where = error.stack.split("\n").find((line) => line.includes("oracle.js"));
+        fail(where, `${error.message}\n“${headline}”\n${where}`);
+      }
+    }
+  assert.ok(failures.size === 0, `\n\n${[...failures.values()].join("\n\n")}\n`);
+  assert.ok(heard.size > 0, "No sentence of the oracle is said");
+}
+
+async function tryAll(context, { protocol, judge, variants }, seeds, way) {
   const failures = [];
   let checked = 0;
   for (const seed of seeds) {
     const random = seeded(seed);
     const [run, start] = await open(protocol, seed, random, variants);
-    const trial = new Trial(run, random, oracle, `${protocol}-${seed}`);
+    const trial = new Trial(run, random, judge, `${protocol}-${seed}`);
     try {
       await trial[way]();
     } catch (error) {
       const cause = error instanceof assert.AssertionError ? error.message : error.stack;
-      const where = error.stack.split("\n").find((line) => line.includes(".test.js")) ?? "";
+      const where = error.stack.split("\n").find((line) => line.includes("oracle.js")) ?? "";
       failures.push(`SYNOD_SEED=${seed}, ${start}\n${cause}\n${where}\n${await describe(run, trial)}`);
       if (failures.length === REPORTED_MAX) break;
     } finally {

@@ -1,5 +1,7 @@
 // Judges the store's words and pictures by the nodes' states and the trace.
 
+import assert from "node:assert/strict";
+import { Truth } from "../common/oracle.js";
 import { numbersIn, textsIn } from "../common/reading.js";
 
 /** A value as the page writes it. */
@@ -17,18 +19,34 @@ const abbreviates = (short, full) =>
   short === full || (short.endsWith("…") && full.startsWith(short.slice(0, -1).trimEnd()));
 const sorted = (ids) => ids.toSorted((a, b) => a - b);
 const keyOf = (op) => op?.get ?? op?.put?.[0] ?? op?.delete?.[0];
+const versionsIn = (view, key) => view.keys.find((each) => each.key === key)?.versions ?? [];
+/** Versions in a form to compare. What is deleted is as good as gone. */
+const formOf = (versions) =>
+  versions.every(({ value }) => value === null) ? "" : String(versions.map(({ id }) => id).sort());
 
-class Judge {
-  constructor(seen) {
-    Object.assign(this, seen);
-    const { sim, moment } = seen;
-    this.trace = sim.trace(0, sim.position);
-    this.views = moment.nodes.map(({ id }) => sim.node(id).view);
-    this.ops = this.trace.flatMap(({ kind, data }) => (kind === "request" ? data.op : []));
+/** Whether some nodes have the same versions of each key that they are replicas of. */
+function agree(nodes) {
+  return nodes.every(({ view }) =>
+    view.keys.every(({ key, replicas }) => {
+      const forms = nodes.flatMap((node) =>
+        replicas.includes(node.id) ? formOf(versionsIn(node.view, key)) : [],
+      );
+      return new Set(forms).size <= 1;
+    }),
+  );
+}
+
+class Store extends Truth {
+  get ops() {
+    return this.events.flatMap(({ kind, data }) => (kind === "request" ? data.op : []));
+  }
+
+  has(id, key, name) {
+    return this.versionsAt(id, key).some(({ value }) => abbreviates(`${name}`, textOf(value)));
   }
 
   versionsAt(node, key) {
-    return this.views[node].keys.find((each) => each.key === key)?.versions ?? [];
+    return versionsIn(this.view(node), key);
   }
 
   /** The key that a drawing names in its caption, unless it shows all keys or none. */
@@ -41,7 +59,7 @@ class Judge {
 
   /** Each key and value that the headline names belongs to the key in the picture. */
   checkSubject(key) {
-    const { assert, stop, story, ops } = this;
+    const { stop, story, ops } = this;
     if (stop?.claims?.key !== undefined) assert.equal(key, stop.claims.key, "The picture shows another key");
     const asked = ops.length > 0 && stop?.request && this.sim.requests(stop.request.client);
     const own = asked && keyOf(asked.find(({ serial }) => serial === stop.request.serial)?.op);
@@ -60,7 +78,7 @@ class Judge {
 
   /** The cards show what the nodes store, and no conflict vanishes when another key is shown. */
   checkCards(drawing, key) {
-    const { assert, moment } = this;
+    const { moment } = this;
     for (const { id } of moment.nodes) {
       const card = drawing.parts.get(`node ${id}`);
       if (card.height < 100 || card.width < 100) continue;
@@ -87,7 +105,7 @@ class Judge {
 
   /** The nodes of a quorum have responded since the request, and are as many as the options ask for. */
   checkQuorum({ kind, node, nodes }, drawings) {
-    const { assert, sim, stop, trace, moment } = this;
+    const { sim, stop, events: trace, moment } = this;
     const { client, serial } = stop.request;
     const began = trace.findIndex(
       ({ kind, request }) => kind === "request" && request.client === client && request.serial === serial,
@@ -112,34 +130,8 @@ class Judge {
       );
   }
 
-  /** What the sentences say about copies and about reach. */
-  checkSentences(key) {
-    const { assert, story, moment } = this;
-    const words = `${story.headline}. ${story.watch}`;
-    const has = (id, name) => this.versionsAt(id, key).some(({ value }) => abbreviates(name, textOf(value)));
-    for (const [, ids, name] of words.matchAll(
-      /\b[Nn]odes? (\d+(?:(?:, | and )\d+)*) (?:has|have|keeps|reports) “([^”]*)”/g,
-    ))
-      for (const id of numbersIn(ids)) assert.ok(has(id, name), `Node ${id} does not have “${name}”`);
-    for (const [, id] of words.matchAll(/\b[Nn]ode (\d+) (?:has|reports) nothing/g))
-      assert.deepEqual(this.versionsAt(Number(id), key), []);
-    const [, count, name] = /^All (\d+) replicas have .*? = (.*)$/.exec(story.headline) ?? [];
-    if (count) assert.ok(moment.nodes.filter(({ id }) => has(id, name)).length >= Number(count));
-    if (story.headline.startsWith("No node has “"))
-      for (const { id } of moment.nodes) assert.deepEqual(this.versionsAt(id, key), []);
-    if (/ as siblings of |has conflicting versions/.test(story.headline))
-      assert.ok(moment.nodes.some(({ id }) => this.versionsAt(id, key).length > 1));
-    const reach = /[Nn]ode (\d+) reaches (\d+) of \d+ (?:replica|node)s?\. It needs (\d+)/.exec(words);
-    if (!reach) return;
-    const [id, reached, needed] = reach.slice(1).map(Number);
-    const isCut = (other) =>
-      moment.cuts.some((link) => other !== id && link.includes(id) && link.includes(other));
-    assert.ok(reached < needed && [moment.options.r, moment.options.w].includes(needed));
-    assert.ok(reached <= moment.nodes.filter((node) => node.status === "up" && !isCut(node.id)).length);
-  }
-
   checkClaims(drawings) {
-    const { assert, moment, stop } = this;
+    const { moment, stop } = this;
     const { key, holds, quorum, copies, suspects, found } = stop?.claims ?? {};
     const idsAt = (node) => this.versionsAt(node, key).map(({ id }) => id);
     if (holds) assert.deepEqual(idsAt(holds.node), holds.ids);
@@ -154,18 +146,129 @@ class Judge {
   }
 }
 
-/** The oracle of the truth test. It throws at a false sentence or mark. */
-export function judgeKv(seen) {
-  const judge = new Judge(seen);
-  const replicas = seen.drawings
-    .filter(({ picture }) => picture === "replicas")
-    .map(({ drawing }) => drawing);
-  judge.checkClaims(replicas);
-  for (const { drawing } of seen.drawings) {
-    const key = judge.shownIn(drawing);
+/** Gives a check the key that the picture beside the words shows. */
+const ofKey =
+  (holds) =>
+  (t, ...groups) =>
+    !t.said.isShown ||
+    t.drawings.flatMap(({ drawing }) => t.shownIn(drawing) ?? []).every((key) => holds(t, key, ...groups));
+
+const sentences = [
+  [
+    /\b[Nn]odes? (\d+(?:(?:, | and )\d+)*) (?:has|have|keeps|reports) “([^”]*)”/,
+    ofKey((t, key, ids, name) => numbersIn(`${ids}`).every((id) => t.has(id, key, name))),
+  ],
+  [/\b[Nn]ode (\d+) (?:has|reports) nothing/, ofKey((t, key, id) => t.versionsAt(id, key).length === 0)],
+  [
+    /^All (\d+) replicas have .*? = (.*)\n/,
+    ofKey((t, key, count, name) => t.nodes.filter(({ id }) => t.has(id, key, name)).length >= count),
+  ],
+  [/^No node has “.*\n/, ofKey((t, key) => t.nodes.every(({ id }) => t.versionsAt(id, key).length === 0))],
+  [
+    /(?: as siblings of |has conflicting versions).*\n/,
+    ofKey((t, key) => t.nodes.some(({ id }) => t.versionsAt(id, key).length > 1)),
+  ],
+  [
+    /[Nn]ode (\d+) reaches (\d+) of \d+ (?:replica|node)s?\. It needs (\d+)/,
+    (t, id, reached, needed) =>
+      reached < needed &&
+      [t.options.r, t.options.w].includes(needed) &&
+      reached <= t.nodes.filter((node) => node.status === "up" && !t.isCut(id, node.id)).length,
+  ],
+  [
+    /^(?:Both|All (\d+)|The (\d+) running) nodes agree on every key$/,
+    (t, all = 2, some = all) => {
+      const members = t.nodes.flatMap(({ id, status }) =>
+        status === "up" && t.view(id).role === "member" ? { id, view: t.view(id) } : [],
+      );
+      return members.length === some && agree(members);
+    },
+  ],
+  [
+    /^The nodes differ on “(.+?)”: node (\d+) has .+, node (\d+) has/,
+    (t, name, one, other) =>
+      [one, other]
+        .flatMap((id) => t.view(id).keys)
+        .some(
+          ({ key }) =>
+            abbreviates(`${name}`, key) &&
+            formOf(t.versionsAt(one, key)) !== formOf(t.versionsAt(other, key)),
+        ),
+  ],
+  [/A tombstone stays for a grace time/, (t) => t.options.mutant !== "early_reap"],
+  [/The store keeps them all/, (t) => t.options.mutant !== "overwrite_on_merge"],
+  [/in their next sync/, (t) => t.options.anti_entropy_ms !== 0],
+  [
+    /Read repair and syncs are off/,
+    (t) => t.options.anti_entropy_ms === 0 && t.options.read_repair === false,
+  ],
+  [/when a client reads the key/, (t) => t.options.read_repair !== false],
+];
+
+const tally = ({ report }, name) => report.tallies.find((each) => each.name === name).count;
+/** What each node that keeps a key has of it in the end. */
+const last = ({ report }, key) =>
+  report.final.flatMap(({ view }) =>
+    view.keys.filter((each) => each.key === key).map(({ versions }) => versions),
+  );
+
+/** What the scenarios tell of their own runs. */
+const lessons = [
+  [/The tab “Counts” shows no stale read\./, (t) => tally(t, "reads") > 9 && tally(t, "stale reads") === 0],
+  [
+    /They can also return an older value than the read before\./,
+    (t) => ["stale reads", "own writes missed", "reads gone back"].every((name) => tally(t, name) > 0),
+  ],
+  [
+    /all replicas of a key end up with the same versions\./,
+    ({ report }) => report.final.some(({ view }) => view.keys.length > 0) && agree(report.final),
+  ],
+  [
+    /All (\w+) versions look concurrent, but only the last two are\./,
+    (t, many) => many === "twelve" && last(t, "note").every(({ length }) => length === 12),
+  ],
+  [/there are never more than two versions/, (t) => last(t, "note").every(({ length }) => length === 2)],
+  [/One person's milk is gone/, (t) => last(t, "cart").every((all) => !JSON.stringify(all).includes("milk"))],
+  [
+    /a read returns their union: bread, eggs and milk/,
+    (t) => JSON.stringify(t.report.history).includes('["bread","eggs","milk"]'),
+  ],
+  [
+    /The old price still wins, because its timestamp is later\./,
+    (t) => last(t, "price").every(([{ value }]) => value === 10),
+  ],
+  [
+    /Its write does not replace “(.+)”, so both versions stay\./,
+    (t, kept) => last(t, "text").every((all) => all.length === 2 && all.some(({ value }) => value === kept)),
+  ],
+  [
+    /One read happens to ask node 0 and finds it\. The next read asks the other two nodes and does not\./,
+    (t) => {
+      const reads = t.report.history.filter(({ op }) => op.get);
+      return JSON.stringify(reads.map(({ result }) => result.found.values)) === "[[12],[10]]";
+    },
+  ],
+  [
+    /Here they come from three of the four nodes\./,
+    (t) =>
+      t.report.milestones.filter(({ kind, text }) => kind === "ring_changed" && / to hand over$/.test(text))
+        .length === 3,
+  ],
+  [
+    /The nodes remove it only after they have asked every node twice, and none still has the value\./,
+    (t) => last(t, "secret").length === 0,
+  ],
+];
+
+function judge(t) {
+  const replicas = t.drawings.filter(({ picture }) => picture === "replicas").map(({ drawing }) => drawing);
+  t.checkClaims(replicas);
+  for (const { drawing } of t.drawings) {
+    const key = t.shownIn(drawing);
     if (key === undefined) continue;
-    judge.checkSubject(key);
-    judge.checkSentences(key);
-    if (replicas.includes(drawing)) judge.checkCards(drawing, key);
+    t.checkSubject(key);
+    if (replicas.includes(drawing)) t.checkCards(drawing, key);
   }
 }
+
+export const oracle = { Truth: Store, sentences, lessons, judge };

@@ -7,7 +7,8 @@ import { momentOf } from "../../www/run/picture/moment.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
 import { syncOf } from "../../www/protocols/kv/verbs.js";
 import { FREE_SIZES, FreeRun, freePlay } from "../common/free-play.js";
-import { judgeKv } from "./oracle.js";
+import { judgeRun } from "../common/oracle.js";
+import { oracle } from "./oracle.js";
 import { directorOf, guided, lessonsOf } from "../common/lessons.js";
 
 const ask = (op, node = 0, client = 0) => ({ do: "request", client, node, op });
@@ -209,9 +210,8 @@ test("the stops stay true when a rule is left out", async () => {
   for (const file of readdirSync(folder).filter((name) => name !== "index.json")) {
     const scenario = JSON.parse(readFileSync(`${folder}/${file}`, "utf8"));
     const stops = await stopsOf(scenario, (run, story) => {
-      const { player, stop } = run;
       const drawings = [{ picture: "replicas", drawing: run.paint("replicas", FREE_SIZES.laptop, story) }];
-      judgeKv({ stop, story, sim: player.simulation, moment: momentOf(player, story), drawings, assert });
+      judgeRun(oracle, run, story, drawings);
     });
     assert.ok(
       stops.some(({ broken }) => broken),

@@ -1,16 +1,18 @@
-// Judges what free play says of Paxos. It counts promises and votes in the trace and in the messages, and applies the
+// Judges what the page says and draws of Paxos. It counts promises and votes in the trace and in the messages, and applies the
 // rules of the paper itself. It uses neither the view's history nor the monitor.
 
-import { centreOf, contains } from "../../www/run/picture/geometry.js";
-import { waitingWords } from "../../www/run/story/waiting.js";
-import { viewOf } from "../../www/app/views.js";
+import assert from "node:assert/strict";
+import { ANNOUNCED, standsFirst, staysCalm } from "../common/leaders.js";
+import { Truth } from "../common/oracle.js";
+import { numbersIn, textsIn } from "../common/reading.js";
 
 /** A value in a sentence. */
 const VALUE = "([A-Z]\\d*|“[^”]*”)";
-const NODES = "nodes? (\\d+(?:(?:, | and )\\d+)*)";
+const NODES = "[Nn]odes? (\\d+(?:(?:, | and )\\d+)*)";
+const BALLOT = "ballot (\\d+(?:\\.\\d+)?)";
 
-const order = (ballot) => ballot.split(".").reduce((sum, part) => sum * 1000 + Number(part), 0);
-const idsIn = (text) => text.split(/, | and /).map(Number);
+const order = (ballot) => `${ballot}`.split(".").reduce((sum, part) => sum * 1000 + Number(part), 0);
+const idsIn = (text) => numbersIn(`${text}`);
 const sorted = (ids) => [...ids].sort((a, b) => a - b);
 const isValue = (words, value) => String(value).startsWith(words.replace(/^“|…?”$/g, ""));
 
@@ -23,21 +25,27 @@ class Ledger {
   ballots = new Set();
   /** For each node's latest ballot: the promises that it has counted, each with its report. */
   heard = new Map();
+  hasLostDisk = false;
+  /** How many events it has taken. */
+  position = 0;
 
-  constructor({ sim, moment }) {
-    const { options } = moment;
-    this.acceptors = options.acceptors || moment.nodes.length;
+  constructor({ nodes, options }) {
+    this.acceptors = options.acceptors || nodes.length;
     const majority = Math.floor(this.acceptors / 2) + 1;
     this.quorums = [options.phase1_quorum || majority, options.phase2_quorum || majority];
-    this.hasLostDisk = false;
-    for (const event of sim.trace(0, moment.position)) this.take(event, sim);
+  }
+
+  catchUp({ sim, moment }) {
+    for (const event of sim.trace(this.position, sim.position)) this.take(event, sim);
+    this.position = sim.position;
     // A vote of Multi-Paxos is no event. It shows in the reply, or in the log of the leader, which votes first.
     for (const { id } of moment.flights) this.takeMessage(sim.message(id));
+    return this;
   }
 
   take({ kind, name, node, fact, message }, sim) {
     if (kind === "action" && name === "disk_loss") this.hasLostDisk = true;
-    const arrived = message === null ? null : sim.message(message);
+    const arrived = message !== null && ["Promise", "Accepted"].includes(name) && sim.message(message);
     if (arrived) this.takeMessage(arrived);
     if (kind === "deliver" && name === "Promise") {
       const [report] = arrived.body.reports;
@@ -92,134 +100,204 @@ class Ledger {
   }
 }
 
-/** Each entry is a kind of claim, and a function that returns whether it holds. */
-function commonClaims({ sim, moment }, ledger, ballotOf) {
-  const { nodes, cuts } = moment;
-  const view = (id) => sim.node(Number(id)).view;
-  const isCut = (a, b) => cuts.some((cut) => cut.includes(a) && cut.includes(b));
-  const reached = (id) =>
-    nodes.filter(
-      (node) => node.status === "up" && node.id < ledger.acceptors && (node.id === id || !isCut(id, node.id)),
+class Cluster extends Truth {
+  ledger = (this.memory.ledger ??= new Ledger(this)).catchUp(this);
+  isSingle = this.options.mode === "single";
+
+  /** A violation quotes what a node has wrongly done. */
+  read({ text, broken }) {
+    return broken ? "" : text;
+  }
+
+  /** The node that "it" means: the one that speaks, or that of a quoted headline, or the first that the headline names. */
+  get subject() {
+    const { id, headline, text } = this.said;
+    const quoted = /\nNode (\d+) (?:leads|prepares|proposes|must propose|tries)[^:]*?\. /.exec(text);
+    return id ?? Number((quoted ?? /\bnode (\d+)/i.exec(headline))?.[1]);
+  }
+
+  /** A ballot's name in the simulator. Only a shared ballot is written without its node. */
+  ballot(name) {
+    return this.options.mutant === "shared_ballots" && !`${name}`.includes(".") ? `${name}.0` : `${name}`;
+  }
+
+  get isSafe() {
+    const { options, ledger } = this;
+    return (
+      !options.mutant &&
+      !options.design &&
+      !ledger.hasLostDisk &&
+      ledger.quorums[0] + ledger.quorums[1] > ledger.acceptors
     );
-  return [
-    ["[Bb]allot (\\d+(?:\\.\\d+)?)", (name) => ledger.ballots.has(ballotOf(name))],
-    [
-      "Node (\\d+) reaches (\\d+) of (\\d+) acceptors?\\. It needs (\\d+)",
-      (id, count, all, needed) =>
-        reached(+id).length === +count && ledger.acceptors === +all && +count < +needed,
-    ],
-    [
-      "^Node (\\d+) promises ballot ([\\d.]+\\d|\\d)",
-      (id, name) => ledger.promises.get(ballotOf(name))?.has(+id),
-    ],
-    [
-      "^Node (\\d+) refuses.*\\n.*promised ballot (\\S+), which is higher than ballot (\\S+)\\.(?: |$)",
-      (id, high, low) => order(view(id).promised) >= order(ballotOf(high)) && order(high) > order(low),
-    ],
-    [
-      `${NODES} ha(?:s|ve) promised ballot ([\\d.]+\\d|\\d)[,.] (?:and reported|From now|In each|In that|Its quorum)`.replace(
-        "nodes?",
-        "Nodes?",
-      ),
-      (ids, name) =>
-        moment.options.mutant || idsIn(ids).every((id) => ledger.promises.get(ballotOf(name)).has(id)),
-    ],
-    [
-      "Node (\\d+) (?:now leads|leads|tries to lead|prepares|tries again) (?:with )?ballot ([\\d.]+\\d|\\d)",
-      (id, name) => view(id).proposer?.ballot === ballotOf(name),
-    ],
-  ];
+  }
+
+  isChosen(words) {
+    return this.ledger.chosen.some(({ value }) => isValue(words, value));
+  }
+
+  isForced(id, words) {
+    return isValue(words, this.ledger.forced(id) ?? "");
+  }
+
+  hasPromised(id, name) {
+    return this.ledger.promises.get(this.ballot(name))?.has(id);
+  }
+
+  talliesOf(name) {
+    return this.ledger.tallies.filter(({ ballot }) => ballot === this.ballot(name));
+  }
+
+  slotAt(id, slot) {
+    return this.view(id).slots.find((each) => each.slot === slot);
+  }
 }
 
-function singleClaims({ sim, moment }, ledger, ballotOf) {
-  const { nodes, options } = moment;
-  const view = (id) => sim.node(Number(id)).view;
-  const isChosen = (words) => ledger.chosen.some(({ value }) => isValue(words, value));
-  const isSafe =
-    !options.mutant &&
-    !options.design &&
-    !ledger.hasLostDisk &&
-    ledger.quorums[0] + ledger.quorums[1] > ledger.acceptors;
-  const running = nodes.filter(({ status }) => status === "up");
-  return [
-    [`(?:^|, so |learns that |Every running node knows that )${VALUE} is chosen`, isChosen],
-    [`${VALUE} is not chosen`, (words) => !isChosen(words)],
-    ["No value is chosen|too few votes to be chosen", () => ledger.chosen.length === 0],
-    [`Every later ballot must propose ${VALUE}|see why ${VALUE} stays`, (a, b) => isSafe && isChosen(a ?? b)],
-    [`[Nn]ode (\\d+) must propose ${VALUE}`, (id, words) => isValue(words, ledger.forced(+id) ?? "")],
-    ["So node (\\d+) is free", (id) => options.mutant || options.design || ledger.forced(+id) === null],
-    ["nobody knows it yet|no node knows that yet", () => nodes.every(({ id }) => !view(id).decided)],
-    ["Every running node knows", () => running.every(({ id }) => view(id).decided)],
-    [`^Node (\\d+) accepts ${VALUE}`, (id, words) => isValue(words, view(id).accepted.value)],
-    [
-      `^Node (\\d+) promises .*, and reports ${VALUE}`,
-      (id, words) => [view(id).accepted?.value, view(id).decided].some((value) => isValue(words, value)),
-    ],
-    [
-      `^Node \\d+ accepts ${VALUE}.*\\n.*?(\\d+) of (\\d+) acceptors? ha\\w+ accepted it in ballot ([\\d.]+\\d|\\d)`,
-      (words, count, all, name) =>
-        +all === ledger.acceptors &&
-        ledger.tallies.some(
-          (it) => it.ballot === ballotOf(name) && isValue(words, it.value) && it.nodes.length === +count,
-        ),
-    ],
-    [
-      `It has the votes? of ${NODES} in ballot ([\\d.]+\\d|\\d)`,
-      (ids, name) =>
-        idsIn(ids).every((id) =>
-          ledger.tallies.some((it) => it.ballot === ballotOf(name) && it.nodes.includes(id)),
-        ),
-    ],
-  ];
-}
+const BOTH_MODES = [
+  [/[Bb]allot (\d+(?:\.\d+)?)/, (t, name) => t.ledger.ballots.has(t.ballot(name))],
+  [
+    /Node (\d+) reaches (\d+) of (\d+) acceptors?\. It needs (\d+)/,
+    (t, id, count, all, needed) =>
+      t.nodes.filter((node) => node.status === "up" && node.id < all && !t.isCut(id, node.id)).length ===
+        count &&
+      t.ledger.acceptors === all &&
+      count < needed &&
+      !t.coming("chosen").some(({ node }) => node === id),
+  ],
+  [`^Node (\\d+) promises ${BALLOT}`, (t, id, name) => t.hasPromised(id, name)],
+  [
+    /^Node (\d+) refuses.*\n.*promised ballot (\S+), which is higher than ballot (\S+)\.(?: |$)/,
+    (t, id, high, low) => order(t.view(id).promised) >= order(t.ballot(high)) && order(high) > order(low),
+  ],
+  [
+    `${NODES} ha(?:s|ve) promised ${BALLOT}[,.] (?:and reported|From now|In each|In that|Its quorum)`,
+    (t, ids, name) => t.options.mutant || idsIn(ids).every((id) => t.hasPromised(id, name)),
+  ],
+  [
+    `[Nn]ode (\\d+) (now leads|leads|still thinks it leads|tries to lead|tries again|prepares|proposes|must propose) (?:with |\\S+ in )?${BALLOT}`,
+    (t, id, does, name) => {
+      const role = /leads/.test(does) ? "leader" : /propose/.test(does) ? "proposing" : "preparing";
+      // The step of a stop may have taken its node further.
+      const isInRole =
+        !t.said.isStanding ||
+        /tries/.test(does) ||
+        (t.nodes[id].role === role && t.nodes[id].status !== "crashed");
+      return isInRole && t.view(id).proposer?.ballot === t.ballot(name);
+    },
+  ],
+  [
+    /It has (?:received )?(\d+) of the (\d+) (promises|votes) it needs/,
+    (t, have, needed, what) => {
+      const { proposer, quorums } = t.view(t.subject);
+      const [nodes, quorum] =
+        what === "votes" ? [proposer.accepted, quorums[1]] : [proposer.promised, quorums[0]];
+      return nodes.length === have && quorum === needed;
+    },
+  ],
+  [/Two values are (?:chosen|learnt)/, (t) => t.sim.violations().length > 0],
+  [/[Nn]ode (\d+)(?:['’]s election timer runs out first| tries a higher ballot next)/, standsFirst],
+];
 
-function multiClaims({ sim }, ledger, ballotOf) {
-  const view = (id) => sim.node(Number(id)).view;
-  const slotAt = (id, slot) => view(id).slots.find((each) => each.slot === +slot);
-  const holds = (id, slot, key, value) =>
-    +slot <= view(id).snapshot ||
-    new RegExp(`^(put ${key}|cas ${key} \\S+) ${value}$`).test(slotAt(id, slot)?.value);
-  return [
-    [
-      "^Node (\\d+) (?:accepts|learns that) \\S+(?: \\S+)? (\\w+) = (-?\\d+) .*slot (\\d+)$",
-      (id, key, value, slot) => holds(id, slot, key, value),
-    ],
-    ["^Node (\\d+) learns that .* is chosen for slot (\\d+)", (id, slot) => slotAt(id, slot).chosen],
-    [
-      "slot (\\d+)\\n(\\d+) of \\d+ acceptors? ha\\w+ accepted it in ballot ([\\d.]+\\d|\\d)(, so it is chosen)?",
-      (slot, count, name, isChosen) => {
-        const { nodes } = ledger.tallies.find((it) => it.slot === +slot && it.ballot === ballotOf(name));
-        // The leader's own vote is in no message.
-        return (
-          +count - nodes.length <= 1 &&
-          +count >= nodes.length &&
-          Boolean(isChosen) === +count >= ledger.quorums[1]
-        );
-      },
-    ],
-    ["Node (\\d+) stops leading$", (id) => view(id).role !== "leader"],
-  ];
-}
+const SINGLE = [
+  [
+    `(?:^|, so |(?:learns|has learnt|Every running node knows) that )${VALUE} is chosen`,
+    (t, words) => t.isChosen(words),
+  ],
+  // With a rule left out, a node may believe that wrongly.
+  [/\b([A-Z]\d*) is chosen/, (t, words) => t.isChosen(words) || (t.said.id !== undefined && !t.isSafe)],
+  [`${VALUE} is not chosen`, (t, words) => !t.isChosen(words)],
+  [/No value is chosen|too few votes to be chosen/, (t) => t.ledger.chosen.length === 0],
+  [
+    `Every later ballot must propose ${VALUE}|see why ${VALUE} stays`,
+    (t, a, words = a) =>
+      t.isSafe &&
+      t.isChosen(words) &&
+      t.milestones("proposed", t.now).every(({ text }) => text.includes(` ${words}`)),
+  ],
+  [`[Nn]ode (\\d+) must propose ${VALUE}`, (t, id, words) => t.isForced(id, words)],
+  [
+    /(?:It must: node \d+ accepted|^Adopts) ([^\s,]+)/,
+    (t, words) => !t.isSafe || t.isForced(t.subject, `${words}`),
+  ],
+  [/So node (\d+) is free/, (t, id) => t.options.mutant || t.options.design || t.ledger.forced(id) === null],
+  [/[Ii]ts quorum reported no(?:ne|\b)/, (t) => !t.ledger.forced(t.subject)],
+  [/nobody knows it yet|no node knows that yet/, (t) => t.views.every(({ decided }) => !decided)],
+  [
+    /Every running node knows/,
+    (t) => t.nodes.every(({ id, status }) => status !== "up" || t.view(id).decided),
+  ],
+  [`^Node (\\d+) accepts ${VALUE}`, (t, id, words) => isValue(words, t.view(id).accepted.value)],
+  [
+    `^Node (\\d+) promises .*, and reports ${VALUE}`,
+    (t, id, words) => [t.view(id).accepted?.value, t.view(id).decided].some((value) => isValue(words, value)),
+  ],
+  [
+    `^Node \\d+ accepts ${VALUE}.*\\n.*?(\\d+) of (\\d+) acceptors? ha\\w+ accepted it in ${BALLOT}`,
+    (t, words, count, all, name) =>
+      all === t.ledger.acceptors &&
+      t.talliesOf(name).some(({ value, nodes }) => isValue(words, value) && nodes.length === count),
+  ],
+  [
+    `It has the votes? of ${NODES} in ${BALLOT}`,
+    (t, ids, name) => idsIn(ids).every((id) => t.talliesOf(name).some(({ nodes }) => nodes.includes(id))),
+  ],
+];
+
+const MULTI = [
+  [
+    /^Node (\d+) (?:accepts|learns that) \S+(?: \S+)? (\w+) = (-?\d+) .*slot (\d+)$/,
+    (t, id, key, value, slot) =>
+      slot <= t.view(id).snapshot ||
+      new RegExp(`^(put ${key}|cas ${key} \\S+) ${value}$`).test(t.slotAt(id, slot)?.value),
+  ],
+  [/^Node (\d+) learns that .* is chosen for slot (\d+)/, (t, id, slot) => t.slotAt(id, slot).chosen],
+  [
+    `slot (\\d+)\\n(\\d+) of \\d+ acceptors? ha\\w+ accepted it in ${BALLOT}(, so it is chosen)?`,
+    (t, slot, count, name, isChosen) => {
+      const { nodes } = t.talliesOf(name).find((it) => it.slot === slot);
+      // The leader's own vote is in no message.
+      return [0, 1].includes(count - nodes.length) && Boolean(isChosen) === count >= t.ledger.quorums[1];
+    },
+  ],
+  [/Node (\d+) stops leading$/, (t, id) => t.view(id).role !== "leader"],
+  [
+    /It has executed every slot up to (\d+)/,
+    (t, last) => t.view(t.subject).slots.every(({ slot, chosen }) => slot > last || chosen),
+  ],
+  [/Nodes that hear its heartbeats do not try to take over/, (t) => staysCalm(t, t.subject, "prepared")],
+];
+
+const inMode = (isSingle, table) =>
+  table.map(([pattern, holds]) => [
+    pattern,
+    (t, ...groups) => t.isSingle !== isSingle || holds(t, ...groups),
+  ]);
+const sentences = [...BOTH_MODES, ...inMode(true, SINGLE), ...inMode(false, MULTI)];
+
+/** What the scenarios tell of their own runs. */
+const lessons = [
+  ANNOUNCED,
+  [/Both clients receive (\w+)/, (t, value) => t.report.history.every(({ result }) => result === value)],
+];
 
 /** Checks the cards and the bands of the picture of quorums. */
-function judgePicture({ sim, moment, stop, assert }, ledger, ballotOf, { texts, parts, quorums }) {
-  const textsIn = (part) =>
-    texts.filter(({ box }) => contains(parts.get(part), centreOf(box))).map(({ text }) => text);
+function checkQuorums(t, drawing) {
+  const { sim, moment, stop, ledger } = t;
+  const { parts, quorums } = drawing;
   const isShown = (shown, value) => value.startsWith(shown.replace(/…$/, ""));
   for (const { id } of moment.nodes) {
     const { promised, accepted } = sim.node(id).view;
     if (parts.has(`vote ${id}`))
-      assert.ok(isShown(textsIn(`vote ${id}`)[0] ?? "", accepted.value), `the vote of node ${id}`);
+      assert.ok(isShown(textsIn(drawing, `vote ${id}`)[0] ?? "", accepted.value), `the vote of node ${id}`);
     if (!parts.has(`promise ${id}`)) continue;
     assert.equal(parts.has(`vote ${id}`), Boolean(accepted), `whether node ${id} has a vote`);
-    const name = /[\d.]+$/.exec(textsIn(`promise ${id}`).at(-1) ?? "")?.[0];
-    if (name) assert.equal(ballotOf(name), promised, `the promise of node ${id}`);
+    const name = /[\d.]+$/.exec(textsIn(drawing, `promise ${id}`).at(-1) ?? "")?.[0];
+    if (name) assert.equal(t.ballot(name), promised, `the promise of node ${id}`);
   }
   for (const { label, nodes } of quorums) {
     const [, name] = /promised ballot ([\d.]+\d|\d)/.exec(label) ?? [];
     if (name && !moment.options.mutant)
       assert.ok(
-        nodes.every((id) => ledger.promises.get(ballotOf(name)).has(id)),
+        nodes.every((id) => ledger.promises.get(t.ballot(name)).has(id)),
         label,
       );
     if (name) continue;
@@ -234,33 +312,51 @@ function judgePicture({ sim, moment, stop, assert }, ledger, ballotOf, { texts, 
       label,
     );
   }
+  if (ledger.chosen.length > 0 && !stop)
+    assert.ok(
+      quorums.some(({ label }) => label.endsWith("is chosen")),
+      "No band shows the chosen value",
+    );
   const { id, ballot, value } = stop?.claims?.proposes ?? {};
   if (value && parts.get(`proposer ${id}`).width > 100 && sim.node(id).view.proposer?.ballot === ballot)
     assert.ok(
-      textsIn(`proposer ${id}`).some((text) => isShown(text, value)),
+      textsIn(drawing, `proposer ${id}`).some((text) => isShown(text, value)),
       "the proposer's card has its value",
     );
 }
 
-export function judgePaxos(seen) {
-  const { stop, story, player, moment, drawings, assert } = seen;
-  const ledger = new Ledger(seen);
-  const isSingle = moment.options.mode === "single";
-  const ballotOf = (name) =>
-    moment.options.mutant === "shared_ballots" && !name.includes(".") ? `${name}.0` : name;
-  const claims = [commonClaims, isSingle ? singleClaims : multiClaims].flatMap((of) =>
-    of(seen, ledger, ballotOf),
-  );
-  const waits = moment.nodes.map(({ id }) => waitingWords(viewOf(player.info), moment, id));
-  // A violation quotes what a node has wrongly done.
-  for (const text of [...(story.broken ? [] : [`${story.headline}\n${story.watch}`]), ...waits])
-    for (const [pattern, holds] of claims)
-      for (const [words, ...caught] of text.matchAll(new RegExp(pattern, "gm")))
-        assert.ok(holds(...caught), `Not true: “${words}”`);
-  for (const { picture, size, drawing } of drawings) {
-    if (picture === "quorums") judgePicture(seen, ledger, ballotOf, drawing);
-    const slot = stop?.claims?.slot;
+/** What any picture calls chosen is so, and a slot has the votes that are counted below it. */
+function checkTexts(t, { texts }) {
+  for (const { text } of texts) {
+    // A message's label repeats what its sender believes.
+    const [, words] = (t.isSingle && t.isSafe && /\b([A-Z]\d*) is chosen/.exec(text)) || [];
+    if (words) assert.ok(t.isChosen(words), `The picture says “${text}”`);
+    const [, slot, quorum, count] = /^Slot (\d+) has (a quorum: )?(\d+) vote/.exec(text) ?? [];
+    if (!slot || !t.isSafe) continue;
+    const counts = t.nodes.flatMap(({ id }) => {
+      const { ballot } = t.view(id).proposer ?? {};
+      const replied = t.talliesOf(ballot).flatMap((it) => (it.slot === Number(slot) ? it.nodes : []));
+      const stored = t.nodes.flatMap((node) =>
+        t.slotAt(node.id, Number(slot))?.ballot === ballot ? node.id : [],
+      );
+      return ballot ? new Set([...replied, ...stored].filter((node) => node < t.ledger.acceptors)).size : [];
+    });
+    assert.ok(counts.includes(Number(count)), `The picture says “${text}”, and the ballots have ${counts}`);
+    assert.equal(Boolean(quorum), Number(count) >= t.ledger.quorums[1], `The picture says “${text}”`);
+  }
+}
+
+function judge(t) {
+  const names = (tallies) => tallies.map(({ ballot, value }) => `${ballot} ${value}`).sort();
+  if (t.isSingle)
+    assert.deepEqual(names(t.moment.cluster().chosen), names(t.ledger.chosen), "What is chosen");
+  for (const { picture, size, drawing } of t.drawings) {
+    if (picture === "quorums") checkQuorums(t, drawing);
+    checkTexts(t, drawing);
+    const slot = t.stop?.claims?.slot;
     if (slot)
       assert.ok(drawing.parts.has(`slot ${slot}`), `The picture at ${size} does not show slot ${slot}`);
   }
 }
+
+export const oracle = { Truth: Cluster, sentences, lessons, judge };

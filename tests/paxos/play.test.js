@@ -4,32 +4,26 @@ import { test } from "node:test";
 import { figuresOf, scenarioOf } from "../../www/features/course/article/parts.js";
 import { press } from "../../www/run/controls/forms.js";
 import { momentOf } from "../../www/run/picture/moment.js";
+import { paint, picturesOf } from "../../www/run/picture/paint.js";
 import { without } from "../../www/run/story/rules.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
+import { headlineOf } from "../../www/run/view-data.js";
 import { chapterFile } from "../course/chapter-player.js";
 import { FREE_SIZES, freePlay } from "../common/free-play.js";
-import { faultsOf, lessonsOf } from "../common/lessons.js";
+import { SIZES, directorOf, faultsOf, lessonsOf } from "../common/lessons.js";
 import { started } from "../common/modules.js";
-import { judgePaxos } from "./oracle.js";
+import { judgeRun } from "../common/oracle.js";
+import { oracle } from "./oracle.js";
 
 const drawn = (run, size = "laptop") => run.paint(undefined, FREE_SIZES[size]);
 const textsOf = (run, size) => drawn(run, size).texts.map(({ text }) => text);
 
 /** Judges the current moment, and returns its words. */
 function judged(run) {
-  const { player, stop } = run;
   const story = run.story();
   const drawings = Object.keys(FREE_SIZES).map((size) => ({ picture: "", size, drawing: drawn(run, size) }));
   for (const { drawing } of drawings) assert.deepEqual(faultsOf(drawing), []);
-  judgePaxos({
-    stop,
-    story,
-    player,
-    sim: player.simulation,
-    moment: momentOf(player, story),
-    drawings,
-    assert,
-  });
+  judgeRun(oracle, run, story, drawings);
   return story;
 }
 
@@ -208,4 +202,48 @@ test("in Multi-Paxos, your card asks the leader that you reach", async () => {
   const asked = (cut) =>
     view.play.card({ mode: "multi" }).node({ nodes, clientCuts: new Map([[0, cut]]) }, 0);
   assert.deepEqual([asked([]), asked([1])], [1, 0]);
+});
+
+test("a proposer is bound to no value before it has a quorum", async () => {
+  const { scenario } = lessonsOf("paxos").find(({ name }) => name === "one-proposer");
+  const { player, view } = await directorOf(scenario);
+  const propose = (node) => ({ do: "request", node, op: { propose: "ABC"[node] } });
+  const said = () => {
+    player.frame();
+    const { headline, watch } = headlineOf(player, view);
+    return `${headline}\n${watch}`;
+  };
+  const stepUntil = (isDone) => {
+    while (!isDone(player.simulation)) player.step();
+  };
+  // Three acceptors come to hold three values: each accepts its own proposal, and crashes before another hears of it.
+  for (const node of [0, 1, 2]) {
+    if (node > 0) player.apply(propose(node));
+    stepUntil((run) => run.node(node).view.accepted);
+    for (const to of [0, 1, 2, 3, 4].filter((id) => id !== node))
+      player.apply({ do: "drop", from: node, to, kind: "Accept" });
+    player.apply({ do: "crash", node });
+  }
+  for (const node of [0, 1, 2]) player.apply({ do: "restart", node });
+  player.apply(propose(0));
+  const reported = new Set();
+  stepUntil((run) => {
+    const { proposer } = run.node(0).view;
+    if (proposer?.phase !== 1) return proposer?.phase === 2;
+    reported.add(proposer.must.value);
+    const words = said();
+    const moment = momentOf(player);
+    const drawn = picturesOf(view, moment.options).flatMap(([name]) =>
+      paint(view, name, moment, SIZES.laptop).texts.map(({ text }) => text),
+    );
+    const inspected = [
+      ...view.explain(moment.detail(0), moment.now, moment.options, undefined, moment),
+      ...view.facts(moment.detail(0)),
+    ].join("\n");
+    assert.doesNotMatch([words, ...drawn, inspected].join("\n"), /must|forces|Adopts/);
+    assert.match(inspected, /Another promise may still change the value/);
+    return false;
+  });
+  assert.ok(reported.has("A"), "the first report is not the one that binds");
+  assert.match(said(), /^Node 0 must propose C in ballot \d+\.0\nNode 2 accepted C/);
 });

@@ -2,6 +2,8 @@
 // cluster's facts from which the page draws.
 
 import assert from "node:assert/strict";
+import { Truth } from "../common/oracle.js";
+import { numbersIn } from "../common/reading.js";
 
 const split = (id) => [id.slice(0, id.indexOf(":")), Number(id.slice(id.indexOf(":") + 1))];
 const countOf = (view, name) => view.version.find((entry) => entry.name === name)?.count ?? 0;
@@ -11,51 +13,112 @@ const isBehind = (view, views) =>
   views.some((other) => other.version.some(({ name, count }) => count > countOf(view, name)));
 const quotesIn = (words) =>
   [...words.matchAll(/“([^”]*?)…?”/g)].map(([, text]) => text.replaceAll("⏎", "\n"));
-const numbersIn = (words) => words.match(/\d+/g).map(Number);
+/** How many different texts, and how many different sets of edits, some replicas have. */
+const texts = (views) => new Set(views.map(({ text }) => text)).size;
+const versions = (views) => new Set(views.map(({ version }) => JSON.stringify(version))).size;
 
-/** The claims of a sentence, by its words. Each check gets the matched groups. */
-const sentenceChecks = ({ views, live, nodes, isCutOff, moment, sim }) => [
-  [/show (\d+) different texts/, (count) => new Set(live.map(({ text }) => text)).size === Number(count)],
+class Replicas extends Truth {
+  live = this.views.filter((_, id) => this.nodes[id].status !== "crashed");
+  isMutant = Boolean(this.options.mutant);
+  isCutOff = (id) => this.cuts.filter((cut) => cut.includes(id)).length === 2 * (this.nodes.length - 1);
+
+  /** What the user has typed claims nothing. A violation quotes what a node has wrongly done. */
+  read({ text, broken }) {
+    return broken ? "" : text.replaceAll(/“[^”]*”/g, "“”");
+  }
+}
+
+const sentences = [
+  [/show (\d+) different texts/, ({ live }, count) => texts(live) === count],
   [
-    /(Both|All \d+) replicas( that are up)? (?:show|now agree)/,
-    (all, up) =>
-      new Set(live.map(({ text }) => text)).size === 1 &&
-      live.length === (all === "Both" ? 2 : numbersIn(all)[0]) &&
-      Boolean(up) === live.length < views.length,
+    /(?:Both|All (\d+)) replicas( that are up)? (?:show|now agree)/,
+    ({ live, nodes }, count = 2, up) =>
+      texts(live) === 1 && live.length === count && Boolean(up) === live.length < nodes.length,
   ],
-  [/have the same edits|now agree/, () => live.every((view) => !isBehind(view, live))],
-  [/The text is empty/, () => live.every(({ text }) => text === "")],
-  [/The text has (\d+) letter/, (count) => live.every(({ text }) => [...text].length === Number(count))],
-  [/[Nn]ode (\d+) lacks/, (id) => isBehind(views[id], views) || views[id].waiting > 0],
-  [/Node (\d+) cannot apply/, (id) => views[id].waiting > 0],
-  [/Node (\d+) waits for nothing/, (id) => views[id].waiting === 0 && !isBehind(views[id], views)],
-  [/No replica that is up lacks/, () => live.every((view) => !isBehind(view, views))],
-  [/Node (\d+) is (?:still )?offline/, (id) => isCutOff(Number(id))],
-  [/Node (\d+) has crashed/, (id) => nodes[id].status === "crashed"],
-  [/Only node (\d+) could send that, and it is offline/, (id) => isCutOff(Number(id))],
+  [/have the same edits|now agree/, ({ live }) => live.every((view) => !isBehind(view, live))],
+  [/The text is empty/, ({ live }) => live.every(({ text }) => text === "")],
   [
-    /Node (\d+) lacks.* A message from node (\d+) is on its way/,
-    (to, from) =>
-      moment.flights.some(
-        (it) => it.from === Number(from) && it.to === Number(to) && sim.message(it.id).fate === "flying",
-      ),
+    /The text has ([\d,]+) letter/,
+    ({ live }, count) => live.every(({ text }) => [...text].length === Number(`${count}`.replace(",", ""))),
   ],
   [
-    /Node (\d+) lacks.* A comparison with (node [\d, or]*)/,
-    (id, sources) =>
+    /[Nn]ode (\d+) lacks/,
+    ({ views, options }, id) =>
+      isBehind(views[id], views) ||
+      views[id].waiting > 0 ||
+      // Without that rule, a version vector does not say which edits a node has.
+      (options.mutant === "version_overwritten" && texts(views) > 1),
+  ],
+  [/Node (\d+) cannot apply/, (t, id) => t.view(id).waiting > 0],
+  [/Node (\d+) waits for nothing/, ({ views }, id) => views[id].waiting === 0 && !isBehind(views[id], views)],
+  [/No replica that is up lacks/, ({ live, views }) => live.every((view) => !isBehind(view, views))],
+  [/Node (\d+) is (?:still )?offline/, (t, id) => t.isCutOff(id)],
+  [/Node (\d+) has crashed/, (t, id) => t.nodes[id].status === "crashed"],
+  [/Only node (\d+) could send that, and it is offline/, (t, id) => t.isCutOff(id)],
+  [
+    /Node (\d+) lacks[^]*\sA message from node (\d+) is on its way/,
+    ({ moment, sim }, to, from) =>
+      moment.flights.some((it) => it.from === from && it.to === to && sim.message(it.id).fate === "flying"),
+  ],
+  [
+    /Node (\d+) lacks[^]*\sA comparison with (node [\d, or]*)/,
+    ({ nodes, views }, id, sources) =>
       numbersIn(sources).every(
         (other) => nodes[other].status === "up" && isBehind(views[id], [views[other]]),
       ),
   ],
+  // Only a rule that is left out can cause that.
+  [/^Yet no replica can find a missing edit/, (t) => Boolean(t.options.mutant)],
+  [/A comparison with .* can bring it/, (t) => t.options.anti_entropy_ms !== 0],
+  [
+    /All other nodes have reported that they have its edits\./,
+    (t) =>
+      // Whoever has lost its disk since had them when it said so.
+      t.isMutant ||
+      t.scenario.script?.some((entry) => entry.do === "disk_loss") ||
+      t.views.every(({ edits }) => edits >= t.view(t.said.id).edits),
+  ],
 ];
 
-function checkSentence(words, facts) {
-  const plain = words.replaceAll(/“[^”]*”/g, "“”");
-  for (const [pattern, holds] of sentenceChecks(facts)) {
-    const match = pattern.exec(plain);
-    assert.ok(!match || holds(...match.slice(1)), `“${match?.[0]}” is false in: ${words}`);
-  }
-}
+const last = ({ report }) => report.final.map(({ view }) => view);
+
+/** What the scenarios tell of their own runs. */
+const lessons = [
+  [
+    /Watch all (?:five )?texts become the same\.|in the end every replica has every edit/,
+    (t) => texts(last(t)) === 1 && versions(last(t)) === 1,
+  ],
+  [
+    /know the same edits but show different texts forever/,
+    (t) => texts(last(t)) > 1 && versions(last(t)) === 1,
+  ],
+  [
+    /may see its word typed twice/,
+    (t) => {
+      const typed = t.report.milestones.filter(({ kind }) => kind === "wrote");
+      const firsts = typed.map(({ text }) => text.replace(/^Node \d+ /, ""));
+      return new Set(firsts).size < firsts.length;
+    },
+  ],
+  [
+    /When both have taken it back, the word appears again\./,
+    (t) => last(t).every(({ text }) => text === "a very long day"),
+  ],
+  [
+    /Node 1 cannot place the word, and puts it first\. Node 0 has it at the end\./,
+    (t) => {
+      const [zero, one] = last(t);
+      return zero.text.endsWith(" three") && one.text.startsWith(" three");
+    },
+  ],
+  [/the text should be (\w+)\./, (t, right) => last(t)[0].text === "AYXB" && right === "AXYB"],
+  [
+    /except those that had reached no other replica/,
+    (t) => last(t).every(({ text }) => text.includes("kept") && !text.includes("lost")),
+  ],
+  // It stands below the last headline too, so it has to fit there.
+  [/The texts differ until all messages have arrived\./, (t) => texts(last(t)) === 1],
+];
 
 /** Whether one text stands before another in a third. */
 const isBefore = (text, a, b) => text.includes(a) && text.indexOf(b, text.indexOf(a) + a.length) >= 0;
@@ -151,15 +214,9 @@ function checkDrawing({ drawing, picture, size }, { views, isCutOff }) {
     assert.equal(new Set(views.map(({ text }) => text)).size, 1, "The texts differ");
 }
 
-export function judgeSequence({ stop, story, sim, moment, drawings }, waitsFor) {
-  const { nodes, cuts, options } = moment;
-  const views = nodes.map(({ id }) => sim.node(id).view);
-  const live = views.filter((_, id) => nodes[id].status !== "crashed");
-  const isCutOff = (id) => cuts.filter((cut) => cut.includes(id)).length === 2 * (nodes.length - 1);
-  const facts = { views, live, nodes, isCutOff, moment, sim, isMutant: Boolean(options.mutant) };
-  for (const drawn of drawings) checkDrawing(drawn, facts);
-  if (story.broken) return;
-  checkSentence(`${story.headline}. ${story.watch}`, facts);
-  for (const node of nodes) if (node.status === "up") checkSentence(waitsFor(node, moment), facts);
-  if (stop) checkStop(stop, facts);
+function judge(t) {
+  for (const drawn of t.drawings) checkDrawing(drawn, t);
+  if (t.stop && !t.story.broken) checkStop(t.stop, t);
 }
+
+export const oracle = { Truth: Replicas, sentences, lessons, judge };

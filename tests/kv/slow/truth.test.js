@@ -1,6 +1,6 @@
-// In random free play with the key-value store, each sentence and each mark is true.
-import { judgeKv } from "../oracle.js";
+// What the page says and draws of the key-value store is true.
 import { testTruth } from "../../common/truth.js";
+import { oracle } from "../oracle.js";
 
 const MUTANTS = [
   "overwrite_on_merge",
@@ -10,7 +10,7 @@ const MUTANTS = [
   "acks_not_ackers",
 ];
 
-testTruth("kv", judgeKv, {
+testTruth("kv", oracle, {
   variants: [
     { nodes: 1, options: { n: 1, r: 1, w: 1 } },
     { nodes: 4 },

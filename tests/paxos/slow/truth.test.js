@@ -1,6 +1,6 @@
-// In random free play with Paxos, each sentence and each mark is true.
-import { judgePaxos } from "../oracle.js";
+// What the page says and draws of Paxos is true.
 import { testTruth } from "../../common/truth.js";
+import { oracle } from "../oracle.js";
 
 const MUTANTS = [
   "shared_ballots",
@@ -11,7 +11,8 @@ const MUTANTS = [
 ];
 const MULTI = { mode: "multi" };
 
-testTruth("paxos", judgePaxos, {
+testTruth("paxos", oracle, {
+  paintsReady: true,
   variants: [
     ...[1, 2, 4, 5, 7].map((nodes) => ({ nodes })),
     { nodes: 5, network: { latency_ms: [5, 40], loss: 0.1 } },

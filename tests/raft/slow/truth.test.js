@@ -1,10 +1,11 @@
-// In random free play with Raft, each sentence and each mark is true.
-import { judgeRaft } from "../oracle.js";
+// What the page says and draws of Raft is true.
 import { testTruth } from "../../common/truth.js";
+import { oracle } from "../oracle.js";
 
 const MUTANTS = ["half_quorum", "no_log_check", "keeps_leading", "no_random_timeout", "truncate_always"];
 
-testTruth("raft", judgeRaft, {
+testTruth("raft", oracle, {
+  paintsReady: true,
   variants: [
     ...[1, 2, 4, 5, 7].map((nodes) => ({ nodes })),
     { nodes: 5, network: { latency_ms: [5, 40], loss: 0.1 } },

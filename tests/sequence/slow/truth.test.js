@@ -1,7 +1,6 @@
-// In random free play with the replicated text, each sentence and each card is true.
-import { waitsFor } from "../../../www/protocols/sequence/gaps.js";
-import { judgeSequence } from "../oracle.js";
+// What the page says and draws of the replicated text is true.
 import { testTruth } from "../../common/truth.js";
+import { oracle } from "../oracle.js";
 
 const MUTANTS = [
   "ties_by_arrival",
@@ -11,7 +10,7 @@ const MUTANTS = [
   "applied_twice",
 ];
 
-testTruth("sequence", (seen) => judgeSequence(seen, waitsFor), {
+testTruth("sequence", oracle, {
   variants: [
     ...[1, 2, 4, 5, 7].map((nodes) => ({ nodes })),
     { nodes: 4, network: { latency_ms: [5, 200], loss: 0.3, duplicate: 0.2, reorder: 0.5 } },

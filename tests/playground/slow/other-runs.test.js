@@ -1,13 +1,21 @@
-// What the page says in runs that no ready scenario has.
+// What the page says in runs that no ready scenario has, and what lessons say of such runs.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { TERMS } from "../../../www/protocols/common/terms.js";
-import { saidIn } from "../../common/claims.js";
 import { FreeRun } from "../../common/free-play.js";
 import { directorOf } from "../../common/lessons.js";
+import { started } from "../../common/modules.js";
+import { momentsIn } from "../../common/ready-runs.js";
 
-const read = (/** @type {string} */ path) => JSON.parse(readFileSync(`www/content/${path}.json`, "utf8"));
+const read = (path) => JSON.parse(readFileSync(`www/content/${path}.json`, "utf8"));
+
+/** Returns how things stand at many moments of a scenario, each line once. */
+async function saidIn(scenario) {
+  const said = new Set();
+  for await (const { story } of momentsIn(scenario)) said.add(story.headline).add(story.watch);
+  return [...said].join("\n");
+}
 
 /** Returns the words of all stops of a scenario. */
 async function toldIn(scenario) {
@@ -18,7 +26,7 @@ async function toldIn(scenario) {
 test("the story blames a missing rule for removed entries only if that rule protects the log", async () => {
   const scenario = read("scenarios/raft/minority-leader");
   // The built-in clients send requests that fit the protocol.
-  const script = scenario.script.filter((/** @type {any} */ entry) => entry.do !== "request");
+  const script = scenario.script.filter((entry) => entry.do !== "request");
   const toldWithout = (mutant) => toldIn({ ...scenario, script, clients: { count: 3 }, options: { mutant } });
   const told = await toldWithout("reused_read_token");
   assert.match(told, /Raft removes only entries that were never committed/);
@@ -73,4 +81,29 @@ test("a section without the name of its paper has the paper as its definition", 
           terms.some(([words, means]) => words.test(source) && /, \d{4}\.$/.test(String(means))),
           `${protocol}/${name}: ${source}`,
         );
+});
+
+test("what a lesson says of another option is so", async () => {
+  const reportOf = async (name, options) => {
+    const scenario = read(`scenarios/${name}`);
+    return (await started(scenario.protocol)).run({
+      ...scenario,
+      options: { ...scenario.options, ...options },
+    });
+  };
+  const textsOf = ({ milestones }, kind) => milestones.flatMap((it) => (it.kind === kind ? it.text : []));
+  const chosenIn = (report) => [
+    ...new Set(textsOf(report, "chosen").map((text) => /counts (\w+) as chosen/.exec(text)?.[1])),
+  ];
+  for (const on of [{ pre_vote: true }, { check_quorum: true }])
+    assert.equal(
+      textsOf(await reportOf("raft/partial-partition", on), "elected").length,
+      1,
+      JSON.stringify(on),
+    );
+  const waits = await reportOf("raft/stale-read", { reads: "read_index" });
+  assert.equal(waits.history.at(-1).return_ms, null);
+  assert.deepEqual(chosenIn(await reportOf("paxos/shared-ballots", { repromise: false })), ["A"]);
+  const forgets = await reportOf("paxos/crash-between", { mutant: "promise_not_persisted" });
+  assert.deepEqual(chosenIn(forgets).sort(), ["A", "B"]);
 });
