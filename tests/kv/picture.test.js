@@ -143,3 +143,18 @@ test("a step can hide the vectors, or the result of their comparison", async () 
     assert.doesNotMatch(words(picture, focus), hidden);
   }
 });
+
+test("the steps show the quorums overlap, and then compare the vectors", async () => {
+  const director = await guided(lessons.find(({ name }) => name === "quorums-overlap"));
+  const drawnAt = (step) => {
+    director.goTo(step);
+    return painted(director, SIZES.laptop)
+      .texts.map(({ text }) => text)
+      .join(" ");
+  };
+  const overlap = drawnAt(4);
+  assert.match(director.story().headline, /Node 2 is in both quorums/);
+  for (const words of [/Write quorum for “Rome”/, /Read quorum/, /In both quorums/])
+    assert.match(overlap, words);
+  assert.match(drawnAt(5), /“Rome” is newer/);
+});

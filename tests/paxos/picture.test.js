@@ -155,3 +155,12 @@ test("a presented comparison has each label between the proposers and the accept
   assert.equal(messages.length, 2);
   for (const { box } of messages) assert.ok(box.y > above.y + above.height && box.y + box.height < below.y);
 });
+
+test("the fifth step shows how the shared acceptor forces the value", async () => {
+  const director = await guided(named("shared-acceptor"));
+  director.goTo(4);
+  const drawn = textsOf(painted(director, SIZES.laptop)).join(" ");
+  assert.equal(director.story().headline, "Node 4 must propose A, not B");
+  for (const words of ["In both majorities", "I accepted A in ballot 1.0", "Quorum that promised ballot 2.4"])
+    assert.ok(drawn.includes(words), `${words}: ${drawn}`);
+});

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { scenarioOf } from "../../www/run/story/director.js";
-import { directorOf, lessonsOf } from "../common/lessons.js";
+import { directorOf, guided, lessonsOf } from "../common/lessons.js";
 
 /** Opens a ready scenario as if it were the user's own file. */
 async function open(protocol, name, rule = -1) {
@@ -76,3 +76,19 @@ for (const [protocol, name, harm] of [
     assert.ok(headlinesOf(await open(protocol, name, 0)).includes(harm));
     assert.doesNotMatch(headlinesOf(await open(protocol, name)).join(), /Stale|expired/);
   });
+
+test("what a story has reported twice is passed over", async () => {
+  const seen = headlinesOf(await open("locks", "handover"));
+  assert.ok(seen.length < 12, seen.join("\n"));
+  assert.equal(seen.slice(0, -1).filter((words) => /grants lock|gets it/.test(words)).length, 2);
+});
+
+test("a run that broke a property does not end as if all were well", async () => {
+  const headlineAt = async (protocol, name, ms) => {
+    const director = await guided(lessonsOf(protocol).find((lesson) => lesson.name === name));
+    director.player.seek(ms ?? director.player.until);
+    return storyOf(director).headline;
+  };
+  assert.equal(await headlineAt("pbft", "two-liars", 400), "Nodes 1 and 2 executed different requests");
+  assert.match(await headlineAt("raft", "duplicate-request"), /^Earlier in this run: /);
+});

@@ -76,3 +76,13 @@ test("a screen reader does not hear that a long text is empty", () => {
   assert.ok(node.glance.length > 0);
   assert.doesNotMatch(sequence.node(node, null).spoken, /empty/);
 });
+
+test("a rule that is left out is found out", () => {
+  const sim = at("two-orders", 800);
+  assert.deepEqual(
+    [0, 1].map((id) => sim.node(id).view.text),
+    ["cdab", "abcd"],
+  );
+  assert.match(sequence.headline(momentOf(info, sim)).headline, /2 different texts/);
+  assert.ok(sim.violations().some(({ invariant }) => invariant === "strong eventual consistency"));
+});

@@ -8,7 +8,7 @@ import { rules } from "../../../www/features/experiments/questions/rules.js";
 import { initialSettings } from "../../../www/features/experiments/settings.js";
 import { started } from "../../common/modules.js";
 import { barriersIn } from "../../common/barriers.js";
-import { chooseMore, failOnErrors, openLesson, seek } from "../../common/runs.js";
+import { chooseMore, failOnErrors, seek } from "../../common/runs.js";
 
 failOnErrors();
 
@@ -215,14 +215,6 @@ test("a red cell of forgery opens a run that marks its forger", async ({ page })
   await expect(page.locator("#watch")).toContainText("Node 1 also sends each of its messages in the names");
   await seek(page, 50);
   await expect(forgers).toHaveCount(0);
-});
-
-test("a run that broke a property does not end as if all were well", async ({ page }) => {
-  await openLesson(page, "pbft", "two-liars", 400);
-  await expect(page.locator("#headline")).toHaveText("Nodes 1 and 2 executed different requests");
-  await openLesson(page, "raft", "duplicate-request");
-  await page.evaluate(() => window.synod.player.seek(window.synod.player.until));
-  await expect(page.locator("#headline")).toHaveText(/^Earlier in this run: /);
 });
 
 test("the setting for clients in a partition is offered only with a partition", async ({ page }) => {

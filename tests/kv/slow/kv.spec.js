@@ -1,7 +1,7 @@
 // The key-value store's page, used as a person would: make a conflict, see it, and resolve it with a
 // function of one's own, which can reach nothing and hold up nobody.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openOwn, openRun, tryIt } from "../../common/runs.js";
+import { failOnErrors, openOwn, tryIt } from "../../common/runs.js";
 import { RESOLVE, open, resolveWith, themes, values } from "../page.js";
 
 failOnErrors();
@@ -175,14 +175,4 @@ test("on a phone the diagram shows, and the resolvers fit their dialog", async (
   const ready = await page.getByLabel("Ready resolvers").boundingBox();
   const dialog = await page.getByRole("dialog").boundingBox();
   expect((ready?.x ?? 0) + (ready?.width ?? 0)).toBeLessThan((dialog?.x ?? 0) + (dialog?.width ?? 0));
-});
-
-test("a clicker shows the quorums overlap, and then compares the vectors", async ({ page }) => {
-  await openRun(page, "kv?lesson=quorums-overlap");
-  for (let k = 0; k < 4; k++) await page.keyboard.press("PageDown");
-  await expect(page.locator("#headline")).toContainText("Node 2 is in both quorums");
-  for (const words of ["Write quorum for “Rome”", "Read quorum", "In both quorums"])
-    await expect(page.locator("#stage")).toContainText(words);
-  await page.keyboard.press("PageDown");
-  await expect(page.locator("#stage")).toContainText("“Rome” is newer");
 });

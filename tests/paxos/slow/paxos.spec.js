@@ -1,6 +1,6 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
-import { chooseMore, failOnErrors, openLesson, openOwn, openRun, seek, tryIt } from "../../common/runs.js";
+import { chooseMore, failOnErrors, openLesson, openOwn, seek, tryIt } from "../../common/runs.js";
 import { propose } from "../page.js";
 
 failOnErrors();
@@ -33,16 +33,6 @@ test("what a proposer must propose is said, with the vote that binds it", async 
   await expect(page.locator("#diagram .why")).toContainText("Node 1 had accepted A in ballot 1.0");
   // A paused run shows its state, not what the scenario says to watch for.
   await expect(page.locator("#watch")).toContainText("Node 1 accepted A in ballot 1.0");
-});
-
-test("a clicker reaches the step at which the shared acceptor forces the value", async ({ page }) => {
-  await openRun(page, "paxos?lesson=shared-acceptor");
-  const headline = page.locator("#headline");
-  await expect(headline).toHaveText("Node 0 proposes A in ballot 1.0");
-  for (let step = 1; step < 5; step++) await page.keyboard.press("PageDown");
-  await expect(headline).toHaveText("Node 4 must propose A, not B");
-  for (const words of ["In both majorities", "I accepted A in ballot 1.0", "Quorum that promised ballot 2.4"])
-    await expect(page.locator("#stage")).toContainText(words);
 });
 
 test("quorums that share no acceptor are shown to", async ({ page }) => {

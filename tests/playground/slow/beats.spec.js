@@ -86,19 +86,6 @@ test("Next goes to the next stop, which the timeline names and the pseudocode ex
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
 });
 
-test("what a story has reported twice is passed over", async ({ page }) => {
-  await open(page, "locks", "handover");
-  await page.evaluate(() => window.synod.player.pause());
-  const seen = [];
-  for (let press = 0; press < 12 && !(await page.evaluate(() => window.synod.player.isOver)); press++) {
-    await page.keyboard.press("PageDown");
-    await drawn(page);
-    seen.push(String(await page.locator("#headline").textContent()));
-  }
-  expect(seen.length).toBeLessThan(12);
-  expect(seen.slice(0, -1).filter((words) => /grants lock|gets it/.test(words))).toHaveLength(2);
-});
-
 test("the space bar plays and pauses after a click, and presses a button that was reached by Tab", async ({
   page,
 }) => {

@@ -153,18 +153,3 @@ test("a rule that is an option stays out in a link, and its violation is in the 
   await expect(cells(/^Linearizable/)).toHaveText(["yes", "no"]);
   await expect(cells(/^Violations/).nth(1)).not.toHaveText("none");
 });
-
-test("the table does not call one value chosen when two are", async ({ page }) => {
-  await page.goto("./#/paxos?lesson=second-adopts&rule=1");
-  await compareRule(page);
-  await expect(count(page)).toHaveText(/^1 of/);
-  await choose(page, "Differences and results");
-  const cells = (name) => page.getByRole("row", { name }).getByRole("cell");
-  await expect(cells(/^Violations/)).toHaveText(["none", /Two values are chosen/]);
-  await expect(cells(/^Chosen/)).toHaveCount(0);
-
-  await page.goto("about:blank");
-  await page.goto("./#/compare?protocol=paxos&mutant=keeps_own_value");
-  await choose(page, "Differences and results");
-  await expect(cells(/^Learned/)).toHaveText(["A", "A and B"]);
-});

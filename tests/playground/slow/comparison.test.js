@@ -1,6 +1,8 @@
 // A ready scenario with and without a rule: the comparison finds the steps of both runs, and shows each of them.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { resultsOf } from "../../../www/features/compare/details.js";
 import { guidesOf } from "../../../www/features/compare/guides.js";
 import { Pair } from "../../../www/features/compare/pair.js";
 import { bothWays } from "../../../www/run/story/rules.js";
@@ -83,4 +85,28 @@ test("runs that no ready scenario describes have no named steps", async () => {
   const lessons = lessonsOf("pbft");
   const scenarios = bothWays({ ...lessons[0].scenario, seed: 987 }, lessons[0].rules[0]);
   assert.equal((await pairOf(scenarios, lessons)).isGuided, false);
+});
+
+async function resultsIn(scenarios) {
+  const { players } = await pairOf(scenarios, []);
+  for (const player of players) player.judgeNow();
+  return players.map((player) => Object.fromEntries(resultsOf(player)));
+}
+
+test("the results do not call one value chosen when two are", async () => {
+  const { scenario, rules } = lessonsOf("paxos").find(({ name }) => name === "second-adopts");
+  const [kept, broken] = await resultsIn(bothWays(scenario, rules[0]));
+  assert.equal(kept.Violations, "none");
+  assert.match(broken.Violations, /Two values are chosen/);
+  assert.doesNotMatch(Object.keys(broken).join("\n"), /^Chosen/m);
+
+  const stored = JSON.parse(
+    readFileSync("www/content/counterexamples/paxos/mutant-keeps-own-value.json", "utf8"),
+  );
+  const { mutant, ...options } = stored.options;
+  const results = await resultsIn([{ ...stored, options }, stored]);
+  assert.deepEqual(
+    results.map((rows) => rows["Learned by running nodes"]),
+    ["A", "A and B"],
+  );
 });

@@ -80,14 +80,3 @@ test("version vectors are bars, one for each replica's name", async ({ page }) =
   await expect(page.locator(".kv-vectors svg").first()).toHaveAttribute("aria-label", "1:5 1′:14");
   await expect(page.locator(".kv-vectors .equal")).toHaveCount(2);
 });
-
-test("a rule that is left out is found out", async ({ page }) => {
-  await open(page, "two-orders", 800);
-  await expect(page.locator(".seq-group")).toHaveText(["A", "B"]);
-  await expect(page.locator("#headline")).toContainText("2 different texts");
-  expect(await texts(page)).toEqual(["cdab", "abcd"]);
-  const verdicts = await page.evaluate(() =>
-    window.synod.simulation.violations().map((/** @type {any} */ each) => each.invariant),
-  );
-  expect(verdicts).toContain("strong eventual consistency");
-});
