@@ -256,7 +256,7 @@ const sentences = [
     /it needs a majority of the old ones and a majority of the new ones/,
     ofIt((t, id) => t.view(id).config.outgoing.length > 0),
   ],
-  [/its log up to entry (\d+)(?! with|, and gives)/, ofIt((t, id, last) => t.view(id).log.last === last)],
+  [/its log up to entry (\d+)\b(?! with|, and gives)/, ofIt((t, id, last) => t.view(id).log.last === last)],
   [
     /If it hears from no leader for another [^.]+, it starts an election\.$/,
     ofIt((t, id) => t.view(id).config.voters.includes(id)),
