@@ -3,10 +3,12 @@
 //! A core is a deterministic state machine without clock, socket, thread or random source. The simulator gives it one
 //! [`Input`] at a time with a [`Context`], and then performs its [`Effects`]. Only [`Core::Disk`] survives a crash.
 
-use super::chance::{Chance, Draws};
+use super::chance::Draws;
 use super::cluster::Cluster;
 use super::conduct::Conduct;
+use super::context::Context;
 use super::describe::{Details, mutants_of};
+use super::further::Further;
 use super::milestone::Milestone;
 use super::monitor::Monitor;
 use super::recovery::Recovery;
@@ -17,9 +19,6 @@ use std::fmt::{Debug, Display};
 use std::hash::Hash;
 use std::sync::Arc;
 use synod_types::{ClientId, InvalidValue, Micros};
-
-/// The latest format version of scenarios. Outside a scenario, cores follow its rules.
-pub(crate) const LATEST_VERSION: u32 = 3;
 
 /// The number of a node, from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -150,6 +149,10 @@ pub trait Core: Clone + Sized + 'static {
 
     /// The protocol's options. A scenario's `options` set some of them, and the others have their defaults.
     type Options: Clone + Debug + Default + Serialize + DeserializeOwned;
+
+    /// The options and mutants that a built-in core has gained since its release.
+    #[doc(hidden)]
+    const FURTHER: Further<Self::Options> = Further::NONE;
 
     /// Checks `options` for a cluster of `nodes`, and names the option that is invalid.
     fn check_options(options: &Self::Options, nodes: usize) -> Result<(), InvalidValue>;
@@ -469,49 +472,6 @@ pub enum Input<C: Core> {
     /// A script or the user has made the node faulty, and it must now misbehave in these ways. A faulty node receives
     /// this input again after each restart.
     Conduct(Conduct),
-}
-
-/// A node's number, clock, members and random number generator.
-#[derive(Debug)]
-pub struct Context<'a> {
-    /// The node's own number.
-    pub id: NodeId,
-    /// The node's own clock, which may be off and may drift.
-    pub now: Micros,
-    /// The members the cluster began with; empty for a node that joins later.
-    pub members: &'a [NodeId],
-    pub(super) rng: &'a mut Draws,
-    /// The format version of the scenario. A core keeps the rules of that version, so that a stored run stays the same.
-    pub(crate) version: u32,
-}
-
-impl<'a> Context<'a> {
-    /// A context for one input. `rng` is the node's own and outlives its crashes.
-    pub fn new(id: NodeId, now: Micros, members: &'a [NodeId], rng: &'a mut Draws) -> Context<'a> {
-        Context { id, now, members, rng, version: LATEST_VERSION }
-    }
-
-    /// The same context in a scenario of that format version.
-    #[cfg(feature = "runs")]
-    pub(crate) fn in_version(self, version: u32) -> Context<'a> {
-        Context { version, ..self }
-    }
-
-    /// A random duration in `low..=high`, from the node's random number generator.
-    pub fn between(&mut self, low: Micros, high: Micros) -> Micros {
-        Micros(self.rng.between(low.0, high.0))
-    }
-
-    /// The random number generator of node `id` in a run with this seed.
-    pub fn rng_of(seed: u64, id: NodeId) -> Draws {
-        Draws::new(Chance::from_seed(seed).of(0x6e6f_6465).of(u64::from(id.0)))
-    }
-
-    /// The former name of [`Context::rng_of`].
-    #[deprecated(note = "use `rng_of`")]
-    pub fn luck_of(seed: u64, id: NodeId) -> Draws {
-        Context::rng_of(seed, id)
-    }
 }
 
 /// One thing that a core asks the simulator to do.

@@ -1,7 +1,8 @@
 //! Implements [`Core`] for any [`Protocol`], which is the simpler trait.
 
 use super::chance::Draws;
-use super::core::{Context, Core, Effect, Effects, Input, Judgement, NodeId, RequestId};
+use super::context::Context;
+use super::core::{Core, Effect, Effects, Input, Judgement, NodeId, RequestId};
 use super::describe::{Details, Kinds};
 use super::monitor::{Monitor, Violation};
 use super::protocol::{CallId, Node, Properties, Protocol};

@@ -14,12 +14,15 @@ mod chance;
 pub(crate) mod checks;
 mod cluster;
 mod conduct;
+mod context;
 mod core;
 mod core_of;
 mod cost;
 mod describe;
 mod digest;
 pub mod explain;
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) mod further;
 mod milestone;
 mod monitor;
 mod protocol;
@@ -33,15 +36,12 @@ mod setup;
 mod wire;
 #[cfg_attr(not(feature = "hunt"), allow(unused))]
 pub(crate) mod wiring;
-#[cfg_attr(not(feature = "hunt"), allow(unused))]
-pub(crate) mod wrapper;
 
 pub use chance::{Chance, Draws, Ratio};
 pub use cluster::{ClientState, Cluster, NodeState};
 pub use conduct::Conduct;
-pub use core::{
-    Context, Core, Effect, Effects, Input, Judgement, Membership, NodeId, RequestId, Target,
-};
+pub use context::Context;
+pub use core::{Core, Effect, Effects, Input, Judgement, Membership, NodeId, RequestId, Target};
 pub use core_of::CoreOf;
 pub use cost::Cost;
 pub use describe::{
@@ -79,7 +79,7 @@ pub use {
 #[cfg(feature = "kv")]
 pub(crate) use chance::mix;
 #[cfg(feature = "runs")]
-pub(crate) use core::LATEST_VERSION;
+pub(crate) use context::LATEST_VERSION;
 #[cfg(feature = "runs")]
 pub(crate) use schema::{Schema, schema};
 #[cfg(feature = "kv")]

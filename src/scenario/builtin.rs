@@ -44,9 +44,9 @@ macro_rules! list {
 
 // The page lists the protocols in this order. docs/authoring/protocol.md says how to add one.
 list! {
-    "paxos": crate::protocol::paxos::Designed, if "paxos";
+    "paxos": crate::protocol::paxos::Paxos, if "paxos";
     "raft": crate::protocol::raft::KvRaft, if "raft";
-    "pbft": crate::protocol::pbft::Designed, if "pbft";
+    "pbft": crate::protocol::pbft::Pbft, if "pbft";
     "kv": crate::protocol::kv::Kv, if "kv";
     "locks": crate::protocol::locks::Designed, if "locks";
     "sequence": crate::protocol::sequence::Sequence, if "sequence";

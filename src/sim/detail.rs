@@ -86,7 +86,7 @@ impl<C: Core> Simulation for Run<C> {
         Run::weight(self)
     }
     fn options(&self) -> Value {
-        C::write_options(&self.world.setup.options)
+        self.world.further.added_to(C::write_options(&self.world.setup.options))
     }
     fn explain(&mut self) {
         Run::explain(self);
@@ -389,6 +389,7 @@ impl<C: Core> Run<C> {
                 let now = slot.clock.shows(self.world.now);
                 let mut ctx =
                     Context::new(id, now, members, &mut rng).in_version(self.world.version);
+                ctx.further = &self.world.further;
                 let mut unheard = Effects::default();
                 let core = C::boot(&setup.options, disk.clone(), &mut ctx, &mut unheard);
                 to_value(&core.view())

@@ -165,7 +165,7 @@ fn put(document: &mut Value, place: &str, value: Value) {
     *inner = value;
 }
 
-/// What else a scenario has to say, so that this option can be at its limits.
+/// What else a scenario has to say, so that this option can have each of its values.
 fn beside(protocol: &str, option: &str) -> Value {
     match (protocol, option) {
         ("raft" | "paxos" | "locks", "election_timeout_ms") => {
@@ -175,6 +175,7 @@ fn beside(protocol: &str, option: &str) -> Value {
             json!({ "options": { "election_timeout_ms": [1e9, 1e9] } })
         }
         ("paxos", "acceptors" | "phase1_quorum" | "phase2_quorum") => json!({ "nodes": 101 }),
+        ("paxos", "design") => json!({ "options": { "mode": "single" } }),
         ("pbft", "checkpoint_interval") => json!({ "options": { "window": 2_000 } }),
         ("pbft", "window") => json!({ "options": { "checkpoint_interval": 1 } }),
         // More virtual nodes would only make the ring slow to build.
@@ -193,12 +194,32 @@ fn every_described_choice_is_accepted() {
     for info in everybody() {
         for option in &info.details.options {
             for choice in option.choices {
-                let mut document = json!({ "protocol": info.name });
+                let mut document = beside(&info.name, option.name);
+                document["protocol"] = info.name.as_str().into();
                 put(&mut document, &format!("options.{}", option.name), choice.name.into());
                 let scenario = Scenario::read(document).expect("it is a scenario");
                 let built = build(&scenario, BUDGET).map(|_| ());
                 assert_eq!(built, Ok(()), "{}: {} {}", info.name, option.name, choice.name);
             }
+        }
+    }
+}
+
+#[test]
+fn an_error_names_every_option_and_every_mutant() {
+    for info in everybody().filter(|info| !info.mutants.is_empty()) {
+        let expected = |options: Value| {
+            let scenario = Scenario::read(json!({ "protocol": info.name, "options": options }));
+            let built = scenario.and_then(|scenario| build(&scenario, BUDGET).map(|_| ()));
+            built.expect_err("it is misspelt").expected
+        };
+        let options = expected(json!({ "desing": true }));
+        for name in info.options.as_object().expect("options are an object").keys() {
+            assert!(options.contains(&format!("`{name}`")), "{name} is not in: {options}");
+        }
+        let mutants = expected(json!({ "mutant": "none" }));
+        for name in &info.mutants {
+            assert!(mutants.contains(name), "{name} is not in: {mutants}");
         }
     }
 }

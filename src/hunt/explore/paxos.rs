@@ -6,7 +6,7 @@ use super::rules::{MonitorOf, Rules};
 use super::subject::{Draft, LONG_MS, Prepared};
 use crate::base::words::listed;
 use crate::base::{ClientId, Input, NodeId, counted};
-use crate::protocol::paxos::{Designed, Invariants, Milestone, Op};
+use crate::protocol::paxos::{Invariants, Milestone, Op, Paxos};
 use crate::scenario::{Registry, ScenarioError};
 use serde_json::{Value, json};
 
@@ -17,10 +17,10 @@ const BALLOTS_MAX: u8 = 9;
 struct Ballots(Vec<u8>);
 
 impl Rules for Ballots {
-    type Core = Designed;
+    type Core = Paxos;
 
     /// The first proposer proposes A, the second B. After a crash they propose A2 and B2.
-    fn requests(&self, node: NodeId, core: &Designed, begun: u8) -> Vec<Request<Op>> {
+    fn requests(&self, node: NodeId, core: &Paxos, begun: u8) -> Vec<Request<Op>> {
         if begun >= self.allowance(node) || !core.is_ready_to_propose() {
             return Vec::new();
         }
@@ -30,7 +30,7 @@ impl Rules for Ballots {
         vec![(ClientId::from(proposer * BALLOTS_MAX + begun), Op::propose(&value))]
     }
 
-    fn cost(&self, _: Option<&Input<Designed>>, facts: &[Milestone]) -> u8 {
+    fn cost(&self, _: Option<&Input<Paxos>>, facts: &[Milestone]) -> u8 {
         facts.iter().filter(|fact| matches!(fact, Milestone::Prepared { .. })).count() as u8
     }
 
@@ -38,7 +38,7 @@ impl Rules for Ballots {
         self.0.get(node.index()).copied().unwrap_or(0)
     }
 
-    fn forget_unused(&self, node: NodeId, core: &mut Designed, begun: u8) {
+    fn forget_unused(&self, node: NodeId, core: &mut Paxos, begun: u8) {
         if begun >= self.allowance(node) {
             core.forget_rivals();
         }
@@ -53,7 +53,7 @@ impl Rules for Ballots {
     }
 
     fn forget_details(monitor: &mut MonitorOf<Self>) {
-        monitor.0.forget_details();
+        monitor.forget_details();
     }
 }
 

@@ -1,10 +1,11 @@
 //! The core that a scenario's `"protocol": "locks"` runs: [`Locks`] with the options of
-//! [`DesignedOptions`]. With their defaults, it has the same traces as [`Locks`].
+//! [`FurtherLocks`]. With their defaults, it has the same traces as [`Locks`].
 
-use super::design::DesignedOptions;
+use super::design::{DesignedOptions, FurtherLocks};
 use super::storage::{NO_ENTRY, Storage};
+use super::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
 use super::{Fact, LockOp, LockOutput, LockTable, LockWatch, Locks, Memory, Stamp};
-use crate::base::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
+use crate::base::further::Further;
 use crate::base::{
     ClientId, ClientState, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue,
     Judgement, Membership, Micros, Named, NodeId, NodeState, Pace, Recovery, RequestId, TestSetup,
@@ -99,17 +100,18 @@ impl Core for Designed {
     type View = View<LockTable>;
     type Invariants = InnerMonitor<Invariants<LockWatch>>;
 
+    const FURTHER: Further<DesignedOptions> = Further::NONE.with_options::<FurtherLocks>();
     const GLANCE: &'static [&'static str] = Locks::GLANCE;
     const ROLES: &'static [&'static str] = &ROLES;
     const TIMERS: &'static [Timer] = Locks::TIMERS;
     const WORKLOADS: &'static [&'static str] = Locks::WORKLOADS;
 
     fn read_options(json: Value) -> Result<DesignedOptions, InvalidValue> {
-        DesignedOptions::read(json)
+        Ok(DesignedOptions { raft: Arc::new(Locks::read_options(json)?), ..Default::default() })
     }
 
     fn write_options(options: &DesignedOptions) -> Value {
-        options.written()
+        Locks::write_options(&options.raft)
     }
 
     fn check_options(options: &DesignedOptions, nodes: usize) -> Result<(), InvalidValue> {
@@ -195,7 +197,7 @@ impl Core for Designed {
 
     fn keep_alive_every(options: &DesignedOptions) -> Option<Micros> {
         let gap = Micros(options.raft.machine.ttl.0 / RENEWALS_PER_LEASE);
-        options.keep_alive.then_some(gap.max(RENEWAL_GAP_MIN))
+        options.further.keep_alive.then_some(gap.max(RENEWAL_GAP_MIN))
     }
 
     fn keep_alive(memory: &mut Memory, id: RequestId, open: Option<&Op>) -> Option<Op> {
@@ -286,6 +288,7 @@ fn as_raft<'a>(cluster: &Cluster<'a, Designed>) -> Cluster<'a, Locks> {
         members: cluster.options.service(cluster.members),
         nodes: cluster.nodes.iter().map(node).collect(),
         clients: cluster.clients.iter().map(|client| ClientState { ..*client }).collect(),
+        further: cluster.further,
     }
 }
 

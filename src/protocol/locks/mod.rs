@@ -47,6 +47,7 @@ mod timeouts;
 mod trie;
 mod view;
 mod waits;
+mod wrapper;
 
 pub use client::{Memory, Stamp};
 pub use clocks::Clocks;

@@ -1,31 +1,82 @@
 //! Simpler designs that lead to single-decree Paxos (Simple, section 2.2). Each one fails.
 
-use super::{Accept, Ballot, Promise, Report, Value};
-use crate::base::explain;
+use super::{Accept, Ballot, Options, Promise, Report, Value};
+use crate::base::further::FurtherOptions;
+use crate::base::{
+    DescribeChoices, DescribeOptions, InvalidValue, OptionInfo, Schema, Setting, explain,
+};
 use serde::{Deserialize, Serialize};
 
+/// The options of Paxos that only scenarios have.
+#[derive(Default, Serialize, Deserialize, DescribeOptions, Schema)]
+#[serde(default)]
+pub(super) struct FurtherPaxos {
+    /// Single-decree: run one of the simpler protocols from which the course derives Paxos. Each of
+    /// them fails.
+    #[describe("Simpler design", group = "Rules")]
+    pub design: Simpler,
+    /// Single-decree: a node runs a ballot for each request, even if it knows the chosen value. As
+    /// an acceptor it then reports only its vote.
+    #[describe("Always run a ballot", group = "Ballots")]
+    pub always_prepare: bool,
+}
+
+impl FurtherOptions<Options> for FurtherPaxos {
+    fn join(&self, own: &mut Options) -> Result<(), InvalidValue> {
+        if self.design.0.is_some() && !own.is_single() {
+            return Err(InvalidValue::new("mode", "multi", "single, which `design` needs"));
+        }
+        Ok(())
+    }
+}
+
+/// A simpler design, or null for Paxos.
+#[derive(Default, Serialize, Deserialize, Schema)]
+#[schemars(inline)]
+#[serde(from = "Option<Design>")]
+pub(super) struct Simpler(pub Option<Design>);
+
+/// A scenario may also name Paxos.
+impl From<Option<Design>> for Simpler {
+    fn from(design: Option<Design>) -> Simpler {
+        Simpler(design.filter(|design| !design.is_paxos()))
+    }
+}
+
+impl Setting for Simpler {
+    const PLAIN: OptionInfo =
+        OptionInfo { choices: Design::DESCRIBED.split_at(1).1, ..<Option<Design>>::PLAIN };
+}
+
 /// Paxos, or a simpler design that fails.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Serialize, Deserialize, DescribeChoices, Schema)]
+#[schemars(rename = "PaxosDesign")]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Design {
     /// Acceptors promise in phase 1, and accept in phase 2.
     #[default]
     Paxos,
     /// There is no phase 1. If the acceptors keep different values, no value gets a majority.
+    #[describe("an acceptor keeps its first value")]
     FirstValue,
     /// There is no phase 1. A later proposer can replace a chosen value.
+    #[describe("an acceptor accepts every value")]
     EveryValue,
     /// Phase 1 only reports votes. Two proposers can both find none.
+    #[describe("a proposer asks first, without promises")]
     AskFirst,
     /// Phase 1 only reports votes. An earlier ballot can still be chosen after a later one has asked.
+    #[describe("an acceptor ignores ballots below its vote")]
     RisingBallots,
     /// A late message can replace a vote with one of an earlier ballot.
+    #[describe("a vote does not raise the promise")]
     PromiseOnce,
 }
 
 impl Design {
-    pub(super) fn is_paxos(&self) -> bool {
-        *self == Design::Paxos
+    pub(super) fn is_paxos(self) -> bool {
+        self == Design::Paxos
     }
 
     pub(super) fn has_phase_1(self) -> bool {

@@ -1,7 +1,7 @@
 //! What a node does with an input. Its roles and `rules.rs` decide; this file turns their results
 //! into messages, timers, replies and milestones. The roles themselves send nothing.
 
-use super::handle::{Handler, PaxosCore};
+use super::handle::Handler;
 use super::ledger::Ledger;
 use super::proposer::Reported;
 use super::rules::PROPOSED_AT_ONCE;
@@ -14,7 +14,7 @@ use crate::protocol::machine::{KvOp, Outcome, StateMachine};
 use std::sync::Arc;
 
 /// The inputs of a node.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// The node starts, for the first time or after a crash.
     pub(super) fn start(&mut self) {
         self.execute();
@@ -82,7 +82,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Phase 1: a proposer asks the acceptors to promise its ballot.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// Single-decree: the node proposes the first text that it gets, and tells clients the choice.
     fn on_proposal(&mut self, id: RequestId, op: &Op) {
         if let Some(chosen) = self.node.chosen(1).filter(|_| !self.node.always_prepares) {
@@ -221,7 +221,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Phase 2: the proposer asks the acceptors to accept a value.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// Phase 2 (a) of single-decree Paxos.
     fn propose_one(&mut self, reported: Reported) {
         let Some((ballot, (value, bound))) = self.node.choose(reported) else { return };
@@ -266,7 +266,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Learning what is chosen (Simple, 2.3), and executing it in order.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// An acceptor has voted.
     fn on_accepted(&mut self, from: NodeId, ballot: Ballot, slot: u64, values: &Values) {
         let single = self.node.is_single();
@@ -441,7 +441,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 
 /// Multi-Paxos: a proposer that has finished phase 1 for all slots leads. It needs only phase 2 for
 /// each command (Simple, section 3).
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     fn set_election_timer(&mut self) {
         let [low, high] = self.node.options.election_timeout;
         self.out.set_timer(Timer::Election, self.ctx.between(low, high));
@@ -556,7 +556,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Clients of a leader, and its leases (Live, 5.2).
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// A client sends a command. The leader gives it a slot; other nodes name the leader.
     fn on_command(&mut self, id: RequestId, op: KvOp) {
         if self.node.proposer.leading().is_none() {

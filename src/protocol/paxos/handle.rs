@@ -1,8 +1,9 @@
 //! Paxos as a core: what the simulator, the page and the search for counterexamples ask of it.
 
-use super::design::Design;
+use super::design::FurtherPaxos;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
+use crate::base::further::Further;
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, Recovery,
@@ -11,23 +12,15 @@ use crate::base::{
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
 
-/// A core with the inputs and effects of Paxos.
-pub(super) trait PaxosCore:
-    Core<Message = Message, Timer = Timer, Op = Op, Reply = Reply, Milestone = Milestone>
-{
-}
-
-impl PaxosCore for Paxos {}
-
 /// A node while it handles one input. What it does with the input is in `effects.rs`.
-pub(super) struct Handler<'a, 'c, C: PaxosCore> {
+pub(super) struct Handler<'a, 'c> {
     pub node: &'a mut Paxos,
     pub ctx: &'a mut Context<'c>,
-    pub out: &'a mut Effects<C>,
+    pub out: &'a mut Effects<Paxos>,
 }
 
 /// Messages. Those that a node sends to itself arrive at once, after the others are sent.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     pub(super) fn send(&mut self, to: NodeId, message: Message) {
         if to == self.node.id {
             self.on_message(to, message);
@@ -50,24 +43,33 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
     }
 }
 
-impl Paxos {
-    pub(super) fn start<C: PaxosCore>(
+impl Core for Paxos {
+    own_types!(Options, Disk, Message, Timer, Op, Reply, Milestone, View, Invariants);
+    type Memory = ();
+    type Stamp = ();
+
+    shown_by!(view);
+    set_up_by!(super::setup::setup);
+
+    const FURTHER: Further<Options> = Further::NONE.with_options::<FurtherPaxos>();
+    const ROLES: &'static [&'static str] = RoleName::NAMES;
+    /// The machine's workloads, for Multi-Paxos, and proposals of a text each.
+    const WORKLOADS: &'static [&'static str] =
+        &["register", "registers", "writes", "reads", "proposals"];
+    const TIMERS: &'static [Timer] = Timer::ALL;
+
+    fn boot(
         options: &Arc<Options>,
         disk: Disk,
         ctx: &mut Context,
-        out: &mut Effects<C>,
-    ) -> Paxos {
+        out: &mut Effects<Self>,
+    ) -> Self {
         let mut node = Paxos::new(options, disk, ctx);
         Handler { node: &mut node, ctx, out }.start();
         node
     }
 
-    pub(super) fn handle_input<C: PaxosCore>(
-        &mut self,
-        input: Input<C>,
-        ctx: &mut Context,
-        out: &mut Effects<C>,
-    ) {
+    fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         self.now = ctx.now;
         if let Input::Message { from, message } = &input {
             if let Err(reason) = self.validate(*from, message) {
@@ -87,34 +89,6 @@ impl Paxos {
         debug_assert!(self.promised() >= promised, "a promise never falls");
         debug_assert!(self.proposer.round >= round, "the round never falls");
         debug_assert!(self.executed() >= executed, "an executed slot stays executed");
-    }
-}
-
-impl Core for Paxos {
-    own_types!(Options, Disk, Message, Timer, Op, Reply, Milestone, View, Invariants);
-    type Memory = ();
-    type Stamp = ();
-
-    shown_by!(view);
-    set_up_by!(super::setup::setup);
-
-    const ROLES: &'static [&'static str] = RoleName::NAMES;
-    /// The machine's workloads, for Multi-Paxos, and proposals of a text each.
-    const WORKLOADS: &'static [&'static str] =
-        &["register", "registers", "writes", "reads", "proposals"];
-    const TIMERS: &'static [Timer] = Timer::ALL;
-
-    fn boot(
-        options: &Arc<Options>,
-        disk: Disk,
-        ctx: &mut Context,
-        out: &mut Effects<Self>,
-    ) -> Self {
-        Paxos::start(options, disk, ctx, out)
-    }
-
-    fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
-        self.handle_input(input, ctx, out);
     }
 
     fn into_disk(self) -> Disk {
@@ -163,7 +137,8 @@ impl Core for Paxos {
     }
 
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
-        let rules = (cluster.options, Design::Paxos);
+        let rules =
+            (cluster.options, cluster.further.get::<FurtherPaxos>().design.0.unwrap_or_default());
         super::facts::answer(cluster.monitor, rules, cluster.nodes.len(), query)
     }
 

@@ -26,7 +26,6 @@
 //! | `rules.rs` | what needs several roles, such as the values that a new leader recovers |
 //! | `broken.rs` | what mutants do in place of a rule |
 //! | `design.rs` | what the simpler designs that lead to Paxos do differently |
-//! | `designed.rs` | the core for scenarios, which adds the options `design` and `always_prepare` |
 //!
 //! Sources: Lamport, *The Part-Time Parliament*, 1998, cited as "Parliament"; Lamport, *Paxos
 //! Made Simple*, 2001, cited as "Simple"; Howard, Malkhi and Spiegelman, *Flexible Paxos*, 2016,
@@ -45,7 +44,6 @@ mod acceptor;
 mod ballot;
 mod broken;
 mod design;
-mod designed;
 mod effects;
 mod facts;
 mod guards;
@@ -71,7 +69,6 @@ mod wire;
 
 pub use acceptor::Proposal;
 pub use ballot::{Ballot, Voters};
-pub(crate) use designed::Designed;
 pub use invariants::Invariants;
 pub use ledger::Snapshot;
 pub use message::{Accept, Message, Promise, Report};

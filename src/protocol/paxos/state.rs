@@ -1,6 +1,7 @@
 //! One node: its three roles, and what a crash leaves of them.
 
 use super::acceptor::{Acceptor, Proposal};
+use super::design::FurtherPaxos;
 use super::learner::Learner;
 use super::lease::Grant;
 use super::ledger::Ledger;
@@ -89,7 +90,9 @@ pub struct Paxos {
 
 impl Paxos {
     /// A node after a start or a crash.
-    pub(super) fn new(options: &Arc<Options>, disk: Disk, ctx: &Context) -> Paxos {
+    pub(super) fn new(options: &Arc<Options>, mut disk: Disk, ctx: &Context) -> Paxos {
+        let FurtherPaxos { design, always_prepare } = ctx.further.get();
+        disk.acceptor.design = design.0.unwrap_or_default();
         let nodes = ctx.members.len() as u16;
         Paxos {
             id: ctx.id,
@@ -105,8 +108,23 @@ impl Paxos {
             now: ctx.now,
             prepared_at: Micros::ZERO,
             asked: ctx.id.0,
-            always_prepares: false,
+            always_prepares: always_prepare && options.is_single(),
             mutant: Arrivals::default(),
+        }
+    }
+
+    /// Whether a request would make the node begin a ballot of single-decree Paxos.
+    #[cfg(feature = "hunt")]
+    pub(crate) fn is_ready_to_propose(&self) -> bool {
+        self.proposer.attempt.is_none() && (self.always_prepares || self.chosen(1).is_none())
+    }
+
+    /// Forgets what decides nothing but the number of the node's next ballot, for a node that begins no further one.
+    #[cfg(feature = "hunt")]
+    pub(crate) fn forget_rivals(&mut self) {
+        self.proposer.heard = Ballot::NONE;
+        if let Some(attempt) = &mut self.proposer.attempt {
+            attempt.refused = super::Voters::default();
         }
     }
 

@@ -1,6 +1,7 @@
 //! How a replica starts, at first and after a crash.
 
 use super::lag::Lag;
+use super::options::NO_COMMIT_PHASE;
 use super::outbox::Outbox;
 use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName};
 use crate::base::{Context, Micros, NodeId, explain};
@@ -11,10 +12,11 @@ use std::sync::Arc;
 impl Pbft {
     pub(super) fn start(
         options: &Arc<Options>,
-        disk: Disk,
+        mut disk: Disk,
         ctx: &mut Context,
         out: &mut Outbox,
     ) -> Pbft {
+        disk.skips_commit = ctx.further.is(NO_COMMIT_PHASE);
         let nodes = ctx.members.len().max(1);
         let replicas = options.replicas(nodes);
         let me = options.identity(ctx.id, replicas);

@@ -1,55 +1,23 @@
 //! What is true of the whole cluster, whatever its replicas know: who is faulty, how many votes each step needs, and
 //! what each replica and client waits for.
 
+use super::options::NO_COMMIT_PHASE;
 use super::state::primary_of;
 use super::waiting::wait_of;
-use super::{Disk, Invariants, Memory, Mutant, Options, Pbft, Replicas};
+use super::{Mutant, Pbft, Replicas};
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
-use crate::base::{ClientState, Cluster, Core, NodeId};
+use crate::base::{Cluster, NodeState};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// A [`Cluster`] of replicas, whichever core wraps them.
-pub(super) struct Snapshot<'a> {
-    pub options: &'a Options,
-    pub skips_commit: bool,
-    pub monitor: &'a Invariants,
-    pub nodes: Vec<Node<'a>>,
-    pub clients: &'a [ClientState<'a, Memory>],
-}
-
-/// A node of a [`Snapshot`].
-pub(super) struct Node<'a> {
-    id: NodeId,
-    /// `None` if the node has crashed.
-    pbft: Option<&'a Pbft>,
-    disk: Option<&'a Disk>,
-    is_paused: bool,
-}
-
-impl<'a> Snapshot<'a> {
-    pub fn of<C: Core<Disk = Disk, Memory = Memory>>(
-        cluster: &'a Cluster<'a, C>,
-        options: &'a Options,
-        monitor: &'a Invariants,
-        replica_in: fn(&C) -> &Pbft,
-    ) -> Snapshot<'a> {
-        let nodes = cluster.nodes.iter().map(|node| {
-            let pbft = node.core.map(replica_in);
-            let disk = pbft.map(|pbft| &pbft.disk).or(node.disk);
-            Node { id: node.id, pbft, disk, is_paused: node.is_paused }
-        });
-        let (nodes, clients) = (nodes.collect(), &cluster.clients);
-        Snapshot { options, skips_commit: false, monitor, nodes, clients }
-    }
-
+impl Cluster<'_, Pbft> {
     fn replicas(&self) -> usize {
         self.options.replicas(self.nodes.len())
     }
 
     /// Whether a node has misbehaved, has a twin, or has lost its disk.
-    fn is_faulty(&self, node: &Node) -> bool {
-        node.disk.is_some_and(|disk| disk.faulty)
+    fn is_faulty(&self, node: &NodeState<Pbft>) -> bool {
+        node.core.map(|pbft| &pbft.disk).or(node.disk).is_some_and(|disk| disk.faulty)
             || self.options.twins.contains(&self.options.identity(node.id, self.replicas()))
             || self.monitor.has_lost_disk(node.id)
     }
@@ -57,23 +25,22 @@ impl<'a> Snapshot<'a> {
     /// The largest number of running replicas that work in the same view.
     fn most_in_one_view(&self) -> usize {
         let mut views: BTreeMap<u64, Replicas> = BTreeMap::new();
-        let running = self.nodes.iter().filter(|node| !node.is_paused).filter_map(|node| node.pbft);
-        for pbft in running.filter(|pbft| !pbft.disk.changing) {
+        for pbft in self.running().into_iter().filter(|pbft| !pbft.disk.changing) {
             views.entry(pbft.disk.view).or_default().add(pbft.me);
         }
         views.into_values().map(Replicas::len).max().unwrap_or(0)
     }
 
     /// What a node works on, and whom it lies to.
-    fn describe(&self, node: &Node) -> Value {
-        let next = node.pbft.and_then(|pbft| pbft.slot(pbft.disk.executed + 1));
-        let waiting = node.pbft.and_then(|pbft| pbft.waiting.front());
-        let audience = node.pbft.and_then(|pbft| pbft.liar.as_ref()?.audience());
+    fn describe(&self, node: &NodeState<Pbft>) -> Value {
+        let next = node.core.and_then(|pbft| pbft.slot(pbft.disk.executed + 1));
+        let waiting = node.core.and_then(|pbft| pbft.waiting.front());
+        let audience = node.core.and_then(|pbft| pbft.liar.as_ref()?.audience());
         json!({
             "is_faulty": self.is_faulty(node),
             "is_prepared": next.is_some_and(|slot| slot.prepared),
             "waiting": waiting.map(|request| request.id().to_string()),
-            "wait": node.pbft.and_then(wait_of),
+            "wait": node.core.and_then(wait_of),
             "audience": audience.map(|nodes| nodes.iter().collect::<Vec<_>>()),
         })
     }
@@ -84,7 +51,7 @@ impl<'a> Snapshot<'a> {
 /// - `{"view": v}`: the primary of view v.
 /// - `{"client": c}`: the node that client c asks first, and the replies that it has for its request.
 /// - Any other: the sizes of the certificates, the faults, and what each node works on.
-pub(super) fn answer(cluster: &Snapshot, query: &Value) -> Value {
+pub(super) fn answer(cluster: &Cluster<Pbft>, query: &Value) -> Value {
     let (options, replicas) = (cluster.options, cluster.replicas());
     if let Some(view) = query["view"].as_u64() {
         return json!({ "primary": primary_of(view, replicas) });
@@ -108,6 +75,7 @@ pub(super) fn answer(cluster: &Snapshot, query: &Value) -> Value {
                 | Mutant::NoAuthentication
         )
     );
+    let skips_commit = cluster.further.is(NO_COMMIT_PHASE);
     let too_many_faults = faulty.len() > tolerated;
     json!({
         "replicas": replicas,
@@ -115,12 +83,12 @@ pub(super) fn answer(cluster: &Snapshot, query: &Value) -> Value {
         "faulty": faulty.len(),
         "too_many_faults": too_many_faults,
         "prepares_once": !too_many_faults && !votes_twice,
-        "has_commit_phase": !cluster.skips_commit,
+        "has_commit_phase": !skips_commit,
         "goes_on": cluster.most_in_one_view() >= quorum,
         "needed": {
             // The primary's pre-prepare counts as its prepare.
             "prepares": options.prepare_quorum(replicas) + 1,
-            "commits": if cluster.skips_commit { 0 } else { options.commit_quorum(replicas) },
+            "commits": if skips_commit { 0 } else { options.commit_quorum(replicas) },
             "checkpoints": options.checkpoint_quorum(quorum),
             "view_changes": quorum,
             "replies": options.reply_quorum(replicas),

@@ -2,8 +2,9 @@
 //! (receive.rs), or first to its liar if the replica is faulty (byzantine.rs).
 
 use super::client::{self, Memory};
-use super::facts::{self, Snapshot};
-use super::options::{Options, REPLICAS_MAX};
+use super::conduct::SCRIPT_NAMES;
+use super::facts;
+use super::options::{MUTANTS, Options, REPLICAS_MAX};
 use super::outbox::Outbox;
 use super::refusals;
 use super::view::{self, View};
@@ -12,6 +13,7 @@ use super::{
     Disk, Invariants, KeyRing, Keys, Message, Milestone, Misbehaviour, Pbft, Reply, Request,
     RoleName, Stamp, Timer,
 };
+use crate::base::further::Further;
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, Recovery,
@@ -27,10 +29,12 @@ impl Core for Pbft {
     shown_by!(view);
     set_up_by!(super::setup::setup);
 
+    const FURTHER: Further<Options> = Further::NONE.with_mutants(&MUTANTS);
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = KvMachine::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::ALL;
     const CONDUCTS: &'static [&'static str] = Misbehaviour::NAMES;
+    const SCRIPT_CONDUCTS: &'static [&'static str] = &SCRIPT_NAMES;
     /// "The client broadcasts the request to all replicas" (section 4.1).
     const RETRY_TO_ALL: bool = true;
 
@@ -121,7 +125,7 @@ impl Core for Pbft {
     }
 
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
-        facts::answer(&Snapshot::of(cluster, cluster.options, cluster.monitor, |pbft| pbft), query)
+        facts::answer(cluster, query)
     }
 
     fn model(_: &Options) -> Option<&'static str> {

@@ -39,7 +39,6 @@ mod checkpoint;
 mod client;
 mod conduct;
 mod cost;
-mod designed;
 mod digest;
 mod equivocation;
 mod facts;
@@ -77,7 +76,6 @@ mod wire;
 
 pub use client::Memory;
 pub use conduct::Misbehaviour;
-pub(crate) use designed::Designed;
 pub use digest::Digest;
 pub use invariants::Invariants;
 pub use keys::{KeyRing, Keys};

@@ -43,7 +43,7 @@ pub struct Disk {
     pub(super) start: Checkpoint,
     /// The replica has misbehaved at some time. No property has to hold for it from then on.
     pub(super) faulty: bool,
-    /// The commit phase is left out (designed.rs).
+    /// The mutant `no_commit_phase` is switched on.
     pub(super) skips_commit: bool,
 }
 

@@ -1,7 +1,6 @@
-//! What cores share that wrap another core, to give it options that its released types cannot hold.
+//! Passes inputs, effects and the monitor between a core and the one that it wraps.
 
-use super::core::{Core, Effect, Effects, Input, NodeId, RequestId};
-use super::monitor::{Monitor, Violation};
+use crate::base::{Core, Effect, Effects, Input, Monitor, NodeId, RequestId, Violation};
 
 /// A core that passes its inputs to an inner core with the same messages, timers and requests.
 pub(crate) trait Wrapper: Core {
@@ -18,7 +17,7 @@ pub(crate) trait Wrapper: Core {
 }
 
 /// Returns the same input for the inner core.
-pub(crate) fn inner_input<W: Wrapper>(input: Input<W>) -> Input<W::Inner> {
+pub(super) fn inner_input<W: Wrapper>(input: Input<W>) -> Input<W::Inner> {
     match input {
         Input::Message { from, message } => Input::Message { from, message },
         Input::Timer(timer) => Input::Timer(timer),
@@ -28,7 +27,7 @@ pub(crate) fn inner_input<W: Wrapper>(input: Input<W>) -> Input<W::Inner> {
 }
 
 /// Lends a wrapper's effects to a call of its inner core.
-pub(crate) fn with_inner_effects<W: Wrapper, T>(
+pub(super) fn with_inner_effects<W: Wrapper, T>(
     out: &mut Effects<W>,
     call: impl FnOnce(&mut Effects<W::Inner>) -> T,
 ) -> T {
