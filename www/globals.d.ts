@@ -10,6 +10,9 @@ type Violation = import("./types").Violation;
 type RunReport = import("./types").Report;
 type ProtocolOptions = import("./types").ProtocolOptions;
 type OneOf<Enum> = import("./types").OneOf<Enum>;
+type RuleName = import("./types").RuleName;
+type Ask<Queries extends Record<keyof Queries, { query: unknown; answer: unknown }>> =
+  import("./types").Ask<Queries>;
 type Peer = import("./types").Peer;
 type NodeDetail<V = unknown> = import("./types").NodeDetail<V>;
 type MessageDetail = import("./types").MessageDetail;

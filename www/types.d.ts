@@ -18,7 +18,7 @@ export type Details = import("./pkg/types").ProtocolDetails;
 /** An event. The protocol defines the contents of a milestone's `fact` and of a client's `data`. */
 export type TraceEvent = import("./pkg/types").TraceEvent & {
   /** The rules that the node or client has applied. A milestone or an ignored input has the rules of the input. */
-  rules?: string[];
+  rules?: RuleName[];
   /** The data that the protocol has attached, by name. */
   notes?: Record<string, any>;
   /** What a violation is about. */
@@ -30,6 +30,30 @@ export type TraceEvent = import("./pkg/types").TraceEvent & {
   /** The index of an action in the script. */
   entry?: number;
 };
+
+/** A rule of a built-in protocol. */
+export type RuleName =
+  | import("./pkg/types").RaftRule
+  | import("./pkg/types").PaxosRule
+  | import("./pkg/types").PbftRule
+  | import("./pkg/types").KvRule
+  | import("./pkg/types").LockRule
+  | import("./pkg/types").SequenceRule;
+
+/** A function with one overload for each of a protocol's queries. */
+export type Ask<Queries extends Record<keyof Queries, { query: unknown; answer: unknown }>> = AllOf<
+  {
+    [Name in keyof Queries]: (
+      source: import("./run/picture/types").Moment | Simulation,
+      query: Queries[Name]["query"],
+    ) => Queries[Name]["answer"];
+  }[keyof Queries]
+>;
+
+/** Turns a union into an intersection. */
+type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void
+  ? All
+  : never;
 
 export type RequestId = { client: number; serial: number };
 
@@ -65,19 +89,19 @@ export type LabRow = import("./pkg/text").LabRow;
 export type LabReplica = import("./pkg/text").LabReplica;
 
 /** A protocol's options, without those whose type differs between protocols. */
-type Own<T> = Partial<Omit<T, "mutant" | "reads" | "machine">>;
+type Own<T> = Partial<Omit<T, "mutant" | "reads" | "design" | "machine">>;
 
 /** The options of a run. Each protocol has some of them. */
 export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
   Own<import("./pkg/types").PaxosOptions> &
+  Own<import("./pkg/types").FurtherPaxos> &
+  Own<import("./pkg/types").FurtherLocks> &
   Own<import("./pkg/types").PbftOptions> &
   Own<import("./pkg/types").KvOptions> &
   Own<import("./pkg/types").SequenceOptions> & {
     mutant?: string;
     reads?: string;
-    design?: string;
-    always_prepare?: boolean;
-    keep_alive?: boolean;
+    design?: import("./pkg/types").PaxosDesign | import("./pkg/types").LockDesign | null;
     machine?: Partial<import("./pkg/types").LockOptions>;
   };
 

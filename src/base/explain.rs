@@ -5,6 +5,7 @@
 //! So they cannot change a run, and its trace hash does not cover them. They do nothing unless the
 //! run records explanations: see [`Simulation::explain`](crate::sim::Simulation::explain). A hunt records none.
 
+use super::describe::Kinds;
 use super::monitor::Violation;
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -39,6 +40,13 @@ pub fn rule(name: &'static str) {
     if is_on() {
         add_rule(name);
     }
+}
+
+/// Like [`rule`], for a built-in protocol. The page's types and the manual list the variants of its enum.
+#[inline]
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) fn applied<R: Kinds>(name: R) {
+    rule(R::NAMES[name.place()]);
 }
 
 #[cold]

@@ -26,6 +26,9 @@ pub(crate) mod further;
 mod milestone;
 mod monitor;
 mod protocol;
+#[cfg(feature = "runs")]
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) mod queries;
 pub mod quorum;
 #[cfg_attr(not(feature = "hunt"), allow(unused))]
 pub(crate) mod recovery;

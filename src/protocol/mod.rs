@@ -31,3 +31,15 @@ pub mod sequence;
     feature = "locks"
 ))]
 mod validate;
+
+/// Adds the schemas of the private types that the page reads: queries, answers, rules and further options.
+#[doc(hidden)]
+#[cfg(all(feature = "hunt", not(target_arch = "wasm32")))]
+pub fn define_private_types(generator: &mut schemars::SchemaGenerator) {
+    paxos::facts::define_types(generator);
+    raft::facts::define_types(generator);
+    pbft::facts::define_types(generator);
+    kv::facts::define_types(generator);
+    locks::facts::define_types(generator);
+    sequence::facts::define_types(generator);
+}

@@ -1,6 +1,5 @@
 // Every protocol of the registry has a view, and no view says anything of what its protocol does not have.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { brokenWords } from "../../www/run/broken.js";
 import { TITLES } from "../../www/run/titles.js";
@@ -59,22 +58,4 @@ test("a rule that is left out is named with its source", async () => {
   const view = await viewFor("raft");
   assert.equal(leftOut(view, "half_quorum"), "accept half as a majority (5.2)");
   assert.equal(leftOut(view, null), null);
-});
-
-test("the facts that views read have the fields that their protocols describe", async () => {
-  const types = [
-    ...readFileSync("www/protocols/common/facts.d.ts", "utf8").matchAll(/type (\w+)Facts = \{\n(.*?)\n\}/gs),
-  ];
-  assert.equal(types.length, 3);
-  for (const [, name, body] of types) {
-    const protocol = name.toLowerCase();
-    /** @type {ProtocolInfo} */
-    const { details } = (await started(protocol)).describe(protocol);
-    // An entry may continue on lines that are indented further, up to its closing brace.
-    for (const line of body.split(/\n(?= {2}\w)/)) {
-      const [key, ...fields] = line.match(/\w+(?=:)/g) ?? [];
-      const known = details.facts.find((fact) => fact.key === key)?.fields.map((field) => field.name);
-      assert.ok(known && fields.every((field) => known.includes(field)), `${protocol}: ${line}`);
-    }
-  }
 });

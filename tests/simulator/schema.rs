@@ -1,5 +1,5 @@
 //! The JSON Schemas of the public formats: made from the Rust types, checked in under docs/, and held
-//! against the Rust reader. `UPDATE=1 cargo test --test sim schema::` rewrites them.
+//! against the Rust reader. `UPDATE=1 cargo test --test simulator schema::` rewrites them.
 
 use crate::common::mutate::{gallery, mutation};
 use schemars::generate::{SchemaGenerator, SchemaSettings};
@@ -11,7 +11,7 @@ use synod::protocol::locks;
 use synod::protocol::machine::{KvMachine, KvOp};
 use synod::protocol::paxos;
 use synod::protocol::pbft;
-use synod::protocol::raft::{Message, Op, Options, View};
+use synod::protocol::raft::{self, Message, Op, Options, View};
 use synod::protocol::sequence;
 use synod::scenario::{ProtocolInfo, Report, Scenario, ScenarioError};
 use synod::sim::{MessageDetail, NodeDetail, TraceEvent, ViolationRecord};
@@ -69,6 +69,10 @@ fn face() -> Value {
     written.subschema_for::<sequence::Message>();
     written.subschema_for::<sequence::Reply>();
     written.subschema_for::<sequence::Change>();
+    written.subschema_for::<raft::Milestone<locks::Fact>>();
+    written.subschema_for::<pbft::Milestone>();
+    written.subschema_for::<kv::Milestone>();
+    synod::protocol::define_private_types(&mut written);
     let mut read = SchemaSettings::draft2020_12().for_deserialize().into_generator();
     read.subschema_for::<Options>();
     read.subschema_for::<Op<KvOp>>();

@@ -3,7 +3,7 @@
 
 use super::client::found;
 use super::state::{Asked, Call, CallKind, Kv, Out, Timer};
-use super::{Item, Key, Message, Milestone, Mutant, Reply, Siblings, Store, position_of};
+use super::{Item, Key, Message, Milestone, Mutant, Reply, Rule, Siblings, Store, position_of};
 use crate::base::{Micros, NodeId, RequestId, explain};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -73,10 +73,10 @@ impl Kv {
             call.responded.contains(&from) && !self.options.is(Mutant::AcksNotAckers);
         let was_asked = call.asked.iter().any(|(node, _)| *node == from);
         if is_duplicate || !was_asked {
-            explain::rule("ignore_extra_response");
+            explain::applied(Rule::IgnoreExtraResponse);
             return None;
         }
-        explain::rule("count_response");
+        explain::applied(Rule::CountResponse);
         self.calls.remove(place)
     }
 
@@ -168,7 +168,7 @@ impl Kv {
         let next = next.filter(|node| !was_asked(node) && !self.is_suspect(*node));
         let stand_ins: Vec<Asked> = next.zip(owners).collect();
         if !stand_ins.is_empty() {
-            explain::rule("ask_stand_ins");
+            explain::applied(Rule::AskStandIns);
         }
         for stand_in in &stand_ins {
             self.ask(call, *stand_in, out);

@@ -3,7 +3,7 @@
 
 use super::message::{Forward, HOPS_MAX, Message};
 use super::state::{Asked, Kv, Out};
-use super::{Basis, Context, Op, Refusal, Reply, position_of};
+use super::{Basis, Context, Op, Refusal, Reply, Rule, position_of};
 use crate::base::{NodeId, RequestId, explain};
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ impl Kv {
         let Forward { id, op, context, hops } = request;
         let Some(key) = op.key() else { return out.ignore("a forwarded membership change") };
         if let Some(why) = Refusal::of(key, op.value(), context.as_deref()) {
-            explain::rule("refuse_request");
+            explain::applied(Rule::RefuseRequest);
             return out.reply(*id, Reply::Refused(why));
         }
         let position = position_of(key);
@@ -47,7 +47,7 @@ impl Kv {
             let up = targets.iter().find(|(node, _)| !self.is_suspect(*node));
             let to = up.map_or(first, |(node, _)| *node);
             let forward = Forward { hops: hops + 1, ..request.clone() };
-            explain::rule("forward_request");
+            explain::applied(Rule::ForwardRequest);
             return out.send(to, Message::Forward(Arc::new(forward)));
         }
         let own = self.disk.store.get(position, key).map(Arc::clone);

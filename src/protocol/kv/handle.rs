@@ -86,7 +86,7 @@ impl Core for Kv {
     }
 
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
-        super::facts::answer(cluster, query).unwrap_or_default()
+        super::facts::answer(cluster, query)
     }
 
     fn membership(change: Membership) -> Option<Op> {

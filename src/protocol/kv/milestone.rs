@@ -2,12 +2,13 @@
 
 use super::{Context, Dot, Item, Key, Value, Version, WriteId};
 use crate::base::words::{joined, listed};
-use crate::base::{DescribeFacts, Display, NodeId, RequestId, counted};
+use crate::base::{DescribeFacts, Display, NodeId, RequestId, Schema, counted};
 use serde::Serialize;
 use std::sync::Arc;
 
 /// A fact that a node reports. Only the monitor sees the quiet ones.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
+#[schemars(rename = "KvMilestone")]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
     /// As coordinator, the node accepts a write (Dynamo, section 4.5).
@@ -18,6 +19,7 @@ pub enum Milestone {
         /// The new version.
         version: Arc<Version>,
         /// The version's dot.
+        #[schemars(with = "String")]
         dot: Dot,
         /// The context that the client had read.
         context: Option<Arc<Context>>,
@@ -213,7 +215,8 @@ pub enum Milestone {
 }
 
 /// Why a node receives versions. As text, it is the verb for that.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Display, Schema)]
+#[schemars(rename = "KvReceiveReason")]
 #[serde(rename_all = "snake_case")]
 pub enum ReceiveReason {
     /// A coordinator asks the node to store a write.

@@ -2,7 +2,7 @@
 //! were missing some (Dynamo, sections 4.5 and 5).
 
 use super::state::{Asked, Call, CallKind, Kv, Out};
-use super::{Item, Key, Message, Milestone, Parcel, ReceiveReason};
+use super::{Item, Key, Message, Milestone, Parcel, ReceiveReason, Rule};
 use crate::base::{NodeId, RequestId, explain};
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ impl Kv {
         if self.calls.iter().any(|call| call.id == id && !call.done) {
             return out.ignore("a request that is already being handled");
         }
-        explain::rule("start_read");
+        explain::applied(Rule::StartRead);
         out.milestone(Milestone::Asked { request: id, key: Arc::clone(key) });
         let mut digests = Vec::with_capacity(targets.len());
         digests.push(digest_of(own.as_ref()));

@@ -9,7 +9,7 @@
 
 use super::message::{Bits, Grave, LIST_MAX, Message};
 use super::state::{Kv, Out, Vote};
-use super::{Key, Milestone, Mutant, position_of};
+use super::{Key, Milestone, Mutant, Rule, position_of};
 use crate::base::{NodeId, explain};
 use std::sync::Arc;
 
@@ -101,7 +101,7 @@ impl Kv {
         let has_more =
             self.item(key).is_some_and(|item| Bits(item.digest()) != *digest || !item.is_deleted());
         if *ring != self.ring_identity() || is_busy || is_owed || has_more {
-            explain::rule("keep_tombstone");
+            explain::applied(Rule::KeepTombstone);
             return false;
         }
         if *round > 1 {

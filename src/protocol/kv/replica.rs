@@ -2,8 +2,8 @@
 
 use super::state::{Disk, Kv, Out};
 use super::{
-    Beat, Item, Key, Message, Milestone, Mutant, ReceiveReason, Resolver, Siblings, Store, WriteId,
-    position_of,
+    Beat, Item, Key, Message, Milestone, Mutant, ReceiveReason, Resolver, Rule, Siblings, Store,
+    WriteId, position_of,
 };
 use crate::base::{Micros, NodeId, explain};
 use serde_json::json;
@@ -18,10 +18,10 @@ pub(super) fn missing_in(item: Option<&Item>, other: Option<&Item>) -> Vec<Write
 /// Says whether a node has dropped versions of a key, and whether it keeps several.
 pub(super) fn explain_change(before: Option<&Item>, after: &Item) {
     if explain::is_on() && !missing_in(Some(after), before).is_empty() {
-        explain::rule("drop_versions");
+        explain::applied(Rule::DropVersions);
     }
     if after.siblings().len() > 1 {
-        explain::rule("keep_siblings");
+        explain::applied(Rule::KeepSiblings);
     }
 }
 
@@ -51,7 +51,7 @@ impl Kv {
             return false;
         }
         if self.is_too_old(key, known) {
-            explain::rule("refuse_old_message");
+            explain::applied(Rule::RefuseOldMessage);
             out.ignore("a message that may be too old");
             out.send(from, Message::TooOld { call, beat: self.beat() });
             return false;
@@ -69,7 +69,7 @@ impl Kv {
 
     pub(super) fn on_fetch(&mut self, from: NodeId, call: u64, key: &Key, out: &mut Out) {
         let item = self.item(key).map(Arc::clone);
-        explain::rule("report_versions");
+        explain::applied(Rule::ReportVersions);
         out.send(from, Message::Fetched { call, item });
     }
 
@@ -103,11 +103,11 @@ impl Kv {
             _ => Arc::clone(sent),
         };
         if own.as_ref().is_some_and(|own| own.digest() == sent.digest()) {
-            explain::rule("merge_equal");
+            explain::applied(Rule::MergeEqual);
         }
         let sent = Arc::clone(sent);
         if let Some(own) = own.as_ref().filter(|own| own.digest() == item.digest()) {
-            explain::rule("keep_own_versions");
+            explain::applied(Rule::KeepOwnVersions);
             return out.milestone(Milestone::Knew { item: Arc::clone(own), sent });
         }
         self.put(Arc::clone(&item));
@@ -132,10 +132,10 @@ impl Kv {
         );
         let merged = Item::from_raw(own.position(), Arc::clone(own.key()), siblings);
         let is_either = [own.digest(), sent.digest()].contains(&merged.digest());
-        explain::rule(match self.options.resolver {
-            Resolver::Lww => "merge_by_timestamp",
-            _ if is_either => "merge_one_ahead",
-            _ => "merge_concurrent",
+        explain::applied(match self.options.resolver {
+            Resolver::Lww => Rule::MergeByTimestamp,
+            _ if is_either => Rule::MergeOneAhead,
+            _ => Rule::MergeConcurrent,
         });
         if merged.digest() == sent.digest() { Arc::clone(sent) } else { Arc::new(merged) }
     }

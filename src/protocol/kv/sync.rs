@@ -9,7 +9,7 @@
 use super::merkle::{DEPTH_MAX, FAN, Part};
 use super::message::{Bits, Branch, Branches, Entries, LIST_MAX, Leaf, Leaves, Message};
 use super::state::{Kv, Out, Timer};
-use super::{Item, Milestone, ReceiveReason};
+use super::{Item, Milestone, ReceiveReason, Rule};
 use crate::base::{NodeId, explain};
 use std::sync::Arc;
 
@@ -61,9 +61,9 @@ impl Kv {
     pub(super) fn on_compare(&self, from: NodeId, ring: Bits, sum: Bits, out: &mut Out) {
         let Some(ranges) = self.shared(from, ring, out) else { return };
         if self.disk.store.sum(Part::WHOLE, &ranges).0 == sum.0 {
-            return explain::rule("same_data");
+            return explain::applied(Rule::SameData);
         }
-        explain::rule("different_data");
+        explain::applied(Rule::DifferentData);
         self.descend(from, &[Part::WHOLE], &ranges, out);
     }
 

@@ -71,7 +71,9 @@ pub struct Dot {
 }
 
 /// How two versions are related (Lamport 1978: happened before, or neither).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Schema)]
+#[schemars(rename = "KvOrder")]
+#[serde(rename_all = "snake_case")]
 pub enum Causality {
     /// The first happened before the second.
     Before,

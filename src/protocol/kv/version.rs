@@ -48,7 +48,8 @@ impl<'de> Deserialize<'de> for WriteId {
 }
 
 /// The value that one write has stored.
-#[derive(Debug, PartialEq, Eq, Serialize, HashAs, Display)]
+#[derive(Debug, PartialEq, Eq, Serialize, HashAs, Display, Schema)]
+#[schemars(rename = "KvVersion")]
 #[hash(id, digest)]
 #[display("{}", value.as_ref().map_or("deleted".into(), Value::to_string))]
 pub struct Version {

@@ -6,7 +6,7 @@ use super::state::{Asked, CallKind, Kv, Out};
 use super::vector::{Actor, Dot, VersionVector};
 use super::{
     Basis, Clocks, Context, Count, Forward, Item, Key, Milestone, Mutant, Refusal, Reply, Resolver,
-    SIBLINGS_MAX, Siblings, Value, Version, WriteId, position_of,
+    Rule, SIBLINGS_MAX, Siblings, Value, Version, WriteId, position_of,
 };
 use crate::base::{NodeId, explain};
 use crate::protocol::validate::NUMBER_MAX;
@@ -26,7 +26,7 @@ impl Kv {
         if let Some(call) = self.calls.iter().find(|call| call.id == id) {
             // The client repeats its request. The response may have been lost.
             if let (CallKind::Write { context, .. }, true) = (&call.kind, call.done) {
-                explain::rule("repeat_result");
+                explain::applied(Rule::RepeatResult);
                 return out.reply(id, Reply::Stored(Arc::clone(context)));
             }
             return out.ignore("a request that is already being handled");
@@ -36,7 +36,7 @@ impl Kv {
         let known = own.as_ref().and_then(|item| item.heads().find(|write| write.request == id));
         let (item, write, context) = match (own, known) {
             (Some(item), Some(write)) => {
-                explain::rule("resend_write");
+                explain::applied(Rule::ResendWrite);
                 // The first response is lost, and with it the context that covers the write.
                 let is_alone = self.covers_writes
                     && self.has_contexts()
@@ -47,7 +47,7 @@ impl Kv {
             (own, _) => match self.write(request, read, own, out) {
                 Ok(written) => written,
                 Err(why) => {
-                    explain::rule("refuse_write");
+                    explain::applied(Rule::RefuseWrite);
                     return out.reply(id, Reply::Refused(why));
                 }
             },
@@ -152,7 +152,7 @@ impl Kv {
     fn explain_write(&self, version: &Version, own: Option<&Item>, item: &Item, context: &Context) {
         explain_change(own, item);
         if version.is_tombstone() {
-            explain::rule("write_tombstone");
+            explain::applied(Rule::WriteTombstone);
         }
         explain::note("wrote", || {
             let by_time = self.options.resolver == Resolver::Lww;

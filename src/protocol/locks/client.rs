@@ -6,9 +6,30 @@
 //! locks and renews its session.
 
 use super::{Error, LockOp, LockOutput, Mode, Mutant, Options, Terms};
-use crate::base::{ClientId, ClientState, Draws, Micros, RequestId, explain};
-use serde_json::{Value, json};
+use crate::base::{ClientId, ClientState, Draws, Micros, RequestId, Schema, explain};
+use serde::Serialize;
+use serde_json::json;
 use std::sync::Arc;
+
+/// What a client believes, if it believes that it holds a lock.
+#[derive(Serialize, Schema)]
+#[schemars(rename = "LockBelief")]
+pub(super) struct Belief {
+    client: ClientId,
+    holds: Vec<BelievedHold>,
+    /// The time until its clock shows the end of its lease.
+    left_ms: f64,
+    /// Whether it would still use its locks.
+    trusts: bool,
+    is_paused: bool,
+}
+
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+struct BelievedHold {
+    lock: String,
+    token: u64,
+}
 
 /// What a client keeps from one operation to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -191,21 +212,20 @@ impl Memory {
 
     /// What a client believes now, unless it believes that it holds nothing. `left_ms` is in true
     /// time. A paused client cannot look at its clock, so it goes on trusting its lease.
-    pub(super) fn belief_of(client: &ClientState<'_, Memory>) -> Option<Value> {
+    pub(super) fn belief_of(client: &ClientState<'_, Memory>) -> Option<Belief> {
         let memory = client.memory;
         let holds = memory.holds.iter().filter(|held| !held.is_outdated);
-        let holds: Vec<Value> =
-            holds.map(|held| json!({ "lock": &*held.lock, "token": held.token })).collect();
-        (!holds.is_empty()).then(|| {
-            let pace = 1.0 + f64::from(client.drift_ppm) / 1e6;
-            json!({
-                "client": client.id,
-                "holds": holds,
-                "left_ms": memory.until.since(client.clock).as_ms() / pace,
-                "trusts": client.is_paused || memory.trusts_at(client.clock),
-                "is_paused": client.is_paused,
-            })
-        })
+        let holds =
+            holds.map(|held| BelievedHold { lock: held.lock.to_string(), token: held.token });
+        let pace = 1.0 + f64::from(client.drift_ppm) / 1e6;
+        let belief = Belief {
+            client: client.id,
+            holds: holds.collect(),
+            left_ms: memory.until.since(client.clock).as_ms() / pace,
+            trusts: client.is_paused || memory.trusts_at(client.clock),
+            is_paused: client.is_paused,
+        };
+        (!belief.holds.is_empty()).then_some(belief)
     }
 
     /// The lease that the client relies on for `op`, if there is one.

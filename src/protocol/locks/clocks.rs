@@ -7,7 +7,7 @@
 //! 2.9).
 
 use super::mutant::ElectedAfter;
-use super::{LockOp, LockTable, Mutant, Options, Session, Wait};
+use super::{LockOp, LockTable, Mutant, Options, Rule, Session, Wait};
 use crate::base::{ClientId, Micros, Schema, explain};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -63,7 +63,7 @@ impl Clocks {
     /// entry.
     pub(super) fn on_retry(&mut self, client: ClientId, now: Micros) {
         if let Some(timer) = self.sessions.get_mut(&client) {
-            explain::rule("restart_lease_on_retry");
+            explain::applied(Rule::RestartLeaseOnRetry);
             timer.since = timer.since.max(now);
         }
     }
@@ -85,13 +85,13 @@ impl Clocks {
         self.waits.retain(|client, _| table.wait_of(*client).is_some());
         for (client, session) in live {
             if self.should_expire(client, session, options) {
-                explain::rule("propose_expiry");
+                explain::applied(Rule::ProposeExpiry);
                 due.push(LockOp::Expire { client, renewed: session.renewed });
             }
             if let Some(wait) = &session.wait
                 && self.should_end(client, wait, options)
             {
-                explain::rule("propose_end_of_wait");
+                explain::applied(Rule::ProposeEndOfWait);
                 due.push(LockOp::EndWait { client, serial: wait.serial });
             }
         }

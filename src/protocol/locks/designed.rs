@@ -2,6 +2,7 @@
 //! [`FurtherLocks`]. With their defaults, it has the same traces as [`Locks`].
 
 use super::design::{DesignedOptions, FurtherLocks};
+use super::facts::{LeaderFacts, Lease};
 use super::storage::{NO_ENTRY, Storage};
 use super::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
 use super::{Fact, LockOp, LockOutput, LockTable, LockWatch, Locks, Memory, Stamp};
@@ -11,7 +12,7 @@ use crate::base::{
     Judgement, Membership, Micros, Named, NodeId, NodeState, Pace, Recovery, RequestId, TestSetup,
 };
 use crate::protocol::raft::{self, Invariants, Message, Timer, View};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::sync::Arc;
 
 type Op = raft::Op<LockOp>;
@@ -234,11 +235,14 @@ impl Core for Designed {
         Locks::recovery(&as_raft(cluster))
     }
 
-    /// Adds `leases` to the answer of [`LockWatch`].
+    /// Fills in the [`LeaderFacts`] of the answer of [`LockWatch`].
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &Value) -> Value {
         let mut answer = Locks::cluster_facts(&as_raft(cluster), query);
-        if let Some(Value::Object(machine)) = answer.get_mut("machine") {
-            machine.insert("leases".to_owned(), leases(cluster));
+        if let Some(Value::Object(machine)) = answer.get_mut("machine")
+            && let Ok(Value::Object(leader)) =
+                serde_json::to_value(LeaderFacts { leases: leases(cluster) })
+        {
+            machine.extend(leader);
         }
         answer
     }
@@ -292,21 +296,20 @@ fn as_raft<'a>(cluster: &Cluster<'a, Designed>) -> Cluster<'a, Locks> {
     }
 }
 
-/// The leases as the newest running leader counts them, in true time. Empty without a leader.
-fn leases(cluster: &Cluster<'_, Designed>) -> Value {
+fn leases(cluster: &Cluster<'_, Designed>) -> Vec<Lease> {
     let leaders = cluster.nodes.iter().filter_map(|node| {
         let raft = &node.core?.raft;
         Some((node, raft, raft.clocks()?.1))
     });
     let Some((node, raft, clocks)) = leaders.max_by_key(|(_, raft, _)| raft.term()) else {
-        return json!([]);
+        return Vec::new();
     };
     let pace = 1.0 + f64::from(node.drift_ppm) / 1e6;
     let live = raft.machine().sessions().filter(|(_, session)| !session.expired);
     live.map(|(client, session)| {
         let left = clocks.lease_left(client, session, node.clock);
-        let [left, whole] = [left, session.ttl].map(|span| span.as_ms() / pace);
-        json!({ "client": client, "left_ms": left, "whole_ms": whole })
+        let [left_ms, whole_ms] = [left, session.ttl].map(|span| span.as_ms() / pace);
+        Lease { client, left_ms, whole_ms }
     })
     .collect()
 }

@@ -7,11 +7,11 @@ use super::committed::Committed;
 use super::oracle::{AGREE, Broken, ENDS, LEASE_LASTS, NAMES, Oracle, at_lock};
 use super::storage::NO_ENTRY;
 use super::timeouts::WaitTimeouts;
-use super::{Clocks, Fact, LockOp, LockTable, Memory, Stamp};
+use super::{Clocks, Fact, LockOp, LockTable, Stamp};
 use crate::base::checks::{of_node, partition_point, report, report_about};
 use crate::base::{Digest, Micros, NodeId, RequestId, Seq, Subject, Violation};
 use crate::protocol::machine::{Service, Watch};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 /// The first report of a fact.
 #[derive(Clone, Copy, Debug)]
@@ -183,17 +183,9 @@ impl Watch<LockTable> for LockWatch {
         }
     }
 
-    /// The query `{ "applied": N }` says that the asker has the table after entry N. `committed` is
-    /// null unless there is a newer one.
     fn cluster_facts(&self, service: &Service<'_, LockTable>, query: &Value) -> Value {
-        let known = query["applied"].as_u64().unwrap_or(0);
-        let committed = self.committed.after(known, &service.machines);
-        let beliefs: Vec<Value> = service.clients.iter().filter_map(Memory::belief_of).collect();
-        json!({
-            "committed": committed.filter(|_| !self.has_diverged),
-            "beliefs": beliefs,
-            "is_fenced": service.options.is_fenced(),
-        })
+        let newer = |known| self.committed.after(known, &service.machines).cloned();
+        super::facts::answer(service, |known| newer(known).filter(|_| !self.has_diverged), query)
     }
 
     fn weight(&self) -> usize {

@@ -2,7 +2,8 @@
 
 use super::table::{Lock, LockTable, Step};
 use super::{
-    Error, Fact, LockOutput, Mutant, Options, Place, Session, Terms, Victim, Wait, WaitEnd, Waiter,
+    Error, Fact, LockOutput, Mutant, Options, Place, Rule, Session, Terms, Victim, Wait, WaitEnd,
+    Waiter,
 };
 use crate::base::{ClientId, RequestId, explain};
 use crate::protocol::machine::Answer;
@@ -120,7 +121,7 @@ impl LockTable {
             if !lock.admits(waiter.client, waiter.mode) {
                 return;
             }
-            explain::rule("grant_to_waiter");
+            explain::applied(Rule::GrantToWaiter);
             let (place, waiter) = (*place, waiter.clone());
             lock.queue.remove(&place);
             let id = RequestId { client: waiter.client, serial: waiter.serial };

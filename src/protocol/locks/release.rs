@@ -1,7 +1,7 @@
 //! Releasing locks: at the holder's request, or when its session expires.
 
 use super::table::{LockTable, Step};
-use super::{Error, Fact, Hold, LockOutput, Mutant, Session, WaitEnd};
+use super::{Error, Fact, Hold, LockOutput, Mutant, Rule, Session, WaitEnd};
 use crate::base::{ClientId, explain};
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ impl LockTable {
         if step.options.is(Mutant::ReleaseUnchecked) {
             hold = self.any_hold(client, name);
         }
-        let hold = hold.inspect_err(|_| explain::rule("refuse_release"))?;
+        let hold = hold.inspect_err(|_| explain::applied(Rule::RefuseRelease))?;
         // A client without a session has none to renew.
         let _ = self.renew_session(step, client);
         let left = hold.count - 1;
@@ -75,7 +75,7 @@ impl LockTable {
         if session.filter(timed_out).is_some() {
             self.expire(step, client);
         } else {
-            explain::rule("ignore_outdated_expiry");
+            explain::applied(Rule::IgnoreOutdatedExpiry);
         }
     }
 

@@ -5,8 +5,8 @@ use super::mutant::RenewalTimes;
 use super::resource::Resource;
 use super::trie::HashTrie;
 use super::{
-    COUNT_MAX, Error, Fact, Hold, LockOp, LockOutput, Mode, Mutant, Place, Seen, Session, Terms,
-    Wait, Waiter,
+    COUNT_MAX, Error, Fact, Hold, LockOp, LockOutput, Mode, Mutant, Place, Rule, Seen, Session,
+    Terms, Wait, Waiter,
 };
 use crate::base::{ClientId, HashAs, Micros, RequestId, explain};
 use crate::protocol::machine::{self, Answer, INTERNAL};
@@ -212,7 +212,7 @@ impl LockTable {
             return granted(token, count, terms.mode);
         }
         if !waits {
-            explain::rule("refuse_busy_lock");
+            explain::applied(Rule::RefuseBusyLock);
             return Answer::Now(LockOutput::Refused(Error::Busy));
         }
         self.wait(step, id, name, terms, upgrade)
@@ -279,8 +279,8 @@ impl LockTable {
 
     fn on_renew(&mut self, step: &mut Step, client: ClientId) -> Result<LockOutput, Error> {
         let session = self.renew_session(step, client);
-        let session = session.inspect_err(|_| explain::rule("refuse_renewal"))?;
-        explain::rule("renew_session");
+        let session = session.inspect_err(|_| explain::applied(Rule::RefuseRenewal))?;
+        explain::applied(Rule::RenewSession);
         Ok(LockOutput::Renewed { ttl: session.ttl, session: session.opened })
     }
 

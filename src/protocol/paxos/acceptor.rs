@@ -3,7 +3,7 @@
 use super::design::Design;
 use super::ledger::{Ledger, drop_up_to, put};
 use super::record::Record;
-use super::{Accept, Ballot, Mutant, Options, Promise, Report, Value};
+use super::{Accept, Ballot, Mutant, Options, Promise, Report, Rule, Value};
 use crate::base::{Schema, Seq, explain};
 use serde::Serialize;
 
@@ -61,11 +61,11 @@ impl Acceptor {
     ) -> Result<Promise, Ballot> {
         let again = options.repromise && ballot == self.promised;
         if ballot <= self.promised && !again {
-            explain::rule("refuse_prepare");
+            explain::applied(Rule::RefusePrepare);
             return Err(self.refuse(ballot, options));
         }
         if ballot == self.promised {
-            explain::rule("promise_again");
+            explain::applied(Rule::PromiseAgain);
         }
         if self.design.promises() {
             self.promised = ballot;
@@ -115,7 +115,7 @@ impl Acceptor {
     pub(super) fn accept(&mut self, request: &Accept, options: &Options) -> Result<u64, Ballot> {
         let Accept { ballot, slot, ref values, .. } = *request;
         if !self.may_accept(ballot, options) {
-            explain::rule("refuse_accept");
+            explain::applied(Rule::RefuseAccept);
             return Err(self.refuse(ballot, options));
         }
         // Accepting is promising: nothing of an earlier ballot may follow.
@@ -136,7 +136,7 @@ impl Acceptor {
             if explain::is_on() {
                 let vote = self.proposal(slot);
                 let is_repeated = vote.is_some_and(|it| it.ballot == ballot && it.value == *value);
-                explain::rule(if is_repeated { "accept_again" } else { "accept_value" });
+                explain::applied(if is_repeated { Rule::AcceptAgain } else { Rule::AcceptValue });
             }
             put(&mut self.accepted, slot, Proposal { ballot, value: value.clone() });
             if options.is_single() {

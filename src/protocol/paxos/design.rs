@@ -1,6 +1,6 @@
 //! Simpler designs that lead to single-decree Paxos (Simple, section 2.2). Each one fails.
 
-use super::{Accept, Ballot, Options, Promise, Report, Value};
+use super::{Accept, Ballot, Options, Promise, Report, Rule, Value};
 use crate::base::further::FurtherOptions;
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, OptionInfo, Schema, Setting, explain,
@@ -97,11 +97,11 @@ impl Design {
     ) -> Option<&'static str> {
         match self {
             Design::FirstValue if request.values.as_slice().first() != Some(value) => {
-                explain::rule("keep_first_value");
+                explain::applied(Rule::KeepFirstValue);
                 Some("it keeps the first value that it accepted")
             }
             Design::RisingBallots if request.ballot < ballot => {
-                explain::rule("keep_later_ballot");
+                explain::applied(Rule::KeepLaterBallot);
                 Some("it has accepted a later ballot")
             }
             _ => None,

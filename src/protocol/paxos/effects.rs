@@ -7,7 +7,7 @@ use super::proposer::Reported;
 use super::rules::PROPOSED_AT_ONCE;
 use super::{
     Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
-    Reply, Snapshot, Timer, Value, Values,
+    Reply, Rule, Snapshot, Timer, Value, Values,
 };
 use crate::base::{Micros, NodeId, RequestId, explain};
 use crate::protocol::machine::{KvOp, Outcome, StateMachine};
@@ -86,7 +86,7 @@ impl Handler<'_, '_> {
     /// Single-decree: the node proposes the first text that it gets, and tells clients the choice.
     fn on_proposal(&mut self, id: RequestId, op: &Op) {
         if let Some(chosen) = self.node.chosen(1).filter(|_| !self.node.always_prepares) {
-            explain::rule("answer_known_value");
+            explain::applied(Rule::AnswerKnownValue);
             return self.out.reply(id, Reply::Chosen(chosen.clone()));
         }
         let value = Value::text(op.text());
@@ -493,7 +493,7 @@ impl Handler<'_, '_> {
     fn on_heartbeat(&mut self, from: NodeId, ballot: Ballot, chosen: u64, lease: u64) {
         let promised = self.node.leader_ballot.max(self.node.promised());
         if ballot < promised {
-            explain::rule("refuse_old_leader");
+            explain::applied(Rule::RefuseOldLeader);
             self.out.ignore("a leader with an old ballot");
             return self.out.send(from, Message::Refuse { ballot, promised });
         }
@@ -541,7 +541,7 @@ impl Handler<'_, '_> {
         if later <= ballot {
             return;
         }
-        explain::rule("give_up_ballot");
+        explain::applied(Rule::GiveUpBallot);
         if self.node.give_up_ballot() {
             self.out.cancel_timer(Timer::Heartbeat);
             self.out.milestone(Milestone::SteppedDown { ballot, later });
@@ -560,7 +560,7 @@ impl Handler<'_, '_> {
     /// A client sends a command. The leader gives it a slot; other nodes name the leader.
     fn on_command(&mut self, id: RequestId, op: KvOp) {
         if self.node.proposer.leading().is_none() {
-            explain::rule("redirect");
+            explain::applied(Rule::Redirect);
             return self.out.reply(id, Reply::NotLeader(self.node.leader));
         }
         let learner = &self.node.learner;
@@ -570,7 +570,7 @@ impl Handler<'_, '_> {
         }
         match learner.state.outcome_of_retry(id) {
             Some(Outcome::Repeated(output)) => {
-                explain::rule("repeat_result");
+                explain::applied(Rule::RepeatResult);
                 return self.out.reply(id, Reply::Done(output));
             }
             Some(Outcome::Stale) => {
@@ -579,7 +579,7 @@ impl Handler<'_, '_> {
             _ => {}
         }
         let Some(slot) = self.node.proposer.next_slot() else { return };
-        explain::rule("assign_slot");
+        explain::applied(Rule::AssignSlot);
         explain::note("assigned", || serde_json::json!({ "slot": slot, "request": id }));
         let value = Value::new(Command::Machine { id, op });
         self.out.milestone(Milestone::Asked { request: id, digest: value.digest() });

@@ -1,7 +1,7 @@
 //! Which messages a node ignores, and why.
 
 use super::wire::SLOTS_MAX;
-use super::{Accept, Message, Paxos};
+use super::{Accept, Message, Paxos, Rule};
 use crate::base::{NodeId, explain};
 use crate::protocol::validate::{Validity, ensure};
 
@@ -25,7 +25,7 @@ impl Paxos {
                 Some("this node is not an acceptor")
             }
             Message::Prepare { .. } if self.lease_excludes(from) => {
-                explain::rule("honour_lease");
+                explain::applied(Rule::HonourLease);
                 Some("another leader's lease still runs")
             }
             // An acceptor answers a ballot that it has to refuse, whatever the slot.

@@ -137,9 +137,7 @@ impl Core for Paxos {
     }
 
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &serde_json::Value) -> serde_json::Value {
-        let rules =
-            (cluster.options, cluster.further.get::<FurtherPaxos>().design.0.unwrap_or_default());
-        super::facts::answer(cluster.monitor, rules, cluster.nodes.len(), query)
+        super::facts::answer(cluster, query)
     }
 
     fn model(options: &Options) -> Option<&'static str> {

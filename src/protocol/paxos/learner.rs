@@ -3,7 +3,7 @@
 
 use super::ledger::{Ledger, Snapshot};
 use super::mutant::Arrivals;
-use super::{Ballot, Command, Mutant, Options, Value, Values, Voters};
+use super::{Ballot, Command, Mutant, Options, Rule, Value, Values, Voters};
 use crate::base::{Digest, Micros, NodeId, RequestId, explain};
 use crate::protocol::machine::{KvMachine, KvOutput, Outcome, Replicated, Step};
 use std::collections::VecDeque;
@@ -127,7 +127,7 @@ impl Learner {
         }
         let earlier = tally.voters;
         if !tally.voters.insert(acceptor) {
-            explain::rule("repeated_vote");
+            explain::applied(Rule::RepeatedVote);
         }
         // A quorum consists of acceptors, so a duplicated vote counts once.
         let mut votes = tally.voters.len();

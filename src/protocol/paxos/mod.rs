@@ -45,7 +45,7 @@ mod ballot;
 mod broken;
 mod design;
 mod effects;
-mod facts;
+pub(super) mod facts;
 mod guards;
 mod handle;
 mod invariants;
@@ -60,6 +60,7 @@ mod proposer;
 mod record;
 mod recovery;
 mod reply;
+mod rule_names;
 mod rules;
 mod setup;
 mod state;
@@ -79,6 +80,7 @@ pub use proposer::ReportedVote;
 #[doc(hidden)]
 pub use record::BallotView;
 pub use reply::{Op, Reply};
+use rule_names::Rule;
 pub use state::{Disk, Paxos, RoleName, Timer};
 pub use value::{Command, Value, Values};
 #[doc(hidden)]

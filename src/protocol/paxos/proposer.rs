@@ -2,7 +2,7 @@
 //! 2. "Simple" is Lamport's *Paxos Made Simple*; this is its section 2.2.
 
 use super::lease::Lease;
-use super::{Ballot, Mutant, Options, Promise, Report, Value, Voters};
+use super::{Ballot, Mutant, Options, Promise, Report, Rule, Value, Voters};
 use crate::base::{Micros, NodeId, RequestId, Schema, explain};
 use crate::protocol::validate::Validity;
 use serde::Serialize;
@@ -207,16 +207,16 @@ impl Proposer {
             counts |= promise.ballot < *ballot && promise.ballot.node == ballot.node;
         }
         if !counts {
-            explain::rule("ignore_old_promise");
+            explain::applied(Rule::IgnoreOldPromise);
             return Err(OVER);
         }
         if !promised.insert(acceptor) {
-            explain::rule("ignore_repeated_promise");
+            explain::applied(Rule::IgnoreRepeatedPromise);
             return Err("a promise that is already counted");
         }
-        explain::rule("count_promise");
+        explain::applied(Rule::CountPromise);
         if promise.ballot != *ballot {
-            explain::rule("count_old_promise");
+            explain::applied(Rule::CountOldPromise);
         }
         let accepted = promise.reports.as_slice().iter().filter(|report| !report.ballot.is_none());
         for Report { slot, ballot, value, .. } in accepted {
@@ -239,7 +239,7 @@ impl Proposer {
         self.phase_2().filter(|own| *own == ballot)?;
         let voted = &mut self.attempt.as_mut()?.voted;
         if !voted.insert(by) {
-            explain::rule("repeated_vote");
+            explain::applied(Rule::RepeatedVote);
         }
         (voted.len() >= needed).then_some(*voted)
     }
@@ -266,10 +266,10 @@ impl Proposer {
         if options.is(Mutant::KeepsOwnValue) {
             choice = own().or(choice);
         }
-        explain::rule(match (choice.as_ref()?, bound) {
-            ((_, Some(_)), _) => "adopt_reported_value",
-            (_, Some(_)) => "ignore_reported_value",
-            (_, None) => "propose_own_value",
+        explain::applied(match (choice.as_ref()?, bound) {
+            ((_, Some(_)), _) => Rule::AdoptReportedValue,
+            (_, Some(_)) => Rule::IgnoreReportedValue,
+            (_, None) => Rule::ProposeOwnValue,
         });
         choice
     }

@@ -3,7 +3,7 @@
 use super::lag::Lag;
 use super::options::NO_COMMIT_PHASE;
 use super::outbox::Outbox;
-use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName};
+use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName, Rule};
 use crate::base::{Context, Micros, NodeId, explain};
 use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
@@ -75,7 +75,7 @@ impl Pbft {
         }
         // Even an empty disk may be behind, unless the run has just begun.
         if self.lag.keeps_in_step && self.now > Micros::ZERO {
-            explain::rule("ask_after_restart");
+            explain::applied(Rule::AskAfterRestart);
             self.announce_status(out);
         }
     }

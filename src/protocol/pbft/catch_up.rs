@@ -5,7 +5,7 @@
 
 use super::lag::{Extension, Progress};
 use super::outbox::Outbox;
-use super::{Message, Pbft, Replicas, Timer};
+use super::{Message, Pbft, Replicas, Rule, Timer};
 use crate::base::{Wire, explain};
 
 impl Pbft {
@@ -25,7 +25,7 @@ impl Pbft {
         };
         self.lag.extension = Some(Extension { progress, target });
         self.lag.hurries = true;
-        explain::rule("catch_up_first");
+        explain::applied(Rule::CatchUpFirst);
         self.ask_for_missing(out);
         out.set_timer(Timer::ViewChange, self.view_timeout());
         true

@@ -1,9 +1,10 @@
 //! The client (section 4.1; reads as in section 5.1).
 
-use super::{Answer, Mutant, Options, Party, Replicas, Reply};
-use crate::base::{Judgement, NodeId, RequestId, Target, explain};
+use super::{Answer, Mutant, Options, Party, Replicas, Reply, Rule};
+use crate::base::{Judgement, NodeId, RequestId, Schema, Target, explain};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, StateMachine};
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::json;
 
 /// What a client remembers.
 #[derive(Clone, Debug, Default)]
@@ -22,11 +23,20 @@ impl Memory {
     }
 
     /// For the page: each result that the client has received for a request, and who sent it.
-    pub(super) fn replies_to(&self, id: RequestId) -> Vec<Value> {
+    pub(super) fn replies_to(&self, id: RequestId) -> Vec<Replies> {
         let results = self.results.iter().filter(|known| self.id == id && !known.by.is_empty());
-        let describe = |known: &Received| json!({ "result": known.result, "from": known.by.iter().collect::<Vec<_>>() });
+        let describe =
+            |known: &Received| Replies { result: known.result, from: known.by.iter().collect() };
         results.map(describe).collect()
     }
+}
+
+/// A result and its senders, as the page shows them.
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+pub(super) struct Replies {
+    result: KvOutput,
+    from: Vec<NodeId>,
 }
 
 /// A result that some replicas have sent.
@@ -85,7 +95,7 @@ pub(super) fn judge(
     received.by.add(last.sender());
     received.view = received.view.min(answer.view);
     if received.by.len() < options.reply_quorum(replicas) {
-        explain::rule("await_replies");
+        explain::applied(Rule::AwaitReplies);
         explain::note("reply", || json!({ "request": id, "from": last.sender() }));
         return Judgement::Wait;
     }

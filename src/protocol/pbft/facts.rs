@@ -1,14 +1,106 @@
 //! What is true of the whole cluster, whatever its replicas know: who is faulty, how many votes each step needs, and
 //! what each replica and client waits for.
 
+use super::client::Replies;
 use super::options::NO_COMMIT_PHASE;
 use super::state::primary_of;
-use super::waiting::wait_of;
+use super::waiting::{Wait, wait_of};
 use super::{Mutant, Pbft, Replicas};
+use crate::base::queries::{guarantees, queries};
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
-use crate::base::{Cluster, NodeState};
-use serde_json::{Value, json};
+use crate::base::{ClientId, Cluster, NodeId, NodeState, Schema};
+use serde::Serialize;
 use std::collections::BTreeMap;
+
+queries! {
+    "PbftQueries" with super::Rule;
+    fn answer(cluster: &Cluster<Pbft>; query);
+    /// The primary of that view.
+    view { view: u64 } -> ViewFacts = ViewFacts { primary: primary_of(view, cluster.replicas()) };
+    /// The node that a client asks first, and the replies that it has for its open request.
+    client { client: ClientId } -> ClientFacts = client_facts(cluster, client);
+    /// Which rules hold in this run.
+    guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
+    /// Which replicas are faulty, how many votes each step needs, and what each replica waits for.
+    overview {} -> Overview = overview(cluster);
+}
+
+guarantees! {
+    "PbftGuarantees";
+    /// A backup accepts only one request for a number of a view.
+    accepts_one_request unless SecondPrePrepare,
+    /// A vote counts only for the request that it names.
+    checks_digests unless DigestUnchecked,
+    /// A repeated request takes effect only once.
+    executes_once unless ExecutesTwice,
+    /// One replica is not enough to confirm a checkpoint.
+    confirms_checkpoints unless SingleCheckpoint,
+    /// The timeout doubles with each view that fails.
+    doubles_timeout unless NoDoubling,
+    /// A new view keeps the prepared requests.
+    keeps_prepared unless DropsPrepared,
+    /// For each number, a new view takes the request of the highest reported view.
+    takes_highest_view unless LowestViewWins,
+    /// A backup checks a new view against its view changes.
+    checks_new_view unless NewViewUnchecked,
+}
+
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+struct ViewFacts {
+    primary: NodeId,
+}
+
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+struct ClientFacts {
+    asks: NodeId,
+    replies: Vec<Replies>,
+}
+
+#[derive(Serialize, Schema)]
+#[schemars(rename = "PbftOverview")]
+struct Overview {
+    /// A replica and its twin are one.
+    replicas: usize,
+    /// How many replicas may be faulty.
+    tolerated: usize,
+    /// How many replicas have misbehaved, have a twin, or have lost their disk.
+    faulty: usize,
+    too_many_faults: bool,
+    /// Whether only one request can be prepared for a number of a view.
+    prepares_once: bool,
+    has_commit_phase: bool,
+    /// Whether enough replicas are in one view to go on there, even if others have left it.
+    goes_on: bool,
+    needed: Needed,
+    nodes: Vec<NodeFacts>,
+}
+
+/// The votes that each step waits for in this run.
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+struct Needed {
+    /// The primary's pre-prepare counts as its prepare.
+    prepares: usize,
+    commits: usize,
+    checkpoints: usize,
+    view_changes: usize,
+    replies: usize,
+}
+
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+struct NodeFacts {
+    is_faulty: bool,
+    /// Whether the next number that the node has to execute is prepared there.
+    is_prepared: bool,
+    /// The first request that it waits for.
+    waiting: Option<String>,
+    wait: Option<Wait>,
+    /// The nodes that it lies to, if it has chosen some.
+    audience: Option<Vec<NodeId>>,
+}
 
 impl Cluster<'_, Pbft> {
     fn replicas(&self) -> usize {
@@ -32,36 +124,29 @@ impl Cluster<'_, Pbft> {
     }
 
     /// What a node works on, and whom it lies to.
-    fn describe(&self, node: &NodeState<Pbft>) -> Value {
+    fn describe(&self, node: &NodeState<Pbft>) -> NodeFacts {
         let next = node.core.and_then(|pbft| pbft.slot(pbft.disk.executed + 1));
         let waiting = node.core.and_then(|pbft| pbft.waiting.front());
         let audience = node.core.and_then(|pbft| pbft.liar.as_ref()?.audience());
-        json!({
-            "is_faulty": self.is_faulty(node),
-            "is_prepared": next.is_some_and(|slot| slot.prepared),
-            "waiting": waiting.map(|request| request.id().to_string()),
-            "wait": node.core.and_then(wait_of),
-            "audience": audience.map(|nodes| nodes.iter().collect::<Vec<_>>()),
-        })
+        NodeFacts {
+            is_faulty: self.is_faulty(node),
+            is_prepared: next.is_some_and(|slot| slot.prepared),
+            waiting: waiting.map(|request| request.id().to_string()),
+            wait: node.core.and_then(wait_of),
+            audience: audience.map(|nodes| nodes.iter().collect()),
+        }
     }
 }
 
-/// Answers a query of the page:
-///
-/// - `{"view": v}`: the primary of view v.
-/// - `{"client": c}`: the node that client c asks first, and the replies that it has for its request.
-/// - Any other: the sizes of the certificates, the faults, and what each node works on.
-pub(super) fn answer(cluster: &Cluster<Pbft>, query: &Value) -> Value {
+fn client_facts(cluster: &Cluster<Pbft>, id: ClientId) -> ClientFacts {
+    let client = cluster.clients.iter().find(|client| client.id == id);
+    let view = client.map_or(0, |client| client.memory.view());
+    let replies = client.and_then(|client| Some(client.memory.replies_to(client.pending?)));
+    ClientFacts { asks: primary_of(view, cluster.replicas()), replies: replies.unwrap_or_default() }
+}
+
+fn overview(cluster: &Cluster<Pbft>) -> Overview {
     let (options, replicas) = (cluster.options, cluster.replicas());
-    if let Some(view) = query["view"].as_u64() {
-        return json!({ "primary": primary_of(view, replicas) });
-    }
-    if let Some(id) = query["client"].as_u64() {
-        let client = cluster.clients.iter().find(|client| u64::from(client.id) == id);
-        let view = client.map_or(0, |client| client.memory.view());
-        let replies = client.and_then(|client| Some(client.memory.replies_to(client.pending?)));
-        return json!({ "asks": primary_of(view, replicas), "replies": replies.unwrap_or_default() });
-    }
     let (quorum, tolerated) = (byzantine_quorum(replicas), byzantine_faults(replicas));
     let faulty = cluster.nodes.iter().filter(|node| cluster.is_faulty(node));
     let faulty: Replicas = faulty.map(|node| options.identity(node.id, replicas)).collect();
@@ -77,22 +162,21 @@ pub(super) fn answer(cluster: &Cluster<Pbft>, query: &Value) -> Value {
     );
     let skips_commit = cluster.further.is(NO_COMMIT_PHASE);
     let too_many_faults = faulty.len() > tolerated;
-    json!({
-        "replicas": replicas,
-        "tolerated": tolerated,
-        "faulty": faulty.len(),
-        "too_many_faults": too_many_faults,
-        "prepares_once": !too_many_faults && !votes_twice,
-        "has_commit_phase": !skips_commit,
-        "goes_on": cluster.most_in_one_view() >= quorum,
-        "needed": {
-            // The primary's pre-prepare counts as its prepare.
-            "prepares": options.prepare_quorum(replicas) + 1,
-            "commits": if skips_commit { 0 } else { options.commit_quorum(replicas) },
-            "checkpoints": options.checkpoint_quorum(quorum),
-            "view_changes": quorum,
-            "replies": options.reply_quorum(replicas),
+    Overview {
+        replicas,
+        tolerated,
+        faulty: faulty.len(),
+        too_many_faults,
+        prepares_once: !too_many_faults && !votes_twice,
+        has_commit_phase: !skips_commit,
+        goes_on: cluster.most_in_one_view() >= quorum,
+        needed: Needed {
+            prepares: options.prepare_quorum(replicas) + 1,
+            commits: if skips_commit { 0 } else { options.commit_quorum(replicas) },
+            checkpoints: options.checkpoint_quorum(quorum),
+            view_changes: quorum,
+            replies: options.reply_quorum(replicas),
         },
-        "nodes": cluster.nodes.iter().map(|node| cluster.describe(node)).collect::<Vec<_>>(),
-    })
+        nodes: cluster.nodes.iter().map(|node| cluster.describe(node)).collect(),
+    }
 }

@@ -1,14 +1,15 @@
 //! The facts that a replica reports.
 
 use super::digest::Digest;
-use crate::base::{DescribeFacts, NodeId, RequestId, counted};
+use crate::base::{DescribeFacts, NodeId, RequestId, Schema, counted};
 use crate::protocol::machine::KvOutput;
 use serde::Serialize;
 use std::sync::Arc;
 
 /// A fact that a node reports. Only the monitor sees the quiet ones. Of the facts that every
 /// replica reports, the timeline marks only those of the primary.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
+#[schemars(rename = "PbftMilestone")]
 #[serde(rename_all = "snake_case")]
 pub enum Milestone {
     /// As primary, the replica gives a number to a request (section 4.2).
@@ -145,7 +146,8 @@ pub enum Milestone {
 }
 
 /// What a replica executed.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema)]
+#[schemars(rename = "PbftExecution")]
 pub struct Execution {
     /// The number.
     pub seq: u64,

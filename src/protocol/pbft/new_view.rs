@@ -5,8 +5,8 @@ use super::outbox::Outbox;
 use super::plan::{Plan, ViewChanges};
 use super::refusals;
 use super::{
-    Authentication, Checkpoint, Message, Milestone, Mutant, NewView, Note, Pbft, Replicas, Sealed,
-    ViewChange,
+    Authentication, Checkpoint, Message, Milestone, Mutant, NewView, Note, Pbft, Replicas, Rule,
+    Sealed, ViewChange,
 };
 use crate::base::{Wire, explain};
 use serde_json::json;
@@ -49,7 +49,7 @@ impl Pbft {
             return;
         }
         let Some(plan) = self.plan(&changes) else { return };
-        explain::rule("begin_view");
+        explain::applied(Rule::BeginView);
         let start = plan.start;
         let sealed = self.announce_new_view(changes, plan, out);
         self.enter_view(sealed, start, out);
@@ -97,7 +97,7 @@ impl Pbft {
         if !self.follows(&plan, sealed.body()) && !self.options.is(Mutant::NewViewUnchecked) {
             return self.refuse(view, refusals::WRONG_CHOICE, out);
         }
-        explain::rule("accept_new_view");
+        explain::applied(Rule::AcceptNewView);
         self.enter_view(sealed, plan.start, out);
     }
 

@@ -7,7 +7,7 @@ use super::request::{Request, digest_of};
 use super::slot::Slot;
 use super::{
     Authentication, Certificate, Digest, Execution, Message, Milestone, Mutant, Pbft, Phase,
-    PrePrepare, Replicas, Sealed, Vote,
+    PrePrepare, Replicas, Rule, Sealed, Vote,
 };
 use crate::base::{NodeId, RequestId, explain};
 use crate::protocol::machine::{Outcome, Step};
@@ -95,7 +95,7 @@ impl Pbft {
         } else if view != self.disk.view {
             out.ignore("a message from another view");
         } else if seq > self.high() && self.keep_beyond(seq, message) {
-            explain::rule("keep_for_next_window");
+            explain::applied(Rule::KeepForNextWindow);
         } else if !self.in_window(seq) || seq <= self.disk.start.seq {
             out.ignore("a number outside the window");
         } else {
@@ -138,7 +138,7 @@ impl Pbft {
             self.report_conflict(seq, by, out);
         }
         if !self.is_primary() {
-            explain::rule("send_prepare");
+            explain::applied(Rule::SendPrepare);
             self.vote(Phase::Prepare, seq, out);
         }
         self.check_prepared(seq, out);
@@ -261,7 +261,7 @@ impl Pbft {
             let Some(sealed) = slot.and_then(|slot| slot.pre_prepare.clone()) else { break };
             debug_assert_eq!(sealed.body().seq, seq, "a replica executes requests in order");
             self.disk.executed = seq;
-            explain::rule("execute");
+            explain::applied(Rule::Execute);
             self.execute(sealed.body(), out);
             if seq.is_multiple_of(u64::from(self.options.checkpoint_interval)) {
                 self.take_checkpoint(seq, out);

@@ -2,7 +2,7 @@
 //! check that the primary orders the rest.
 
 use super::outbox::Outbox;
-use super::{Message, Mutant, Pbft, Request, Timer};
+use super::{Message, Mutant, Pbft, Request, Rule, Timer};
 use crate::base::{RequestId, explain};
 use crate::protocol::machine::{KvMachine, Outcome, StateMachine};
 use serde_json::json;
@@ -21,7 +21,7 @@ impl Pbft {
             // Section 4.4: "if the replica is not the primary, it relays the request to the
             // primary. If the primary does not multicast the request to the group, it will
             // eventually be suspected to be faulty".
-            explain::rule("relay_request");
+            explain::applied(Rule::RelayRequest);
             explain::note("relayed", || json!({ "request": request.id(), "to": self.primary() }));
             self.send(self.primary(), Message::Relay(request), out);
         }
@@ -46,7 +46,7 @@ impl Pbft {
             None => return false,
             Some(Outcome::Stale) => out.ignore("a request older than the client's latest"),
             Some(Outcome::Repeated(result)) => {
-                explain::rule("repeat_reply");
+                explain::applied(Rule::RepeatReply);
                 explain::note("repeated", || request.id());
                 self.reply(request.id(), result, false, out);
             }
@@ -65,7 +65,7 @@ impl Pbft {
             return false;
         }
         self.reads.insert(client, serial);
-        explain::rule("read_at_once");
+        explain::applied(Rule::ReadAtOnce);
         explain::note("read", || request.id());
         let result = self.machine().query(request.op());
         self.reply(request.id(), result, true, out);

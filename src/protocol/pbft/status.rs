@@ -7,7 +7,7 @@
 
 use super::lag::{Place, Progress};
 use super::outbox::Outbox;
-use super::{Message, Note, Pbft, Replicas, Timer};
+use super::{Message, Note, Pbft, Replicas, Rule, Timer};
 use crate::base::{Micros, NodeId, explain};
 use std::sync::Arc;
 
@@ -99,7 +99,7 @@ impl Pbft {
         self.status_timer_is_set = false;
         if !self.lacks_something() && !self.is_far_behind() {
             for replica in self.may_be_behind().collect::<Replicas>().iter() {
-                explain::rule("tell_silent_replica");
+                explain::applied(Rule::TellSilentReplica);
                 self.send_status(replica, out);
             }
         } else if self.progress_at_status == self.progress() {
@@ -122,7 +122,7 @@ impl Pbft {
         {
             self.broadcast(Message::ViewChange(Arc::clone(own)), out);
         }
-        explain::rule("ask_again");
+        explain::applied(Rule::AskAgain);
         self.announce_status(out);
     }
 
@@ -163,7 +163,7 @@ impl Pbft {
             self.send_view(from, out);
         }
         if view == self.disk.view && active && !self.disk.changing {
-            explain::rule("send_again");
+            explain::applied(Rule::SendAgain);
             self.lag.was_asked |= executed < self.executed();
             self.send_log_again(from, executed, out);
         }

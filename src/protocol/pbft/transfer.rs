@@ -4,7 +4,7 @@
 use super::checkpoint::senders;
 use super::outbox::Outbox;
 use super::state::{Fetching, Pbft};
-use super::{Checkpoint, Digest, Message, Milestone, Note, Party, Replicas, Sealed, State};
+use super::{Checkpoint, Digest, Message, Milestone, Note, Party, Replicas, Rule, Sealed, State};
 use crate::base::{NodeId, explain};
 use serde_json::json;
 use std::sync::Arc;
@@ -50,7 +50,7 @@ impl Pbft {
         let Some(next) = fetching.from.iter().chain(all).find(is_open) else { return };
         fetching.asked.add(next);
         let seq = fetching.checkpoint.seq;
-        explain::rule("fetch_state");
+        explain::applied(Rule::FetchState);
         explain::note("fetch", || json!({ "seq": seq, "from": next }));
         self.note(next, Note::Fetch { seq }, out);
     }
@@ -89,7 +89,7 @@ impl Pbft {
         };
         let digest = Digest::of(state);
         if digest != fetching.checkpoint.digest {
-            explain::rule("refuse_false_state");
+            explain::applied(Rule::RefuseFalseState);
             out.ignore("a state that does not match its digest");
             // Each replica is asked once in a round, so false states do not multiply messages.
             return self.ask_next(out);

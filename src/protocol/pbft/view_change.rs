@@ -6,7 +6,7 @@ use super::refusals;
 use super::request::digest_of;
 use super::{
     Authentication, Certificate, Checkpoint, Claim, Milestone, Mutant, NewView, Pbft, Phase,
-    PrePrepare, Replicas, Sealed, Timer, ViewChange,
+    PrePrepare, Replicas, Rule, Sealed, Timer, ViewChange,
 };
 use crate::base::explain;
 use serde_json::json;
@@ -17,7 +17,11 @@ impl Pbft {
     /// begun (section 4.4).
     pub(super) fn on_view_timeout(&mut self, out: &mut Outbox) {
         if (self.disk.changing || self.awaited.is_some()) && !self.extend_timer(out) {
-            explain::rule(if self.disk.changing { "skip_view" } else { "suspect_primary" });
+            explain::applied(if self.disk.changing {
+                Rule::SkipView
+            } else {
+                Rule::SuspectPrimary
+            });
             self.start_view_change(self.disk.view + 1, out);
         }
     }
@@ -122,7 +126,7 @@ impl Pbft {
             && let Some(smallest) = later.min()
             && !self.options.is(Mutant::NoJoin)
         {
-            explain::rule("join_view_change");
+            explain::applied(Rule::JoinViewChange);
             self.start_view_change(smallest, out);
         }
     }

@@ -1,11 +1,12 @@
 //! What a replica waits for, as the page shows it.
 
 use super::{Digest, Pbft, Phase};
-use crate::base::NodeId;
+use crate::base::{NodeId, Schema};
 use serde::Serialize;
 
 /// The next thing that a replica needs. `from` lists the replicas whose messages it has.
-#[derive(Serialize)]
+#[derive(Serialize, Schema)]
+#[schemars(rename = "PbftWait")]
 #[serde(tag = "for", rename_all = "snake_case")]
 pub(super) enum Wait {
     /// A quorum that asks for its view.

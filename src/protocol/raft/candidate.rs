@@ -4,7 +4,7 @@ use super::config::Config;
 use super::message::{Ask, Message, Vote};
 use super::options::explain_left_out;
 use super::state::{Outbox, Raft, Role, Votes};
-use super::{Milestone, Mutant};
+use super::{Milestone, Mutant, Rule};
 use crate::base::{NodeId, explain};
 use crate::protocol::machine::StateMachine;
 use crate::protocol::validate::NUMBER_MAX;
@@ -106,10 +106,10 @@ impl<M: StateMachine> Raft<M> {
         let side = if vote.granted { &mut votes.granted } else { &mut votes.refused };
         // Section 5.2: votes "from a majority of the servers". A duplicated vote counts once.
         if side.contains(&from) && !self.options.is(Mutant::VotesNotVoters) {
-            explain::rule("ignore_counted_vote");
+            explain::applied(Rule::IgnoreCountedVote);
             return out.ignore("a vote that is already counted");
         }
-        explain::rule("count_vote");
+        explain::applied(Rule::CountVote);
         explain_left_out(side.contains(&from));
         side.push(from);
         self.count_votes(out);

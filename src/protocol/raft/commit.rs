@@ -2,7 +2,7 @@
 
 use super::options::explain_left_out;
 use super::state::{Outbox, Raft, Role};
-use super::{Milestone, Mutant};
+use super::{Milestone, Mutant, Rule};
 use crate::base::explain;
 use crate::protocol::machine::StateMachine;
 use serde::Serialize;
@@ -19,7 +19,7 @@ impl<M: StateMachine> Raft<M> {
         }
         let Some(term) = self.disk.log.term_at(reached) else { return };
         if !self.commits_by_counting(term) {
-            return explain::rule("wait_for_own_term");
+            return explain::applied(Rule::WaitForOwnTerm);
         }
         let first = self.commit + 1;
         self.commit = reached;

@@ -2,33 +2,66 @@
 
 use super::config::{Config, quorum};
 use super::{Disk, Log, Mutant, Payload, Raft};
-use crate::base::{Cluster, NodeId, NodeState, RequestId};
+use crate::base::queries::{guarantees, queries};
+use crate::base::{Cluster, NodeId, NodeState, RequestId, Schema};
 use crate::protocol::machine::{Service, StateMachine, Watch};
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
 
 /// In how many of the newest entries of each log the page can find a request.
 const ENTRIES_SEARCHED: usize = 256;
 
-/// Answers a query of the page:
-///
-/// - `{"node": n, "entry": i}`: the copies of entry i of node n, and whether it is committed.
-/// - `{"node": n, "content": i}`: what that entry holds.
-/// - `{"node": n, "among": [a, b]}`: whether these nodes are a quorum for node n, and whose logs let them vote for it.
-/// - `{"request": {"client": c, "serial": s}}`: the entries that hold this request.
-/// - Any other: how far each log is committed, and the state machine's answer to the query.
-pub(super) fn answer<M: StateMachine>(cluster: &Cluster<Raft<M>>, query: &Value) -> Value {
-    let node = query["node"].as_u64().and_then(|id| cluster.nodes.get(usize::try_from(id).ok()?));
-    let found = match (node, query["entry"].as_u64(), query["content"].as_u64()) {
-        (Some(node), Some(index), _) => entry(cluster, node, index),
-        (Some(node), _, Some(index)) => content(node, index),
-        (Some(node), ..) if query["among"].is_array() => support(cluster, node, &query["among"]),
-        _ if query["request"].is_object() => copies(cluster, &query["request"]),
-        _ => Some(overview(cluster, query)),
-    };
-    found.unwrap_or_default()
+queries! {
+    "RaftQueries" with super::Rule;
+    fn answer<M: StateMachine>(cluster: &Cluster<Raft<M>>; query);
+    /// Who stores that entry of the node's log, and whether it is committed. Null if the log lacks it.
+    entry { node: NodeId, entry: u64 } -> Option<EntryFacts> = entry_facts(cluster, node, entry);
+    /// What the entry with that index holds.
+    content { node: NodeId, content: u64 } -> Option<Content> = content_of(cluster, node, content);
+    /// What the nodes `among` can do for that node.
+    support { node: NodeId, among: Vec<NodeId> } -> Option<Support> = support(cluster, node, &among);
+    /// The recent entries that hold this request.
+    copies { request: RequestId } -> Vec<RequestCopy> = copies(cluster, request);
+    /// Which rules hold in this run.
+    guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
+    /// How far each log is committed. Any other query also gets this answer.
+    overview {} -> Overview = overview(cluster, query);
 }
 
-fn overview<M: StateMachine>(cluster: &Cluster<Raft<M>>, query: &Value) -> Value {
+guarantees! {
+    "RaftGuarantees";
+    /// A leader steps down when it hears of a later term.
+    steps_down unless KeepsLeading,
+    /// A quorum is a majority.
+    needs_majority unless HalfQuorum,
+    /// Election timeouts are random.
+    has_random_timeouts unless NoRandomTimeout,
+    /// A follower removes entries only if they conflict.
+    keeps_matching_entries unless TruncateAlways,
+    /// Only replies from after a read confirm the leader for it.
+    confirms_after_read unless ReusedReadToken,
+}
+
+#[derive(Serialize, Schema)]
+#[schemars(rename = "RaftOverview")]
+struct Overview {
+    /// For each node, the index up to which its log is committed. The node may not know that.
+    committed: Vec<u64>,
+    risk: Option<Risk>,
+    /// The state machine's answer to the query.
+    machine: Value,
+}
+
+/// Why a committed entry may be lost in this run.
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+#[serde(rename_all = "snake_case")]
+enum Risk {
+    Mutant,
+    LostDisk,
+}
+
+fn overview<M: StateMachine>(cluster: &Cluster<Raft<M>>, query: &Value) -> Overview {
     let committed = |node| disk_of(node).map_or(0, |disk| cluster.monitor.committed_in(&disk.log));
     let running = cluster.nodes.iter().filter_map(|node| node.core);
     let service = Service {
@@ -38,15 +71,14 @@ fn overview<M: StateMachine>(cluster: &Cluster<Raft<M>>, query: &Value) -> Value
         machines: running.map(|raft| (raft.applied, raft.machine())).collect(),
         clients: &cluster.clients,
     };
-    json!({
-        "committed": cluster.nodes.iter().map(committed).collect::<Vec<_>>(),
-        "risk": risk(cluster),
-        "machine": cluster.monitor.machine().cluster_facts(&service, query),
-    })
+    Overview {
+        committed: cluster.nodes.iter().map(committed).collect(),
+        risk: risk(cluster),
+        machine: cluster.monitor.machine().cluster_facts(&service, query),
+    }
 }
 
-/// Why a committed entry may be lost in this run, if it may.
-fn risk<M: StateMachine>(cluster: &Cluster<Raft<M>>) -> Option<&'static str> {
+fn risk<M: StateMachine>(cluster: &Cluster<Raft<M>>) -> Option<Risk> {
     // Without these rules, elections or reads go wrong, but committed entries stay.
     let keeps_entries = matches!(
         cluster.options.mutant,
@@ -58,9 +90,9 @@ fn risk<M: StateMachine>(cluster: &Cluster<Raft<M>>) -> Option<&'static str> {
         )
     );
     if !keeps_entries {
-        return Some("mutant");
+        return Some(Risk::Mutant);
     }
-    cluster.monitor.has_lost_a_disk().then_some("lost_disk")
+    cluster.monitor.has_lost_a_disk().then_some(Risk::LostDisk)
 }
 
 fn disk_of<'a, M: StateMachine>(node: &NodeState<'a, Raft<M>>) -> Option<&'a Disk<M>> {
@@ -83,11 +115,54 @@ fn config_of<M: StateMachine>(node: &NodeState<Raft<M>>, founders: &[NodeId]) ->
     Some(known.map_or_else(|| Config::of(founders), |config| Config::clone(config)))
 }
 
-fn entry<M: StateMachine>(
+#[derive(Serialize, Schema)]
+#[schemars(rename = "RaftEntryFacts")]
+struct EntryFacts {
+    status: EntryStatus,
+    /// All nodes that store the entry, in a log or in a snapshot.
+    stored: Vec<NodeId>,
+    /// Whether a quorum has confirmed the entry to its node.
+    is_confirmed: bool,
+    /// Whether the commit rule lets its node commit the entry by counting copies.
+    may_count: bool,
+    voters: Group,
+    /// The old voters, while the members change.
+    outgoing: Option<Group>,
+}
+
+/// Whether an entry is committed, or the first reason why it is not.
+#[derive(Serialize, Schema)]
+#[schemars(inline)]
+#[serde(rename_all = "snake_case")]
+enum EntryStatus {
+    Committed,
+    TooFewCopies,
+    NoLeader,
+    OlderTerm,
+    Unconfirmed,
+}
+
+/// A set of voters, those of them that store an entry, and those that have confirmed it.
+#[derive(Serialize, Schema)]
+#[schemars(rename = "RaftGroup")]
+struct Group {
+    members: Vec<NodeId>,
+    stored: Vec<NodeId>,
+    confirmed: Vec<NodeId>,
+    needed: usize,
+}
+
+/// The members that are among `nodes`.
+fn members_among(members: &[NodeId], nodes: &[NodeId]) -> Vec<NodeId> {
+    members.iter().copied().filter(|member| nodes.contains(member)).collect()
+}
+
+fn entry_facts<M: StateMachine>(
     cluster: &Cluster<Raft<M>>,
-    owner: &NodeState<Raft<M>>,
+    owner: NodeId,
     index: u64,
-) -> Option<Value> {
+) -> Option<EntryFacts> {
+    let owner = cluster.nodes.get(owner.index())?;
     let log = &disk_of(owner)?.log;
     let (term, chain) = (log.term_at(index)?, log.chain_at(index)?);
     let is_committed = index <= cluster.monitor.committed_in(log);
@@ -106,77 +181,123 @@ fn entry<M: StateMachine>(
     let (config, mutant) = (config_of(owner, cluster.members)?, cluster.options.mutant);
     let may_count = owner.core.is_some_and(|raft| raft.commits_by_counting(term));
     let status = if is_committed {
-        "committed"
+        EntryStatus::Committed
     } else if !config.has_quorum(&stored, mutant) {
-        "too_few_copies"
+        EntryStatus::TooFewCopies
     } else if leader.is_none() {
-        "no_leader"
+        EntryStatus::NoLeader
     } else if !may_count {
-        "older_term"
+        EntryStatus::OlderTerm
     } else {
-        "unconfirmed"
+        EntryStatus::Unconfirmed
     };
-    let group = |members: &[NodeId]| {
-        let among = |nodes: &[NodeId]| -> Vec<NodeId> {
-            members.iter().copied().filter(|member| nodes.contains(member)).collect()
-        };
-        json!({
-            "members": members,
-            "stored": among(&stored),
-            "confirmed": among(&confirmed),
-            "needed": quorum(members.len(), mutant),
-        })
+    let group = |members: &[NodeId]| Group {
+        members: members.to_vec(),
+        stored: members_among(members, &stored),
+        confirmed: members_among(members, &confirmed),
+        needed: quorum(members.len(), mutant),
     };
-    Some(json!({
-        "status": status,
-        "stored": stored,
-        "is_confirmed": config.has_quorum(&confirmed, mutant),
-        "may_count": may_count,
-        "voters": group(&config.voters),
-        "outgoing": config.is_joint().then(|| group(&config.outgoing)),
-    }))
+    Some(EntryFacts {
+        status,
+        is_confirmed: config.has_quorum(&confirmed, mutant),
+        may_count,
+        voters: group(&config.voters),
+        outgoing: config.is_joint().then(|| group(&config.outgoing)),
+        stored,
+    })
 }
 
-fn content<M: StateMachine>(node: &NodeState<Raft<M>>, index: u64) -> Option<Value> {
-    let entry = disk_of(node)?.log.entry(index)?;
-    Some(match entry.payload() {
-        Payload::Noop => json!({}),
-        Payload::Command { op, .. } => json!({ "op": op, "request": entry.request() }),
-        Payload::Config(config) => json!({ "config": config }),
-    })
+/// A command has an operation, and a change of members a configuration. A no-op has neither.
+#[derive(Default, Serialize, Schema)]
+#[schemars(rename = "RaftContent")]
+struct Content {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    op: Option<Value>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    request: Option<RequestId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    config: Option<Config>,
+}
+
+fn content_of<M: StateMachine>(
+    cluster: &Cluster<Raft<M>>,
+    id: NodeId,
+    index: u64,
+) -> Option<Content> {
+    let entry = disk_of(cluster.nodes.get(id.index())?)?.log.entry(index)?;
+    let mut content = Content { request: entry.request(), ..Content::default() };
+    match entry.payload() {
+        Payload::Noop => {}
+        Payload::Command { op, .. } => content.op = serde_json::to_value(op).ok(),
+        Payload::Config(config) => content.config = Some(Config::clone(config)),
+    }
+    Some(content)
+}
+
+/// What some nodes can do for one node.
+#[derive(Serialize, Schema)]
+#[schemars(rename = "RaftSupport")]
+struct Support {
+    /// Whether they are a quorum of its configuration.
+    is_quorum: bool,
+    /// Those whose logs let them vote for it.
+    willing: Vec<NodeId>,
+    /// Whether those are a quorum.
+    could_win: bool,
+    /// Whether the node stands for election at all.
+    may_campaign: bool,
+    voters: Share,
+    /// The old voters, while the members change.
+    outgoing: Option<Share>,
+}
+
+/// A set of voters, and those of them that a query names.
+#[derive(Serialize, Schema)]
+#[schemars(rename = "RaftShare")]
+struct Share {
+    members: Vec<NodeId>,
+    among: Vec<NodeId>,
+    needed: usize,
 }
 
 fn support<M: StateMachine>(
     cluster: &Cluster<Raft<M>>,
-    owner: &NodeState<Raft<M>>,
-    among: &Value,
-) -> Option<Value> {
-    let is_named = |node: &&NodeState<Raft<M>>| {
-        among.as_array().is_some_and(|ids| ids.contains(&Value::from(node.id.0)))
-    };
-    let named = || cluster.nodes.iter().filter(is_named);
+    owner: NodeId,
+    among: &[NodeId],
+) -> Option<Support> {
+    let owner = cluster.nodes.get(owner.index())?;
+    let named = || cluster.nodes.iter().filter(|node| among.contains(&node.id));
     let nodes: Vec<NodeId> = named().map(|node| node.id).collect();
     let last = disk_of(owner)?.log.last();
     let willing = named().filter(|node| node.core.is_some_and(|raft| raft.up_to_date(last)));
     let willing: Vec<NodeId> = willing.map(|node| node.id).collect();
     let (config, mutant) = (config_of(owner, cluster.members)?, cluster.options.mutant);
-    let group = |members: &[NodeId]| {
-        let among: Vec<&NodeId> = members.iter().filter(|member| nodes.contains(member)).collect();
-        json!({ "members": members, "among": among, "needed": quorum(members.len(), mutant) })
+    let share = |members: &[NodeId]| Share {
+        members: members.to_vec(),
+        among: members_among(members, &nodes),
+        needed: quorum(members.len(), mutant),
     };
-    Some(json!({
-        "is_quorum": config.has_quorum(&nodes, mutant),
-        "willing": willing,
-        "could_win": config.has_quorum(&willing, mutant),
-        "may_campaign": owner.core.is_some_and(Raft::may_campaign),
-        "voters": group(&config.voters),
-        "outgoing": config.is_joint().then(|| group(&config.outgoing)),
-    }))
+    Some(Support {
+        is_quorum: config.has_quorum(&nodes, mutant),
+        could_win: config.has_quorum(&willing, mutant),
+        willing,
+        may_campaign: owner.core.is_some_and(Raft::may_campaign),
+        voters: share(&config.voters),
+        outgoing: config.is_joint().then(|| share(&config.outgoing)),
+    })
 }
 
-fn copies<M: StateMachine>(cluster: &Cluster<Raft<M>>, request: &Value) -> Option<Value> {
-    let client = u32::try_from(request["client"].as_u64()?).ok()?;
-    let id = RequestId { client, serial: request["serial"].as_u64()? };
+/// An entry that holds a request.
+#[derive(Serialize, Schema)]
+#[schemars(rename = "RaftCopy")]
+struct RequestCopy {
+    node: NodeId,
+    index: u64,
+    term: u64,
+    is_committed: bool,
+}
+
+fn copies<M: StateMachine>(cluster: &Cluster<Raft<M>>, id: RequestId) -> Vec<RequestCopy> {
     let mut found = Vec::new();
     for node in &cluster.nodes {
         let Some(Disk { log, .. }) = disk_of(node) else { continue };
@@ -184,11 +305,9 @@ fn copies<M: StateMachine>(cluster: &Cluster<Raft<M>>, request: &Value) -> Optio
         for index in (log.first_index()..=log.last_index()).rev().take(ENTRIES_SEARCHED) {
             if let Some(entry) = log.entry(index).filter(|entry| entry.request() == Some(id)) {
                 let (term, is_committed) = (entry.term(), index <= committed);
-                found.push(json!({
-                    "node": node.id, "index": index, "term": term, "is_committed": is_committed
-                }));
+                found.push(RequestCopy { node: node.id, index, term, is_committed });
             }
         }
     }
-    Some(found.into())
+    found
 }

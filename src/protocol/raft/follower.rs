@@ -4,7 +4,7 @@ use super::options::explain_left_out;
 use super::state::{Outbox, Raft, Role};
 use super::{
     Append, AppendReply, AppendResult, Ask, Log, Message, Milestone, Mutant, Payload, Position,
-    Snapshot, Vote,
+    Rule, Snapshot, Vote,
 };
 use crate::base::{Effects, NodeId, explain};
 use crate::protocol::machine::StateMachine;
@@ -28,10 +28,10 @@ impl<M: StateMachine> Raft<M> {
         let refusal = self.reason_to_refuse_vote(from, &ask);
         let granted = refusal.is_none();
         if let Some(reason) = refusal {
-            explain::rule("refuse_vote");
-            explain::rule(reason);
+            explain::applied(Rule::RefuseVote);
+            explain::applied(reason);
         } else {
-            explain::rule("grant_vote");
+            explain::applied(Rule::GrantVote);
             explain_left_out(ask.last < self.disk.log.last());
             if self.disk.vote.is_none() {
                 self.disk.vote = Some(from);
@@ -45,17 +45,17 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// The rule by which this node refuses its vote, if it does.
-    fn reason_to_refuse_vote(&self, candidate: NodeId, ask: &Ask) -> Option<&'static str> {
+    fn reason_to_refuse_vote(&self, candidate: NodeId, ask: &Ask) -> Option<Rule> {
         if ask.term != self.disk.term {
-            Some("refuse_vote_older_term")
+            Some(Rule::RefuseVoteOlderTerm)
         } else if self.disk.vote.is_some_and(|voted| voted != candidate) || self.is_leader() {
-            Some("refuse_vote_already_voted")
+            Some(Rule::RefuseVoteAlreadyVoted)
         } else if self.up_to_date(ask.last) {
             None
         } else if ask.last.term < self.disk.log.last().term {
-            Some("refuse_vote_later_last_term")
+            Some(Rule::RefuseVoteLaterLastTerm)
         } else {
-            Some("refuse_vote_longer_log")
+            Some(Rule::RefuseVoteLongerLog)
         }
     }
 
@@ -63,13 +63,13 @@ impl<M: StateMachine> Raft<M> {
     /// from a leader within the minimum election timeout. Neither term nor vote changes.
     pub(super) fn on_pre_vote(&mut self, from: NodeId, ask: Ask, out: &mut Effects<Self>) {
         let refusal = if ask.term <= self.disk.term {
-            Some("refuse_pre_vote_older_term")
+            Some(Rule::RefusePreVoteOlderTerm)
         } else if self.has_recent_leader() {
-            Some("refuse_pre_vote_has_leader")
+            Some(Rule::RefusePreVoteHasLeader)
         } else {
-            (!self.up_to_date(ask.last)).then_some("refuse_pre_vote_log_behind")
+            (!self.up_to_date(ask.last)).then_some(Rule::RefusePreVoteLogBehind)
         };
-        explain::rule(refusal.unwrap_or("grant_pre_vote"));
+        explain::applied(refusal.unwrap_or(Rule::GrantPreVote));
         let granted = refusal.is_none();
         let vote = Vote { term: if granted { ask.term } else { self.disk.term }, granted };
         out.send(from, Message::PreVoteReply(vote));
@@ -80,7 +80,7 @@ impl<M: StateMachine> Raft<M> {
         let late = append.term < self.disk.term;
         // 1. "Reply false if term < currentTerm." The response carries the later term.
         if late && !self.options.is(Mutant::NoTermCheck) {
-            explain::rule("refuse_append_older_term");
+            explain::applied(Rule::RefuseAppendOlderTerm);
             out.ignore("entries from a leader of an older term");
             return self.refuse(from, append, Position::default(), out);
         }
@@ -92,11 +92,11 @@ impl<M: StateMachine> Raft<M> {
         let log = &self.disk.log;
         let prev = append.prev;
         if prev.index >= log.base().index && log.term_at(prev.index) != Some(prev.term) {
-            explain::rule("refuse_append_mismatch");
+            explain::applied(Rule::RefuseAppendMismatch);
             let conflict = conflict_at(log, prev.index, self.options.fast_backtrack);
             return self.refuse(from, append, conflict, out);
         }
-        explain::rule("accept_append");
+        explain::applied(Rule::AcceptAppend);
         explain_left_out(late);
         self.store_entries(append, out);
         let mut matched = prev.index.saturating_add(append.entries.len() as u64);
@@ -107,7 +107,7 @@ impl<M: StateMachine> Raft<M> {
             commit = append.commit.min(self.disk.log.last_index());
         }
         if commit > self.commit {
-            explain::rule("learn_commit");
+            explain::applied(Rule::LearnCommit);
             explain_left_out(commit > matched);
             self.commit = commit;
             self.apply_committed(out);
@@ -129,7 +129,7 @@ impl<M: StateMachine> Raft<M> {
         }
         // Section 5.2: a candidate that hears of a leader of its term "returns to follower state".
         if self.leader.is_none() {
-            explain::rule("follow_leader");
+            explain::applied(Rule::FollowLeader);
         }
         self.explain_withdrawal();
         self.role = Role::Follower;
@@ -140,7 +140,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn refuse(&self, to: NodeId, append: &Append<M::Op>, conflict: Position, out: &mut Outbox<M>) {
-        explain::rule("refuse_append");
+        explain::applied(Rule::RefuseAppend);
         let last = self.disk.log.last_index();
         let result = AppendResult::Refused { prev: append.prev.index, last, conflict };
         let reply = AppendReply { term: self.disk.term, round: append.round, result };
@@ -152,9 +152,9 @@ impl<M: StateMachine> Raft<M> {
         let base = self.disk.log.base().index;
         let mut index = append.prev.index;
         for entry in append.entries.as_slice() {
-            explain::rule("add_entries");
+            explain::applied(Rule::AddEntries);
             if matches!(entry.payload(), Payload::Command { .. }) {
-                explain::rule("add_commands");
+                explain::applied(Rule::AddCommands);
             }
             index += 1;
             if index <= base {
@@ -169,7 +169,7 @@ impl<M: StateMachine> Raft<M> {
                 None => {}
             }
             // 4. "Append any new entries not already in the log."
-            explain::rule("store_entry");
+            explain::applied(Rule::StoreEntry);
             let (at, chain) = self.disk.log.push(Arc::clone(entry));
             out.milestone(Milestone::Appended { index: at, term: entry.term(), chain });
             self.note_config(at);

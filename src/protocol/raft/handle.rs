@@ -2,7 +2,7 @@
 
 use super::state::{Disk, Outbox, Raft, RoleName, Timer};
 use super::view::{self, View};
-use super::{Admin, Ask, Invariants, Message, Milestone, Mutant, Op, Options, Reply, Vote};
+use super::{Admin, Ask, Invariants, Message, Milestone, Mutant, Op, Options, Reply, Rule, Vote};
 use crate::base::wiring::{set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue, Judgement,
@@ -181,7 +181,7 @@ impl<M: StateMachine> Raft<M> {
                 // Thesis 9.6: neither a pre-vote request nor a granted pre-vote raises a term.
                 Message::PreVote(_) | Message::PreVoteReply(Vote { granted: true, .. }) => {}
                 Message::RequestVote(ask) if self.protects_leader(ask) => {
-                    explain::rule("protect_leader");
+                    explain::applied(Rule::ProtectLeader);
                     return out.ignore("this node has heard from a leader recently");
                 }
                 _ if from_follower && self.is_removed_peer(from) => {
@@ -192,7 +192,7 @@ impl<M: StateMachine> Raft<M> {
         } else if message.term() < self.disk.term
             && (from_follower || matches!(message, Message::RequestVoteReply(_)))
         {
-            explain::rule("ignore_old_response");
+            explain::applied(Rule::IgnoreOldResponse);
             return out.ignore("a response from an older term");
         }
         match message {

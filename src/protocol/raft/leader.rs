@@ -5,7 +5,7 @@ use super::leader_state::Leader;
 use super::peer::Peer;
 use super::replicate::NodeParts;
 use super::state::{Outbox, Raft, Role, Timer};
-use super::{AppendReply, AppendResult, Entry, Milestone, Payload, Reads, StepDown};
+use super::{AppendReply, AppendResult, Entry, Milestone, Payload, Reads, Rule, StepDown};
 use crate::base::{Effects, NodeId, explain};
 use crate::protocol::machine::{INTERNAL, StateMachine};
 use std::sync::Arc;
@@ -135,7 +135,7 @@ impl<M: StateMachine> Raft<M> {
         peer.confirmed |= newly;
         match reply.result {
             AppendResult::Accepted { matched } => {
-                explain::rule("count_stored");
+                explain::applied(Rule::CountStored);
                 if is_current {
                     // Every append of this round carries at least the commit index of its start.
                     peer.commit = peer.commit.max(leader.rounds.commit.min(matched));
@@ -144,7 +144,7 @@ impl<M: StateMachine> Raft<M> {
                 self.after_match(place, out);
             }
             AppendResult::Refused { prev, last, conflict } => {
-                explain::rule("back_up");
+                explain::applied(Rule::BackUp);
                 let fast = self.options.fast_backtrack;
                 if peer.on_refused((prev, last, conflict), &self.disk.log, fast) {
                     self.send_to(place, out);

@@ -8,7 +8,7 @@
 
 use super::leader_state::{Goal, MemberChange};
 use super::state::{Outbox, Raft, Role};
-use super::{Admin, Config, Milestone, Mutant, Payload, Reply, StepDown};
+use super::{Admin, Config, Milestone, Mutant, Payload, Reply, Rule, StepDown};
 use crate::base::{Effects, NodeId, RequestId, explain};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
@@ -17,13 +17,13 @@ impl<M: StateMachine> Raft<M> {
     /// A client asks for a change of the cluster.
     pub(super) fn on_admin(&mut self, id: RequestId, admin: Admin, out: &mut Outbox<M>) {
         let Role::Leader(leader) = &self.role else {
-            explain::rule("redirect");
+            explain::applied(Rule::Redirect);
             return out.reply(id, Reply::NotLeader(self.known_leader()));
         };
         let (node, goal) = match admin {
             Admin::Transfer(to) => return self.on_transfer(id, to, out),
             _ if leader.transfer.is_some() => {
-                explain::rule("refuse_during_transfer");
+                explain::applied(Rule::RefuseDuringTransfer);
                 return out.reply(id, Reply::NotLeader(None));
             }
             Admin::Add(node) => (node, Goal::Voter),
@@ -67,7 +67,7 @@ impl<M: StateMachine> Raft<M> {
         // Until the leader has committed an entry of its own term, it may not know of a change that its
         // predecessor has committed (the flaw found in 2015).
         if !self.knows_commit() {
-            explain::rule("change_waits_for_commit");
+            explain::applied(Rule::ChangeWaitsForCommit);
             self.write_own_entry(out);
             return out.reply(id, Reply::NotLeader(None));
         }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// A fact that a node reports. Only the monitor sees the quiet ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, DescribeFacts, Schema)]
-#[schemars(bound = "F: Fact")]
+#[schemars(rename = "RaftMilestone", bound = "F: Fact")]
 #[serde(rename_all = "snake_case", bound = "F: Fact")]
 #[describe(bound = F: Fact)]
 pub enum Milestone<F = NoFact> {

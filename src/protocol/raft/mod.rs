@@ -25,7 +25,7 @@ mod broken;
 mod candidate;
 mod commit;
 mod config;
-mod facts;
+pub(super) mod facts;
 mod follower;
 mod handle;
 mod invariants;
@@ -43,6 +43,7 @@ mod replicate;
 mod reply;
 mod requests;
 mod rounds;
+mod rule_names;
 mod setup;
 mod state;
 mod transfer;
@@ -55,6 +56,7 @@ pub use message::{Append, AppendReply, AppendResult, Ask, Batch, Message, Snapsh
 pub use milestone::{Milestone, ReadRight, StepDown};
 pub use options::{Mutant, Options, Reads};
 pub use reply::{Admin, Op, Reply};
+use rule_names::Rule;
 pub use state::{Disk, Raft, RoleName, Timer};
 #[doc(hidden)]
 pub use view::{ElectionView, EntryView, LogView, PeerView, SessionView, View};

@@ -1,5 +1,6 @@
 //! Raft's options, and its mutants: each leaves out one rule.
 
+use super::Rule;
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, OptionInfo, Schema, beyond_limits,
     explain,
@@ -179,7 +180,7 @@ impl<O: Switches> Options<O> {
 #[inline]
 pub(super) fn explain_left_out(differs: bool) {
     if differs {
-        explain::rule("left_out");
+        explain::applied(Rule::LeftOut);
     }
 }
 

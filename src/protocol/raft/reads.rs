@@ -9,7 +9,7 @@ use super::options::explain_left_out;
 use super::peer::Peer;
 use super::rounds::Read;
 use super::state::{Outbox, Raft, Role};
-use super::{Milestone, Mutant, ReadRight, Reads, Reply};
+use super::{Milestone, Mutant, ReadRight, Reads, Reply, Rule};
 use crate::base::{Effects, Micros, RequestId, explain};
 use crate::protocol::machine::StateMachine;
 
@@ -30,7 +30,7 @@ impl<M: StateMachine> Raft<M> {
         // Thesis 6.4, step 1: without a committed entry of its own term the leader does not know
         // the newest commit index, so the read waits for one.
         let round = knows.then_some(leader.rounds.begun + 1);
-        explain::rule(if knows { "read_waits_for_round" } else { "read_waits_for_commit" });
+        explain::applied(if knows { Rule::ReadWaitsForRound } else { Rule::ReadWaitsForCommit });
         leader.reads.push_back(Read { id, op, round });
         self.begin_round_for_reads(out);
     }
@@ -62,7 +62,7 @@ impl<M: StateMachine> Raft<M> {
         let next = leader.rounds.begun + 1;
         let wanted = |read: &Read<M::Op>| read.round == Some(next);
         if !leader.rounds.open && leader.reads.iter().any(wanted) {
-            explain::rule("begin_read_round");
+            explain::applied(Rule::BeginReadRound);
             self.begin_round();
             self.send_to_all(true, out);
             self.count_round(out);

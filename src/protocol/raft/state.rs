@@ -2,7 +2,7 @@
 
 use super::leader_state::Leader;
 use super::options::explain_left_out;
-use super::{Config, Log, Milestone, Mutant, Options, Payload, Reads, Snapshot, StepDown};
+use super::{Config, Log, Milestone, Mutant, Options, Payload, Reads, Rule, Snapshot, StepDown};
 use crate::base::{Context, DescribeChoices, Effects, Micros, NodeId, Timers, explain};
 use crate::protocol::machine::{Replicated, StateMachine};
 use std::ops::{Deref, DerefMut};
@@ -310,7 +310,7 @@ impl<M: StateMachine> Raft<M> {
     /// Adopts a later term (section 5.1: "if one server's current term is smaller than the
     /// other's, then it updates its current term to the larger value").
     pub(super) fn adopt_term(&mut self, term: u64, out: &mut Outbox<M>) {
-        explain::rule("adopt_term");
+        explain::applied(Rule::AdoptTerm);
         let led = self.disk.term;
         self.disk.term = term;
         self.disk.vote = None;

@@ -3,7 +3,7 @@
 use super::edits::entries;
 use super::op::{DOCUMENT_MAX, Delete, Insert, Op, Refusal, Reply};
 use super::state::{Out, Sequence};
-use super::{Change, ClientEdit, Message, Milestone};
+use super::{Change, ClientEdit, Message, Milestone, Rule};
 use crate::base::{ClientId, RequestId, explain};
 use crate::text::{Bias, Edit, Replica};
 use std::sync::Arc;
@@ -16,7 +16,7 @@ impl Sequence {
         // A retry gets the same response, and is not executed again.
         match self.sessions.get(&id.client) {
             Some((serial, reply)) if *serial == id.serial => {
-                explain::rule("repeat_response");
+                explain::applied(Rule::RepeatResponse);
                 return out.reply(id, reply.clone());
             }
             Some((serial, _)) if *serial > id.serial => {
@@ -31,7 +31,7 @@ impl Sequence {
                 Reply::Done { len: self.document.len() as u32, cursor: self.cursor(id.client) }
             }
             Err(refusal) => {
-                explain::rule("refuse_edit");
+                explain::applied(Rule::RefuseEdit);
                 Reply::Refused(refusal)
             }
         };

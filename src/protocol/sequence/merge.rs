@@ -1,7 +1,7 @@
 //! Explains to the page how edits that have arrived fit into a node's text. It changes nothing.
 
 use super::edits::{EditView, shown_id};
-use super::{Mutant, Options};
+use super::{Mutant, Options, Rule};
 use crate::base::explain;
 use crate::text::{EditKind, Element, ElementId, Replica, Version};
 use serde_json::{Value, json};
@@ -35,17 +35,17 @@ impl Before {
     pub(super) fn explain(&self, document: &Replica, options: &Options) {
         let edits = document.edits_since(&self.version);
         for edit in &edits {
-            explain::rule(match edit.what {
-                EditKind::Insert { .. } => "insert_letters",
-                EditKind::Delete { .. } => "hide_letters",
-                EditKind::Restore { .. } | EditKind::RestoreOthers { .. } => "restore_letters",
+            explain::applied(match edit.what {
+                EditKind::Insert { .. } => Rule::InsertLetters,
+                EditKind::Delete { .. } => Rule::HideLetters,
+                EditKind::Restore { .. } | EditKind::RestoreOthers { .. } => Rule::RestoreLetters,
             });
         }
         let version = document.version();
         let released = self.waiting.iter().filter(|id| id.seq < version.of(id.replica));
         let released: Vec<String> = released.map(|id| shown_id(*id)).collect();
         if !released.is_empty() {
-            explain::rule("apply_waiting_edits");
+            explain::applied(Rule::ApplyWaitingEdits);
         }
         let letters: Vec<Element> = match self.tombstones {
             Some(_) => document.elements().collect(),
@@ -73,10 +73,10 @@ impl Before {
             .find_map(|(at, _)| Some((at, self.rival_of(letters, at)?)))?;
         let (first, second) = (new.min(old), new.max(old));
         let by = if letters[new].right != letters[old].right {
-            explain::rule("order_by_neighbours");
+            explain::applied(Rule::OrderByNeighbours);
             "neighbours"
         } else {
-            explain::rule("break_tie");
+            explain::applied(Rule::BreakTie);
             if options.is(Mutant::TiesByArrival) { "arrival" } else { "name" }
         };
         let (first, second) = (word(letters, first), word(letters, second));
@@ -106,7 +106,7 @@ impl Before {
                 return None;
             }
             if is_new {
-                explain::rule("place_after_tombstone");
+                explain::applied(Rule::PlaceAfterTombstone);
             }
             Some(json!({ "word": word(letters, at), "after": shown_id(left), "is_new": is_new }))
         };

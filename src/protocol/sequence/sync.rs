@@ -4,7 +4,7 @@
 use super::broken::renumbered;
 use super::merge::Before;
 use super::state::{Out, Sequence, Timer};
-use super::{Change, Delivery, Message, Milestone, Mutant, Summary};
+use super::{Change, Delivery, Message, Milestone, Mutant, Rule, Summary};
 use crate::base::{NodeId, explain};
 use crate::text::{Edit, Version};
 use std::borrow::Cow;
@@ -69,7 +69,7 @@ impl Sequence {
         if version.covers(&self.known) {
             return Vec::new();
         }
-        explain::rule("send_missing_edits");
+        explain::applied(Rule::SendMissingEdits);
         self.document.edits_since(version)
     }
 
@@ -97,7 +97,7 @@ impl Sequence {
             end <= self.known.of(edit.id.replica)
         };
         if edits.iter().all(is_known) {
-            explain::rule("ignore_known_edits");
+            explain::applied(Rule::IgnoreKnownEdits);
             return out.milestone(Milestone::Knew { from });
         }
         let before = self.document.history_len();

@@ -153,7 +153,8 @@ impl View {
 }
 
 /// Adjacent letters with the same visibility, whose IDs follow each other.
-#[derive(Serialize)]
+#[derive(Serialize, Schema)]
+#[schemars(rename = "SequenceSpan")]
 pub(super) struct Span {
     /// The replica that inserted them.
     name: String,

@@ -1,4 +1,4 @@
-// The manual's tables of options are made from the programs' help and from `describe`.
+// The manual's tables are made from the programs' help, from `describe` and from docs/face.schema.json.
 // `UPDATE=1 node --test tests/project/slow/docs-reference.test.js` writes them again.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -93,6 +93,38 @@ async function protocolTables(protocol) {
     .join("\n\n");
 }
 
+const { $defs: TYPES } = JSON.parse(read("docs/face.schema.json"));
+/** How the names of each protocol's types begin. */
+const PREFIXES = {
+  Raft: "Raft",
+  Paxos: "Paxos",
+  PBFT: "Pbft",
+  locks: "Lock",
+  kv: "Kv",
+  sequence: "Sequence",
+};
+
+/** The rows of all protocols. Only the first one of each names its protocol. */
+const byProtocol = (suffix, rowsOf) =>
+  Object.entries(PREFIXES).flatMap(([protocol, prefix]) =>
+    rowsOf(TYPES[prefix + suffix]).map((cells, k) => [k === 0 ? protocol : "", ...cells]),
+  );
+
+const ruleRows = ({ oneOf }) => oneOf.map((rule) => [code(rule.const), plain(rule.description)]);
+
+/** The fields of an object, or of the objects in a list. */
+function fieldsOf({ $ref, anyOf, items, properties = {} }) {
+  const inner = $ref ? TYPES[$ref.split("/").at(-1)] : (anyOf?.[0] ?? items);
+  return inner ? fieldsOf(inner) : Object.keys(properties);
+}
+
+const queryRows = ({ required: names, properties: queries }) =>
+  names.map((name) => {
+    const { query, answer } = queries[name].properties;
+    const listed = (schema) => fieldsOf(schema).map(code).join(", ");
+    return [listed(query) || "none", plain(queries[name].description), listed(answer)];
+  });
+
 /** How each generated part is made, by its name. */
 const PARTS = new Map([
   [
@@ -114,6 +146,12 @@ const PARTS = new Map([
   ...Object.keys(TITLES)
     .filter((name) => name !== "custom")
     .map((name) => [`protocol ${name}`, () => protocolTables(name)]),
+  ["rules", () => table(["protocol", "rule", "what the node has just done"], byProtocol("Rule", ruleRows))],
+  [
+    "queries",
+    () =>
+      table(["protocol", "fields of the query", "answer", "its fields"], byProtocol("Queries", queryRows)),
+  ],
 ]);
 
 const partsOf = (page) => [...read(page).matchAll(GENERATED)];

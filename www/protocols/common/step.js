@@ -15,7 +15,7 @@
  * @property {number} from the sender of the message that has arrived, or -1
  * @property {any} body of that message
  * @property {MessageDetail | undefined} message
- * @property {(rule: string) => boolean} uses whether the node has applied a rule in this step
+ * @property {(rule: RuleName) => boolean} uses whether the node has applied a rule in this step
  * @property {(name: string) => boolean} reports whether the step has a milestone of this kind
  * @property {() => MessageDetail[]} sent the messages that the node has sent in this step
  */
@@ -60,6 +60,9 @@ function stepOf(event, id, moment, context) {
         .filter(({ sent_by }) => sent_by === input),
   };
 }
+
+/** Selects the messages at whose arrival a node applies one of these rules. @param {RuleName[]} rules */
+export const deliveredWith = (...rules) => rules.map((rule) => ({ kind: "deliver", rule }));
 
 /** Joins the sentences that there is reason for. @param {(string | false | 0 | null | undefined)[]} sentences */
 export const joined = (...sentences) => sentences.filter(Boolean).join(" ");

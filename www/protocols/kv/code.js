@@ -6,7 +6,7 @@ import { kvOptions } from "./counts.js";
 /** @typedef {import("../../run/story/types").Line} Line */
 /** @typedef {import("../../run/story/selector.js").EventSelector} Selector */
 
-/** A line that rules light. @param {string} code @param {string[]} rules @returns {Line} */
+/** A line that rules light. @param {string} code @param {RuleName[]} rules @returns {Line} */
 const by = (code, ...rules) => ({ code, when: rules.map((rule) => ({ rule })) });
 
 /** A line that milestones light. @param {string} code @param {string[]} names @returns {Line} */
@@ -42,7 +42,9 @@ function mergeLines(byTime, ...ways) {
 /** @param {ReturnType<typeof kvOptions>} options @returns {Rule[]} */
 function writeCode({ resolver, sloppy }) {
   const byTime = resolver === "lww";
-  const drops = { name: "wrote", rule: "drop_versions" };
+  const keeps = /** @type {const} */ ({ name: "wrote", rule: "keep_siblings" });
+  const drops = /** @type {const} */ ({ name: "wrote", rule: "drop_versions" });
+  /** @type {Line[]} */
   const coordinator = [
     { code: "on a put or a delete:" },
     { code: "  store it, send it to N nodes", when: [{ name: "wrote" }, { rule: "resend_write" }] },
@@ -50,10 +52,11 @@ function writeCode({ resolver, sloppy }) {
       ? [{ code: "  keep the latest timestamp", when: drops }]
       : [
           { code: "  drop what the client has seen", when: drops },
-          { code: "  keep the rest as siblings", when: { name: "wrote", rule: "keep_siblings" } },
+          { code: "  keep the rest as siblings", when: keeps },
         ]),
     at("with W responses: confirm", "acknowledged"),
   ];
+  /** @type {Line[]} */
   const replica = [
     { code: "on “Store”:" },
     { code: "  if it is too old: refuse it", when: { rule: "refuse_old_message" } },

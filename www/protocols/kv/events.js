@@ -6,7 +6,7 @@ import { shortened } from "../../lib/format.js";
 /** What a fact tells of a key. @typedef {import("../../pkg/types.js").StoredItem} Item */
 /** @typedef {import("../../pkg/types.js").StoredValue | null} Value null where it is a deletion */
 
-/** @typedef {import("../common/facts.js").KvFacts} Facts */
+/** @typedef {import("../../types.js").Variants<import("../../pkg/types.js").KvMilestone>} Facts */
 
 /**
  * A version of a key, with the versions that its writer had read.

@@ -4,6 +4,7 @@ import { capital, counted, nodesListed } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
 import { reachable } from "../common/telling.js";
 import { subject } from "../common/words.js";
+import { guaranteesOf } from "./cluster.js";
 import { versionsAt } from "./events.js";
 import { historyOf, latest } from "./history.js";
 import { showsKeys } from "./key-cards.js";
@@ -58,10 +59,9 @@ function ofKey(scene, up) {
     return {
       node: standIn,
       headline: `Node ${standIn} holds ${name} for ${nodesListed(keptBy(standIn)?.owed ?? [])}`,
-      watch:
-        options.mutant === "early_hint_drop"
-          ? HINT_DROPPED
-          : "It offers the key again and again, until the handoff gets through.",
+      watch: guaranteesOf(moment).keeps_hints
+        ? "It offers the key again and again, until the handoff gets through."
+        : HINT_DROPPED,
     };
   const all = replicas.toSorted((a, b) => a - b).map(heldBy);
   const running = all.filter(({ id }) => isUp(id));
@@ -102,10 +102,9 @@ function ofKey(scene, up) {
     };
   if (running.every(({ id }) => !keptBy(id)))
     return { node: first.id, headline: `${have} no value for ${name}`, watch: awayWords ?? idleText(scene) };
-  const grave =
-    options.mutant === "early_reap"
-      ? "A tombstone should stay until every node has been asked, but that rule is left out."
-      : "A tombstone stays for a grace time, and until every node has agreed that it may go.";
+  const grave = guaranteesOf(moment).asks_before_reaping
+    ? "A tombstone stays for a grace time, and until every node has agreed that it may go."
+    : "A tombstone should stay until every node has been asked, but that rule is left out.";
   return { headline: `${name} is deleted, and its tombstone stays`, watch: joined(awayWords, grave) };
 }
 
@@ -138,7 +137,7 @@ function differing({ key, options, moment }, first, other) {
     .find(({ kind, body }) => kind === "Store" && Object(body).item.key === key);
   const obstacle = !reachable(moment, first.id).some(({ id }) => id === other.id)
     ? "Links are cut, so the two may not hear of each other’s versions."
-    : ["overwrite_on_merge", "reused_replica_id"].includes(options.mutant ?? "") &&
+    : !guaranteesOf(moment).syncs_converge &&
       "Here a rule is left out, so a sync may not end the difference.";
   return {
     node: first.id,
@@ -175,10 +174,9 @@ function ofAllKeys(state, scene, up) {
     return {
       node: owing[0].id,
       headline: `${subject(owing, "stores", "store")} keys for other nodes`,
-      watch:
-        scene.options.mutant === "early_hint_drop"
-          ? HINT_DROPPED
-          : "The other nodes get them as soon as they can be reached.",
+      watch: guaranteesOf(scene.moment).keeps_hints
+        ? "The other nodes get them as soon as they can be reached."
+        : HINT_DROPPED,
     };
   if (state.nodes.every(({ glance }) => glance.keys === 0))
     return {

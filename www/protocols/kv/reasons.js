@@ -2,6 +2,7 @@
 
 import { capital } from "../../lib/format.js";
 import { who, whose } from "../common/telling.js";
+import { guaranteesOf } from "./cluster.js";
 import { kvOptions } from "./counts.js";
 import { historyOf, latest } from "./history.js";
 import { byCount, values, withValue } from "./words.js";
@@ -41,10 +42,10 @@ export function whyGone(moment, gone, kept) {
 
 /** Why a write has left older versions in place. @param {Moment} moment @param {Write} write @param {Write[]} others at least one */
 export function whyBeside(moment, write, others) {
-  const { clocks, mutant } = kvOptions(moment.options);
+  const { clocks } = kvOptions(moment.options);
   const { client, serial } = write.request;
   const [they, their] = [who(moment, client), whose(moment, client)];
-  if (mutant === "keep_dominated") return WRONG_MERGES[mutant];
+  if (!guaranteesOf(moment).drops_replaced) return WRONG_MERGES.keep_dominated;
   if (clocks === "server_vv")
     return "One vector covers all versions, so the node cannot tell which were seen.";
   const seen = others.filter(({ id }) => write.read.includes(id));

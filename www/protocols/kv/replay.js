@@ -1,18 +1,11 @@
 // What the store's actions mean in a replay: a context stands for the siblings that the user saw, and a sync for its two nodes.
 
+import { ask } from "./cluster.js";
 import { originOf } from "./events.js";
 import { syncActions } from "./verbs.js";
 
 /** @import { Meaning, Runs, Translation } from "../../run/play/types" */
 /** @import { Version } from "./events.js" */
-
-/**
- * The queries are those of cluster.js.
- * @param {Simulation} run
- * @param {object} query
- * @returns {any}
- */
-const ask = (run, query) => run.cluster_facts(query);
 
 /** A version's ID has its time and its coordinator, which a replay changes. @param {Version} version */
 const nameOf = ({ id, value }) => JSON.stringify([originOf(id).client, value]);
@@ -33,7 +26,7 @@ function sameContext({ key, read = [] }, { old, sim, nodesOf }) {
 function sameSync(node, { old, sim, gesture, nodeOf, nodesOf }) {
   const turns = gesture.filter((action) => action.do === "timeout").length;
   const peer = nodesOf(old).find((id) => ask(old, { sync: [node, id] })?.turns === turns);
-  const plan = peer !== undefined && ask(sim, { sync: [node, peer].map(nodeOf) });
+  const plan = peer === undefined ? null : ask(sim, { sync: [nodeOf(node), nodeOf(peer)] });
   return plan?.turns ? syncActions(nodeOf(node), plan) : [null];
 }
 

@@ -4,7 +4,8 @@ import { capital, nodesListed } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
 import { actionOf } from "../../run/story/actions.js";
 import { statusWords } from "../common/words.js";
-import { replicasOf } from "./cluster.js";
+import { deliveredWith } from "../common/step.js";
+import { guaranteesOf, replicasOf } from "./cluster.js";
 import { hasManyKeys } from "./key-cards.js";
 import { keptOf } from "./scene.js";
 import { focusOn, joined, milestone, receiversOf, stopAt } from "./step.js";
@@ -125,17 +126,16 @@ function compared(step) {
 }
 
 /** @param {Step} step */
-function reaped({ id, fact: { item }, options, context }) {
+function reaped({ id, fact: { item }, moment, context }) {
   if (context.previous?.claims?.reaped === item.key) return null;
   return {
     name: "Tombstone removed",
     headline: `Node ${id} removes the tombstone of ${keyWords(item.key)}`,
-    why:
-      options.mutant === "early_reap"
-        ? "It should first ask every node, but that rule is left out. A node that was away can bring the value back."
-        : options.mutant === "take_old_messages"
-          ? "No node has an older value. But a rule is left out, so an old message can bring one back."
-          : "It has outlived its grace time, and all nodes have agreed twice that they have no older value.",
+    why: !guaranteesOf(moment).asks_before_reaping
+      ? "It should first ask every node, but that rule is left out. A node that was away can bring the value back."
+      : guaranteesOf(moment).refuses_old_messages
+        ? "It has outlived its grace time, and all nodes have agreed twice that they have no older value."
+        : "No node has an older value. But a rule is left out, so an old message can bring one back.",
     mark: { focus: focusOn(item.key) },
     claims: { key: item.key, reaped: item.key, holds: { node: id, ids: [] } },
     repeats: "reaped",
@@ -161,10 +161,7 @@ export const repairStops = [
   stopAt(milestone("took"), merged),
   stopAt(milestone("repaired"), repairs),
   stopAt(milestone("handed_over"), handedOver),
-  stopAt(
-    ["same_data", "different_data"].map((rule) => ({ kind: "deliver", rule })),
-    compared,
-  ),
+  stopAt(deliveredWith("same_data", "different_data"), compared),
   stopAt(milestone("reaped"), reaped),
   stopAt({ kind: "deliver", rule: "refuse_old_message" }, refusedAsOld),
 ];

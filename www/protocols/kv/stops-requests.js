@@ -4,7 +4,7 @@ import { capital, lowerFirst, nodesListed } from "../../lib/format.js";
 import { clientDoes } from "../../run/story/requests.js";
 import { tellViolation } from "../../run/story/teller.js";
 import { who, whose } from "../common/telling.js";
-import { replicasOf } from "./cluster.js";
+import { guaranteesOf, replicasOf } from "./cluster.js";
 import { operationOf, quoted } from "./events.js";
 import { historyOf, keyOf, notesOf } from "./history.js";
 import { WRONG_MERGES } from "./reasons.js";
@@ -36,7 +36,7 @@ const arrivedAt = ({ message, body }) =>
 
 /**
  * Makes a decision for a followed request that arrives at a node.
- * @param {string} rule
+ * @param {RuleName} rule
  * @param {(step: Step, key: string, request: RequestId) => Telling} tell
  */
 const onRequest = (rule, tell) =>
@@ -149,7 +149,7 @@ const got = {
               ? "The key was deleted."
               : "No node that responded has a value for this key.",
           ];
-    const isKept = moment.options.mutant === "keep_dominated" && found.values.length > 0;
+    const isKept = !guaranteesOf(moment).drops_replaced && found.values.length > 0;
     return { ...common, name, why: (isKept && WRONG_MERGES.keep_dominated) || why, headline: reads };
   },
 };

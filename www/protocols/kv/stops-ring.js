@@ -2,6 +2,7 @@
 
 import { counted, nodesListed } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
+import { guaranteesOf } from "./cluster.js";
 import { operationOf } from "./events.js";
 import { hasManyKeys } from "./key-cards.js";
 import { joined, milestone, stopAt } from "./step.js";
@@ -31,10 +32,9 @@ function reborn({ id, fact: { name, joins } }) {
 function ringChanged({ moment, id, fact: { members, moving }, options, message }) {
   if (moving === 0 && message?.kind !== "Request") return null;
   const keys = counted(moving, "key");
-  const duty =
-    options.mutant === "no_handover"
-      ? `It should hand over ${keys}, but that rule is left out.`
-      : `It has ${keys} to hand over, and keeps each copy until the replicas have confirmed it.`;
+  const duty = guaranteesOf(moment).hands_over
+    ? `It has ${keys} to hand over, and keeps each copy until the replicas have confirmed it.`
+    : `It should hand over ${keys}, but that rule is left out.`;
   return {
     name: "The ring changes",
     headline: `Node ${id} learns that the ring now has ${nodesListed(members)}`,
@@ -73,7 +73,7 @@ function suspected({ moment, id, view, options, context: { previous } }) {
 /** The response to a request that changes the ring. @type {import("./step.js").Decision} */
 const changed = {
   when: { kind: "answer" },
-  tell(event, { options }, { common }) {
+  tell(event, moment, { common }) {
     const { join, leave, remove } = operationOf(event);
     const words = (join ?? leave ?? remove) !== undefined && common();
     if (!words) return null;
@@ -84,7 +84,7 @@ const changed = {
         join === undefined
           ? `The ring goes on without node ${leave ?? remove}`
           : `Node ${join} belongs to the ring`,
-      why: `One node has made the change, without a vote. The others learn of it by heartbeats${options.mutant === "no_handover" ? "" : ", and then move the keys"}.`,
+      why: `One node has made the change, without a vote. The others learn of it by heartbeats${guaranteesOf(moment).hands_over ? ", and then move the keys" : ""}.`,
     };
   },
 };
@@ -93,13 +93,12 @@ const changed = {
 export const ringStops = [
   stopAt(milestone("reborn"), reborn),
   stopAt(milestone("ring_changed"), ringChanged),
-  stopAt(milestone("emptied"), ({ id, options }) => ({
+  stopAt(milestone("emptied"), ({ id, moment }) => ({
     name: `Node ${id} has left`,
     headline: `Node ${id} has left the ring`,
-    why:
-      options.mutant === "no_handover"
-        ? "It should hand over its keys first, but that rule is left out."
-        : "It has handed over all its keys, so none depends on it.",
+    why: guaranteesOf(moment).hands_over
+      ? "It has handed over all its keys, so none depends on it."
+      : "It should hand over its keys first, but that rule is left out.",
   })),
   stopAt(milestone("suspected"), suspected),
   changed,

@@ -27,7 +27,7 @@ export function drawVectors({ moment, key, height, controls }) {
  * Draws vectors as bars, with a row for each node.
  * @param {Row[]} rows
  * @param {number} height
- * @param {(a: Row["clock"], b: Row["clock"]) => import("./cluster.js").Order} compare
+ * @param {(a: Row["clock"], b: Row["clock"]) => import("../../pkg/types.js").KvOrder} compare
  */
 export function drawVectorRows(rows, height, compare) {
   const actors = [...new Set(rows.flatMap(({ clock }) => Object.keys(clock)))].sort(byName);

@@ -1,6 +1,7 @@
 // The versioned key-value store as the page sees it: its pictures, words and requests.
 
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
+import { guaranteesOf } from "./cluster.js";
 import { claims, kvOptions } from "./counts.js";
 import { drawKv } from "./diagram.js";
 import { actorWords, valueWords, vectorWords } from "./events.js";
@@ -105,9 +106,11 @@ function labelOf(node, detail) {
 /**
  * @param {KvNode} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {ProtocolOptions} [options]
+ * @param {ProtocolOptions} [_options]
+ * @param {Details} [_details]
+ * @param {Moment} [moment]
  */
-function explain({ id, status, view, timers, clock_ms }, now = clock_ms, options = {}) {
+function explain({ id, status, view, timers, clock_ms }, now = clock_ms, _options, _details, moment) {
   const stored = counted(view.key_count, "key");
   if (status === "crashed")
     return [
@@ -115,7 +118,8 @@ function explain({ id, status, view, timers, clock_ms }, now = clock_ms, options
         ? `Node ${id} is down, and its disk is empty.`
         : `Node ${id} is down. Its disk holds ${stored}, its replica ID and its count of writes.`,
     ];
-  const left = options.mutant === "no_handover" ? " without handing over its keys" : ", and keeps no keys";
+  const handsOver = !moment || guaranteesOf(moment).hands_over;
+  const left = handsOver ? ", and keeps no keys" : " without handing over its keys";
   /** @type {Record<string, string>} */
   const roles = {
     member: `Node ${id} keeps ${stored}, and accepts reads and writes of any key.`,

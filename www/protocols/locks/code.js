@@ -22,7 +22,10 @@ export function code({ machine, mutant }) {
         { code: "if a lease or a wait runs out:" },
         {
           code: "  append its end to the log",
-          when: ["propose_expiry", "propose_end_of_wait"].map((rule) => ({ kind: "fire", rule })),
+          when: [
+            { kind: "fire", rule: "propose_expiry" },
+            { kind: "fire", rule: "propose_end_of_wait" },
+          ],
         },
       ],
     },

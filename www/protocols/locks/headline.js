@@ -2,18 +2,10 @@
 
 import { capital, counted } from "../../lib/format.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
-import { harmOf, lockOf, sceneOf } from "./scene.js";
+import { guaranteesOf, harmOf, lockOf, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
-import { whyLeaseLasts, whyOutOfReach } from "./waiting.js";
-import {
-  deadlockWords,
-  endsEarly,
-  holdersWords,
-  personOf,
-  placeWords,
-  queueWords,
-  sentences,
-} from "./words.js";
+import { deadlockWords, whyLeaseLasts, whyOutOfReach } from "./waiting.js";
+import { holdersWords, personOf, placeWords, queueWords, sentences } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("../../pkg/types.js").LockView} Lock */
@@ -26,10 +18,9 @@ export function locksHeadline({ moment }) {
   const { table } = scene;
   if (table.deadlock)
     return {
-      headline:
-        moment.options.mutant === "stale_edges"
-          ? "The service’s table shows a deadlock"
-          : "Deadlock: none of these clients can continue",
+      headline: guaranteesOf(moment).drops_ended_waits
+        ? "Deadlock: none of these clients can continue"
+        : "The service’s table shows a deadlock",
       watch: deadlockWords(
         moment,
         table.deadlock,
@@ -137,7 +128,7 @@ function heldLock(scene, lock) {
         : others.length > 1 && `${counted(table.lock_count - 1, "more lock is", "more locks are")} held.`,
       strayWords(scene) ||
         lasts ||
-        ((endsEarly(moment) || moment.options.mutant === "release_unchecked") &&
+        ((!guaranteesOf(moment).honours_leases || !guaranteesOf(moment).checks_releases) &&
           "Here a rule is left out, so a client can lose its lock too early.") ||
         (moment.options.keep_alive
           ? "A healthy client renews its lease, so it keeps a lock until it releases it."

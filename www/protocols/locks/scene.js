@@ -1,6 +1,7 @@
 // What the lock manager's pictures, headlines and tables read from a moment: the committed lock table, its history, and
 // what the clients believe.
 
+import { askCluster } from "../common/ask.js";
 import { HISTORY } from "./history.js";
 import { lockOfOp } from "./words.js";
 
@@ -10,26 +11,6 @@ import { lockOfOp } from "./words.js";
 /** @typedef {Omit<RaftView, "machine" | "dials"> & { machine: Table, dials?: import("../../pkg/types.js").LockDials | null }} LocksView */
 /** @typedef {Moment<LocksView>} LocksMoment */
 /** @typedef {ReturnType<typeof readScene>} Scene */
-
-/**
- * What a client believes, if it believes that it holds a lock.
- * @typedef {object} Belief
- * @property {number} client
- * @property {{ lock: string, token: number }[]} holds
- * @property {number} left_ms until its clock shows the end of its lease
- * @property {boolean} trusts whether it would still use its locks
- * @property {boolean} is_paused
- */
-
-/**
- * The answer of `LockWatch::cluster_facts`. `committed` is null if the node that was named has the newest table, or if
- * the replicas disagree.
- * @typedef {object} ServiceFacts
- * @property {Table | null} committed
- * @property {Belief[]} beliefs
- * @property {boolean} is_fenced
- * @property {{ client: number, left_ms: number, whole_ms: number }[]} leases as the newest leader counts them, in true time
- */
 
 /** How long the clients of a violation stay red, in virtual milliseconds. */
 const BLAMED_MS = 400;
@@ -55,8 +36,11 @@ function speakerOf({ nodes, detail }) {
   return best ? detail(best.id) : null;
 }
 
-/** @param {LocksMoment} moment @param {number} applied @returns {{ committed: number[], machine: ServiceFacts }} */
-const clusterAfter = (moment, applied) => moment.cluster({ applied });
+/** @typedef {import("../../pkg/types.js").LockQueries["service"]} ServiceQuery */
+/** @typedef {Omit<import("../../pkg/types.js").RaftOverview, "machine"> & { machine: ServiceQuery["answer"] }} Overview */
+
+/** @type {(moment: LocksMoment, query: ServiceQuery["query"]) => Overview} */
+const ask = askCluster;
 
 /** @type {WeakMap<ScriptEntry[], number>} */
 const scriptedCounts = new WeakMap();
@@ -73,9 +57,9 @@ function scriptedClients(script) {
 /** @param {LocksMoment} moment */
 function readScene(moment) {
   const node = speakerOf(moment);
-  const { committed, machine: service } = clusterAfter(moment, node?.view.applied ?? 0);
+  const { committed, machine: service } = ask(moment, { applied: node?.view.applied ?? 0 });
   // A table that is newer than every log was lost with the disks.
-  const isKept = service.committed && !clusterAfter(moment, Math.max(...committed)).machine.committed;
+  const isKept = service.committed && !ask(moment, { applied: Math.max(...committed) }).machine.committed;
   const violation = moment.violations.findLast(({ at_ms }) => moment.now - at_ms < BLAMED_MS);
   // In free play, a later action must not change an earlier moment.
   const isPlayed = moment.clientStates().some(({ is_own }) => is_own);
@@ -95,6 +79,7 @@ function readScene(moment) {
     leases: service.leases,
     beliefs: new Map(service.beliefs.map((belief) => [belief.client, belief])),
     isFenced: service.is_fenced,
+    guarantees: service.guarantees,
     /** @type {Set<number>} */
     blamed: new Set(violation?.subject.clients),
     clients: [...Array(count).keys()],
@@ -103,6 +88,9 @@ function readScene(moment) {
 
 /** @param {LocksMoment} moment @returns {Scene} */
 export const sceneOf = (moment) => moment.memo(readScene);
+
+/** Which rules hold in this run. @param {LocksMoment} moment */
+export const guaranteesOf = (moment) => sceneOf(moment).guarantees;
 
 /**
  * Returns the facts of one kind, oldest first.
@@ -185,7 +173,7 @@ export const whyUncounted = ({ node }) => (node?.view.role === "leader" ? "resta
 export const pendingOf = ({ pending }, client) =>
   /** @type {import("./history.js").Operation | undefined} */ (pending.get(client)?.fact);
 
-/** The token under which a client believes that it holds a lock. @param {Belief | undefined} belief @param {string} name */
+/** The token under which a client believes that it holds a lock. @param {import("../../pkg/types.js").LockBelief | undefined} belief @param {string} name */
 export const believedToken = (belief, name) => belief?.holds.find(({ lock }) => lock === name)?.token;
 
 /** Whether a client has asked to release a lock, and waits for the response. @param {Scene} scene @param {number} client @param {string} name */

@@ -1,10 +1,18 @@
 // The stops at the lock manager's clients: their requests and responses, their renewals, and their faults.
 
 import { capital, duration, listed } from "../../lib/format.js";
-import { awaitedLock, heldBy, isCutFromService, isForStorage, lockOf, sceneOf } from "./scene.js";
+import {
+  awaitedLock,
+  guaranteesOf,
+  heldBy,
+  isCutFromService,
+  isForStorage,
+  lockOf,
+  sceneOf,
+} from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyOutOfReach } from "./waiting.js";
-import { endsEarly, lockOfOp, locksWords, personOf, sentences } from "./words.js";
+import { lockOfOp, locksWords, personOf, sentences } from "./words.js";
 
 /** @import { Decision, Telling } from "../../run/story/types" */
 /** @import { Scene } from "./scene.js" */
@@ -27,7 +35,7 @@ function grantHeard(scene, client, { lock, token, ttl_ms, mode }) {
     name: `Token ${token} arrives`,
     headline: `${does(mode === "shared" ? "share" : "hold")} lock ${lock} with token ${token}`,
     why: sentences(
-      `Each write carries the token. The lease ${endsEarly(moment) ? "should last" : "lasts"} ${duration(ttl_ms)}.`,
+      `Each write carries the token. The lease ${guaranteesOf(moment).honours_leases ? "lasts" : "should last"} ${duration(ttl_ms)}.`,
       moment.options.keep_alive
         ? `${isYou ? "Your" : "The"} client renews it automatically.`
         : `Each of ${its} requests renews it.`,
@@ -44,10 +52,7 @@ function refusalHeard(scene, client, lock, error) {
   const refusedRelease = (/** @type {string} */ why) => ({
     name: "Release refused",
     headline: `${does("are")} not allowed to release lock ${lock}`,
-    why: sentences(
-      why,
-      moment.options.mutant !== "release_unchecked" && "Only its holder may release a lock.",
-    ),
+    why: sentences(why, guaranteesOf(moment).checks_releases && "Only its holder may release a lock."),
   });
   if (error.deadlock)
     return {
@@ -111,13 +116,13 @@ function responseHeard(scene, client, op, { granted, released, renewed, written,
       why:
         released.left > 0
           ? `${does("keep")} ${its} token.`
-          : `The lock’s next holder ${scene.moment.options.mutant === "forgets_tokens" ? "should get" : "gets"} a new token.`,
+          : `The lock’s next holder ${guaranteesOf(scene.moment).raises_tokens ? "gets" : "should get"} a new token.`,
     };
   if (renewed)
     return {
       name: "Lease renewed",
       headline: `The service confirms ${whose} lease`,
-      why: `It ${endsEarly(scene.moment) ? "should last" : "lasts"} ${duration(renewed.ttl_ms)} from this request.`,
+      why: `It ${guaranteesOf(scene.moment).honours_leases ? "lasts" : "should last"} ${duration(renewed.ttl_ms)} from this request.`,
     };
   return (
     value && {

@@ -3,10 +3,10 @@
 import { capital, duration } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
 import { lacksQuorum, lacksReplies, leadersOf, whyCannotWin } from "../raft/reach.js";
-import { awaitedLock, sceneOf } from "./scene.js";
+import { awaitedLock, guaranteesOf, sceneOf } from "./scene.js";
 import { markOf } from "./stops-table.js";
 import { whyLeaseLasts, whyOutOfReach, whyServiceStands } from "./waiting.js";
-import { endsEarly, lockOfOp, opWords, personOf, sentences } from "./words.js";
+import { lockOfOp, opWords, personOf, sentences } from "./words.js";
 
 /** @import { Decision, StepContext } from "../../run/story/types" */
 
@@ -78,7 +78,7 @@ function leaseRunsOut({ node, notes }, moment) {
     name: "Lease runs out",
     headline: `${capital(whose)} lease runs out by node ${node}’s clock`,
     why: sentences(
-      !endsEarly(moment) && `No renewal has taken effect for ${duration(session.ttl_ms)}.`,
+      guaranteesOf(moment).honours_leases && `No renewal has taken effect for ${duration(session.ttl_ms)}.`,
       cause,
       lacksQuorum(moment, node) || "The leader writes the end into the log, so that all nodes agree on it.",
     ),
@@ -117,12 +117,11 @@ function elected(event, moment) {
   const scene = sceneOf(moment);
   const hasLeases = scene.table.lock_count > 0;
   const lasts = scene.table.locks.map((lock) => whyLeaseLasts(scene, lock)).find(Boolean);
-  const leases =
-    moment.options.mutant === "expires_at_once"
-      ? "It should give each lease its full time again, but that rule is left out."
-      : lasts
-        ? `It cannot know how old the leases are. ${lasts}`
-        : "It cannot know how old the leases are, so it gives each its full time again.";
+  const leases = !guaranteesOf(moment).restarts_leases
+    ? "It should give each lease its full time again, but that rule is left out."
+    : lasts
+      ? `It cannot know how old the leases are. ${lasts}`
+      : "It cannot know how old the leases are, so it gives each its full time again.";
   return {
     name: `Node ${event.node} leads`,
     headline: `Node ${event.node} is elected to lead the lock service`,

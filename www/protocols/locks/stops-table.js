@@ -1,11 +1,10 @@
 // The stops at which the lock table or the storage has decided something.
 
 import { capital, counted } from "../../lib/format.js";
-import { awaitedLock, isCutFromService, lockOf, pendingOf, sceneOf } from "./scene.js";
+import { awaitedLock, guaranteesOf, isCutFromService, lockOf, pendingOf, sceneOf } from "./scene.js";
 import {
   circleWords,
   clientsWords,
-  endsEarly,
   holdersWords,
   lockOfOp,
   locksWords,
@@ -34,7 +33,7 @@ function granted({ lock, client, serial, token, mode }, { scene, moment, all }) 
   const released = all("released").find((each) => each.lock === lock && each.by !== null);
   const giver = released && personOf(moment, released.by ?? released.client);
   const hasWaited = scene.waited.get(client) === serial;
-  const order = moment.options.mutant === "forgets_tokens" ? "" : ", greater than every earlier one";
+  const order = guaranteesOf(moment).raises_tokens ? ", greater than every earlier one" : "";
   const isUnwanted = scene.pending.get(client)?.serial !== serial;
   return {
     ...{ client, lock },
@@ -45,7 +44,7 @@ function granted({ lock, client, serial, token, mode }, { scene, moment, all }) 
     why: sentences(
       hasWaited
         ? `It is ${whose} turn in the queue.`
-        : `A majority has stored the request${lockOf(scene, lock)?.waiting && moment.options.mutant === "readers_overtake" ? "" : ", and nobody is in the way"}.`,
+        : `A majority has stored the request${lockOf(scene, lock)?.waiting && !guaranteesOf(moment).keeps_order ? "" : ", and nobody is in the way"}.`,
       `The grant has fencing token ${token}${order}.`,
       isUnwanted && `${does("have")} given up this request, so the answer will be ignored.`,
     ),
@@ -94,7 +93,7 @@ function deadlock({ cycle, victim }, { scene, moment, all }) {
   const { name, does, itDoes, it, verb } = personOf(moment, victim);
   const lock = all("wait_ended").find(({ client }) => client === victim)?.lock;
   const held = scene.table.sessions.find(({ client }) => client === victim)?.holds ?? [];
-  const isPhantom = moment.options.mutant === "stale_edges";
+  const isPhantom = !guaranteesOf(moment).drops_ended_waits;
   return {
     ...{ client: victim, lock },
     name: "Deadlock found",
@@ -121,7 +120,7 @@ function expired({ client }, { moment, all }) {
   const next =
     heir && `${personOf(moment, heir.client).does("get")} lock ${heir.lock} with token ${heir.token}.`;
   const about = { client, lock, claims: { expired: ids, holds: heir } };
-  const stays = moment.options.mutant === "expired_keeps_waiting";
+  const stays = !guaranteesOf(moment).drops_expired_waiters;
   const loss = locks.length > 0 ? locksWords(locks) : !stays && `${its} place in the queue`;
   if (ids.length > 1)
     return {
@@ -139,9 +138,9 @@ function expired({ client }, { moment, all }) {
     headline: `${capital(whose)} lease has expired${loss ? `, so ${it} ${verb("lose")} ${loss}` : ""}`,
     why: sentences(
       next,
-      endsEarly(moment)
-        ? "One rule about the end of a lease is left out."
-        : "The service cannot tell a silent client from a dead one.",
+      guaranteesOf(moment).honours_leases
+        ? "The service cannot tell a silent client from a dead one."
+        : "One rule about the end of a lease is left out.",
       locks.length > 0 && `${does("have")} not been told.`,
     ),
   };

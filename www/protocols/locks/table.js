@@ -15,7 +15,7 @@ const NEWEST = 3;
 
 /** @typedef {import("../../pkg/types.js").LockView} Lock */
 /** @typedef {import("./scene.js").Scene} Scene */
-/** @typedef {import("./scene.js").Belief} Belief */
+/** @typedef {import("../../pkg/types.js").LockBelief} Belief */
 /** @typedef {{ scene: Scene, controls: TableControls }} Of */
 
 /** The beliefs of the clients that think they hold a lock and do not, by the lock's name. @param {Scene} scene */

@@ -7,6 +7,7 @@ import { label } from "./labels.js";
 import { leasesPicture } from "./leases-picture.js";
 import { locksPicture } from "./locks-picture.js";
 import { play } from "./play.js";
+import { guaranteesOf } from "./scene.js";
 import { timeline } from "./timeline.js";
 import { waitsPicture } from "./waits-picture.js";
 import { downWords, factsOf, nodeLook } from "../common/words.js";
@@ -129,7 +130,7 @@ function explain(detail, now, options = {}, details, moment) {
   );
   if (view.role === "leader")
     lines.push(
-      options.mutant === "expires_by_own_clock"
+      moment && !guaranteesOf(moment).expires_by_log
         ? "Each node ends leases by its own clock, because one rule is left out."
         : "Only the leader watches the clock. When a lease ends, the leader writes that into the log. Each node ends the session when it reaches that entry.",
     );

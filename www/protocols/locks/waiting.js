@@ -3,9 +3,9 @@
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
-import { awaitedLock, isForStorage, reachedService, sceneOf } from "./scene.js";
+import { awaitedLock, guaranteesOf, isForStorage, reachedService, sceneOf } from "./scene.js";
 import { graphOf } from "./wait-graph.js";
-import { clientsWords, deadlockWords, personOf, placeWords, sentences } from "./words.js";
+import { circleWords, clientsWords, personOf, placeWords, sentences } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
@@ -104,3 +104,9 @@ export function waitsFor({ id, role, glance }, moment) {
     ids.length > 0 && `It expects ${clientsWords(moment, ids)} to renew in time, or it ends the lease.`,
   );
 }
+
+/** A cycle in the service's table, and what ends it. @param {Moment} moment @param {number[]} cycle @param {string} end */
+export const deadlockWords = (moment, cycle, end) =>
+  guaranteesOf(moment).drops_ended_waits
+    ? `${capital(circleWords(moment, cycle))}. ${end}`
+    : `By the service’s table, ${circleWords(moment, cycle)}. But here the table keeps waits that have ended.`;

@@ -114,12 +114,3 @@ export const refusalWords = (error) => REFUSALS[typeof error === "string" ? erro
 
 /** Joins the sentences that there is reason for. @param {(string | false | null | undefined)[]} sentences */
 export const sentences = (...sentences) => sentences.filter(Boolean).join(" ");
-
-/** Whether a rule about the end of a lease is left out. @param {Moment} moment */
-export const endsEarly = ({ options }) => Boolean(options.mutant?.startsWith("expires_"));
-
-/** A cycle in the service's table, and what ends it. @param {Moment} moment @param {number[]} cycle @param {string} end */
-export const deadlockWords = (moment, cycle, end) =>
-  moment.options.mutant === "stale_edges"
-    ? `By the service’s table, ${circleWords(moment, cycle)}. But here the table keeps waits that have ended.`
-    : `${capital(circleWords(moment, cycle))}. ${end}`;

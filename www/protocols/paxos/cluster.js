@@ -1,25 +1,19 @@
 // What the simulator knows of the whole cluster. src/protocol/paxos/facts.rs answers these queries.
 
-/**
- * @typedef {object} ClusterFacts
- * @property {{ ballot: string, value: string }[]} chosen single-decree: what quorums have accepted, in that order
- * @property {"design" | "mutant" | "quorums" | "lost_disk" | null} risk why a later ballot may choose another value
- */
+import { askCluster } from "../common/ask.js";
 
-/**
- * @typedef {object} BallotFacts
- * @property {number[]} voters the acceptors that have accepted the ballot's value for the slot
- * @property {number} needed how many votes choose a value
- * @property {boolean} is_chosen whether the voters are a quorum
- * @property {boolean} is_promised single-decree: whether a quorum has promised the ballot
- */
+/** @type {Ask<import("../../pkg/types.js").PaxosQueries>} */
+const ask = askCluster;
 
-/** @param {Moment} moment @returns {ClusterFacts} */
-const readCluster = (moment) => moment.cluster();
+/** @param {Moment} moment */
+const readCluster = (moment) => ask(moment, null);
 
 /** @param {Moment} moment */
 export const clusterOf = (moment) => moment.memoUntilEvent(readCluster);
 
+/** Which rules hold in this run. @param {Moment} moment */
+export const guaranteesOf = (moment) => ask(moment, { guarantees: true });
+
 /** @param {Moment} moment @param {string} ballot @param {number} [slot] */
 export const ballotFacts = (moment, ballot, slot = 1) =>
-  /** @type {BallotFacts} */ (moment.cluster({ ballot, slot }));
+  /** @type {import("../../pkg/types.js").PaxosBallotFacts} */ (ask(moment, { ballot, slot }));

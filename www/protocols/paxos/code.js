@@ -5,7 +5,7 @@ import { hasPromises } from "./names.js";
 /** @typedef {import("../../run/story/types").Rule} Rule */
 /** @typedef {import("../../run/story/types").Line} Line */
 
-/** @param {string[]} rules */
+/** @param {RuleName[]} rules */
 const byRule = (...rules) => rules.map((rule) => ({ rule }));
 /** @param {string} name */
 const arrives = (name) => ({ kind: "deliver", name });
@@ -53,8 +53,8 @@ const onQuorum = ({ mutant }, replies) =>
 
 /** @param {ProtocolOptions} options @returns {Rule[]} */
 function singleCode(options) {
-  const { mutant = "", design = "", back_off: backsOff } = options;
-  const asksFirst = !["first_value", "every_value"].includes(design);
+  const { mutant = "", design, back_off: backsOff } = options;
+  const asksFirst = !["first_value", "every_value"].includes(design ?? "");
   const promises = hasPromises(options);
   const prepared = { name: "prepared" };
   /** @type {Line[]} */
@@ -117,7 +117,9 @@ function multiCode(options) {
     { code: "  the slot is chosen", when: { name: "chosen" } },
     { code: mutant === "skips_holes" ? "  execute at once (broken)" : "  execute in order, and answer" },
   ];
+  /** @type {Line[]} */
   const lease = leases ? [{ code: "in a rival’s lease: no promise", when: { rule: "honour_lease" } }] : [];
+  /** @type {Line} */
   const oldLeader = { code: "on an old heartbeat: refuse", when: { rule: "refuse_old_leader" } };
   const snapshot = { code: "on a snapshot: install it", when: { name: "snapshot_installed" } };
   return [

@@ -154,7 +154,7 @@ function alone(moment, id) {
         stuck ||
         joined(
           `It has received ${promised.length} of the ${counted(needed, "promise")} it needs.`,
-          reportedSoFar(viewOf(moment, id), options),
+          reportedSoFar(viewOf(moment, id), options, moment),
         ),
     };
   // Where a rule is left out, it may propose another value than it must.

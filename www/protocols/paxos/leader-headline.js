@@ -4,6 +4,7 @@ import { capital, counted, nodesListed } from "../../lib/format.js";
 import { joined } from "../common/step.js";
 import { fallenLeader, latestFirst, nextElection } from "../common/telling.js";
 import { statusWords, stretch } from "../common/words.js";
+import { guaranteesOf } from "./cluster.js";
 import { ballotName } from "./names.js";
 import { ballotOf, lacksQuorum, outOfReach, tooFew, viewOf, whyLeadersChange } from "./standing.js";
 
@@ -87,7 +88,7 @@ function leading(moment, leader) {
   const done =
     glance.executed === 0
       ? "It has executed no command yet."
-      : `It has executed ${moment.options.mutant === "skips_holes" ? "slot" : "every slot up to"} ${glance.executed}.`;
+      : `It has executed ${guaranteesOf(moment).executes_in_order ? "every slot up to" : "slot"} ${glance.executed}.`;
   return {
     node: id,
     headline: `Node ${id} leads with ${ballot}`,

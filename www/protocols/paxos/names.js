@@ -16,9 +16,12 @@ export function orderOf(ballot) {
 /** All ballots of a proposer have the same colour. @param {string | null} [ballot] */
 export const ballotColour = (ballot) => colourOf(ballot ? orderOf(ballot) : 0);
 
+/** Whether two proposers can use the same ballot. Pictures without a run ask this too. @param {ProtocolOptions} [options] */
+export const sharesBallots = (options) => options?.mutant === "shared_ballots";
+
 /** "2.4". A shared ballot belongs to no node, so it is only its round. @param {string | null} ballot @param {ProtocolOptions} [options] */
 export const ballotNumber = (ballot, options) =>
-  options?.mutant === "shared_ballots" ? String(ballot).split(".")[0] : String(ballot);
+  sharesBallots(options) ? String(ballot).split(".")[0] : String(ballot);
 
 /** "ballot 2.4". @param {string | null} ballot @param {ProtocolOptions} [options] */
 export const ballotName = (ballot, options) => `ballot ${ballotNumber(ballot, options)}`;
@@ -28,7 +31,7 @@ export const inBallot = (ballot, options) =>
   hasBallots(options) ? ` in ${ballotName(ballot, options)}` : "";
 
 /** Whether the nodes compare ballots. The simplest designs do not, so their pictures name none. @param {ProtocolOptions} options */
-export const hasBallots = ({ design = "" }) => !["first_value", "every_value", "ask_first"].includes(design);
+export const hasBallots = ({ design }) => !["first_value", "every_value", "ask_first"].includes(design ?? "");
 
 /** @param {ProtocolOptions} options */
 export const hasPromises = (options) => hasBallots(options) && options.design !== "rising_ballots";

@@ -5,7 +5,7 @@ import { boundsOf, centreOf, clamp, grown, overlap } from "../../run/picture/geo
 import { textWidth } from "../../run/picture/measure.js";
 import { ballotFacts } from "./cluster.js";
 import { promisersOf } from "./history.js";
-import { ballotColour, ballotNumber, hasBallots, hasPromises } from "./names.js";
+import { ballotColour, ballotNumber, hasBallots, hasPromises, sharesBallots } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Tally} Tally */
@@ -43,7 +43,7 @@ export function quorumsOf(moment, history) {
     const count = `${nodes.length} of ${acceptors} promised ${name}`;
     const isQuorum = ballotFacts(moment, round.ballot).is_promised;
     // Promises for a shared ballot go to different proposers, so they need not form a quorum.
-    const verdict = history.options.mutant === "shared_ballots" ? "" : isQuorum ? ": a quorum" : ": too few";
+    const verdict = sharesBallots(history.options) ? "" : isQuorum ? ": a quorum" : ": too few";
     const texts =
       round.proposals.length > 0 ? [`Quorum that promised ${name}`] : [`${count}${verdict}`, count];
     return { part, nodes, colour: ballotColour(round.ballot), texts: [...texts, `Promised ${name}`] };

@@ -7,7 +7,7 @@ import { drawOutline } from "../../run/picture/marks.js";
 import { textWidth } from "../../run/picture/measure.js";
 import { ballotFacts } from "./cluster.js";
 import { recordOf } from "./history.js";
-import { ballotColour, ballotName } from "./names.js";
+import { ballotColour, ballotName, sharesBallots } from "./names.js";
 import { ballotOf } from "./standing.js";
 
 /** @typedef {import("./slots.js").Columns} Columns */
@@ -65,7 +65,7 @@ function legendOf({ nodes, detail, options }, { first, last }) {
     { look: "open", colour, text: "accepted" },
     { look: "solid", colour, text: "known as chosen" },
   ];
-  if (owners.size > 1 && options.mutant !== "shared_ballots")
+  if (owners.size > 1 && !sharesBallots(options))
     for (const [id, own] of owners) legend.push({ look: "solid", colour: own, text: `from node ${id}` });
   return legend;
 }

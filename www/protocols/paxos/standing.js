@@ -4,7 +4,7 @@ import { counted } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
 import { FLAG } from "../../run/stage/frame.js";
 import { reachWords, reachable } from "../common/telling.js";
-import { clusterOf } from "./cluster.js";
+import { clusterOf, guaranteesOf } from "./cluster.js";
 import { ballotName, quoted } from "./names.js";
 
 /** Why a chosen value is not safe. */
@@ -46,16 +46,21 @@ export function laterBallots(moment, value) {
  */
 export const adoptedBy = (proposer) => (proposer?.phase === 2 ? proposer.must : null);
 
-/** What an acceptor's promise is worth. @param {ProtocolOptions} options */
-export function promiseWords({ mutant }) {
-  if (mutant === "accept_below_promise") return "";
-  const isForgotten = mutant === "acceptor_forgets" || mutant === "promise_not_persisted";
-  return `${isForgotten ? "Until it crashes" : "From now on"}, it refuses every lower ballot.`;
+/** What an acceptor's promise is worth. @param {Moment} moment */
+export function promiseWords(moment) {
+  const { refuses_lower_ballots: refuses, stores_promises: isStored } = guaranteesOf(moment);
+  if (!refuses) return "";
+  return `${isStored ? "From now on" : "Until it crashes"}, it refuses every lower ballot.`;
 }
 
-/** What the promises so far mean for the value of a proposer in phase 1. @param {PaxosView} view @param {ProtocolOptions} [options] */
-export function reportedSoFar({ proposer, wish }, options) {
-  if (options?.mutant === "keeps_own_value")
+/**
+ * What the promises so far mean for the value of a proposer in phase 1.
+ * @param {PaxosView} view
+ * @param {ProtocolOptions} [options]
+ * @param {Moment} [moment]
+ */
+export function reportedSoFar({ proposer, wish }, options, moment) {
+  if (moment && !guaranteesOf(moment).heeds_reports)
     return "It will propose its own value, whatever the acceptors report.";
   if (!proposer?.must)
     return `If no acceptor reports a value, it is free to propose ${wish ? quoted(wish) : "any value"}.`;
@@ -124,7 +129,7 @@ export function tooFew(moment, until) {
 export function needs(moment) {
   const [promises, votes] = viewOf(moment, 0).quorums;
   const both = `${counted(promises, "promise")} and ${counted(votes, "vote")}`;
-  return moment.options.mutant === "half_quorum"
-    ? `Here a proposer waits for only ${both}`
-    : `It takes ${both} to choose a value`;
+  return guaranteesOf(moment).needs_quorum
+    ? `It takes ${both} to choose a value`
+    : `Here a proposer waits for only ${both}`;
 }

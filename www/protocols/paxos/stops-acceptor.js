@@ -3,11 +3,11 @@
 import { counted, nodesListed } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
 import { tellViolation } from "../../run/story/teller.js";
-import { joined } from "../common/step.js";
+import { deliveredWith, joined } from "../common/step.js";
 import { said } from "../common/words.js";
-import { ballotFacts } from "./cluster.js";
+import { ballotFacts, guaranteesOf } from "./cluster.js";
 import { historyOf } from "./history.js";
-import { ballotName, hasPromises, inBallot, orderOf, quoted } from "./names.js";
+import { ballotName, hasPromises, inBallot, orderOf, quoted, sharesBallots } from "./names.js";
 import { laterBallots, promiseWords, viewOf } from "./standing.js";
 import { factIn, isSingle, singleStop, whyRefused } from "./step.js";
 import { brief, markOf, proposerMark } from "./stops-proposer.js";
@@ -58,7 +58,7 @@ function promised(step) {
   return {
     name: report ? `Node ${id} reports ${brief(report.value)}` : `Node ${id} promises`,
     headline: `Node ${id} promises ${ballotName(body.ballot, options)}${again}${report ? `, and reports ${value}` : ""}`,
-    why: joined(promiseWords(options), vote, own),
+    why: joined(promiseWords(step.moment), vote, own),
     mark: factIn(step, "prepared") ? { ...mark, focus: { ballot: null } } : mark,
     claims: { promises: { id, ballot: body.ballot, report: report?.value ?? null } },
   };
@@ -145,7 +145,7 @@ function countedVotes({ moment, id, view, fact: { ballot, value, voters }, sent,
   if (!view.wish && !isLastToLearn(moment)) return null;
   const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
   const [name, instead] = [quoted(value), insteadOfWish(view, value)];
-  const isOneBallot = moment.options.mutant !== "counts_values";
+  const isOneBallot = guaranteesOf(moment).counts_one_ballot;
   return {
     name: `Node ${id} ${reports("learned") ? "learns" : "gets"} ${brief(value)}`,
     headline: reports("learned")
@@ -214,7 +214,7 @@ export const sharedBallotStop = {
   when: { kind: "violation" },
   tell(event, moment) {
     const first = moment.violations.find(({ invariant }) => invariant === event.name);
-    if (moment.options.mutant !== "shared_ballots" || first?.event !== event.id) return null;
+    if (!sharesBallots(moment.options) || first?.event !== event.id) return null;
     const ballot = first.subject.ballot ? ballotName(first.subject.ballot, moment.options) : "a ballot";
     const why = `Two proposers can both use ${ballot}, because here it has no node number. The acceptors cannot tell them apart, so they accept both values.`;
     return { ...tellViolation(first, markOf([])), why };
@@ -244,9 +244,6 @@ export const acceptorStops = [
   singleStop({ name: "accepted" }, accepted),
   singleStop({ name: "refused", kind: "milestone" }, refused),
   singleStop({ kind: "deliver", name: "Prepare" }, promised),
-  singleStop(
-    ["keep_first_value", "keep_later_ballot"].map((rule) => ({ kind: "deliver", rule })),
-    keepsVote,
-  ),
+  singleStop(deliveredWith("keep_first_value", "keep_later_ballot"), keepsVote),
   { when: { kind: "action", name: "restart" }, tell: restarted },
 ];

@@ -5,7 +5,7 @@ import { clientDoes } from "../../run/story/requests.js";
 import { joined } from "../common/step.js";
 import { obstacleWords, who } from "../common/telling.js";
 import { stretch } from "../common/words.js";
-import { ballotFacts } from "./cluster.js";
+import { ballotFacts, guaranteesOf } from "./cluster.js";
 import { ownedWords, requestIn } from "./commands.js";
 import { recordOf } from "./history.js";
 import { ballotName } from "./names.js";
@@ -56,7 +56,7 @@ function promised({ moment, id, view, fact, message, reports, context }) {
       fact.slots === 0
         ? "It has no vote in the slots that were asked for."
         : `It reports what it has in ${counted(fact.slots, "slot")}.`,
-      !reports("prepared") && promiseWords(moment.options),
+      !reports("prepared") && promiseWords(moment),
     ),
     mark: focusOn(0, fact.ballot),
     claims: { promises: { id, ballot: fact.ballot } },
@@ -65,7 +65,7 @@ function promised({ moment, id, view, fact, message, reports, context }) {
 
 /** Why a new leader may put a no-op into a gap, or why it may not. @param {Moment} moment @param {number} slot */
 function whyNoop(moment, slot) {
-  if (moment.options.mutant === "gaps_unasked")
+  if (!guaranteesOf(moment).fills_only_gaps)
     return `It puts a no-op into slot ${slot} without looking at the reports, and may replace a chosen command.`;
   return staysChosen(moment)
     ? `Its quorum has no vote in slot ${slot}, so nothing was chosen there. It fills the gap with a no-op.`
@@ -80,9 +80,9 @@ function elected({ moment, id, fact: { ballot, promised: nodes, first, last }, c
   const plan =
     last < first
       ? "From now on, each command needs only one round of votes."
-      : ["keeps_own_value", "lowest_accepted", "most_frequent"].includes(moment.options.mutant ?? "")
-        ? "It should propose the reported commands with the highest ballots, but that rule is left out."
-        : `In ${last === first ? "that slot" : "each of these slots"}, it proposes the reported command with the highest ballot.`;
+      : guaranteesOf(moment).adopts_highest
+        ? `In ${last === first ? "that slot" : "each of these slots"}, it proposes the reported command with the highest ballot.`
+        : "It should propose the reported commands with the highest ballots, but that rule is left out.";
   return {
     name: `Node ${id} leads`,
     headline:
@@ -191,7 +191,7 @@ function chosen({ moment, event, id, view, fact: { first, last, ballot }, contex
   if (!found) return null;
   const { request, slot } = found;
   const voters = /** @type {number[]} */ (event.notes?.chosen?.voters ?? []);
-  const mayExecute = view.executed >= slot || moment.options.mutant === "skips_holes";
+  const mayExecute = view.executed >= slot || !guaranteesOf(moment).executes_in_order;
   return {
     name: "The leader learns it",
     headline: `Node ${id} learns that ${ownedWords(moment, request)} is chosen for slot ${slot}`,

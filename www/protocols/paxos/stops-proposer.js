@@ -2,9 +2,19 @@
 
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { actionOf } from "../../run/story/actions.js";
-import { joined } from "../common/step.js";
+import { deliveredWith, joined } from "../common/step.js";
+import { guaranteesOf } from "./cluster.js";
 import { historyOf } from "./history.js";
-import { ballotName, ballotNumber, hasBallots, hasPromises, inBallot, orderOf, quoted } from "./names.js";
+import {
+  ballotName,
+  ballotNumber,
+  hasBallots,
+  hasPromises,
+  inBallot,
+  orderOf,
+  quoted,
+  sharesBallots,
+} from "./names.js";
 import { heldWords, outOfReach, proposerOf, reportedSoFar, staysChosen, viewOf } from "./standing.js";
 import { factIn, isSingle, singleStop } from "./step.js";
 
@@ -45,8 +55,7 @@ function reaction(moment, id, isNew) {
     );
   if (!hasPromises(options))
     return joined(`Node ${id} first asks the acceptors what they have accepted.`, stuck);
-  const meaning =
-    options.mutant === "shared_ballots" ? "" : ` (round ${String(ballot).split(".")[0]}, node ${id})`;
+  const meaning = sharesBallots(options) ? "" : ` (round ${String(ballot).split(".")[0]}, node ${id})`;
   return joined(
     `Node ${id} first asks all acceptors to promise ${ballotName(ballot, options)}${meaning}.`,
     stuck || `It needs ${counted(needed, "promise")}.`,
@@ -176,7 +185,7 @@ function proposed(step) {
       `Node ${id} sends ${quoted(value)} to the acceptors`,
       "In this design, a proposer does not ask first.",
     );
-  const isStrict = hasPromises(options) && options.mutant !== "stale_promises";
+  const isStrict = hasPromises(options) && guaranteesOf(moment).ignores_old_promises;
   const replies = isStrict ? `promised ${ballotName(ballot, options)}` : "answered";
   return words(
     name,
@@ -193,7 +202,7 @@ function heardOfVote({ moment, id, view, from, body }) {
   return {
     name: `Node ${id} hears of ${brief(report.value)}`,
     headline: `Node ${id} hears of ${quoted(report.value)} from node ${from}`,
-    why: `It has ${promised.length} of the ${counted(needed, "promise")} it needs. ${reportedSoFar(view, moment.options)}`,
+    why: `It has ${promised.length} of the ${counted(needed, "promise")} it needs. ${reportedSoFar(view, moment.options, moment)}`,
     mark: proposerMark(moment, id, ballot),
   };
 }
@@ -215,7 +224,7 @@ function triesAgain({ moment, id, fact, message, body, context }) {
       outOfReach(moment, id) ||
         heldWords(moment) ||
         (hasPromises(options) &&
-          options.mutant !== "stale_promises" &&
+          guaranteesOf(moment).ignores_old_promises &&
           "Earlier promises do not count for the new ballot."),
     ),
     mark: proposerMark(moment, id),
@@ -257,10 +266,10 @@ export const proposerStops = [
     ]),
   ),
   singleStop(
-    ["ignore_repeated_promise", "repeated_vote"].map((rule) => ({ kind: "deliver", rule })),
+    deliveredWith("ignore_repeated_promise", "repeated_vote"),
     uncounted("Same reply again", ({ moment, id, from, uses }) => [
       `Node ${id} gets the same reply from node ${from} again`,
-      moment.options.mutant === "votes_not_voters" && uses("repeated_vote")
+      !guaranteesOf(moment).counts_voters_once && uses("repeated_vote")
         ? "Here it counts the copy as another vote. The real rule counts each acceptor once."
         : "A quorum consists of different acceptors, so the copy does not count.",
     ]),

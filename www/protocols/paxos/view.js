@@ -70,13 +70,15 @@ function doing({ role, glance }, view) {
  * @param {NodeDetail<PaxosView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
  * @param {ProtocolOptions} [options]
+ * @param {Details} [_details]
+ * @param {Moment} [moment]
  */
-function explain(detail, now = detail.clock_ms, options = {}) {
+function explain(detail, now = detail.clock_ms, options = {}, _details, moment) {
   const { id, status, view, timers, drift_ppm: drift } = detail;
   if (status === "crashed") return [fallen(id, view, options)];
   const [timer] = timers;
   return said(
-    ...(view.mode === "single" ? explainSingle(id, view, options) : explainMulti(id, view, options)),
+    ...(view.mode === "single" ? explainSingle(id, view, options, moment) : explainMulti(id, view, options)),
     ...explainAcceptor(view, options),
     status === "paused" && "It is paused; incoming messages wait.",
     // A clock that drifts tells nothing of when its timer goes off.
@@ -111,8 +113,14 @@ function explainAcceptor({ acceptor, promised, accepted, mode }, options) {
   );
 }
 
-/** What a node of single-decree Paxos knows, or is at. @param {number} id @param {PaxosView} view @param {ProtocolOptions} options */
-function explainSingle(id, view, options) {
+/**
+ * What a node of single-decree Paxos knows, or is at.
+ * @param {number} id
+ * @param {PaxosView} view
+ * @param {ProtocolOptions} options
+ * @param {Moment} [moment]
+ */
+function explainSingle(id, view, options, moment) {
   const { decided, proposer } = view;
   const { mutant } = options;
   // Where a rule is left out it need not be chosen.
@@ -125,7 +133,7 @@ function explainSingle(id, view, options) {
   if (phase === 1)
     return said(
       `Node ${id} is in phase 1 of ${ballotName(ballot, options)}. It has ${promised.length} of the ${needed} promises it needs.`,
-      reportedSoFar(view, options),
+      reportedSoFar(view, options, moment),
       retry,
     );
   let why = `That is its own value${mutant ? "" : ": its quorum reported none"}.`;

@@ -85,7 +85,9 @@ function requests({ mutant, read_only: hasFastReads }) {
       topic: "request",
       lines: [
         { code: "on a client’s request:" },
-        ...(hasFastReads ? [{ code: "  answer a read at once", when: { rule: "read_at_once" } }] : []),
+        ...(hasFastReads
+          ? [{ code: "  answer a read at once", when: /** @type {const} */ ({ rule: "read_at_once" }) }]
+          : []),
         { code: "  if it is executed, reply again", when: { rule: "repeat_reply" } },
         { code: "  else pass it to the primary,", when: { rule: "relay_request" } },
         { code: "    and start the timer", when: { rule: "relay_request" } },
@@ -96,7 +98,7 @@ function requests({ mutant, read_only: hasFastReads }) {
 
 /** @param {ProtocolOptions} options @returns {Rule[]} */
 function viewChange({ mutant }) {
-  const begins = { rule: "begin_view" };
+  const begins = /** @type {const} */ ({ rule: "begin_view" });
   return [
     {
       title: "Every replica",

@@ -277,4 +277,5 @@ function resting(state, up, details) {
 }
 
 /** @param {TraceEvent} event */
-const factOf = ({ fact }) => /** @type {import("../common/facts.js").PbftFacts} */ (fact);
+const factOf = ({ fact }) =>
+  /** @type {import("../../types.js").Variants<import("../../pkg/types.js").PbftMilestone>} */ (fact);

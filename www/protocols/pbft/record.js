@@ -189,7 +189,7 @@ function strangersIn(record, said, views) {
 /**
  * @typedef {object} Knowledge
  * @property {RunRecord} record
- * @property {import("./cluster.js").ClusterFacts} cluster
+ * @property {import("../../pkg/types.js").PbftOverview} cluster
  * @property {number} violated the number that the first violation is about, or 0
  * @property {(digest: string | null | undefined) => Request} named returns the request that has a digest
  * @property {Said[]} said none in a large cluster

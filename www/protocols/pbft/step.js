@@ -17,7 +17,7 @@ import { recordOf } from "./record.js";
  * @property {StepContext} context
  * @property {number} id the event's node
  * @property {any} fact the fields of a milestone
- * @property {import("./cluster.js").ClusterFacts} cluster
+ * @property {import("../../pkg/types.js").PbftOverview} cluster
  * @property {ReturnType<typeof recordOf>} record
  * @property {import("./record.js").Lie[]} lies those that the node has told in this step
  */

@@ -4,7 +4,7 @@ import { capital, counted, duration, listed } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
 import { statusWords } from "../common/words.js";
-import { primaryOf, viewOf, viewTimerOf } from "./cluster.js";
+import { guaranteesOf, primaryOf, viewOf, viewTimerOf } from "./cluster.js";
 import { GROUP_MS, arriving, each, followed, milestone, nodesWhere, nounOf, nounOfDigest } from "./step.js";
 import { alike, outlineOf, some, stopAt, theyDo } from "./step.js";
 
@@ -71,10 +71,9 @@ function left(step) {
     ? [id]
     : wanting.filter((node) => node === id || timedOut.some((other) => other.node === node));
   const primary = primaryOf(moment, old);
-  const doubles =
-    moment.options.mutant === "no_doubling"
-      ? ""
-      : ` The timeout doubles to ${duration(viewOf(moment, id).patience_ms)}.`;
+  const doubles = guaranteesOf(moment).doubles_timeout
+    ? ` The timeout doubles to ${duration(viewOf(moment, id).patience_ms)}.`
+    : "";
   const cause = event.rules?.includes("skip_view")
     ? `${ids.length === 1 ? "It has" : "They have"} waited too long for view ${old} to begin.${doubles}`
     : `${capital(nounOf(moment, record.withId(awaited && requestName(awaited))))} has waited too long${ids.includes(primary) ? "" : `, so ${ids.length === 1 ? "it gives" : "they give"} up on node ${primary}`}.`;
@@ -98,12 +97,12 @@ function left(step) {
 /** What a new view does with the numbers from before. @param {Step} step @param {{ seq: number, digest: string }[]} chosen */
 function carriedOver(step, chosen) {
   const { moment, record } = step;
-  if (moment.options.mutant === "drops_prepared")
+  if (!guaranteesOf(moment).keeps_prepared)
     return "It should keep the prepared requests, but that rule is left out.";
   const kept = chosen.filter(({ digest }) => digest !== "null");
   const empty = chosen.flatMap(({ seq, digest }) => (digest === "null" ? seq : []));
   if (kept.length === 0) return "None of them reports a prepared request.";
-  if (moment.options.mutant === "lowest_view_wins")
+  if (!guaranteesOf(moment).takes_highest_view)
     return "For each number, it keeps the request of the lowest reported view. Correct PBFT takes the highest.";
   const { seq, digest } =
     kept.findLast((claim) => followed(step, record.digests.get(claim.digest))) ?? kept[kept.length - 1];
@@ -171,9 +170,9 @@ function entered(step) {
     name: `View ${fact.view} begins`,
     headline: `${theyDo(moment, ids, "follows", "follow")} node ${primary} into view ${fact.view}`,
     why: joined(
-      moment.options.mutant === "new_view_unchecked"
-        ? `${each(ids)} should check the new view, but that rule is left out.`
-        : `The new view contains the view changes, so ${each(ids).toLowerCase()} can check what node ${primary} has made of them.`,
+      guaranteesOf(moment).checks_new_view
+        ? `The new view contains the view changes, so ${each(ids).toLowerCase()} can check what node ${primary} has made of them.`
+        : `${each(ids)} should check the new view, but that rule is left out.`,
       numbers.length > 0 && `The votes on ${which} start again.`,
     ),
     ...aboutChange(step, "new view", ids),

@@ -5,7 +5,7 @@ import { clientDoes } from "../../run/story/requests.js";
 import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
 import { who } from "../common/telling.js";
-import { clientOf, viewTimerOf } from "./cluster.js";
+import { clientOf, guaranteesOf, viewTimerOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
 import { knowledgeOf, resultText } from "./record.js";
 import { GROUP_MS, arriving, digestOf, each, followed, nodesWhere, nounOf, outlineOf } from "./step.js";
@@ -155,7 +155,7 @@ const repliedAtOnce = (note) => (step) => {
           headline: `Node ${id} has executed ${noun} already, and replies again`,
           why: joined(
             "A replica remembers its last reply to each client.",
-            moment.options.mutant !== "executes_twice" && "So a repeated request takes effect only once.",
+            guaranteesOf(moment).executes_once && "So a repeated request takes effect only once.",
           ),
         };
   return { ...words, ...aboutReply(step, request.known, [`node ${id}`]), repeats: `${note} ${request.id}` };

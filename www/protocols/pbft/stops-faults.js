@@ -3,7 +3,7 @@
 import { counted } from "../../lib/format.js";
 import { clientDoes } from "../../run/story/requests.js";
 import { joined } from "../common/step.js";
-import { viewOf } from "./cluster.js";
+import { guaranteesOf, viewOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
 import {
   alike,
@@ -250,10 +250,9 @@ function conflicted(step) {
   return {
     name: "Votes do not match",
     headline: `Node ${id} sees that node ${fact.by} names another request for number ${fact.seq}`,
-    why:
-      moment.options.mutant === "digest_unchecked"
-        ? "It should count only the votes for its own request, but that rule is left out."
-        : `It has ${nounOfDigest(moment, slot.digest)} there, and counts only the votes for that. ${has}`,
+    why: guaranteesOf(moment).checks_digests
+      ? `It has ${nounOfDigest(moment, slot.digest)} there, and counts only the votes for that. ${has}`
+      : "It should count only the votes for its own request, but that rule is left out.",
     mark: {
       outline: [`node ${id}`],
       focus: { number: fact.seq, view: fact.view, digest: slot.digest, phase: "prepare" },

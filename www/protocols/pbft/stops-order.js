@@ -4,7 +4,7 @@ import { capital, counted } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
 import { reachable, whose } from "../common/telling.js";
-import { primaryOf, viewOf } from "./cluster.js";
+import { guaranteesOf, primaryOf, viewOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
 import { GROUP_MS, aboutNumber, arriving, digestOf, each, followed, liesAbout, milestone } from "./step.js";
 import { alike, nodesWhere, nounOf, nounOfDigest, some, stopAt, theyDo } from "./step.js";
@@ -169,9 +169,9 @@ function accepted(step) {
     why: joined(
       groups.length > 1
         ? stories.join(" ")
-        : moment.options.mutant === "second_pre_prepare"
-          ? "Here a backup accepts even a second request for one number."
-          : `${ids.length === 1 ? "It" : "They"} had no other request for this number${view > 0 ? " in this view" : ""}.`,
+        : guaranteesOf(moment).accepts_one_request
+          ? `${ids.length === 1 ? "It" : "They"} had no other request for this number${view > 0 ? " in this view" : ""}.`
+          : "Here a backup accepts even a second request for one number.",
       lie
         ? `An honest backup tells all the others in a prepare. ${lie}`
         : `${each(ids)} tells all the others in a prepare.`,

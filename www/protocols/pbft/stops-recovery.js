@@ -1,7 +1,7 @@
 // The stops of checkpoints, and of a replica that catches up.
 
 import { joined } from "../common/step.js";
-import { viewOf } from "./cluster.js";
+import { guaranteesOf, viewOf } from "./cluster.js";
 import { GROUP_MS, arriving, each, milestone, nodesWhere, outlineOf, some, stopAt, theyDo } from "./step.js";
 
 /** @typedef {import("./step.js").Step} Step */
@@ -50,10 +50,9 @@ function fetching({ moment, event, id }) {
 const fetched = ({ moment, id, fact: { seq, from } }) => ({
   name: `Node ${id} catches up`,
   headline: `Node ${id} copies the state after number ${seq} from node ${from}`,
-  why:
-    moment.options.mutant === "single_checkpoint"
-      ? "One replica was enough to confirm the digest of this state, and that one may be lying."
-      : `It need not trust node ${from}: the state has the digest that enough replicas have announced.`,
+  why: guaranteesOf(moment).confirms_checkpoints
+    ? `It need not trust node ${from}: the state has the digest that enough replicas have announced.`
+    : "One replica was enough to confirm the digest of this state, and that one may be lying.",
   mark: atCheckpoint(moment, seq, [id]),
 });
 

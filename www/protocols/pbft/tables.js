@@ -71,7 +71,7 @@ function voteCells({ log, low }, seq) {
   return [...known, ...[slot.prepares, slot.commits, slot.against].map(few)];
 }
 
-/** @param {PbftView} view @param {import("./cluster.js").ClusterFacts["needed"]} needed */
+/** @param {PbftView} view @param {import("../../pkg/types.js").PbftOverview["needed"]} needed */
 function logCells(view, needed) {
   const { view_changes: changes, low, high } = view;
   const checkpoints = view.checkpoints

@@ -126,7 +126,7 @@ function conductSentence({ id, conduct, view }, details) {
   return view.faulty && `Node ${id} counts as faulty: it has misbehaved, or another node has the same key.`;
 }
 
-/** @param {PbftView["log"][number]} slot @param {import("./cluster.js").ClusterFacts} cluster */
+/** @param {PbftView["log"][number]} slot @param {import("../../pkg/types.js").PbftOverview} cluster */
 function slotSentence({ prepares, commits, seq, prepared, committed }, { needed }) {
   if (committed)
     return `Request number ${seq} is committed. It waits until all requests before it are executed.`;

@@ -14,7 +14,7 @@ import { ENDLESS_MS, voteNoun } from "./words.js";
 /** The ways in which a liar spoils its votes. */
 const SPOILERS = ["silent", "forge", "wrong_digest", "equivocate"];
 
-/** @param {Moment} moment @param {number} id @param {import("./cluster.js").Wait} wait */
+/** @param {Moment} moment @param {number} id @param {import("../../pkg/types.js").PbftWait} wait */
 function needOf(moment, id, wait) {
   const { needed } = clusterOf(moment);
   /** @param {number[]} from @param {number} all @param {string} noun */

@@ -1,7 +1,7 @@
 // Describes how a replica misbehaves.
 
 import { listed, spaced } from "../../lib/format.js";
-import { clusterOf } from "./cluster.js";
+import { clusterOf, guaranteesOf } from "./cluster.js";
 
 /** A replica that waits for longer than this waits without end, as far as somebody who watches is concerned; in virtual milliseconds. */
 export const ENDLESS_MS = 60_000;
@@ -26,7 +26,7 @@ export function liarWords(node) {
 }
 
 /** What a replica counts to prepare a request. @param {Moment} moment */
-export const voteNoun = ({ options }) => (options.mutant === "digest_unchecked" ? "vote" : "matching vote");
+export const voteNoun = (moment) => (guaranteesOf(moment).checks_digests ? "matching vote" : "vote");
 
 /** Names a few nodes, and counts many. @param {number[]} ids */
 export const few = (ids) =>

@@ -3,9 +3,9 @@
 /** @typedef {import("../../run/story/types").Rule} Rule */
 /** @typedef {import("../../run/story/types").Line} Line */
 
-const LEFT_OUT = { rule: "left_out" };
+const LEFT_OUT = /** @type {const} */ ({ rule: "left_out" });
 
-/** A line that rules light. @param {string} code @param {string[]} rules @returns {Line} */
+/** A line that rules light. @param {string} code @param {RuleName[]} rules @returns {Line} */
 const by = (code, ...rules) => ({ code, when: rules.map((rule) => ({ kind: "deliver", rule })) });
 
 /** A line that milestones light. @param {string} code @param {string[]} names @returns {Line} */
@@ -76,6 +76,7 @@ function electionCode(options) {
     }),
     or(at("with a majority of votes: lead", "elected"), { half_quorum: "with half of the votes: lead" }),
   ];
+  /** @type {RuleName[]} */
   const hasLeader = ["protect_leader", "refuse_pre_vote_has_leader"];
   const protects =
     options.pre_vote || options.protect_leader !== false || options.check_quorum || options.reads === "lease";
@@ -118,6 +119,7 @@ function electionCode(options) {
       vote_not_persisted: "say yes, save nothing",
     }),
   ];
+  /** @type {Line[]} */
   const handover = [
     { code: "on “make node n the leader”:" },
     {

@@ -3,8 +3,8 @@
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { holdsAll } from "../../run/controls/verbs.js";
 import { statusWords, stretch, subject } from "../common/words.js";
-import { fallenLeader, latestFirst, nextElection, obstacleWords, reachable } from "../common/telling.js";
-import { contentAt, entryFacts } from "./cluster.js";
+import { fallenLeader, latestFirst, nextElection, obstacleWords } from "../common/telling.js";
+import { contentAt, entryFacts, guaranteesOf } from "./cluster.js";
 import { lacksQuorum, lacksReplies, reachOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { joined } from "./step.js";
 import { changeOf } from "./stops-members.js";
@@ -33,7 +33,7 @@ function standing(state) {
   const asking = up.find((node) => node.role === "pre-candidate");
   const [leader] = leaders;
   const unelected = leaders.find(({ id, glance }) => glance.voted_for !== id);
-  if (unelected && state.options?.mutant === "keeps_leading") return staysInOffice(unelected);
+  if (unelected && !guaranteesOf(state.moment).steps_down) return staysInOffice(unelected);
   if (leaders.length > 1) return twoLeaders(state, leaders);
   const apart = leader ? standingApart(state, leader) : [];
   if (apart.length > 0) {
@@ -78,13 +78,13 @@ const viewOf = (state, id) => /** @type {RaftView} */ (state.detail(id)?.view);
  * @param {StageState} state
  * @param {NodeSummary} leader
  */
-function standingApart(state, leader) {
-  const near = votersReached(state, leader.id);
-  if (near.length < leader.glance.needed) return [];
-  const standing = state.nodes.filter((node) => node.status === "up" && isStanding(node));
-  const areApart = standing.every((node) => {
-    const others = votersReached(state, node.id);
-    return others.length < node.glance.needed && !others.some((other) => near.includes(other));
+function standingApart({ moment, nodes }, leader) {
+  const standing = nodes.filter((node) => node.status === "up" && isStanding(node));
+  const near = reachOf(moment, leader.id);
+  if (!near.is_quorum) return [];
+  const areApart = standing.every(({ id }) => {
+    const { is_quorum: isQuorum, voters } = reachOf(moment, id);
+    return !isQuorum && !voters.among.some((other) => near.voters.among.includes(other));
   });
   return areApart ? standing : [];
 }
@@ -107,10 +107,9 @@ function twoLeaders(state, leaders) {
       headline: `Nodes ${listed([...ids].sort((a, b) => a - b))} ${ids.length === 2 ? "both" : "all"} lead term ${newer.epoch}`,
       watch: "A term must never have two leaders: they can commit different entries.",
     };
-  const stepsDown =
-    state.options?.mutant === "keeps_leading"
-      ? `Node ${older.id} should step down when it hears of term ${newer.epoch}. Here this rule is left out.`
-      : `Node ${older.id} steps down when it hears of term ${newer.epoch}.`;
+  const stepsDown = guaranteesOf(state.moment).steps_down
+    ? `Node ${older.id} steps down when it hears of term ${newer.epoch}.`
+    : `Node ${older.id} should step down when it hears of term ${newer.epoch}. Here this rule is left out.`;
   return {
     node: newer.id,
     headline: `Node ${newer.id} leads${withTerm(state, "term", newer.epoch)}; node ${older.id} still thinks it leads${withTerm(state, "term", older.epoch)}`,
@@ -124,9 +123,9 @@ function cannotCommit({ moment }, { id }) {
   return lacks && `${lacks} So it cannot commit new requests.`;
 }
 
-/** Who must agree while the members change. @param {ProtocolOptions} [options] */
-function jointQuorum(options) {
-  const part = options?.mutant === "half_quorum" ? "half" : "a majority";
+/** Who must agree while the members change. @param {Moment} [moment] */
+function jointQuorum(moment) {
+  const part = !moment || guaranteesOf(moment).needs_majority ? "a majority" : "half";
   return `${part} of the old ones and ${part} of the new ones`;
 }
 
@@ -134,10 +133,10 @@ function jointQuorum(options) {
  * What a candidate still needs.
  * @param {RaftView} view
  * @param {string} votes where the members are not changing
- * @param {ProtocolOptions} [options]
+ * @param {Moment} [moment]
  */
-export const electionNeeds = ({ config }, votes, options) =>
-  config.outgoing.length > 0 ? `The members are changing, so it needs ${jointQuorum(options)}.` : votes;
+export const electionNeeds = ({ config }, votes, moment) =>
+  config.outgoing.length > 0 ? `The members are changing, so it needs ${jointQuorum(moment)}.` : votes;
 
 /** What a node that stands for election is at. @param {number} id @param {string} role @param {number} term */
 export const candidacy = (id, role, term) =>
@@ -149,7 +148,7 @@ export const candidacy = (id, role, term) =>
 function election(state, { id, role, epoch, glance: { votes, needed } }, leader) {
   const isReal = role === "candidate";
   const what = isReal ? "votes it needs" : "pre-votes it needs to start an election";
-  const tally = electionNeeds(viewOf(state, id), `It has ${votes} of the ${needed} ${what}.`, state.options);
+  const tally = electionNeeds(viewOf(state, id), `It has ${votes} of the ${needed} ${what}.`, state.moment);
   const lost = leader ? "" : lostLeader(state, id);
   return {
     node: id,
@@ -267,7 +266,7 @@ function copying(state, { id: leader, epoch, glance: { commit, last } }) {
   const share = (/** @type {typeof voters} */ { confirmed, members }) =>
     `${confirmed.length} of ${members.length}`;
   if (outgoing)
-    return `The members are changing, so ${jointQuorum(state.options)} must have each entry. So far, ${share(outgoing)} old members and ${share(voters)} new ones have confirmed entry ${last}.`;
+    return `The members are changing, so ${jointQuorum(state.moment)} must have each entry. So far, ${share(outgoing)} old members and ${share(voters)} new ones have confirmed entry ${last}.`;
   const followers = voters.confirmed.filter((id) => id !== leader);
   const confirmed =
     followers.length === 0
@@ -326,10 +325,4 @@ function lostLeader(state, candidate) {
 function votersOf(state, id) {
   const { voters } = viewOf(state, id).config;
   return voters.length > 0 ? voters : state.nodes.map((node) => node.id);
-}
-
-/** The voters that a node can talk with both ways, itself included. @param {StageState} state @param {number} id */
-function votersReached(state, id) {
-  const voters = votersOf(state, id);
-  return reachable(state, id).filter((node) => voters.includes(node.id));
 }

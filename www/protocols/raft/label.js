@@ -33,7 +33,7 @@ import {
 /** A label quotes at most this many characters of an operation. */
 const QUOTED_MAX = 20;
 
-/** What a refused vote says in free play, by the rule that refused it. @type {Record<string, string>} */
+/** What a refused vote says in free play, by the rule that refused it. @type {Partial<Record<RuleName, string>>} */
 const REFUSALS = {
   refuse_vote_older_term: "No, that term is over",
   refuse_vote_already_voted: "No, I have voted",
@@ -44,7 +44,7 @@ const REFUSALS = {
 /** The event in which a node has sent a message. @param {MessageDetail} message @param {Moment} moment */
 const inputOf = ({ sent_by }, moment) => moment.trace(sent_by, sent_by + 1).at(0);
 
-/** @param {MessageDetail} message @param {Moment} moment @param {string} rule */
+/** @param {MessageDetail} message @param {Moment} moment @param {RuleName} rule */
 const isSentBy = (message, moment, rule) => Boolean(inputOf(message, moment)?.rules?.includes(rule));
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel | undefined} */

@@ -92,7 +92,7 @@ function holdersOf(scene, owner, index) {
   return [{ nodes, index, colour, label: `${count}\n${verdictOn(facts)}` }];
 }
 
-/** Says whether an entry is committed, or why not. @param {import("./cluster.js").EntryFacts} facts */
+/** Says whether an entry is committed, or why not. @param {import("../../pkg/types.js").RaftEntryFacts} facts */
 const verdictOn = ({ status, voters: { needed, confirmed } }) =>
   ({
     committed: "It is committed.",

@@ -5,7 +5,7 @@ import { keyOf } from "./values.js";
 
 /** @typedef {import("./values.js").Op} Op */
 /** @typedef {{ id: number, client: number, op: Op, result: string }} Operation `id` is the event of its result */
-/** @typedef {import("../common/facts.js").RaftFacts} RaftFacts */
+/** @typedef {import("../../types.js").Variants<import("../../pkg/types.js").RaftMilestone>} RaftFacts */
 
 class Past {
   /** The highest index that any leader has committed. */

@@ -1,9 +1,10 @@
 // The stops of an election: timeouts, votes, refusals, its result, and the end of a leadership.
 
 import { capital, counted, nodesListed } from "../../lib/format.js";
+import { deliveredWith } from "../common/step.js";
 import { obstacleWords } from "../common/telling.js";
 import { named, statusWords } from "../common/words.js";
-import { clusterOf, entryFacts, supportOf, viewOf } from "./cluster.js";
+import { clusterOf, entryFacts, guaranteesOf, supportOf, viewOf } from "./cluster.js";
 import { leadersOf, whyCannotWin, whyNoLeader } from "./reach.js";
 import { pastOf } from "./record.js";
 import { joined, stopAt } from "./step.js";
@@ -12,6 +13,7 @@ import { joined, stopAt } from "./step.js";
 /** @typedef {import("./step.js").Telling} Telling */
 /** @typedef {{ index: number, term: number }} Position */
 
+/** @type {RuleName[]} */
 const REFUSALS = [
   "refuse_vote",
   "refuse_pre_vote_older_term",
@@ -185,9 +187,9 @@ function undecided({ moment, id, view: { role, term } }) {
   const hopeless = whyNoLeader(moment);
   const next = hopeless
     ? `Another try cannot help. ${hopeless}`
-    : moment.options.mutant === "no_random_timeout"
-      ? "All timers are equal here, so the tie can repeat for ever."
-      : "Each waits for a random time, so one will probably try again alone.";
+    : guaranteesOf(moment).has_random_timeouts
+      ? "Each waits for a random time, so one will probably try again alone."
+      : "All timers are equal here, so the tie can repeat for ever.";
   return {
     name: "Split vote",
     headline: `The vote of term ${term} is split`,
@@ -270,10 +272,7 @@ function outdated({ moment, context, id, from, body, view }) {
 export const electionStops = [
   stopAt({ kind: "milestone", name: "elected" }, elected),
   stopAt({ kind: "milestone", name: "stepped_down" }, steppedDown),
-  stopAt(
-    REFUSALS.map((rule) => ({ kind: "deliver", rule })),
-    refused,
-  ),
+  stopAt(deliveredWith(...REFUSALS), refused),
   forcedCampaign,
   campaign,
   stopAt({ kind: "milestone", name: "voted" }, voted),

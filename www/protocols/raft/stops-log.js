@@ -5,7 +5,7 @@ import { reachedBy } from "../../run/reach.js";
 import { tellViolation } from "../../run/story/teller.js";
 import { obstacleWords, who } from "../common/telling.js";
 import { statusWords, stretch } from "../common/words.js";
-import { clusterOf, contentAt, copiesOf, entryFacts, supportOf } from "./cluster.js";
+import { clusterOf, contentAt, copiesOf, entryFacts, guaranteesOf, supportOf } from "./cluster.js";
 import { followed, followedAmong, followedAt, followedIn, isOpen, wasOverwritten } from "./commands.js";
 import { lacksReplies } from "./reach.js";
 import { pastOf } from "./record.js";
@@ -25,7 +25,7 @@ function allOwned(commands) {
   return names.length > 2 ? `${names.at(-1)} and ${names.length - 1} earlier requests` : listed(names);
 }
 
-/** "2 of 3 nodes have it now." @param {import("./cluster.js").EntryFacts} facts */
+/** "2 of 3 nodes have it now." @param {import("../../pkg/types.js").RaftEntryFacts} facts */
 function copiesWords({ voters, outgoing }) {
   const { stored, members } = voters;
   if (outgoing)
@@ -59,7 +59,7 @@ function appended(step) {
   };
 }
 
-/** What follows from a follower's copy. @param {Step} step @param {import("./cluster.js").EntryFacts} facts @param {Command} command */
+/** What follows from a follower's copy. @param {Step} step @param {import("../../pkg/types.js").RaftEntryFacts} facts @param {Command} command */
 function afterStoring(step, { status, voters, outgoing }, { request }) {
   const { moment, id, from } = step;
   if (status === "committed") return "It was committed before, without this copy.";
@@ -266,7 +266,7 @@ function overwritten(step) {
   const removed = stretch(["entry", "entries"], fact.from, fact.to);
   const takes = reports("stepped_down") ? "steps down and takes" : "takes";
   const isNeedless =
-    moment.options.mutant === "truncate_always" &&
+    !guaranteesOf(moment).keeps_matching_entries &&
     context.events.some(({ rules }) => rules?.includes("left_out"));
   const replaces = isNeedless
     ? "Nothing conflicts, but the rule that keeps such entries is left out."

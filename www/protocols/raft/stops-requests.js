@@ -3,7 +3,7 @@
 import { capital, nodesListed } from "../../lib/format.js";
 import { clientDoes, targetWords } from "../../run/story/requests.js";
 import { who } from "../common/telling.js";
-import { clusterOf, viewOf } from "./cluster.js";
+import { clusterOf, guaranteesOf, viewOf } from "./cluster.js";
 import { commandOf, followed, isOpen, wasOverwritten } from "./commands.js";
 import { lacksQuorum, lacksReplies, leadersOf, whyNoLeader } from "./reach.js";
 import { joined, stopAt } from "./step.js";
@@ -15,7 +15,7 @@ import { changeWords, keyOf, valueAt, valueWords } from "./values.js";
 
 /**
  * Makes a decision for a followed request that arrives at a node.
- * @param {string} rule
+ * @param {RuleName} rule
  * @param {(step: Step, command: Command, client: string) => Telling} tell `client` is "you" or "client 1"
  */
 const onRequest = (rule, tell) =>
@@ -84,9 +84,9 @@ function served(step) {
   const confirmed =
     others.length === 0
       ? "It needs no other node to know that it still leads."
-      : moment.options.mutant === "reused_read_token"
-        ? `It counts the reply of ${nodesListed(others)} as proof that it still leads. Here even a reply from before the read counts.`
-        : `${capital(nodesListed(others))} ${others.length === 1 ? "has" : "have"} confirmed that it still leads. A read adds no entry to the log.`;
+      : guaranteesOf(moment).confirms_after_read
+        ? `${capital(nodesListed(others))} ${others.length === 1 ? "has" : "have"} confirmed that it still leads. A read adds no entry to the log.`
+        : `It counts the reply of ${nodesListed(others)} as proof that it still leads. Here even a reply from before the read counts.`;
   const why = {
     round: confirmed,
     lease: "By its own clock, its lease still runs. So it asks nobody.",

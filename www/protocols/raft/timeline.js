@@ -18,7 +18,7 @@ export const timeline = {
   },
   quorum({ kind, name, fact, notes }) {
     if (kind !== "milestone") return undefined;
-    const { elected, committed } = /** @type {import("../common/facts.js").RaftFacts} */ (fact);
+    const { elected, committed } = /** @type {import("./record.js").RaftFacts} */ (fact);
     if (name === "elected")
       return { text: `Wins with ${counted(elected.votes.length, "vote")}`, nodes: elected.votes };
     if (name === "reads_served" && notes?.reads_served)

@@ -3,6 +3,7 @@
 import { capital, counted, duration, inMs, nodesListed } from "../../lib/format.js";
 import { downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 import { membership } from "./card.js";
+import { guaranteesOf } from "./cluster.js";
 import { candidacy, electionNeeds, isStanding, raftHeadline } from "./headline.js";
 import { label } from "./label.js";
 import { drawLogs } from "./log.js";
@@ -50,14 +51,16 @@ function labelOf(node, detail) {
 /**
  * @param {NodeDetail<RaftView>} detail
  * @param {number} [now] virtual milliseconds; timers are due by them, whatever the node's clock shows
- * @param {ProtocolOptions} [options]
+ * @param {ProtocolOptions} [_options]
+ * @param {Details} [_details]
+ * @param {Moment} [moment]
  */
-function explain(detail, now = detail.clock_ms, options) {
+function explain(detail, now = detail.clock_ms, _options, _details, moment) {
   const { id, status, view, timers } = detail;
   if (status === "crashed") return [fallen(id, view)];
   const [timer] = timers;
   return said(
-    ...doing(detail, options),
+    ...doing(detail, moment),
     status === "paused"
       ? "It is paused; incoming messages wait."
       : timer && timerSentence(view, timer.due_ms - now, view.config.voters.includes(id)),
@@ -72,14 +75,14 @@ function fallen(id, { term, voted_for: votedFor, log }) {
   return downWords(id, said("its term", vote, log.last > 0 && `its log up to entry ${log.last}`));
 }
 
-/** What a node is at. @param {NodeDetail<RaftView>} detail @param {ProtocolOptions} [options] */
-function doing(detail, options) {
+/** What a node is at. @param {NodeDetail<RaftView>} detail @param {Moment} [moment] */
+function doing(detail, moment) {
   const { id, view } = detail;
   const { role, term, election, log, voted_for: votedFor } = view;
   if (role === "leader") {
     const behind = (view.peers ?? []).filter((peer) => peer.match < log.last).map((peer) => peer.node);
     return [
-      options?.mutant === "keeps_leading" && votedFor !== id
+      votedFor !== id && moment && !guaranteesOf(moment).steps_down
         ? `Node ${id} acts as leader in term ${term}, but was not elected in it.`
         : `Node ${id} leads term ${term}.`,
       behind.length === 0
@@ -90,7 +93,7 @@ function doing(detail, options) {
   if (election) {
     const missing = election.needed - election.granted.length;
     const lacks = missing > 0 ? `It needs ${counted(missing, "more vote")}.` : "It has enough votes.";
-    return [`${candidacy(id, role, term)}. ${electionNeeds(view, lacks, options)}`];
+    return [`${candidacy(id, role, term)}. ${electionNeeds(view, lacks, moment)}`];
   }
   if (role === "learner")
     return [

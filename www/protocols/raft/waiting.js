@@ -54,7 +54,7 @@ function whyNoRead(moment, leader) {
     : `Node ${leader} answers reads once it has committed an entry of term ${term}. Its log has none, so it needs a write first.`;
 }
 
-/** A request that an earlier leader took. @param {Moment} moment @param {OpenRequest} request @param {import("./cluster.js").Copy[]} copies @param {number} leader */
+/** A request that an earlier leader took. @param {Moment} moment @param {OpenRequest} request @param {import("../../pkg/types.js").RaftCopy[]} copies @param {number} leader */
 function whyForgotten(moment, request, copies, leader) {
   const { owned } = commandOf(moment, request, request.op);
   const client = request.client === moment.you ? "your client" : who(moment, request.client);

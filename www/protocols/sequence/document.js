@@ -1,10 +1,10 @@
 // The reader of a run's edits, and a replica's letters one by one, each with its ID.
 
+import { spansOf } from "./cluster.js";
+
 /** @typedef {import("../../pkg/types.js").SequenceEdit} Edit */
 /** @typedef {{ id: string | null, text: string, node: number, deleted: boolean }} Letter */
 /** How a letter was typed. `left` and `right` are IDs, or null at the ends of the text. @typedef {{ text: string, left: string | null, right: string | null, edit: Edit }} Origin */
-
-/** Adjacent letters whose IDs follow each other, as `Sequence::cluster_facts` gives them. @typedef {{ name: string, node: number, first: number, letters: string, deleted: boolean }} Span */
 
 /** An edit, who has made it, and the edits that its node had then. @typedef {{ edit: Edit, node: number, client: number, version: SequenceView["version"] }} Written */
 
@@ -87,9 +87,8 @@ export const clientsOf = (moment, edits) =>
 /** @param {Moment} moment @returns {Letter[][]} by node */
 const documentsOf = (moment) =>
   moment.nodes.map(({ id: node }) =>
-    /** @type {Span[]} */ (moment.cluster({ node }).spans).flatMap(
-      ({ name, node, first, letters, deleted }) =>
-        Array.from(letters, (text, k) => ({ id: `${name}:${first + k}`, text, node, deleted })),
+    spansOf(moment, node).flatMap(({ name, node, first, letters, deleted }) =>
+      Array.from(letters, (text, k) => ({ id: `${name}:${first + k}`, text, node, deleted })),
     ),
   );
 

@@ -5,21 +5,18 @@ import { holdsAll } from "../../run/controls/verbs.js";
 import { FLAG } from "../../run/stage/frame.js";
 import { reachable } from "../common/telling.js";
 import { said, statusWords } from "../common/words.js";
+import { gapsOf } from "./cluster.js";
 import { clientsOf, deletedText, editsIn, historyOf, isPartOf, knows, writtenAs } from "./document.js";
 import { isOffline } from "./offline.js";
 import { lettersWords } from "./words.js";
 
 /** @typedef {import("./document.js").Edit} Edit */
-/** An edit that a node lacks, and the nodes that have it. @typedef {{ edit: Edit, holders: number[] }} Lack */
-/** As `Sequence::cluster_facts` gives them. `needs` is the operation for which an edit waits. @typedef {{ lacks: Lack[], waiting: { id: string, needs: string }[] }} Gaps */
+/** @typedef {import("../../pkg/types.js").SequenceLack} Lack */
 
 /** A sentence quotes so many letters of an edit. */
 export const QUOTED = 18;
 /** The search for an edit's message looks at so many of the newest flights to its node. */
 const FLIGHTS_MAX = 64;
-
-/** @param {Moment} moment @param {number} id @returns {Gaps} */
-export const gapsOf = (moment, id) => moment.cluster({ gaps: id });
 
 /** "“hello”", "the deletion of “Monday”". @param {Moment} moment @param {Edit} edit @param {number} [most] letters */
 export function editWords(moment, edit, most = QUOTED) {
@@ -95,7 +92,7 @@ export function lackWords(moment, id) {
   return `Node ${id} lacks ${what}. ${whyMissing(moment, id, lack.edit.id, lack.holders)}`;
 }
 
-/** Why an edit waits at a node. @param {Moment} moment @param {number} id @param {Gaps["waiting"][number]} early */
+/** Why an edit waits at a node. @param {Moment} moment @param {number} id @param {ReturnType<typeof gapsOf>["waiting"][number]} early */
 export function whyWaiting(moment, id, early) {
   const { waiting } = gapsOf(moment, id);
   const needed = writtenAs(moment, early.needs)?.edit;

@@ -2,7 +2,8 @@
 
 import { counted } from "../../lib/format.js";
 import { subject } from "../common/words.js";
-import { gapsOf, lackWords, waitsFor } from "./gaps.js";
+import { gapsOf, guaranteesOf } from "./cluster.js";
+import { lackWords, waitsFor } from "./gaps.js";
 import { isOffline } from "./offline.js";
 
 /** The replicas that have a text in memory. @param {Pick<Moment, "nodes">} moment */
@@ -43,7 +44,7 @@ export function sequenceHeadline({ moment }) {
     return {
       headline: `The replicas show ${texts} different texts`,
       watch:
-        moment.options.mutant === "applied_twice" && moment.violations.length > 0
+        !guaranteesOf(moment).applies_once && moment.violations.length > 0
           ? "A rule is left out, so a replica has applied an edit twice."
           : gap || "Yet no replica can find a missing edit, so no comparison repairs that.",
     };

@@ -1,6 +1,7 @@
 // What an edit means in a replay: it is about letters, wherever those are in the new run.
 
 import { entriesOf } from "../../run/play/local-requests.js";
+import { spansOf } from "./cluster.js";
 
 /** @import { Meaning, Runs, Translation } from "../../run/play/types" */
 
@@ -11,7 +12,7 @@ import { entriesOf } from "../../run/play/local-requests.js";
  * @param {number} node
  */
 function lettersAt(run, node) {
-  const { spans } = /** @type {{ spans: import("./document.js").Span[] }} */ (run.cluster_facts({ node }));
+  const spans = spansOf(run, node);
   /** @type {Record<string, number>} */
   const counts = {};
   const before = new Map();

@@ -3,6 +3,7 @@
 import { counted, nodesListed } from "../../lib/format.js";
 import { FLAG } from "../../run/stage/frame.js";
 import { said, subject } from "../common/words.js";
+import { guaranteesOf } from "./cluster.js";
 import { clientsOf, deletedText, editsIn, historyOf, shifted } from "./document.js";
 import { QUOTED, editsWords, holdersOf } from "./gaps.js";
 import { gapWords } from "./headline.js";
@@ -75,7 +76,7 @@ function tellWriting(moment, events, client) {
   const { edits, verb, short, long, claims } = writtenIn(moment, events);
   if (edits.length === 0) return undefined;
   const [past, present] = VERBS[verb];
-  const keeps = verb === "delete" && moment.options.mutant !== "tombstones_dropped";
+  const keeps = verb === "delete" && guaranteesOf(moment).keeps_tombstones;
   const effect = keeps
     ? "hides the letters at once, and keeps them as tombstones"
     : "shows the change at once, without asking anybody";

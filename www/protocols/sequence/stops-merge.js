@@ -2,6 +2,7 @@
 
 import { capital, nodesListed } from "../../lib/format.js";
 import { tellViolation } from "../../run/story/teller.js";
+import { gapsOf, guaranteesOf } from "./cluster.js";
 import {
   authorOf,
   editsIn,
@@ -13,16 +14,7 @@ import {
   shifted,
   targetsOf,
 } from "./document.js";
-import {
-  QUOTED,
-  editWords,
-  editsWords,
-  gapsOf,
-  holdersOf,
-  isUsers,
-  operationWords,
-  whyWaiting,
-} from "./gaps.js";
+import { QUOTED, editWords, editsWords, holdersOf, isUsers, operationWords, whyWaiting } from "./gaps.js";
 import { allWords, haveConverged } from "./headline.js";
 import { NAMED, focusOn, isAnyFollowed } from "./stops-edits.js";
 import { isContinuation } from "./typing.js";
@@ -245,7 +237,7 @@ export const mergeStops = [
       const edits = editsIn(message);
       if (!isByUser && !isUsers(moment, edits) && !(message.copy && isAnyFollowed(moment, edits)))
         return undefined;
-      const isUnsure = moment.options.mutant === "reused_name";
+      const isUnsure = !guaranteesOf(moment).has_unique_ids;
       return {
         name: `Node ${event.node} ignores it`,
         headline: `Node ${event.node} ${isUnsure ? "ignores" : "already has"} ${editsWords(moment, edits)}`,

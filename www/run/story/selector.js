@@ -25,7 +25,7 @@ import { peerName } from "../../lib/format.js";
  * @property {unknown} [data] a client's operation and its result, or an action
  * @property {unknown} [fact] of a milestone
  * @property {unknown} [subject] what a violation is about
- * @property {string} [rule] a rule that the node has applied
+ * @property {RuleName} [rule] a rule that the node has applied
  * @property {number | string} [from] the sender of the message that arrives or is lost
  * @property {unknown} [body] of that message
  * @property {boolean} [copy] whether that message is a second copy

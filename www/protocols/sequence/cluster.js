@@ -1,0 +1,15 @@
+// What the simulator knows of the whole cluster. src/protocol/sequence/facts.rs answers these queries.
+
+import { askCluster } from "../common/ask.js";
+
+/** @type {Ask<import("../../pkg/types.js").SequenceQueries>} */
+const ask = askCluster;
+
+/** Which rules hold in this run. @param {Moment} moment */
+export const guaranteesOf = (moment) => ask(moment, { guarantees: true });
+
+/** The edits that a node lacks, and those that wait there. @param {Moment} moment @param {number} node */
+export const gapsOf = (moment, node) => ask(moment, { gaps: node });
+
+/** A node's letters with their IDs. @param {Moment | Simulation} source @param {number} node */
+export const spansOf = (source, node) => ask(source, { node }).spans;
