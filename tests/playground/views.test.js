@@ -1,5 +1,6 @@
 // Every protocol of the registry has a view, and no view says anything of what its protocol does not have.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { brokenWords } from "../../www/run/broken.js";
 import { TITLES } from "../../www/run/titles.js";
