@@ -1,16 +1,18 @@
 //! The core that a scenario's `"protocol": "locks"` runs: [`Locks`] with the options of
-//! [`DesignedOptions`]. With their defaults, it has the same traces as [`Locks`].
+//! [`FurtherLocks`]. With their defaults, it has the same traces as [`Locks`].
 
-use super::design::DesignedOptions;
+use super::design::{DesignedOptions, FurtherLocks};
+use super::facts::{LeaderFacts, Lease};
 use super::storage::{NO_ENTRY, Storage};
+use super::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
 use super::{Fact, LockOp, LockOutput, LockTable, LockWatch, Locks, Memory, Stamp};
-use crate::base::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
+use crate::base::further::Further;
 use crate::base::{
     ClientId, ClientState, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue,
     Judgement, Membership, Micros, Named, NodeId, NodeState, Pace, Recovery, RequestId, TestSetup,
 };
 use crate::protocol::raft::{self, Invariants, Message, Timer, View};
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::sync::Arc;
 
 type Op = raft::Op<LockOp>;
@@ -99,17 +101,18 @@ impl Core for Designed {
     type View = View<LockTable>;
     type Invariants = InnerMonitor<Invariants<LockWatch>>;
 
+    const FURTHER: Further<DesignedOptions> = Further::NONE.with_options::<FurtherLocks>();
     const GLANCE: &'static [&'static str] = Locks::GLANCE;
     const ROLES: &'static [&'static str] = &ROLES;
     const TIMERS: &'static [Timer] = Locks::TIMERS;
     const WORKLOADS: &'static [&'static str] = Locks::WORKLOADS;
 
     fn read_options(json: Value) -> Result<DesignedOptions, InvalidValue> {
-        DesignedOptions::read(json)
+        Ok(DesignedOptions { raft: Arc::new(Locks::read_options(json)?), ..Default::default() })
     }
 
     fn write_options(options: &DesignedOptions) -> Value {
-        options.written()
+        Locks::write_options(&options.raft)
     }
 
     fn check_options(options: &DesignedOptions, nodes: usize) -> Result<(), InvalidValue> {
@@ -195,7 +198,7 @@ impl Core for Designed {
 
     fn keep_alive_every(options: &DesignedOptions) -> Option<Micros> {
         let gap = Micros(options.raft.machine.ttl.0 / RENEWALS_PER_LEASE);
-        options.keep_alive.then_some(gap.max(RENEWAL_GAP_MIN))
+        options.further.keep_alive.then_some(gap.max(RENEWAL_GAP_MIN))
     }
 
     fn keep_alive(memory: &mut Memory, id: RequestId, open: Option<&Op>) -> Option<Op> {
@@ -232,11 +235,14 @@ impl Core for Designed {
         Locks::recovery(&as_raft(cluster))
     }
 
-    /// Adds `leases` to the answer of [`LockWatch`].
+    /// Fills in the [`LeaderFacts`] of the answer of [`LockWatch`].
     fn cluster_facts(cluster: &Cluster<'_, Self>, query: &Value) -> Value {
         let mut answer = Locks::cluster_facts(&as_raft(cluster), query);
-        if let Some(Value::Object(machine)) = answer.get_mut("machine") {
-            machine.insert("leases".to_owned(), leases(cluster));
+        if let Some(Value::Object(machine)) = answer.get_mut("machine")
+            && let Ok(Value::Object(leader)) =
+                serde_json::to_value(LeaderFacts { leases: leases(cluster) })
+        {
+            machine.extend(leader);
         }
         answer
     }
@@ -286,24 +292,24 @@ fn as_raft<'a>(cluster: &Cluster<'a, Designed>) -> Cluster<'a, Locks> {
         members: cluster.options.service(cluster.members),
         nodes: cluster.nodes.iter().map(node).collect(),
         clients: cluster.clients.iter().map(|client| ClientState { ..*client }).collect(),
+        further: cluster.further,
     }
 }
 
-/// The leases as the newest running leader counts them, in true time. Empty without a leader.
-fn leases(cluster: &Cluster<'_, Designed>) -> Value {
+fn leases(cluster: &Cluster<'_, Designed>) -> Vec<Lease> {
     let leaders = cluster.nodes.iter().filter_map(|node| {
         let raft = &node.core?.raft;
         Some((node, raft, raft.clocks()?.1))
     });
     let Some((node, raft, clocks)) = leaders.max_by_key(|(_, raft, _)| raft.term()) else {
-        return json!([]);
+        return Vec::new();
     };
     let pace = 1.0 + f64::from(node.drift_ppm) / 1e6;
     let live = raft.machine().sessions().filter(|(_, session)| !session.expired);
     live.map(|(client, session)| {
         let left = clocks.lease_left(client, session, node.clock);
-        let [left, whole] = [left, session.ttl].map(|span| span.as_ms() / pace);
-        json!({ "client": client, "left_ms": left, "whole_ms": whole })
+        let [left_ms, whole_ms] = [left, session.ttl].map(|span| span.as_ms() / pace);
+        Lease { client, left_ms, whole_ms }
     })
     .collect()
 }

@@ -1,20 +1,20 @@
 //! What a node does with an input. Its roles and `rules.rs` decide; this file turns their results
 //! into messages, timers, replies and milestones. The roles themselves send nothing.
 
-use super::handle::{Handler, PaxosCore};
+use super::handle::Handler;
 use super::ledger::Ledger;
 use super::proposer::Reported;
 use super::rules::PROPOSED_AT_ONCE;
 use super::{
     Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
-    Reply, Snapshot, Timer, Value, Values,
+    Reply, Rule, Snapshot, Timer, Value, Values,
 };
 use crate::base::{Micros, NodeId, RequestId, explain};
 use crate::protocol::machine::{KvOp, Outcome, StateMachine};
 use std::sync::Arc;
 
 /// The inputs of a node.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// The node starts, for the first time or after a crash.
     pub(super) fn start(&mut self) {
         self.execute();
@@ -82,11 +82,11 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Phase 1: a proposer asks the acceptors to promise its ballot.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// Single-decree: the node proposes the first text that it gets, and tells clients the choice.
     fn on_proposal(&mut self, id: RequestId, op: &Op) {
         if let Some(chosen) = self.node.chosen(1).filter(|_| !self.node.always_prepares) {
-            explain::rule("answer_known_value");
+            explain::applied(Rule::AnswerKnownValue);
             return self.out.reply(id, Reply::Chosen(chosen.clone()));
         }
         let value = Value::text(op.text());
@@ -221,7 +221,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Phase 2: the proposer asks the acceptors to accept a value.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// Phase 2 (a) of single-decree Paxos.
     fn propose_one(&mut self, reported: Reported) {
         let Some((ballot, (value, bound))) = self.node.choose(reported) else { return };
@@ -266,7 +266,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Learning what is chosen (Simple, 2.3), and executing it in order.
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// An acceptor has voted.
     fn on_accepted(&mut self, from: NodeId, ballot: Ballot, slot: u64, values: &Values) {
         let single = self.node.is_single();
@@ -441,7 +441,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 
 /// Multi-Paxos: a proposer that has finished phase 1 for all slots leads. It needs only phase 2 for
 /// each command (Simple, section 3).
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     fn set_election_timer(&mut self) {
         let [low, high] = self.node.options.election_timeout;
         self.out.set_timer(Timer::Election, self.ctx.between(low, high));
@@ -493,7 +493,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
     fn on_heartbeat(&mut self, from: NodeId, ballot: Ballot, chosen: u64, lease: u64) {
         let promised = self.node.leader_ballot.max(self.node.promised());
         if ballot < promised {
-            explain::rule("refuse_old_leader");
+            explain::applied(Rule::RefuseOldLeader);
             self.out.ignore("a leader with an old ballot");
             return self.out.send(from, Message::Refuse { ballot, promised });
         }
@@ -541,7 +541,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
         if later <= ballot {
             return;
         }
-        explain::rule("give_up_ballot");
+        explain::applied(Rule::GiveUpBallot);
         if self.node.give_up_ballot() {
             self.out.cancel_timer(Timer::Heartbeat);
             self.out.milestone(Milestone::SteppedDown { ballot, later });
@@ -556,11 +556,11 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
 }
 
 /// Clients of a leader, and its leases (Live, 5.2).
-impl<C: PaxosCore> Handler<'_, '_, C> {
+impl Handler<'_, '_> {
     /// A client sends a command. The leader gives it a slot; other nodes name the leader.
     fn on_command(&mut self, id: RequestId, op: KvOp) {
         if self.node.proposer.leading().is_none() {
-            explain::rule("redirect");
+            explain::applied(Rule::Redirect);
             return self.out.reply(id, Reply::NotLeader(self.node.leader));
         }
         let learner = &self.node.learner;
@@ -570,7 +570,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
         }
         match learner.state.outcome_of_retry(id) {
             Some(Outcome::Repeated(output)) => {
-                explain::rule("repeat_result");
+                explain::applied(Rule::RepeatResult);
                 return self.out.reply(id, Reply::Done(output));
             }
             Some(Outcome::Stale) => {
@@ -579,7 +579,7 @@ impl<C: PaxosCore> Handler<'_, '_, C> {
             _ => {}
         }
         let Some(slot) = self.node.proposer.next_slot() else { return };
-        explain::rule("assign_slot");
+        explain::applied(Rule::AssignSlot);
         explain::note("assigned", || serde_json::json!({ "slot": slot, "request": id }));
         let value = Value::new(Command::Machine { id, op });
         self.out.milestone(Milestone::Asked { request: id, digest: value.digest() });

@@ -26,7 +26,6 @@
 //! | `rules.rs` | what needs several roles, such as the values that a new leader recovers |
 //! | `broken.rs` | what mutants do in place of a rule |
 //! | `design.rs` | what the simpler designs that lead to Paxos do differently |
-//! | `designed.rs` | the core for scenarios, which adds the options `design` and `always_prepare` |
 //!
 //! Sources: Lamport, *The Part-Time Parliament*, 1998, cited as "Parliament"; Lamport, *Paxos
 //! Made Simple*, 2001, cited as "Simple"; Howard, Malkhi and Spiegelman, *Flexible Paxos*, 2016,
@@ -45,9 +44,8 @@ mod acceptor;
 mod ballot;
 mod broken;
 mod design;
-mod designed;
 mod effects;
-mod facts;
+pub(super) mod facts;
 mod guards;
 mod handle;
 mod invariants;
@@ -62,6 +60,7 @@ mod proposer;
 mod record;
 mod recovery;
 mod reply;
+mod rule_names;
 mod rules;
 mod setup;
 mod state;
@@ -71,7 +70,6 @@ mod wire;
 
 pub use acceptor::Proposal;
 pub use ballot::{Ballot, Voters};
-pub(crate) use designed::Designed;
 pub use invariants::Invariants;
 pub use ledger::Snapshot;
 pub use message::{Accept, Message, Promise, Report};
@@ -82,6 +80,7 @@ pub use proposer::ReportedVote;
 #[doc(hidden)]
 pub use record::BallotView;
 pub use reply::{Op, Reply};
+use rule_names::Rule;
 pub use state::{Disk, Paxos, RoleName, Timer};
 pub use value::{Command, Value, Values};
 #[doc(hidden)]

@@ -1,8 +1,9 @@
 //! How a replica starts, at first and after a crash.
 
 use super::lag::Lag;
+use super::options::NO_COMMIT_PHASE;
 use super::outbox::Outbox;
-use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName};
+use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName, Rule};
 use crate::base::{Context, Micros, NodeId, explain};
 use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
@@ -11,10 +12,11 @@ use std::sync::Arc;
 impl Pbft {
     pub(super) fn start(
         options: &Arc<Options>,
-        disk: Disk,
+        mut disk: Disk,
         ctx: &mut Context,
         out: &mut Outbox,
     ) -> Pbft {
+        disk.skips_commit = ctx.further.is(NO_COMMIT_PHASE);
         let nodes = ctx.members.len().max(1);
         let replicas = options.replicas(nodes);
         let me = options.identity(ctx.id, replicas);
@@ -73,7 +75,7 @@ impl Pbft {
         }
         // Even an empty disk may be behind, unless the run has just begun.
         if self.lag.keeps_in_step && self.now > Micros::ZERO {
-            explain::rule("ask_after_restart");
+            explain::applied(Rule::AskAfterRestart);
             self.announce_status(out);
         }
     }
