@@ -19,7 +19,7 @@ import { stepFrom } from "../../../www/run/stage/spacetime-walk.js";
 /** @type {Record<string, any>} */
 const runs = {};
 for (const protocol of ["raft", "paxos", "pbft", "kv", "locks"]) {
-  runs[protocol] = await import(`../../www/pkg/${protocol}.js`);
+  runs[protocol] = await import(`../../../www/pkg/${protocol}.js`);
   runs[protocol].initSync({ module: readFileSync(`www/pkg/${protocol}_bg.wasm`) });
 }
 
