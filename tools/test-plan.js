@@ -25,7 +25,7 @@ export const PARTS = {
   playground: {},
   course: { hasProgram: true },
   exercises: {},
-  runtime: {},
+  runtime: { modules: ["protocol::custom"] },
   workbench: {},
   grader: {},
   hunt: { modules: ["hunt"] },

@@ -95,8 +95,11 @@ const WRONG_CODE = [
   ...Object.entries(WRONG_SHAPES).map(([name, rest]) => [name, ...rest]),
 ];
 
+/** Only this one is no long test. It ends with two holders of one lock. */
+const SAMPLE = "logs a plain grant if the lock seems free";
+
 for (const [name, check, rule, reshape] of WRONG_CODE)
-  test(`a lock manager that ${name} fails`, LONG, () => {
+  test(`a lock manager that ${name} fails`, name === SAMPLE ? {} : LONG, () => {
     const code = reshape(solution, raft);
     const { failure } = runCheck(run, exercise, checkOf(check), "python", code, undefined, {
       shrinks: false,
