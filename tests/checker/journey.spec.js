@@ -5,7 +5,7 @@ import { open, said, title } from "./page.js";
 
 failOnErrors();
 
-test("what is pasted is judged, and what is wrong with it said @journey", async ({ page }) => {
+test("what is pasted is judged, and what is wrong with it said", async ({ page }) => {
   await open(page, "overlap");
   await page.locator(".history-form summary").click();
   const field = page.getByLabel("A history", { exact: true });

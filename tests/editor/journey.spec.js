@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { converge, openTab, textOf } from "./tabs.js";
 
-test("two tabs type at the same place at once, and no word is torn apart @journey", async ({ context }) => {
+test("two tabs type at the same place at once, and no word is torn apart", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
   await Promise.all([ann.locator(".cm-content").focus(), bob.locator(".cm-content").focus()]);

@@ -5,10 +5,7 @@ import { RESOLVE, open, resolveWith, themes, values } from "./page.js";
 
 failOnErrors();
 
-test("two themes are shown as a conflict, and one's own resolver merges them @journey", async ({
-  page,
-  context,
-}) => {
+test("two themes are shown as a conflict, and one's own resolver merges them", async ({ page, context }) => {
   await open(page, "two-themes", 700);
   await expect(page.locator("#headline")).toContainText("“config” has conflicting versions");
   await expect(page.locator('[data-node="0"]')).toHaveAttribute("aria-label", /1 conflict/);

@@ -21,7 +21,7 @@ async function nextUntil(page, text) {
 const press = (page, client, name) =>
   page.getByRole("group", { name: client, exact: true }).getByRole("button", { name, exact: true }).click();
 
-test("a deadlock that one makes is drawn, and its victim named @journey", async ({ page }) => {
+test("a deadlock that one makes is drawn, and its victim named", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openOwn(page, "locks");
   await press(page, "You", "Acquire a");

@@ -5,7 +5,7 @@ import { decided, propose } from "./page.js";
 
 failOnErrors();
 
-test("two proposers that are asked by hand come to one value @journey", async ({ page }) => {
+test("two proposers that are asked by hand come to one value", async ({ page }) => {
   await openOwn(page, "paxos");
   await expect(page.locator("#headline")).toHaveText("Nobody has proposed anything yet");
   await propose(page, "tea", 0);

@@ -4,7 +4,7 @@ import { chooseOnNode, failOnErrors, openOwn } from "../common/runs.js";
 
 failOnErrors();
 
-test("make the primary lie, and see it replaced @journey", async ({ page }) => {
+test("make the primary lie, and see it replaced", async ({ page }) => {
   const node = (id) => page.locator(`#stage [data-node="${id}"]`);
   await openOwn(page, "pbft");
   await expect(node(0)).toHaveAttribute("aria-label", /primary, view 0/);

@@ -7,7 +7,7 @@ import { LAPTOP, node, reload, state, you } from "./page.js";
 failOnErrors();
 test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
 
-test("write a value in one's own cluster, follow it, undo a crash, reload and start again @journey", async ({
+test("write a value in one's own cluster, follow it, undo a crash, reload and start again", async ({
   page,
 }) => {
   await page.goto("./");

@@ -5,7 +5,7 @@ import { field, open, texts } from "./page.js";
 
 failOnErrors();
 
-test("what is typed in a ready scenario comes to all @journey", async ({ page }) => {
+test("what is typed in a ready scenario comes to all", async ({ page }) => {
   await open(page, "by-comparison-alone", 400);
   await tryIt(page);
   await field(page, 3).pressSequentially("ahead of a ");

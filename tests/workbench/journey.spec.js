@@ -5,7 +5,7 @@ import { openPanels } from "../common/runs.js";
 import { PLAYED, check, headline, open, scene, showCheck, type } from "./workbench.js";
 import { solution } from "./page.js";
 
-test("a failing check is watched on the stage, with the lines that ran @journey", async ({ page }) => {
+test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {
   await open(page);
   await type(page, solution.replace("last ? last.value : proposal.value", "proposal.value"));
   const failing = await showCheck(page, "Stress test");
