@@ -2,7 +2,7 @@
 
 import { readFileSync, readdirSync } from "node:fs";
 
-const EXERCISES = new URL("..", import.meta.url);
+const EXERCISES = new URL("../", import.meta.url);
 
 /** The runtime's files keep their paths, and each exercise's driver joins the package `classes`. @param {string} path */
 const nameOf = (path) => path.replace(/^runtime\/python\//, "").replace(/^\w+\/driver\//, "classes/");
