@@ -1,7 +1,7 @@
 // The checker in a real browser, from a pasted history to its verdict.
 import { expect, test } from "@playwright/test";
 import { failOnErrors } from "../common/runs.js";
-import { open, said, title } from "./page.js";
+import { open, title } from "./page.js";
 
 failOnErrors();
 

@@ -1,5 +1,4 @@
 // What this part's tests of the page share.
-import { test } from "@playwright/test";
 
 /**
  * @param {import("@playwright/test").Page} page

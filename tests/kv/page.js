@@ -1,5 +1,4 @@
 // What this part's tests of the page share.
-import { test } from "@playwright/test";
 import { openLesson } from "../common/runs.js";
 
 /** @type {(page: import("@playwright/test").Page, lesson?: string, ms?: number) => Promise<void>} */

@@ -1,8 +1,7 @@
 // One exercise in a real browser, from a failing check to its lines.
 import { expect, test } from "@playwright/test";
-import { run } from "../../www/wasm/nodes.js";
 import { openPanels } from "../common/runs.js";
-import { PLAYED, check, headline, open, scene, showCheck, type } from "./workbench.js";
+import { PLAYED, headline, open, scene, showCheck, type } from "./workbench.js";
 import { solution } from "./page.js";
 
 test("a failing check is watched on the stage, with the lines that ran", async ({ page }) => {

@@ -149,7 +149,7 @@ test("a check begins with a capital letter when it tells of an error", () => {
 });
 
 test("code that does nothing passes no check", () => {
-  for (const exercise of all.filter(isSampled))
+  for (const exercise of all)
     assert.deepEqual(
       checkAll(exercise, "javascript", "").filter(({ passed }) => passed),
       [],
@@ -165,7 +165,7 @@ test("the line of an error is where the code failed, whatever the message says",
 });
 
 test("marking the lines that ran does not change a run", () => {
-  for (const exercise of all.filter(isSampled))
+  for (const exercise of all)
     for (const language of /** @type {const} */ (["javascript", "python"])) {
       const code = textOf(exercise.source[language], "solution");
       const scenario = { ...scenarioOf(exercise, exercise.checks[0], language, code), until_ms: 300 };

@@ -1,7 +1,6 @@
 // Paxos on the page: two proposers, one value.
 import { expect, test } from "@playwright/test";
 import { chooseMore, failOnErrors, openLesson, openOwn, seek, tryIt } from "../../common/runs.js";
-import { propose } from "../page.js";
 
 failOnErrors();
 
