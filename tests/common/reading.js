@@ -10,3 +10,7 @@ export const textsIn = ({ texts, parts }, part) =>
   texts
     .filter(({ box }) => parts.has(part) && contains(parts.get(part), centreOf(box)))
     .map(({ text }) => text);
+
+/** The values that a template and those within it put into the page, in order. */
+export const valuesIn = (part) =>
+  Array.isArray(part) ? part.flatMap(valuesIn) : part?.strings ? valuesIn(part.values) : [part];

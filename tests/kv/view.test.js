@@ -13,6 +13,8 @@ import { unread, versionsOf } from "../../www/protocols/kv/events.js";
 import { historyOf, pointsOf } from "../../www/protocols/kv/history.js";
 import { columnsOf } from "../../www/protocols/kv/graph.js";
 import { agree } from "../../www/protocols/kv/headline.js";
+import { drawVectorRows } from "../../www/protocols/kv/vectors.js";
+import { valuesIn } from "../common/reading.js";
 import { linesOf } from "../../www/protocols/kv/lines.js";
 import { givenOf, unfit } from "../../www/protocols/kv/resolve.js";
 import { keptKeys } from "../../www/protocols/kv/ring.js";
@@ -289,4 +291,13 @@ test("a write is called dropped only if the winner's client had not read it", ()
   };
   assert.deepEqual(drops(1), []);
   assert.deepEqual(drops(2), [0]);
+});
+
+test("the table of vectors says how each node stands to the first one", () => {
+  const rows = [2, 1, 3].map((count, id) => ({ id, clock: { a: count }, note: "" }));
+  const table = drawVectorRows(rows, 200, (one, other) => (one.a < other.a ? "before" : "after"));
+  assert.deepEqual(
+    valuesIn(table).filter((value) => /^(Node \d|before|after)$/.test(String(value))),
+    ["Node 0", "Node 1", "before", "Node 2", "after"],
+  );
 });

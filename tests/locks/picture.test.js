@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GuidedRun } from "../../www/features/course/article/guided-run.js";
 import { paintFigure } from "../../www/features/course/article/verify.js";
+import { holdsOf } from "../../www/protocols/locks/lease-spans.js";
 import { sceneOf } from "../../www/protocols/locks/scene.js";
 import { graphOf } from "../../www/protocols/locks/wait-graph.js";
 import { centreOf, contains } from "../../www/run/picture/geometry.js";
@@ -92,4 +93,13 @@ test("the picture of leases can be drawn in a box without room for its axis", as
   const director = await guided(lessonsOf("locks").find(({ name }) => name === "sleeper"));
   director.goTo(1);
   assert.ok(painted(director, { width: 40, height: 420 }, "leases").parts.has("lock a"));
+});
+
+test("a lease counts as expired only if no client has released the lock", () => {
+  const hasExpired = (by) => {
+    const fact = { lock: "a", client: 0, token: 1, left: 0, by };
+    const points = ["granted", "released"].map((name, at) => ({ kind: "fact", name, fact, at }));
+    return holdsOf({ points }, "a")[0].expired;
+  };
+  assert.deepEqual([0, 1, null].map(hasExpired), [false, false, true]);
 });

@@ -6,6 +6,7 @@ import { without } from "../../www/run/story/rules.js";
 import { loadView, viewOf } from "../../www/app/views.js";
 import { violatedNumber } from "../../www/protocols/pbft/cluster.js";
 import { linesOf } from "../../www/protocols/pbft/messages.js";
+import { voteCells } from "../../www/protocols/pbft/tables.js";
 import { brokenWords } from "../../www/run/broken.js";
 import { lessonsOf } from "../common/lessons.js";
 import { momentOf } from "../common/moments.js";
@@ -188,4 +189,10 @@ test("two liars: the page names the two prepared requests, and ends with the rep
   assert.match(brokenWords(invariant, { case: "stable_early" }), /^Too few correct replicas/);
   const { headline } = pbft.headline({ ...momentOf(info, sim), violation: violations[0], violations });
   assert.equal(headline, "Nodes 1 and 2 executed different requests");
+});
+
+test("the table of votes lists the senders of prepares, and then those of commits", () => {
+  const slot = { seq: 1, digest: "abcd1234", op: "x = 1", prepared: true };
+  const log = [{ ...slot, prepares: [1, 2], commits: [3], against: [] }];
+  assert.deepEqual(voteCells({ log, low: 0 }, 1).slice(0, 4), ["x = 1", "prepared", "1 and 2", "3"]);
 });

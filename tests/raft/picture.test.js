@@ -184,3 +184,19 @@ test("a crashed node says that its log stays only if its disk has it", async () 
   assert.ok(textsIn(drawing, "node 0").includes("Its log stays on disk"));
   assert.ok(textsIn(drawing, "node 1").includes("Its log is lost"));
 });
+
+test("a candidate's card fills one dot for each vote", async () => {
+  const director = await open("quiet-election");
+  const { player } = director;
+  const candidate = () =>
+    player
+      .frame()
+      .everyNode()
+      .find(({ role }) => role === "candidate");
+  player.seek(0);
+  while (!candidate()) player.stepOn();
+  const markup = Object.values(painted(director, SIZES.laptop, "cluster").markup).join("");
+  const dots = markup.match(/<circle [^>]* r="5"[^>]*>/g);
+  const { votes, needed } = candidate().glance;
+  assert.deepEqual([dots.length, dots.filter((dot) => !dot.includes("panel")).length], [needed, votes]);
+});

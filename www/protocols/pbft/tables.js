@@ -64,7 +64,7 @@ const stateOf = ({ executed, committed, prepared }) =>
   executed ? "executed" : committed ? "committed" : prepared ? "prepared" : "pre-prepared";
 
 /** @param {PbftView} view @param {number} seq */
-function voteCells({ log, low }, seq) {
+export function voteCells({ log, low }, seq) {
   const slot = log.find((each) => each.seq === seq);
   if (!slot) return ["–", seq <= low ? "in a checkpoint" : "unknown", "–", "–", "–"];
   const known = slot.digest ? [slot.op, stateOf(slot)] : ["–", "no pre-prepare"];
