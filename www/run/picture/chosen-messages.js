@@ -41,10 +41,13 @@ export function chooseMessages(drawing, moment, view) {
     return { hollow: message.reply, ...own, colour: own.colour ?? drawing.colourOfEpoch(message.epoch) };
   };
   const marksOf = (/** @type {number} */ id) => ({ isNamed: named.has(id), isWrong: named.get(id) === true });
+  // No event marks the arrival at a paused node, so at that time a run can stand before it or after it.
+  const waits = (/** @type {Moment["flights"][number]} */ { to, due, flags }) =>
+    flags & FLAG.held || (due <= now && !(flags & DOOMED) && nodes[to]?.status === "paused");
   /** @type {Chosen[]} */
   const chosen = flights.map(({ id, from, to, sent, due, epoch, flags }, k) => ({
     ...{ id, from: endName(from), to: endName(to), flags, age: 0, ...marksOf(id) },
-    state: flags & FLAG.held ? "waiting" : "flying",
+    state: waits(flights[k]) ? "waiting" : "flying",
     progress: flags & FLAG.held ? 1 : clamp((now - sent) / (due - sent || 1), 0, 1),
     label:
       named.has(id) || (isSmall && k >= flights.length - FLIGHTS_MAX)
