@@ -68,7 +68,8 @@ function withOnly(exercise, name) {
 
 /**
  * Returns how many checks do not pass.
- * @param {import("../www/exercises/grader/pool.js").Work} work @param {Verdict[]} verdicts
+ * @param {import("../www/exercises/grader/pool.js").Work} work
+ * @param {Verdict[]} verdicts
  * @param {boolean} isWhole whether the work has all checks of its exercise
  */
 function print({ exercise, language, code }, verdicts, isWhole) {

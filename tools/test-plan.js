@@ -74,7 +74,10 @@ const OF_PARTS = ["native", "js", "page"];
  * @property {"quick" | "tested" | "module"} profile how the wasm modules are compiled
  */
 
-/** @param {string} folder @param {string} ending of the files' names */
+/**
+ * @param {string} folder
+ * @param {string} ending of the files' names
+ */
 export const filesIn = (folder, ending) =>
   (existsSync(folder) ? filesBelow(folder) : []).flatMap((file) =>
     file.endsWith(ending) ? [`${folder}/${file}`] : [],
@@ -91,7 +94,12 @@ function programsOf(crate) {
     .map((name) => name.replace(/\.rs$/, ""));
 }
 
-/** The runs of some parts' test programs. @param {string[]} parts @param {"quick" | "slow" | "both"} share @returns {RustRun[]} */
+/**
+ * The runs of some parts' test programs.
+ * @param {string[]} parts
+ * @param {"quick" | "slow" | "both"} share
+ * @returns {RustRun[]}
+ */
 function rustRunsOf(parts, share) {
   const mixed = parts.filter((part) => existsSync(`tests/${part}/main.rs`));
   const slow = [

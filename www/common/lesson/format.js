@@ -179,7 +179,11 @@ export async function readLesson(value, packed) {
   return { name: "", scenario, ...teachingOf(steps), play, built, source: { packed, file } };
 }
 
-/** Throws if the lesson is damaged. @param {import("../../run/links/share.js").SharedRun} run @param {string} packed */
+/**
+ * Throws if the lesson is damaged.
+ * @param {import("../../run/links/share.js").SharedRun} run
+ * @param {string} packed
+ */
 export async function lessonOfLink({ lesson, scenario, play }, packed) {
   try {
     return await readLesson({ ...Object(lesson), scenario, ...(play && { play }) }, packed);
