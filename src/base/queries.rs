@@ -48,7 +48,7 @@ pub(crate) use queries;
 /// it out. So a view asks whether a rule holds, and need not know what a mutant does.
 macro_rules! guarantees {
     ($title:literal; $($(#[$doc:meta])+ $rule:ident unless $($mutant:ident)|+,)+) => {
-        /// Which rules hold in this run.
+        /// The rules that the nodes keep. A mutant breaks one or more.
         #[derive(serde::Serialize, $crate::base::Schema)]
         #[schemars(rename = $title)]
         struct Guarantees {

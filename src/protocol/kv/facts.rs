@@ -12,7 +12,7 @@ queries! {
     fn answer(cluster: &Cluster<Kv>; query);
     /// The nodes that store that key, as the first running member knows them. Null if no member runs.
     replicas { replicas: String } -> Option<Vec<NodeId>> = replicas_of(cluster, &replicas);
-    /// The merged versions of a key at these nodes, and the context of a write that replaces them. Null if there are none.
+    /// What a read of the key from these nodes returns: the versions and their context. Null if no node has the key.
     read { read: String, nodes: Vec<NodeId> } -> Option<Reading> = reading(cluster, &read, &nodes);
     /// How the first vector relates to the second.
     vectors { vectors: [VersionVector; 2] } -> Causality = vectors[0].compare(&vectors[1]);
@@ -21,7 +21,7 @@ queries! {
     /// How the first node gets to compare its data with the second. Null if it has crashed.
     sync { sync: [NodeId; 2] } -> Option<SyncPlan> =
         running(cluster, sync[0]).map(|kv| sync_plan(kv, sync[1]));
-    /// Which rules hold in this run.
+    /// The rules that the nodes keep. A mutant breaks one or more.
     guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
 }
 

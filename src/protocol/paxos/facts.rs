@@ -16,7 +16,7 @@ queries! {
     /// The votes and promises of a ballot such as `"2.1"`. The default slot is 1.
     ballot { ballot: String, slot: Option<u64> } -> Option<BallotFacts> =
         read_ballot(&ballot).map(|ballot| ballot_facts(cluster, ballot, slot.unwrap_or(1)));
-    /// Which rules hold in this run.
+    /// The rules that the nodes keep. A mutant breaks one or more.
     guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
     /// The values that single-decree Paxos has chosen, and whether they are sure to stay.
     overview {} -> Overview = overview(cluster);
@@ -33,7 +33,7 @@ guarantees! {
     /// A proposer counts only promises for its current ballot.
     ignores_old_promises unless StalePromises,
     /// A proposer prefers a reported value to its own.
-    heeds_reports unless KeepsOwnValue,
+    adopts_reported unless KeepsOwnValue,
     /// A proposer takes the value of the highest reported ballot.
     adopts_highest unless KeepsOwnValue | LowestAccepted | MostFrequent,
     /// Only the votes of one ballot add up.

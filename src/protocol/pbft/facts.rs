@@ -19,7 +19,7 @@ queries! {
     view { view: u64 } -> ViewFacts = ViewFacts { primary: primary_of(view, cluster.replicas()) };
     /// The node that a client asks first, and the replies that it has for its open request.
     client { client: ClientId } -> ClientFacts = client_facts(cluster, client);
-    /// Which rules hold in this run.
+    /// The rules that the nodes keep. A mutant breaks one or more.
     guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
     /// Which replicas are faulty, how many votes each step needs, and what each replica waits for.
     overview {} -> Overview = overview(cluster);

@@ -22,7 +22,7 @@ queries! {
     support { node: NodeId, among: Vec<NodeId> } -> Option<Support> = support(cluster, node, &among);
     /// The recent entries that hold this request.
     copies { request: RequestId } -> Vec<RequestCopy> = copies(cluster, request);
-    /// Which rules hold in this run.
+    /// The rules that the nodes keep. A mutant breaks one or more.
     guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
     /// How far each log is committed. Any other query also gets this answer.
     overview {} -> Overview = overview(cluster, query);

@@ -20,7 +20,7 @@ queries! {
     /// The letters of that node with their IDs, in memory or on its disk.
     letters { node: NodeId } -> Letters =
         Letters { spans: document_of(cluster, node).map_or_else(Vec::new, spans) };
-    /// Which rules hold in this run.
+    /// The rules that the nodes keep. A mutant breaks one or more.
     guarantees { guarantees: bool } -> Guarantees = Guarantees::under(cluster.options.mutant);
 }
 

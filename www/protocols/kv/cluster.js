@@ -8,7 +8,7 @@ import { askCluster } from "../common/ask.js";
 /** @type {Ask<import("../../pkg/types.js").KvQueries>} */
 export const ask = askCluster;
 
-/** Which rules hold in this run. @param {Moment} moment */
+/** The rules that the nodes keep. A mutant breaks one or more. @param {Moment} moment */
 export const guaranteesOf = (moment) => ask(moment, { guarantees: true });
 
 /** The nodes that store a key. It is empty if no member runs. @param {Moment} moment @param {string} key */

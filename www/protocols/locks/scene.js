@@ -89,7 +89,7 @@ function readScene(moment) {
 /** @param {LocksMoment} moment @returns {Scene} */
 export const sceneOf = (moment) => moment.memo(readScene);
 
-/** Which rules hold in this run. @param {LocksMoment} moment */
+/** The rules that the nodes keep. A mutant breaks one or more. @param {LocksMoment} moment */
 export const guaranteesOf = (moment) => sceneOf(moment).guarantees;
 
 /**

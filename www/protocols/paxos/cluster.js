@@ -11,7 +11,7 @@ const readCluster = (moment) => ask(moment, null);
 /** @param {Moment} moment */
 export const clusterOf = (moment) => moment.memoUntilEvent(readCluster);
 
-/** Which rules hold in this run. @param {Moment} moment */
+/** The rules that the nodes keep. A mutant breaks one or more. @param {Moment} moment */
 export const guaranteesOf = (moment) => ask(moment, { guarantees: true });
 
 /** @param {Moment} moment @param {string} ballot @param {number} [slot] */

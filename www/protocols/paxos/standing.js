@@ -60,7 +60,7 @@ export function promiseWords(moment) {
  * @param {Moment} [moment]
  */
 export function reportedSoFar({ proposer, wish }, options, moment) {
-  if (moment && !guaranteesOf(moment).heeds_reports)
+  if (moment && !guaranteesOf(moment).adopts_reported)
     return "It will propose its own value, whatever the acceptors report.";
   if (!proposer?.must)
     return `If no acceptor reports a value, it is free to propose ${wish ? quoted(wish) : "any value"}.`;

@@ -12,7 +12,7 @@ const ask = askCluster;
 /** @param {Moment} moment */
 export const clusterOf = (moment) => ask(moment, null);
 
-/** Which rules hold in this run. @param {Moment} moment */
+/** The rules that the nodes keep. A mutant breaks one or more. @param {Moment} moment */
 export const guaranteesOf = (moment) => ask(moment, { guarantees: true });
 
 /** Returns null if the node's log lacks the entry. @param {Moment} moment @param {number} node @param {number} entry */

@@ -5,7 +5,7 @@ import { askCluster } from "../common/ask.js";
 /** @type {Ask<import("../../pkg/types.js").SequenceQueries>} */
 const ask = askCluster;
 
-/** Which rules hold in this run. @param {Moment} moment */
+/** The rules that the nodes keep. A mutant breaks one or more. @param {Moment} moment */
 export const guaranteesOf = (moment) => ask(moment, { guarantees: true });
 
 /** The edits that a node lacks, and those that wait there. @param {Moment} moment @param {number} node */
