@@ -23,7 +23,7 @@ const SHELL_SCRIPTS = [
 /** @type {Check[]} */
 const OF_RUST = [
   ["Formatting of Rust", "cargo", ["fmt", "--all", "--check"]],
-  ["Clippy", "cargo", clippy(...PACKAGES, "--all-targets", "--all-features")],
+  ["Clippy", "cargo", clippy(...PACKAGES, "--package", "synod-oracles", "--all-targets", "--all-features")],
   ["Clippy, for wasm", "cargo", clippy("--lib", "--test", "web", "--target", "wasm32-unknown-unknown")],
   ["Docs", "cargo", ["doc", "--quiet", "--no-deps", ...PACKAGES], { RUSTDOCFLAGS: "-D warnings" }],
 ];

@@ -21,14 +21,14 @@ export const PARTS = {
   editor: { modules: ["text"], hasProgram: true },
   sequence: { modules: ["protocol::sequence"] },
   commit: { modules: ["protocol::commit", "protocol::crdt"] },
-  simulator: { modules: ["base", "sim", "scenario"], crates: ["types"] },
+  simulator: { modules: ["base", "sim", "scenario"], crates: ["types", "oracles"] },
   playground: {},
   course: { hasProgram: true },
   exercises: {},
   runtime: { modules: ["protocol::custom"] },
   workbench: {},
   grader: {},
-  hunt: { modules: ["hunt"] },
+  hunt: { modules: ["hunt"], crates: ["oracles"] },
   positions: { modules: ["position"], hasProgram: true },
   checker: { crates: ["check"], hasProgram: true },
   harness: { crates: ["harness", "supervisor"], hasProgram: true },
@@ -86,6 +86,9 @@ export const filesIn = (folder, ending) =>
 /** @param {string} file */
 const isSlow = (file) => file.includes("/slow/");
 
+/** @param {string[]} parts */
+const cratesOf = (parts) => [...new Set(parts.flatMap((part) => PARTS[part].crates ?? []))];
+
 /** The test programs of a folder in `crates`. @param {string} crate */
 function programsOf(crate) {
   const folder = `crates/${crate}/tests`;
@@ -104,7 +107,7 @@ function rustRunsOf(parts, share) {
   const mixed = parts.filter((part) => existsSync(`tests/${part}/main.rs`));
   const slow = [
     ...parts.filter((part) => existsSync(`tests/${part}/slow/main.rs`)),
-    ...parts.flatMap((part) => PARTS[part].crates ?? []).flatMap(programsOf),
+    ...cratesOf(parts).flatMap(programsOf),
   ];
   const runs = {
     quick: [{ names: mixed, filter: ["--skip", "slow::"] }],
@@ -120,7 +123,9 @@ function rustRunsOf(parts, share) {
 /** @param {string[]} parts @returns {Plan["unitRuns"]} */
 function unitRunsOf(parts) {
   const modules = parts.flatMap((part) => PARTS[part].modules ?? []).map((name) => `${name}::`);
-  const crates = parts.flatMap((part) => PARTS[part].crates ?? []).map((name) => `--package=synod-${name}`);
+  const crates = cratesOf(parts)
+    .filter((name) => existsSync(`crates/${name}/src/lib.rs`))
+    .map((name) => `--package=synod-${name}`);
   return [
     ...(modules.length > 0 ? [["--package=synod", "--lib", ...UNOPTIMISED, "--", ...modules]] : []),
     ...(crates.length > 0 ? [[...crates, "--lib"]] : []),

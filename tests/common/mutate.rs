@@ -7,8 +7,10 @@ use synod::base::{Chance, Draws};
 
 /// The ready scenarios of a protocol, as documents.
 pub fn gallery(protocol: &str) -> Vec<Value> {
-    let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/content/scenarios");
-    let folder = lessons.join(protocol);
+    let above = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
+    let lessons =
+        above.map(|folder| folder.join("www/content/scenarios")).find(|path| path.exists());
+    let folder = lessons.expect("the crate is in the checkout").join(protocol);
     let mut paths: Vec<_> = fs::read_dir(folder)
         .expect("the gallery is there")
         .map(|entry| entry.expect("it can be read").path())

@@ -2,7 +2,6 @@
 
 mod builtin;
 mod oracles;
-mod peer;
 mod random;
 mod toy;
 mod traps;

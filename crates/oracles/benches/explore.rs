@@ -1,14 +1,14 @@
 //! The search of every run within bounds. Prints counts and ratios; decides nothing. Times are CPU time on Linux, and
 //! real time elsewhere.
 //!
-//! - `cargo bench --bench explore`: the same model in Stateright and here, without reductions, on one thread each. Then the
+//! - `./build.sh bench explore`: the same model in Stateright and here, without reductions, on one thread each. Then the
 //!   bounds that the page offers.
-//! - `cargo bench --bench explore -- large`: the bounds that take up to minutes.
+//! - `cargo bench -p synod-oracles -- large`: the bounds that take up to minutes.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
-#[path = "peers/src/heap.rs"]
+#[path = "../../../benches/peers/src/heap.rs"]
 mod heap;
-#[path = "../tests/common/stateright_paxos.rs"]
+#[path = "../tests/oracles/stateright_paxos.rs"]
 mod stateright_paxos;
 
 use std::time::Instant;

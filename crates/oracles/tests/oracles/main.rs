@@ -1,0 +1,7 @@
+//! Independent judges of the scenario's schema and of the search of every run.
+
+#[path = "../../../../tests/common/mutate.rs"]
+mod mutate;
+mod schema;
+mod stateright_paxos;
+mod states;
