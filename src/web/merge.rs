@@ -58,6 +58,30 @@ struct WebConflict<'a> {
 
 #[wasm_bindgen(js_class = TextReplica)]
 impl WebTextReplica {
+    /// Gives the same text as `replace`. Lines that it adds or deletes merge as whole lines, whichever keys made the edit.
+    /// The text is UTF-8, as for `replaceWithUtf8`.
+    ///
+    /// # Errors
+    /// As for `replaceWithUtf8`.
+    #[wasm_bindgen(js_name = replaceByLines)]
+    pub fn replace_by_lines(
+        &mut self,
+        index: usize,
+        len: usize,
+        utf8: &[u8],
+    ) -> Result<(), JsError> {
+        self.replica_mut()
+            .replace_by_lines_utf16(index, len, std::str::from_utf8(utf8)?)
+            .map_err(wrong)
+    }
+
+    /// Mends the lines that a merge has joined although no writer did. Call it before `conflicts`. Returns how the text
+    /// changed.
+    #[wasm_bindgen(js_name = mendLines)]
+    pub fn mend_lines(&mut self) -> JsPatches {
+        show_patches(&self.with_journal(|journal, replica| journal.mend_lines(replica)))
+    }
+
     /// Records what this replica had seen when it made its latest edits. Returns the changed pages of its journal, to be
     /// sent and stored with the edits. Call it after each edit, before others' changes are applied.
     #[wasm_bindgen(js_name = takeJournal, unchecked_return_type = "[page: number, bytes: number[]][]")]
@@ -156,6 +180,16 @@ impl WebTextReplica {
                 conflict.ok_or_else(|| JsError::new("there is no such conflict or side"))?;
             Ok(show_patches(&journal.settle(replica, &conflict, side).map_err(wrong)?))
         })
+    }
+
+    /// Settles each conflict that has only one wording, as one step of undo. Returns how the text changed.
+    ///
+    /// # Errors
+    /// When the replica is full.
+    #[wasm_bindgen(js_name = settleEqual)]
+    pub fn settle_equal(&mut self) -> Result<JsPatches, JsError> {
+        let patches = self.with_journal(|journal, replica| journal.settle_equal(replica));
+        Ok(show_patches(&patches.map_err(wrong)?))
     }
 
     /// Like `settle`, for a conflict that `conflicts` does not list: it puts `words` in the place of a range.

@@ -40,6 +40,20 @@ impl Journal {
         Ok(patches)
     }
 
+    /// Settles each conflict whose sides have all written the same, as one undo step.
+    pub fn settle_equal(&mut self, replica: &mut Replica) -> Result<Vec<Patch>, Error> {
+        let is_equal = |it: &&Conflict| it.kind == ConflictKind::Edits && it.wordings.len() == 1;
+        let mut patches = Vec::new();
+        // From the end, so that no choice shifts the places of the next.
+        for conflict in self.conflicts(replica).iter().rev().filter(is_equal) {
+            if !patches.is_empty() {
+                replica.join_step();
+            }
+            patches.extend(self.settle(replica, conflict, Some(0))?);
+        }
+        Ok(patches)
+    }
+
     /// The plan that carries the edits of a copy, which we have dropped from our operation `since` on, to the copy that
     /// stays. If that one has other edits of the same words, or words would only be deleted, the user must decide.
     fn undisputed_edits(&self, replica: &Replica, since: u32) -> Option<Plan> {

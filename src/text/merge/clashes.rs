@@ -9,9 +9,12 @@
 //! 5. one writes before or around a word that the other replaces or deletes, and the merge has that elsewhere or around
 //!    nothing, as in `Friday****`.
 //!
+//! A clash lies within one line, unless a side has joined or split lines there, or both have added the same line.
+//!
 //! This looks at the text as it was merged, so later edits never turn harmless neighbours into a conflict. But a writer
 //! who has edited the joint of (2) or the words of (3) to (5) since then has dealt with it.
 
+use super::blocks::{part_in, shared_blocks};
 use super::ranges::{hull, join, overlap, overlapping};
 use super::sorting::{set, sort_by};
 use super::table::Table;
@@ -46,7 +49,7 @@ struct Judge<'a> {
     wholes: Vec<Range<usize>>,
 }
 
-/// The ranges of a table that hold a clash, in order. Each consists of whole words.
+/// The ranges of a table that hold a clash. Each consists of whole words. They may overlap.
 pub fn clashes(table: &Table) -> Vec<Range<usize>> {
     let mut changes: Vec<_> =
         (0..table.sides.len()).flat_map(|side| changes_of(table, side)).collect();
@@ -57,19 +60,25 @@ pub fn clashes(table: &Table) -> Vec<Range<usize>> {
     let rivals = rivals.map(|(a, b)| hull(a.letters.clone(), b.letters.clone()));
     judge.wholes = join(deletions.map(|change| change.letters.clone()).chain(rivals));
 
+    let letters_of = |(a, b): (&Change, &Change)| hull(a.letters.clone(), b.letters.clone());
     let pairs = judge
         .neighbours()
         .filter(|(a, b)| judge.overwrites(a, b) || judge.overwrites(b, a) || judge.competes(a, b));
-    let pairs = pairs.map(|(a, b)| hull(a.letters.clone(), b.letters.clone()));
+    let (doubled, pairs): (Vec<_>, Vec<_>) = pairs.partition(|(a, b)| add_same_lines(a, b));
     let words = judge.garbled().into_iter().chain(judge.repeated()).chain(judge.displaced());
-    let found = join(pairs.chain(words.filter(|range| !judge.is_edited(range.clone()))));
+    let words = words.filter(|range| !judge.is_edited(range.clone()));
     let mut ranges: Vec<Range<usize>> = Vec::new();
-    for range in found {
+    for range in join(pairs.into_iter().map(letters_of).chain(words)) {
         if ranges.last().is_none_or(|last| last.end < range.end) {
             ranges.push(judge.widen(range));
         }
     }
-    join(ranges)
+    let mut found = Vec::from_iter(doubled.into_iter().map(|pair| judge.widen(letters_of(pair))));
+    let (ranges, blocks) = (join(ranges), shared_blocks(table));
+    for range in &ranges {
+        found.extend(overlapping(&blocks, range).iter().map(|block| part_in(table, block, range)));
+    }
+    found
 }
 
 impl Judge<'_> {
@@ -119,8 +128,7 @@ impl Judge<'_> {
         let written = set(texts.iter().flat_map(|text| lines(text)));
         let merged = table.text(&table.merged, range.clone());
         if lines(&merged).all(|line| written.contains(line)) {
-            let [a, b] = [a, b].map(|it| set(lines(&it.inserted).filter(|line| has_word(line))));
-            return !a.is_empty() && !b.is_empty() && (a.is_subset(&b) || b.is_subset(&a));
+            return add_same_lines(a, b);
         }
         let count = |shown| words(table.read(shown, range.clone())).len();
         let filling = |change: &Change| match change.inserted.trim() {
@@ -203,6 +211,12 @@ impl Judge<'_> {
             }
         }
     }
+}
+
+/// Whether one change only adds lines that the other adds too.
+fn add_same_lines(a: &Change, b: &Change) -> bool {
+    let [a, b] = [a, b].map(|it| set(lines(&it.inserted).filter(|line| has_word(line))));
+    !a.is_empty() && !b.is_empty() && (a.is_subset(&b) || b.is_subset(&a))
 }
 
 fn share_gap(a: &Change, b: &Change) -> bool {

@@ -285,7 +285,8 @@ impl Search<'_> {
     fn deletions_of_origin(&self, k: usize, left: u32, pairs: &mut Vec<[(usize, u32); 2]>) {
         let Survey { touches, layout, journal, .. } = self.survey;
         let op = touches.all[k].op;
-        if layout.is_visible(left) {
+        // Typing at the start of a line goes behind the deleted lines above it.
+        if layout.is_visible(left) || layout.letter(left) == Some('\n') {
             return;
         }
         for j in touches.near(left..left + 1) {

@@ -65,7 +65,10 @@ fn conflict(survey: &Survey<'_>, table: &Table, range: Range<usize>) -> Option<C
     let ends_word = |&k: &usize| table.now[k] && separates(table.letters[k].1);
     let (first, last) = (range.clone().find(is_disputed)?, range.clone().rfind(is_disputed)?);
     let start = (range.start..first).rfind(ends_word).map_or(range.start, |k| k + 1);
-    let end = (last + 1..range.end).find(ends_word).unwrap_or(range.end);
+    let end = match table.letters[last].1 {
+        '\n' => last + 1,
+        _ => (last + 1..range.end).find(ends_word).unwrap_or(range.end),
+    };
     let origin = table.place(&(start..end));
     if survey.is_chosen(ConflictKind::Edits, &origin, &ops) {
         return None;

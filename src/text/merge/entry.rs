@@ -25,6 +25,8 @@ pub enum Entry {
     Choice(Choice),
     /// The writer undid or redid its choice with this number, which has no operations.
     Toggle(u32),
+    /// The writer's release mends lines.
+    MendsLines,
 }
 
 /// The writer's `len` insertions from `copy` on repeat the letters that the operations from `cut` on deleted.
@@ -79,6 +81,8 @@ const CHOICE: u64 = 3;
 const BY_HAND: u32 = 4;
 /// A toggle starts like a choice, and goes on with this.
 const TOGGLE: u32 = 8;
+/// `MendsLines` is the toggle of a choice with this number. Earlier releases stop at an unknown entry, but skip that one.
+const NO_CHOICE: u32 = u32::MAX;
 const KINDS: [Option<ConflictKind>; 4] =
     [None, Some(ConflictKind::Edits), Some(ConflictKind::MoveAndEdit), Some(ConflictKind::Moves)];
 
@@ -116,6 +120,7 @@ impl Names {
                 out.head(CHOICE, *choice as usize);
                 out.numbers([TOGGLE]);
             }
+            Entry::MendsLines => return self.write(&Entry::Toggle(NO_CHOICE)),
         }
         out.bytes
     }
@@ -199,6 +204,7 @@ impl Input<'_, '_> {
                     let choice = Choice::new(KINDS[(code % BY_HAND) as usize], start..end, places);
                     Entry::Choice(Choice { is_by_hand: code >= BY_HAND, ..choice })
                 }
+                TOGGLE if count == NO_CHOICE => Entry::MendsLines,
                 TOGGLE => Entry::Toggle(count),
                 _ => return Err(INVALID),
             },

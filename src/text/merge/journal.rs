@@ -33,6 +33,8 @@ pub struct Journal {
     pub(super) repaired: usize,
     /// The end of the operations of our latest choice that has lost.
     pub(super) overruled: Option<u32>,
+    /// What [`arrived`](Journal::arrived) was when the lines were last mended.
+    pub(super) mended: u64,
 }
 
 /// One writer's journal, as far as it has arrived.
@@ -54,12 +56,14 @@ struct Writer {
     moves: Vec<Move>,
     /// Each with the last sighting before it.
     choices: Vec<(u32, Choice)>,
+    mends_lines: bool,
 }
 
 /// The operations that a writer had at some moment.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct View<'a> {
     pub writer: ReplicaId,
+    pub mends_lines: bool,
     own: u32,
     sighting: u32,
     start: &'a Version,
@@ -78,6 +82,11 @@ impl View<'_> {
 
     pub fn has(&self, op: ElementId) -> bool {
         op.seq < self.count(op.replica)
+    }
+
+    /// The same view, with all operations of its own writer.
+    pub fn with_later_edits(self) -> Self {
+        View { own: u32::MAX, ..self }
     }
 
     /// The operations of the others.
@@ -145,6 +154,13 @@ impl Journal {
         self.view_at(op).is_some_and(|view| !view.has(other))
     }
 
+    /// A number that grows whenever operations or pages of others arrive.
+    pub(super) fn arrived(&self, replica: &Replica) -> u64 {
+        let others = self.writers.iter().filter(|each| *each.0 != replica.name());
+        let bytes: usize = others.map(|(_, writer)| writer.read).sum();
+        replica.history_len() - u64::from(replica.log.next(ME)) + bytes as u64
+    }
+
     pub(super) fn moves(&self) -> impl Iterator<Item = (ReplicaId, &Move)> {
         self.writers.iter().flat_map(|(&name, writer)| writer.moves.iter().map(move |m| (name, m)))
     }
@@ -170,8 +186,9 @@ impl Journal {
     pub(super) fn record_sighting(&mut self, replica: &Replica) {
         let (name, version) = (replica.name(), replica.version());
         let is_first = self.writers.get(&name).is_none_or(|own| own.bytes.is_empty());
-        if is_first && let Some(base) = self.best_base(&version) {
-            self.append(name, &base);
+        if is_first {
+            let base = self.best_base(&version);
+            base.iter().chain([&Entry::MendsLines]).for_each(|entry| self.append(name, entry));
         }
         let own = self.writers.entry(name).or_default();
         let view = own.view(name, u32::MAX, u32::MAX);
@@ -255,7 +272,15 @@ fn is_far(replica: &mut Replica, cursor: Id, agent: u32, piece: &Piece) -> Optio
 
 impl Writer {
     fn view(&self, writer: ReplicaId, own: u32, sighting: u32) -> Option<View<'_>> {
-        Some(View { writer, own, sighting, start: self.start.as_ref()?, counts: &self.counts })
+        let Writer { start, counts, mends_lines, .. } = self;
+        Some(View {
+            writer,
+            mends_lines: *mends_lines,
+            own,
+            sighting,
+            start: start.as_ref()?,
+            counts,
+        })
     }
 
     /// The sum of the news about a replica.
@@ -310,6 +335,7 @@ impl Writer {
                     choice.is_undone = choice.ops.is_empty() && !choice.is_undone;
                 }
             }
+            Entry::MendsLines => self.mends_lines = true,
             Entry::Base { .. } | Entry::Choice(_) => {}
         }
     }

@@ -159,6 +159,12 @@ impl<'a> Layout<'a> {
         start..self.position_at(indexes.end)
     }
 
+    /// The positions after `at`, or those before it, the nearest first.
+    pub fn beyond(&self, at: u32, forward: bool) -> impl Iterator<Item = u32> + use<> {
+        let count = if forward { self.len - at - 1 } else { at };
+        (1..=count).map(move |steps| if forward { at + steps } else { at - steps })
+    }
+
     fn extent(&self, at: u32) -> Extent {
         if at >= self.len {
             return self.replica.tree.total().into();

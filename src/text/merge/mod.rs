@@ -27,12 +27,14 @@
 //! | `journal`, `entry` | record and read what each writer had seen, moved and chosen |
 //! | `layout`, `touches`, `survey` | number all letters, and find the operations on each |
 //! | `strokes`, `contacts`, `group` | find the concurrent edits at one place |
-//! | `table`, `clashes`, `spot`, `edits` | read each side's wording there, and decide whether they conflict |
+//! | `table`, `blocks`, `clashes`, `spot`, `edits` | read each side's wording there, and decide whether they conflict |
+//! | `keys`, `lines` | record edits of whole lines in one way, and mend the lines that a merge has joined |
 //! | `paste`, `moves` | recognise moves, and follow letters through them |
 //! | `copies`, `vacated`, `stranded` | find passages that were moved twice, or moved and edited |
 //! | `choose`, `by_hand`, `repair` | settle a conflict, and leave one wording after concurrent choices |
 
 mod blanks;
+mod blocks;
 mod by_hand;
 mod choose;
 mod clashes;
@@ -43,7 +45,9 @@ mod edits;
 mod entry;
 mod group;
 mod journal;
+mod keys;
 mod layout;
+mod lines;
 mod moves;
 mod paste;
 mod ranges;

@@ -76,7 +76,7 @@ fn are_rivals(a: &Decision<'_>, b: &Decision<'_>) -> bool {
 fn has_lost(survey: &Survey<'_>, ranked: &[&Decision<'_>], own: &Decision<'_>) -> bool {
     let words = |view: &View<'_>, place: &Range<u32>| {
         let letters = survey.layout.letters(place.clone());
-        let shown = letters.filter(|it| !it.1.is_whitespace() && shows(survey, view, it.0));
+        let shown = letters.filter(|it| !it.1.is_whitespace() && survey.shows(view, it.0));
         String::from_iter(shown.map(|it| it.1))
     };
     let mut stronger = ranked.iter().take_while(|each| each.last_op() != own.last_op());
@@ -131,13 +131,5 @@ fn decide(survey: &Survey<'_>, ranked: &[&Decision<'_>], at: u32) -> Option<bool
         (maker, _) => maker == Maker::Repair || maker == Maker::Choice(winner.kind),
     };
     let mut unseen = touches.within(at..at + 1).filter(|touch| !winner.view.has(touch.op));
-    unseen.all(is_overruled).then(|| shows(survey, &winner.view, at))
-}
-
-/// Whether a writer's text had the letter at `at`.
-fn shows(survey: &Survey<'_>, view: &View<'_>, at: u32) -> bool {
-    let seen: Vec<_> = survey.touches.within(at..at + 1).filter(|it| view.has(it.op)).collect();
-    let has = |effect: Effect| seen.iter().any(|touch| touch.effect == effect);
-    has(Effect::Insert)
-        && seen.iter().all(|touch| touch.effect != Effect::Delete || has(Effect::Restore(touch.op)))
+    unseen.all(is_overruled).then(|| survey.shows(&winner.view, at))
 }

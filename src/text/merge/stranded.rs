@@ -74,7 +74,7 @@ fn letters(
             .filter(|it| !is_stray && !vacated.place.contains(&it.0));
         let has_left = contains(&vacated.letters, at);
         let mut edits = match (is_stray, has_left) {
-            (true, _) => vec![id],
+            (true, _) => vec![survey.typed_id(at)],
             (false, true) => vacated.deletions(survey, all, at),
             (false, false) => Vec::new(),
         };
@@ -91,7 +91,10 @@ fn letters(
             edits,
         })
     };
-    layout.letters(vacated.place.clone()).filter_map(letter).collect()
+    let all = layout.letters(vacated.place.clone());
+    all.filter(|&(at, _, is_stray)| !(is_stray && vacated.is_beside(survey, at)))
+        .filter_map(letter)
+        .collect()
 }
 
 /// The words with edits. Only a separator that both places still have ends a word.
@@ -168,16 +171,32 @@ fn conflict(survey: &Survey<'_>, vacated: &Vacated, words: &[Word<'_>]) -> Optio
         .flat_map(|each| &each.plan.hide)
         .filter(|it| !vacated.place.contains(&it.start));
     let places = join(homes.chain(removed.cloned())).into_iter().chain([vacated.place.clone()]);
+    let places = places.map(|place| layout.extents(&place)).collect();
+    // The line break that keeps the strays off the next line goes with them.
+    let mended = mended_break(survey, &vacated.place);
+    for wording in wordings.iter_mut().filter(|_| !strays.is_empty()) {
+        wording.plan.hide.extend(mended.map(|at| at..at + 1));
+    }
     Some(Conflict {
         id: layout.id(vacated.letters.first()?.start),
         kind: ConflictKind::MoveAndEdit,
-        places: places.map(|place| layout.extents(&place)).collect(),
+        places,
         before: joined(&|word| {
             word.letters.iter().filter(|it| !it.is_stray).map(|it| it.letter).collect()
         }),
         wordings,
         origin: None,
     })
+}
+
+/// The line break that a repair has restored to give the letters of `place` a line of their own.
+fn mended_break(survey: &Survey<'_>, place: &Range<u32>) -> Option<u32> {
+    let layout = &survey.layout;
+    let line = layout.around(layout.index(place.start)..layout.index(place.end));
+    let ends = [Some(line.end).filter(|&at| at < layout.len), line.start.checked_sub(1)];
+    let mut ends = ends.into_iter().flatten();
+    let is_line = ends.clone().all(|at| layout.letter(at) == Some('\n'));
+    ends.find(|&at| is_line && survey.is_repaired(at, false))
 }
 
 impl Word<'_> {

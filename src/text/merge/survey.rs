@@ -78,10 +78,45 @@ impl<'a> Survey<'a> {
         Survey { journal, layout, touches, moves, homes, decisions }
     }
 
+    /// Who made the move with this index.
+    pub fn maker_of_move(&self, passage: usize) -> Maker {
+        let ElementId { replica, seq } = self.moves.passages[passage].copy;
+        self.touches.among(replica, seq..seq + 1).next().map_or(Maker::Writer, |touch| touch.maker)
+    }
+
     /// Whether a writer made the move with this index. A choice moves words too, but concurrent choices are repaired.
     pub fn is_by_writer(&self, passage: usize) -> bool {
-        let ElementId { replica, seq } = self.moves.passages[passage].copy;
-        self.touches.among(replica, seq..seq + 1).all(|touch| touch.maker == Maker::Writer)
+        self.maker_of_move(passage) == Maker::Writer
+    }
+
+    /// Whether a writer's text had the letter at `at`.
+    pub fn shows(&self, view: &View<'_>, at: u32) -> bool {
+        if !view.has(self.layout.id(at)) {
+            return false;
+        }
+        let seen: Vec<_> = self.touches.within(at..at + 1).filter(|it| view.has(it.op)).collect();
+        let is_undone = |op: ElementId| seen.iter().any(|it| it.effect == Effect::Restore(op));
+        seen.iter().all(|touch| touch.effect != Effect::Delete || is_undone(touch.op))
+    }
+
+    /// The position of the letter that came after `at` in a writer's text, or before it.
+    pub fn nearest(&self, view: &View<'_>, at: u32, forward: bool) -> Option<u32> {
+        self.layout.beyond(at, forward).find(|&next| self.shows(view, next))
+    }
+
+    /// The operation that typed the letter at `at`. For a letter that a repair has moved, it is that of the original.
+    pub fn typed_id(&self, at: u32) -> ElementId {
+        let id = self.layout.id(at);
+        let is_copy =
+            self.touches.among(id.replica, id.seq..id.seq + 1).any(|it| it.maker == Maker::Repair);
+        if is_copy { self.moves.original(id) } else { id }
+    }
+
+    /// Whether a repair has deleted the letter at `at`, or else restored it.
+    pub fn is_repaired(&self, at: u32, is_deletion: bool) -> bool {
+        let mut repairs = self.touches.within(at..at + 1).filter(|it| it.maker == Maker::Repair);
+        repairs
+            .any(|it| it.effect != Effect::Insert && (it.effect == Effect::Delete) == is_deletion)
     }
 
     /// Whether a decision is neither undone nor overruled.

@@ -16,7 +16,7 @@ pub struct Table {
     pub letters: Vec<(u32, char)>,
     /// The text that all sides started from.
     pub before: Shown,
-    /// The text with the edits of all sides, and nothing later.
+    /// The text with the edits of all sides and its mended line breaks, and nothing later.
     pub merged: Shown,
     /// The current text. It counts letters that have moved elsewhere since the merge.
     pub now: Shown,
@@ -73,7 +73,10 @@ impl Table {
         let has_move =
             cuts.flat_map(|cut| cut.place.clone()).any(|at| search.moved_to(at).is_some());
         let parts = outside(if has_move { search.vacated } else { &[] }, place.clone());
-        let shows = |counts: &[i32], at: u32| counts[(at - place.start) as usize] <= 0;
+        let typed = eras.typed_offsets(search, place);
+        let shows = |counts: &[i32], at: u32| {
+            typed[(at - place.start) as usize].is_some_and(|offset| counts[offset] <= 0)
+        };
         let letters: Vec<_> = (parts.flat_map(|part| layout.letters(part)))
             .filter(|&(at, _, now)| now || versions.iter().any(|counts| shows(counts, at)))
             .collect();
@@ -83,9 +86,10 @@ impl Table {
         let sides = heads.into_iter().zip(&versions[2..]);
         let sides: Vec<_> =
             sides.map(|((_, writers), counts)| Side { writers, shown: shown(counts) }).collect();
-        let (mut before, merged) = (shown(&versions[0]), shown(&versions[1]));
-        for (k, was) in before.iter_mut().enumerate() {
-            *was |= sides.iter().all(|side| side.shown[k]);
+        let (mut before, mut merged) = (shown(&versions[0]), shown(&versions[1]));
+        for (k, &(at, letter, _)) in letters.iter().enumerate() {
+            before[k] |= sides.iter().all(|side| side.shown[k]);
+            merged[k] |= letter == '\n' && search.survey.is_repaired(at, false);
         }
         let moved =
             letters.iter().map(|&(at, _, now)| (!now).then(|| search.moved_to(at)).flatten());
@@ -137,6 +141,23 @@ impl Eras {
             eras.group.extend(touch.among(from..u32::MAX));
         }
         eras
+    }
+
+    /// For each position, the offset of the letter that it stands for. Letters that a repair has moved back to their line
+    /// count as typed there.
+    fn typed_offsets(&self, search: &Search<'_>, place: &Range<u32>) -> Vec<Option<usize>> {
+        let Search { survey, .. } = search;
+        let mut typed = Vec::from_iter((0..place.len()).map(Some));
+        let is_move = |it: &&Touch| it.effect == Effect::Insert || survey.is_cut(it.op);
+        for touch in self.later.iter().filter(|it| it.maker == Maker::Repair).filter(is_move) {
+            for (offset, at) in offsets(place, touch).zip(touch.place.clone()) {
+                let original = survey.layout.position(survey.typed_id(at));
+                typed[offset] = original
+                    .filter(|original| survey.layout.is_visible(at) && place.contains(original))
+                    .map(|original| (original - place.start) as usize);
+            }
+        }
+        typed
     }
 
     /// For each position, how many reasons hid its letter before the group's edits.

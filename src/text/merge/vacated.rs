@@ -157,6 +157,24 @@ impl Vacated {
         all.iter().filter(|each| overlap(&each.place, &self.place)).collect()
     }
 
+    /// Whether the letter at `at` is in a new line above or below the passage. Such a line lies inside the place if the
+    /// mover had typed at that end of the passage.
+    pub fn is_beside(&self, survey: &Survey<'_>, at: u32) -> bool {
+        let layout = &survey.layout;
+        let is_outside = |forward: bool| {
+            let mut passed = self.letters.iter().filter(|each| (each.start > at) == forward);
+            let inwards = std::iter::once(at).chain(layout.beyond(at, !forward));
+            let mut strays =
+                inwards.take_while(|&at| self.place.contains(&at) && layout.is_visible(at));
+            !passed.any(|each| {
+                [each.start, each.end - 1]
+                    .iter()
+                    .any(|&end| is_known_to(survey, layout.id(at), end))
+            }) && strays.any(|at| layout.letter(at) == Some('\n'))
+        };
+        is_outside(false) || is_outside(true)
+    }
+
     fn has_remover(&self, op: ElementId) -> bool {
         !self.is_dropped && self.removals.iter().any(|removal| removal.replica == op.replica)
     }
@@ -172,10 +190,11 @@ impl Vacated {
         let mut start = first;
         for index in (0..layout.index(first)).rev() {
             let at = layout.position_at(index);
-            let id = layout.id(at);
+            let id = survey.typed_id(at);
             let is_unaware = self.removals.iter().all(|&removal| journal.missed(id, removal));
-            let belongs =
-                self.replaces(survey, id, first) || (is_unaware && self.was_missed(survey, id));
+            let is_new =
+                is_unaware && self.was_missed(survey, id) && is_known_to(survey, id, first);
+            let belongs = is_new || self.replaces(survey, id, first);
             // A letter that the writer saw in between, such as a line break that was cut too, separates the two.
             let was_between = |touch: Touch| {
                 touch.effect == Effect::Delete
@@ -198,9 +217,9 @@ impl Vacated {
         let layout = &survey.layout;
         let last = self.place.end - 1;
         let belongs = |&(at, letter, is_visible): &(u32, char, bool)| {
-            let id = layout.id(at);
+            let id = survey.typed_id(at);
             let follows = layout.origins(id)[0].is_some_and(|left| left >= self.place.start);
-            follows
+            (follows && is_known_to(survey, id, last))
                 && (letter != '\n' || !is_visible)
                 && (self.was_missed(survey, id) || self.replaces(survey, id, last))
         };
@@ -221,4 +240,9 @@ impl Vacated {
                 touch.effect == Effect::Delete && is_earlier(touch.op) && !survey.is_cut(touch.op)
             })
     }
+}
+
+/// Whether the writer of `op` may have had the letter at `at`. What it typed beside a letter that it lacked is no edit of that one.
+fn is_known_to(survey: &Survey<'_>, op: ElementId, at: u32) -> bool {
+    !survey.journal.missed(op, survey.layout.id(at))
 }

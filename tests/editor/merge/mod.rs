@@ -1,6 +1,7 @@
 //! Conflicts and moves.
 
 mod edits;
+mod lines;
 mod moves;
 mod random;
 pub mod writer;

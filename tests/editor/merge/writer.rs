@@ -66,7 +66,8 @@ impl Writer {
     }
 
     pub fn splice(&mut self, at: usize, len: usize, text: &str) {
-        self.replica.replace(at, len, text).expect("inside the text");
+        let edit = if self.keeps_journal { Replica::replace_by_lines } else { Replica::replace };
+        edit(&mut self.replica, at, len, text).expect("inside the text");
         self.record();
     }
 
@@ -88,6 +89,10 @@ impl Writer {
             self.journal.record_deletion(&mut self.replica, range).expect("inside the text");
         }
         self.splice(at, len, text);
+    }
+
+    pub fn type_keys(&mut self, at: usize, keys: &str) {
+        keys.chars().zip(at..).for_each(|(key, at)| self.splice(at, 0, &key.to_string()));
     }
 
     /// Deletes the first `words` from their end, key by key.
@@ -183,6 +188,7 @@ impl Writer {
     pub fn repair(&mut self) {
         if self.keeps_journal {
             self.journal.repair(&mut self.replica);
+            self.journal.mend_lines(&mut self.replica);
             self.record();
         }
     }

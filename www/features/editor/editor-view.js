@@ -4,6 +4,7 @@
 import { search } from "@codemirror/search";
 import { EditorState, Transaction } from "@codemirror/state";
 import { EditorView, drawSelection, dropCursor, keymap, placeholder, tooltips } from "@codemirror/view";
+import { SEARCH_LABELS } from "../../lib/search-labels.js";
 import { atCursor } from "./at-cursor.js";
 import { authorMarks } from "./authors.js";
 import { wholeClusters } from "./clusters.js";
@@ -17,8 +18,9 @@ import { noteDeletion } from "./merges/conflicts.js";
 import { followMoves } from "./merges/cursor.js";
 import { conflictMarks, touchesConflict, unseenMarks } from "./merges/marks.js";
 import { editWithMoves } from "./merges/moves.js";
+import { narrowed } from "./merges/narrow.js";
 import { resolveAnchor } from "./passages.js";
-import { changesOf, editsOf, repairSplitPairs } from "./patches.js";
+import { asTyped, changesOf, editsOf, repairSplitPairs, withLinesBelow } from "./patches.js";
 import { keepScrollPosition } from "./reading.js";
 import { specialCharacters } from "./specials.js";
 
@@ -101,6 +103,7 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
               text.channelWorks ? "Type here. Other tabs with this text see it at once." : "Type here.",
             ),
         search(),
+        EditorState.phrases.of(SEARCH_LABELS),
         // Notices at the foot of a narrow card must not cover the line that is being typed.
         EditorView.cursorScrollMargin.of({ x: 5, y: 60 }),
         cursorMarks.field,
@@ -146,7 +149,7 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
 /** @param {SharedText} text @param {Transaction} transaction */
 function applyEdit(text, transaction) {
   const hasSelection = !transaction.startState.selection.main.empty;
-  const edits = editsOf(transaction.changes);
+  const edits = editsOf(narrowed(transaction.changes, transaction.startState.doc));
   noteDeletion(text, edits, touchesConflict(transaction));
   editWithMoves(text, edits, { isTyped: isTyping(transaction), hasSelection });
 }
@@ -195,9 +198,11 @@ export function createViewer(parent) {
  * @param {boolean} [undoes]
  */
 export function applyPatches(view, patches, undoes = false) {
-  const last = undoes && patches.at(-1);
+  const { doc } = view.state;
+  const shown = patches.length === 1 && undoes ? patches.map((patch) => asTyped(patch, doc)) : patches;
+  const last = undoes && shown.at(-1);
   view.dispatch({
-    changes: changesOf(patches, view.state.doc.length),
+    changes: withLinesBelow(changesOf(shown, doc.length), doc),
     ...(last && { selection: { anchor: last.at + last.text.length }, scrollIntoView: true }),
     annotations: Transaction.remote.of(true),
     filter: false,

@@ -29,6 +29,38 @@ export function changesOf(patches, length) {
 }
 
 /**
+ * The replica adds and deletes a line with the line break at its end. Returns the same patch with the line break before
+ * the line, as Enter at the end of the line above makes it.
+ * @param {TextPatch} patch
+ * @param {import("@codemirror/state").Text} doc before the patch
+ * @returns {TextPatch}
+ */
+export function asTyped(patch, doc) {
+  const { at, deleted, text } = patch;
+  const followsBreak = (/** @type {number} */ index) =>
+    index > 0 && doc.sliceString(index - 1, index) === "\n";
+  const isLines = deleted === 0 ? text.endsWith("\n") : text === "" && followsBreak(at + deleted);
+  if (!isLines || !followsBreak(at)) return patch;
+  return { at: at - 1, deleted, text: text && `\n${text.slice(0, -1)}` };
+}
+
+/**
+ * Adds others' new lines below the line above them. A cursor at the start of the next line then stays in that line.
+ * @param {ChangeSet} changes
+ * @param {import("@codemirror/state").Text} doc before the changes
+ */
+export function withLinesBelow(changes, doc) {
+  /** @type {import("@codemirror/state").ChangeSpec[]} */
+  const specs = [];
+  changes.iterChanges((from, to, _from, _to, insert) => {
+    const isAdded = from === to && insert.lines > 1;
+    const moved = isAdded && asTyped({ at: from, deleted: 0, text: insert.toString() }, doc);
+    specs.push(moved ? { from: moved.at, insert: moved.text } : { from, to, insert });
+  });
+  return ChangeSet.of(specs, doc.length, "\n");
+}
+
+/**
  * Converts a change set to consecutive patches.
  * @param {ChangeSet} changes
  * @returns {TextPatch[]}

@@ -24,7 +24,6 @@ import { IS_FILE, Wire } from "./wire.js";
 
 /** After a pause this long, the history records a moment. */
 const MOMENT_MS = 1500;
-const LONG_TEXT_LENGTH = 1000;
 const encoder = new TextEncoder();
 /** The delay before this tab stores others' changes, in case they could not store them. */
 const CHECK_MS = 1000;
@@ -266,10 +265,10 @@ export class SharedText {
     }
     this.guard(() => {
       edits.forEach(({ at, deleted, text }, k) => {
-        if (k > 0 || within || (continuesStep && edits.length > 1)) this.replica.joinStep();
-        // A string is copied into wasm letter by letter, so a long one goes as bytes.
-        if (text.length > LONG_TEXT_LENGTH) this.replica.replaceWithUtf8(at, deleted, encoder.encode(text));
-        else this.replica.replace(at, deleted, text);
+        // The replica sees by itself that typing goes on, except at several cursors or in a new line.
+        if (k > 0 || within || (continuesStep && (edits.length > 1 || text[0] === "\n")))
+          this.replica.joinStep();
+        this.replica.replaceByLines(at, deleted, encoder.encode(text));
       });
     });
     this.spread();
@@ -297,10 +296,10 @@ export class SharedText {
     return patches;
   }
 
-  /** Mends what concurrent restores, or concurrent choices in a conflict, have left. */
-  repair() {
+  /** Mends what concurrent edits have left, by default restores and choices in a conflict. @param {() => TextPatch[]} [mend] */
+  repair(mend = () => [...this.restores.repair(), ...this.replica.repairChoices()]) {
     if (this.closed || this.held || this.readOnly) return;
-    const patches = this.guard(() => [...this.restores.repair(), ...this.replica.repairChoices()]);
+    const patches = this.guard(mend);
     if (patches.length === 0) return;
     this.noteMoment();
     this.hooks.onPatches(patches);

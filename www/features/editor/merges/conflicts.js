@@ -62,16 +62,33 @@ export function settleConflict(text, listed, side) {
   const index = conflict.sides.findIndex((each) => JSON.stringify(each) === JSON.stringify(side));
   if (side ? index < 0 : new Set(writersOf(conflict)).size > new Set(writersOf(listed)).size) return false;
   const stored = storedConflicts(text).filter((each) => each.isOpen && sharePlace(each, conflict));
-  text.prepareEdit();
-  text.noteMoment();
-  text.steps.end();
-  const { replica } = text;
-  const patches = text.guard(() => {
+  const patches = choose(text, (replica) => {
     if (conflict.kind !== "stored") return replica.settle(conflict.id, side ? index : undefined);
     return side ? replica.settleRange(conflict.from, conflict.to, side.words) : [];
   });
-  text.hooks.onPatches(patches);
-  text.spread();
   for (const { id } of stored) settleStored(text, id, patches.length > 0 ? "replaced" : "kept");
   return true;
+}
+
+/** Whether all sides have written the same, so that it stands several times. @param {Conflict} conflict */
+export const isEqual = ({ kind, sides }) => kind === "edits" && sides.length === 1;
+
+/** Settles each conflict whose sides have written the same, as one undo step. @param {SharedText} text */
+export function settleEqual(text) {
+  text.release();
+  choose(text, (replica) => replica.settleEqual());
+}
+
+/**
+ * @param {SharedText} text
+ * @param {(replica: TextReplica) => TextPatch[]} settle
+ */
+function choose(text, settle) {
+  text.prepareEdit();
+  text.noteMoment();
+  text.steps.end();
+  const patches = text.guard(() => settle(text.replica));
+  text.hooks.onPatches(patches);
+  text.spread();
+  return patches;
 }

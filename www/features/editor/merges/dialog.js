@@ -4,7 +4,7 @@ import { closeDialog, drawDialog, openDialog } from "../../../lib/dialog.js";
 import { html, nothing } from "../../../lib/dom.js";
 import { notice } from "../../../lib/notices.js";
 import { passageOf, rangeOf } from "../passages.js";
-import { settleConflict } from "./conflicts.js";
+import { isEqual, settleConflict, settleEqual } from "./conflicts.js";
 import { reviewOf } from "./review.js";
 import { CONFLICT_TITLES, namesOf } from "./words.js";
 
@@ -41,10 +41,20 @@ export function askToSettle(page, text, index) {
       <span class="soft">${position + 1} of ${review.conflicts.length}</span>`;
     const button = (/** @type {string} */ label, /** @type {Side | null} */ side) =>
       text.readOnly ? nothing : html`<button @click=${() => choose(side, close)}>${label}</button>`;
+    const equalCount = text.readOnly ? 0 : review.conflicts.filter(isEqual).length;
+    const settleAll = () => {
+      if (page.text === text) settleEqual(text);
+      close();
+      askToSettle(page, text, 0);
+    };
+    const all = html`<button class="primary" @click=${settleAll}>
+      Settle all ${equalCount} equal edits
+    </button>`;
     return html`<h1 tabindex="-1" autofocus class="conflict-title">${CONFLICT_TITLES[conflict.kind]}</h1>
       ${drawWordings(text, doc, conflict, (side) => button("Use this", side))}
       <div class="actions">
-        ${button("Keep as it is", null)} ${review.conflicts.length > 1 ? next : nothing}
+        ${equalCount > 1 ? all : nothing} ${button("Keep as it is", null)}
+        ${review.conflicts.length > 1 ? next : nothing}
       </div>`;
   });
 

@@ -1,0 +1,95 @@
+//! Records an edit of whole lines in one way, whichever keys have made it: a line owns the line break at its end.
+//!
+//! Enter at the end of a line and Enter at the start of the next one give the same text. Only the second leaves the
+//! first line alone. Two writers who delete one line must also delete the same line break.
+
+use crate::text::oplog::Op;
+use crate::text::tree::Place;
+use crate::text::{Error, ME, Replica};
+
+impl Replica {
+    /// Gives the same text as [`replace`](Replica::replace). Lines that it adds or deletes merge as whole lines.
+    #[doc(hidden)]
+    pub fn replace_by_lines(
+        &mut self,
+        mut index: usize,
+        len: usize,
+        text: &str,
+    ) -> Result<(), Error> {
+        let end = index.saturating_add(len);
+        if text.is_empty() {
+            while (len > 0 && self.is_break(index) && self.is_break(index.saturating_add(len)))
+                && !(len == 1 && self.is_emptied(index))
+            {
+                index += 1;
+            }
+            return self.delete(index, len);
+        }
+        let adds_line = text.starts_with('\n') && self.is_break(end);
+        let is_prefix = (end < self.len() && !self.is_break(end))
+            && (index == 0 || self.is_break(index - 1))
+            && !text.ends_with('\n');
+        if !adds_line && !is_prefix {
+            return self.replace(index, len, text);
+        }
+        if len > 0 {
+            self.delete(index, len)?;
+            self.join_step();
+        }
+        match adds_line {
+            true => self.insert(index + 1, &format!("{}\n", &text[1..])),
+            false => self.insert_prefix(index, text),
+        }
+    }
+
+    /// Like [`replace_by_lines`](Replica::replace_by_lines), with indexes in UTF-16 code units.
+    #[doc(hidden)]
+    pub fn replace_by_lines_utf16(
+        &mut self,
+        index: usize,
+        len: usize,
+        text: &str,
+    ) -> Result<(), Error> {
+        let range = super::choose::scalars(self, index..index.saturating_add(len))?;
+        self.replace_by_lines(range.start as usize, range.len(), text)
+    }
+
+    /// Inserts at the start of a line, behind the deleted lines above it. Others may still edit those.
+    fn insert_prefix(&mut self, index: usize, text: &str) -> Result<(), Error> {
+        let (first, start) = (self.tree.visible(index as u32), self.log.next(ME));
+        let earlier =
+            std::iter::successors(self.tree.previous(first), |&it| self.tree.previous(it));
+        let mut deleted = earlier.take_while(|&place| self.tree.span(place).dels > 0);
+        let len = text.chars().count();
+        let Some(left) = deleted.find(|&place| self.has_break_at(place)) else {
+            return self.insert(index, text);
+        };
+        if len >= (u32::MAX - start) as usize {
+            return Err(Error::Full);
+        }
+        let [left, right] =
+            [left, self.tree.after(left).unwrap_or(first)].map(|it| self.tree.id(it));
+        self.execute(ME, len as u32, Op::Insert { left, right, text: 0 }, text, &mut Vec::new());
+        self.steps.record(&self.log, start);
+        Ok(())
+    }
+
+    fn is_break(&mut self, index: usize) -> bool {
+        index < self.len() && {
+            let place = self.tree.visible(index as u32);
+            self.has_break_at(place)
+        }
+    }
+
+    /// Whether the line break at `index` ends a line whose letters are all deleted.
+    fn is_emptied(&mut self, index: usize) -> bool {
+        let place = self.tree.visible(index as u32);
+        self.tree.previous(place).is_some_and(|previous| !self.has_break_at(previous))
+            && (index == 0 || self.is_break(index - 1))
+    }
+
+    fn has_break_at(&self, place: Place) -> bool {
+        let span = self.tree.span(place);
+        self.log.agents[span.agent as usize].content.slice(span.text + place.offset, 1) == "\n"
+    }
+}
