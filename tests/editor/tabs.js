@@ -129,7 +129,7 @@ export async function converge(tabs, ...words) {
  */
 export const toggle = (page, which) => page.locator("#editor").getByLabel(which).click();
 
-const VIEW_ITEMS = ["Who wrote what", "Preview", "Second editor"];
+const VIEW_ITEMS = ["Find and replace", "Who wrote what", "Preview", "Second editor"];
 
 /** Chooses an item of the editor's menus. @param {Page} page @param {string} label */
 export async function choose(page, label) {

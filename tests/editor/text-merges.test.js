@@ -11,16 +11,23 @@ import {
   removePost,
   setResolved,
 } from "../../www/features/editor/comments.js";
-import { conflictsOf, noteDeletion, settleConflict } from "../../www/features/editor/merges/conflicts.js";
+import {
+  conflictsOf,
+  noteDeletion,
+  settleConflict,
+  settleEqual,
+} from "../../www/features/editor/merges/conflicts.js";
 import { followSelection, holdSelection } from "../../www/features/editor/merges/cursor.js";
 import { editWithMoves } from "../../www/features/editor/merges/moves.js";
+import { narrowed } from "../../www/features/editor/merges/narrow.js";
 import { reviewOf } from "../../www/features/editor/merges/review.js";
 import { passageOf } from "../../www/features/editor/passages.js";
-import { editsOf } from "../../www/features/editor/patches.js";
+import { asTyped, changesOf, editsOf, withLinesBelow } from "../../www/features/editor/patches.js";
 import { editor, send } from "./text-editors.js";
 
 function change(text, changes) {
-  editWithMoves(text, editsOf(EditorState.create({ doc: text.replica.text() }).changes(changes)));
+  const state = EditorState.create({ doc: text.replica.text() });
+  editWithMoves(text, editsOf(narrowed(state.changes(changes), state.doc)));
 }
 
 function find(text, words) {
@@ -305,4 +312,65 @@ test("deleting a comment keeps the replies and edits that the user had not seen"
     mergeFile(bob, ann);
     assert.deepEqual([posts(), marked(ann)], [expected, ["roof"]]);
   }
+});
+
+test("a paste over a selection changes only the lines and words that differ", () => {
+  const changed = (old, insert) => {
+    const state = EditorState.create({ doc: old });
+    const changes = narrowed(state.changes({ from: 0, to: old.length, insert }), state.doc);
+    assert.equal(changes.apply(state.doc).toString(), insert);
+    const parts = [];
+    changes.iterChanges((from, to, _from, _to, text) => parts.push(`${old.slice(from, to)}|${text}`));
+    return parts;
+  };
+  assert.deepEqual(changed("Pay 100 now.\nAt noon 😀.", "Pay 150 now.\nAt noon 😁."), ["100|150", "😀|😁"]);
+  assert.deepEqual(changed("- milk\n- rice\n", "- milk\n- jam\n- rice\n"), ["|- jam\n"]);
+  assert.deepEqual(changed("Book the hall", "Order the food"), ["Book the hall|Order the food"]);
+  assert.deepEqual(changed("The same", "The same"), []);
+
+  const first = "The fee is 100 euros.\nLunch is at noon.";
+  const [ann, bob] = pair(first, "fee");
+  replace(ann, first, first.replace("noon", "one"));
+  replace(bob, "100", "150");
+  meet(ann, bob);
+  assert.deepEqual([ann.replica.text(), wordings(ann)], ["The fee is 150 euros.\nLunch is at one.", []]);
+});
+
+test("one click settles all equal replacements, as one undo step, and leaves the other conflicts", () => {
+  const first = `${"The colour is fine.\n".repeat(12)}Pay 100`;
+  const [ann, bob] = pair(first, "Pay");
+  for (const [text, number] of [
+    [ann, "150"],
+    [bob, "120"],
+  ]) {
+    const places = [...first.matchAll(/colour/g)];
+    change(
+      text,
+      places.map(({ index }) => ({ from: index, to: index + 6, insert: "shade" })),
+    );
+    replace(text, "100", number);
+  }
+  meet(ann, bob);
+  settleEqual(ann);
+  meet(ann, bob);
+  assert.ok(bob.replica.text().startsWith("The shade is fine.\n".repeat(12)));
+  assert.deepEqual(wordings(bob), [["120", "150"]]);
+  ann.goBack("undo");
+  assert.equal(wordings(ann).length, 13);
+});
+
+test("a new line leaves others' cursors in their lines, and its undo returns to where Enter was pressed", () => {
+  const [ann, bob] = pair("one\ntwo", "one");
+  const { doc } = EditorState.create({ doc: "one\ntwo" });
+  change(ann, { from: 3, insert: "\nnew" });
+  const patches = bob.replica.apply(ann.replica.encode());
+  assert.deepEqual(patches, [{ at: 4, deleted: 0, text: "new\n" }]);
+  const changes = withLinesBelow(changesOf(patches, doc.length), doc);
+  assert.deepEqual(
+    [3, 4].map((at) => changes.mapPos(at)),
+    [3, 8],
+  );
+  const longer = changes.apply(doc);
+  assert.equal(longer.toString(), "one\nnew\ntwo");
+  assert.deepEqual(asTyped(ann.goBack("undo")[0], longer), { at: 3, deleted: 4, text: "" });
 });

@@ -1,8 +1,10 @@
 // What the editor says in words.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Text } from "@codemirror/state";
 import { shortened } from "../../www/features/histories/words.js";
-import { countText, storageWords, storyWords, syncWords } from "../../www/features/editor/words.js";
+import { Counter, counting } from "../../www/features/editor/count.js";
+import { storageWords, storyWords, syncWords } from "../../www/features/editor/words.js";
 
 /** @type {import("../../www/features/editor/words.js").State} */
 const CALM = {
@@ -17,6 +19,27 @@ const CALM = {
   replica: { heldBack: 0 },
   room: { behind: 0, lagging: 0 },
 };
+
+/** The count of a document, and how many pieces it has read. */
+function countOf(doc) {
+  const steps = counting(doc);
+  for (let pieces = 0; ; pieces++) {
+    const { done, value } = steps.next();
+    if (done) return { count: value, pieces };
+  }
+}
+const countText = (text) => countOf(Text.of(text.split("\n"))).count;
+
+test("after a key, only the lines near it are counted again", async () => {
+  const doc = Text.of([..."❤️ one two\n\n".repeat(5000).split("\n"), "word ".repeat(4000)]);
+  const first = countOf(doc);
+  assert.deepEqual(first.count, { words: 14_000, characters: doc.length - 5000 });
+  assert.equal(first.pieces, 5004);
+  const typed = doc.replace(30, 30, Text.of([" x "]));
+  assert.ok(countOf(typed).pieces < 100);
+  const count = await new Promise((resolve) => new Counter().count(typed, resolve));
+  assert.deepEqual(count, countText(typed.toString()));
+});
 
 test("words and characters are counted as a reader counts them", () => {
   for (const [text, words, characters] of /** @type {[string, number, number][]} */ ([

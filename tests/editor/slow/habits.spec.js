@@ -1,6 +1,17 @@
 // What people are used to from other editors.
 import { expect, test } from "@playwright/test";
-import { callOneself, choose, converge, drawn, openTab, put, textOf, watchErrors } from "../tabs.js";
+import {
+  callOneself,
+  choose,
+  converge,
+  drawn,
+  openTab,
+  put,
+  select,
+  textOf,
+  toggle,
+  watchErrors,
+} from "../tabs.js";
 
 watchErrors();
 
@@ -161,4 +172,49 @@ test("phones correct and capitalise", async ({ context }) => {
   const content = (await openTab(context)).locator("#editor-text .cm-content");
   await expect(content).toHaveAttribute("autocorrect", "on");
   await expect(content).toHaveAttribute("autocapitalize", "sentences");
+});
+
+test("lists continue, Ctrl+B and a task's box write Markdown, and the menu opens the search", async ({
+  context,
+}) => {
+  const page = await openTab(context);
+  await put(page, 0, "- [ ] rent\n- [ ] gas");
+  await select(page, 20);
+  await page.locator(".cm-content").focus();
+  await page.keyboard.type("\ntax");
+  await page.keyboard.press("ControlOrMeta+b");
+  await choose(page, "Preview");
+  const box = page.getByRole("checkbox", { name: "gas" });
+  await box.click();
+  await expect(box).toBeChecked();
+  expect(await textOf(page)).toBe("- [ ] rent\n- [x] gas\n- [ ] **tax**");
+  await page.keyboard.press("Space");
+  await expect(box).not.toBeChecked();
+  await choose(page, "Find and replace");
+  await expect(page.getByRole("textbox", { name: "Find" })).toBeFocused();
+  await expect(page.getByRole("button", { name: "Replace all" })).toBeVisible();
+});
+
+test("after a merge, headings stay on their lines, and one click settles the equal edits", async ({
+  context,
+}) => {
+  const tabs = [await openTab(context), await openTab(context)];
+  await put(tabs[0], 0, "red\nred\nBudget\nTravel");
+  await converge(tabs, "Travel");
+  await toggle(tabs[1], "Offline");
+  // The tabs' names decide which of the two headings needs mending.
+  for (const [k, typed] of [
+    ["## ", "Rooms\n"],
+    ["Staff\n", "## "],
+  ].entries()) {
+    await put(tabs[k], 15, typed[1]);
+    await put(tabs[k], 8, typed[0]);
+    for (const at of [4, 0]) await put(tabs[k], at, "blue", 3);
+  }
+  await toggle(tabs[1], "Offline");
+  await expect(tabs[0].getByText("2 conflicts").first()).toBeVisible();
+  await tabs[0].getByRole("button", { name: "Compare" }).first().click();
+  await tabs[0].getByRole("button", { name: "Settle all 2 equal edits" }).click();
+  for (const tab of tabs)
+    await expect.poll(() => textOf(tab)).toBe("blue\nblue\nStaff\n## Budget\nRooms\n## Travel");
 });

@@ -30,6 +30,7 @@ import {
 } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { drawSoon } from "../../lib/frames.js";
+import { SEARCH_LABELS } from "../../lib/search-labels.js";
 import { completion } from "./completion.js";
 import { folding, refolding, unfolding } from "./folding.js";
 import {
@@ -59,18 +60,6 @@ const highlighting = syntaxHighlighting(
     { tag: tags.function(tags.definition(tags.variableName)), class: "tok-function" },
   ]),
 );
-
-/** The labels of CodeMirror's search panel. */
-const SEARCH_LABELS = {
-  next: "Next",
-  previous: "Previous",
-  "match case": "Match case",
-  regexp: "Regex",
-  "by word": "Whole words",
-  replace: "Replace",
-  "replace all": "Replace all",
-  close: "Close the search",
-};
 
 /** The comment that begins a further file of the work. */
 const FILE_START = /^# ---- synod file: /;

@@ -1,5 +1,6 @@
 // The bar above the text, and its menus.
 
+import { openSearchPanel } from "@codemirror/search";
 import { Download, MessageSquarePlus, PanelRight, Redo2, Undo2, Users } from "lucide";
 import { byId, html, onFile } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
@@ -96,6 +97,14 @@ function viewItems(page) {
     checked: page[field],
     run: () => page.toggle(field),
   });
-  const items = [item("Who wrote what", "colours"), item("Preview", "preview")];
+  const search = () => {
+    page.goTo(page.view?.state.selection.main.from ?? 0, page.view?.state.selection.main.to);
+    if (page.view) openSearchPanel(page.view);
+  };
+  const items = [
+    { label: "Find and replace", run: search },
+    item("Who wrote what", "colours"),
+    item("Preview", "preview"),
+  ];
   return page.beside || IS_FILE ? items : [...items, item("Second editor", "second")];
 }

@@ -13,6 +13,7 @@ import {
   toLineBoundary,
   toWordEdge,
 } from "./commands.js";
+import { continueList, toggleStyle } from "./markup.js";
 
 /** @typedef {import("@codemirror/view").Command} Command */
 
@@ -47,6 +48,9 @@ export const textKeys = [
   { key: "Mod-g", run: findNext, shift: findPrevious, ...searching },
   { key: "Escape", run: closeSearchPanel, scope: "editor search-panel" },
   { key: "Escape", run: oneCursor },
+  { key: "Enter", run: continueList },
+  { key: "Mod-b", run: toggleStyle("**"), preventDefault: true },
+  { key: "Mod-i", run: toggleStyle("*"), preventDefault: true },
   { key: "Ctrl-Shift-Backspace", run: commands.deleteLineBoundaryBackward },
   { key: "Alt-ArrowUp", run: moveLines("backward") },
   { key: "Alt-ArrowDown", run: moveLines("forward") },

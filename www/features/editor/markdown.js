@@ -1,12 +1,10 @@
 // Highlights Markdown in the editor: headings, emphasis, code and links. The markup stays visible.
 
-import { Language, LanguageSupport, defineLanguageFacet, syntaxHighlighting } from "@codemirror/language";
+import { markdownLanguage } from "@codemirror/lang-markdown";
+import { syntaxHighlighting } from "@codemirror/language";
 import { Decoration, EditorView, MatchDecorator } from "@codemirror/view";
 import { tagHighlighter, tags } from "@lezer/highlight";
-import { GFM, parser } from "@lezer/markdown";
 import { visibleMarks } from "./marks.js";
-
-const markdown = new Language(defineLanguageFacet(), parser.configure(GFM), [], "markdown");
 
 const highlighter = tagHighlighter([
   { tag: tags.heading, class: "md-heading" },
@@ -50,7 +48,7 @@ const openOnClick = EditorView.domEventHandlers({
 });
 
 export const markdownHighlighting = [
-  new LanguageSupport(markdown),
+  markdownLanguage,
   syntaxHighlighting(highlighter),
   visibleMarks((view) => addresses.createDeco(view)),
   openOnClick,

@@ -9,6 +9,7 @@ import { authorMarks, writtenBy } from "./authors.js";
 import { Background } from "./background.js";
 import { commentMarks, commentsOf } from "./comments.js";
 import { unreadOf } from "./comments/unread.js";
+import { Counter } from "./count.js";
 import { createEditor, goTo, applyPatches, showCursors } from "./editor-view.js";
 import { History } from "./history.js";
 import { drawPage } from "./layout.js";
@@ -28,7 +29,7 @@ import { isHeldElsewhere } from "./sharing/unsent.js";
 import { sharedStoryWords } from "./sharing/words.js";
 import { cleanDoc, cleanTitle, freeName, freeTitle, listTexts, recordUse, titleOf } from "./texts.js";
 import { CAN_SYNC } from "./wire.js";
-import { countText, missingWords } from "./words.js";
+import { missingWords } from "./words.js";
 import { errorWords, notice, noticeError } from "../../lib/notices.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { listenToTab } from "./page-events.js";
@@ -70,6 +71,7 @@ export class EditorPage {
   /** @type {import("./preview/pane.js").PreviewPane | null} */
   previewPane = null;
   count = { words: 0, characters: 0 };
+  counter = new Counter();
   /** The texts of this browser. @type {import("./texts.js").ListedText[]} */
   texts = [];
   /**
@@ -412,7 +414,11 @@ export class EditorPage {
     if (!text || !view || this.failed) return;
     const start = performance.now();
     refreshAddress(this.doc);
-    this.count = countText(view.state.sliceDoc());
+    text.repair(() => text.replica.mendLines());
+    this.counter.count(view.state.doc, (count) => {
+      this.count = count;
+      drawSoon(this.draw);
+    });
     this.comments = commentsOf(text);
     unreadOf(text).update(this.comments);
     // In the sample, the headline and the authors' colours explain a merge.

@@ -1,4 +1,4 @@
-// The editor's headline, status line and word count, as pure functions of its state.
+// The editor's headline and status line, as pure functions of its state.
 
 import { counted, listed } from "../../lib/format.js";
 import { IS_FILE } from "./wire.js";
@@ -90,36 +90,4 @@ export function storageWords({ keeping, persistent, damaged, replica: { heldBack
   const where = persistent ? "on this device" : "in this browser";
   if (keeping.state === "kept") return { text: `Saved ${where}`, tone: "good" };
   return { text: `Saving ${where}`, tone: "plain" };
-}
-
-/** Words of scripts that put spaces between them. */
-const SPACED = /[\p{L}\p{N}](?:[\p{L}\p{N}\p{M}\p{Cf}'’_-]|[.,](?=\p{N}))*/gu;
-/** Scripts without spaces. The browser finds their words with a dictionary. */
-const UNSPACED =
-  /[\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
-/** Code points that combine into one visible character: marks, joiners, flags, skin tones, jamo. */
-const JOINED = /[\p{M}\u200d\u{1f1e6}-\u{1f1ff}\u{1f3fb}-\u{1f3ff}\u1100-\u11ff]/u;
-
-/**
- * Counts words and visible characters (grapheme clusters).
- * @param {string} text
- * @returns {{ words: number, characters: number }}
- */
-export const countText = (text) => ({ words: wordsIn(text), characters: charactersIn(text) });
-
-/** @param {string} text */
-function wordsIn(text) {
-  if (!UNSPACED.test(text)) return text.match(SPACED)?.length ?? 0;
-  let words = 0;
-  for (const { isWordLike } of new Intl.Segmenter(undefined, { granularity: "word" }).segment(text))
-    if (isWordLike) words++;
-  return words;
-}
-
-/** @param {string} text */
-function charactersIn(text) {
-  if (!JOINED.test(text)) return text.length - (text.match(/[\ud800-\udbff][\udc00-\udfff]/g)?.length ?? 0);
-  let characters = 0;
-  for (const _ of new Intl.Segmenter().segment(text)) characters++;
-  return characters;
 }

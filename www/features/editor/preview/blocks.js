@@ -17,7 +17,7 @@ const COMMENT = /<!--.*?-->/gs;
 const marked = new Marked({
   gfm: true,
   breaks: true,
-  renderer: { checkbox: ({ checked }) => (checked ? "☑ " : "☐ ") },
+  renderer: { checkbox: ({ checked }) => `<span title="Task">${checked ? "☑" : "☐"}</span> ` },
 });
 
 /**

@@ -6,7 +6,7 @@ import { EditorView } from "@codemirror/view";
 import { followCursor, followScrolling } from "./follow.js";
 import { narrowChanges } from "./positions.js";
 import { Reader } from "./reader.js";
-import { Rendering } from "./rendering.js";
+import { Rendering, TASK } from "./rendering.js";
 
 /** The time from a change to its update: a multiple of what the last update took, within these limits. */
 const WAIT = { factor: 10, minMs: 100, maxMs: 2000 };
@@ -37,7 +37,10 @@ export class PreviewPane {
   constructor(scroller) {
     this.scroller = scroller;
     this.#reader = new Reader(scroller, this.#rendering);
-    scroller.replaceChildren(this.#rendering.root);
+    const { root } = this.#rendering;
+    scroller.replaceChildren(root);
+    root.addEventListener("click", (event) => this.#tick(event));
+    root.addEventListener("keydown", (event) => event.key === " " && this.#tick(event));
   }
 
   /** Shows an editor's text at the editor's place. @param {EditorView | null} view null while the preview is closed */
@@ -65,6 +68,22 @@ export class PreviewPane {
   destroy() {
     this.show(null);
     this.#rendering.root.remove();
+  }
+
+  /** Ticks the task that an event is for, or takes its tick away. @param {Event} event */
+  #tick(event) {
+    const [view, box] = [this.#view, /** @type {Element} */ (event.target).closest(TASK)];
+    if (!box || !view || view.state.readOnly) return;
+    event.preventDefault();
+    const shownAt = this.#rendering.tickOf(box);
+    if (shownAt === undefined || this.#changes.touchesRange(shownAt - 1, shownAt + 2)) return;
+    const from = this.#changes.mapPos(shownAt);
+    const insert = view.state.sliceDoc(from, from + 1) === " " ? "x" : " ";
+    view.dispatch({ changes: { from, to: from + 1, insert }, userEvent: "input.tick" });
+    // The editor's cursor is elsewhere, and the preview must not follow it.
+    this.#acts.moved = false;
+    this.#typedAtTop = null;
+    this.#update();
   }
 
   /** @param {EditorView} view */

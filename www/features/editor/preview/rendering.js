@@ -3,6 +3,7 @@
 
 import { morphInner } from "morphlex";
 import { firstWhere } from "../../../lib/search.js";
+import { ticksIn } from "../markup.js";
 import { BlockReader } from "./blocks.js";
 import { findRuns } from "./positions.js";
 import { sanitise } from "./render.js";
@@ -11,6 +12,9 @@ import { sanitise } from "./render.js";
 /** The positions of the runs count from the start of their block. @typedef {{ nodes: Text[], runs: import("./positions.js").Run[] }} Letters */
 /** @typedef {[node: Node, offset: number]} Point */
 /** Whether a position means the letter after it (1) or the one before it (-1). @typedef {1 | -1} Side */
+
+/** The box of a task, as blocks.js writes it. */
+export const TASK = "li span[title=Task]";
 
 export class Rendering {
   root = document.createElement("div");
@@ -57,6 +61,16 @@ export class Rendering {
       for (const [k, details] of element.querySelectorAll("details").entries())
         if (tags[k]) yield { details, at: from + tags[k].index, tag: tags[k][0] };
     }
+  }
+
+  /** The position of a task's tick in the Markdown. @param {Element} box @returns {number | undefined} */
+  tickOf(box) {
+    const block = this.#blocks.find(({ element }) => element.contains(box));
+    if (!block) return undefined;
+    const boxes = [...block.element.querySelectorAll(TASK)];
+    const ticks = ticksIn(this.text.slice(block.from, block.to));
+    // The two parsers may disagree on odd markup. A click must never tick another task.
+    return ticks.length === boxes.length ? block.from + ticks[boxes.indexOf(box)] : undefined;
   }
 
   /**
@@ -152,6 +166,12 @@ const endOffset = ({ offset, from, to }) => offset + to - from;
 function elementOf({ html }) {
   const element = document.createElement("div");
   element.append(sanitise(html));
+  for (const box of element.querySelectorAll(TASK)) {
+    box.setAttribute("role", "checkbox");
+    box.setAttribute("tabindex", "0");
+    box.setAttribute("aria-checked", String(box.textContent === "☑"));
+    box.setAttribute("aria-label", box.parentElement?.textContent?.slice(1).trim().split("\n")[0] || "Task");
+  }
   return element;
 }
 
