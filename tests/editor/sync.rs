@@ -1,7 +1,10 @@
 //! The tabs' protocol in virtual time, on a channel that loses, duplicates and reorders.
 
+mod annotations;
+
 use crate::pair::Rng;
 use crate::sample;
+use annotations::{Annotations, Entries};
 use std::collections::{BTreeMap, BTreeSet};
 use synod::text::sync::{Kind, Message, Tab};
 use synod::text::{Replica, ReplicaId, Version};
@@ -14,7 +17,14 @@ struct Editor {
     is_hidden: bool,
     /// All its messages are lost.
     is_mute: bool,
+    /// `None` for a caller that has none.
+    annotations: Option<Annotations>,
+    /// How many messages it has sent.
+    sent: usize,
 }
+
+/// A message, and the annotations that its sender has added.
+type Packet = (Message, Option<Entries>);
 
 struct World {
     now: u64,
@@ -22,8 +32,10 @@ struct World {
     editors: Vec<Editor>,
     is_hostile: bool,
     /// The messages on their way, with their receivers, by the time of arrival.
-    flying: BTreeMap<u64, Vec<(usize, Message)>>,
+    flying: BTreeMap<u64, Vec<(usize, Packet)>>,
     sent: Vec<Kind>,
+    /// How many messages had all annotations of their sender.
+    wholes: usize,
 }
 
 impl World {
@@ -31,11 +43,11 @@ impl World {
     fn new(seed: u64, editors: u64) -> World {
         let editor = |number| {
             let text = Replica::new(ReplicaId(100 * seed + number));
-            Editor { text, tab: None, is_hidden: false, is_mute: false }
+            Editor { text, tab: None, is_hidden: false, is_mute: false, annotations: None, sent: 0 }
         };
         let editors = (0..editors).map(editor).collect();
         let (flying, sent) = Default::default();
-        World { now: 0, rng: Rng::new(seed), editors, is_hostile: false, flying, sent }
+        World { now: 0, rng: Rng::new(seed), editors, is_hostile: false, flying, sent, wholes: 0 }
     }
 
     /// Editors that know each other.
@@ -52,8 +64,10 @@ impl World {
     }
 
     fn enter(&mut self, who: usize) {
-        let Editor { text, tab, .. } = &mut self.editors[who];
-        let hello = tab.insert(Tab::new(text.name(), self.now)).hello(text);
+        let editor = &mut self.editors[who];
+        editor.tab = Some(Tab::new(editor.text.name(), self.now));
+        editor.tell_digest();
+        let hello = self.tab(who).hello(&self.editors[who].text);
         self.broadcast(who, [hello]);
     }
 
@@ -74,22 +88,29 @@ impl World {
 
     fn broadcast(&mut self, from: usize, messages: impl IntoIterator<Item = Message>) {
         for message in messages {
-            assert!(message.is_complete(), "{message:?}");
-            self.sent.push(message.kind);
-            if self.editors[from].is_mute {
-                continue;
-            }
-            for to in (0..self.editors.len()).filter(|&to| to != from) {
-                let (copies, delay_max) = match self.rng.below(10) {
-                    _ if !self.is_hostile => (1, 1),
-                    0..=3 => (0, 1),
-                    4..=5 => (2, 1200),
-                    _ => (1, 1200),
-                };
-                for _ in 0..copies {
-                    let at = self.now + 1 + self.rng.below(delay_max) as u64;
-                    self.flying.entry(at).or_default().push((to, message.clone()));
-                }
+            self.post(from, self.editors[from].pack(message));
+        }
+    }
+
+    fn post(&mut self, from: usize, packet: Packet) {
+        let message = &packet.0;
+        assert!(message.is_complete(), "{message:?}");
+        self.sent.push(message.kind);
+        self.wholes += usize::from(message.summary.is_some_and(|summary| summary.is_whole));
+        self.editors[from].sent += 1;
+        if self.editors[from].is_mute {
+            return;
+        }
+        for to in (0..self.editors.len()).filter(|&to| to != from) {
+            let (copies, delay_max) = match self.rng.below(10) {
+                _ if !self.is_hostile => (1, 1),
+                0..=3 => (0, 1),
+                4..=5 => (2, 1200),
+                _ => (1, 1200),
+            };
+            for _ in 0..copies {
+                let at = self.now + 1 + self.rng.below(delay_max) as u64;
+                self.flying.entry(at).or_default().push((to, packet.clone()));
             }
         }
     }
@@ -114,8 +135,8 @@ impl World {
             let next = timers.chain(self.flying.keys().next().copied()).min();
             let Some(next) = next.filter(|&next| next <= end) else { break };
             self.now = next;
-            for (to, message) in self.flying.remove(&next).unwrap_or_default() {
-                self.deliver(to, &message);
+            for (to, packet) in self.flying.remove(&next).unwrap_or_default() {
+                self.unpack(to, packet);
             }
             for who in 0..self.editors.len() {
                 if let Editor { text, tab: Some(tab), is_hidden: false, .. } =
@@ -135,7 +156,9 @@ impl World {
     }
 
     fn has_converged(&self) -> bool {
-        let state = |editor: &Editor| (editor.text.text(), editor.text.version().to_bytes());
+        let state = |editor: &Editor| {
+            (editor.text.text(), editor.text.version().to_bytes(), editor.digest())
+        };
         self.editors.iter().map(state).collect::<BTreeSet<_>>().len() == 1
     }
 
@@ -325,6 +348,32 @@ fn a_crowd_gets_one_heartbeat_and_64_places() {
     let accepted = hellos.filter(|hello| tab.receive(1, &text, hello).is_ok()).count();
     assert_eq!((accepted, tab.peers().len()), (64, 64));
     assert_eq!(tab.tick(100, &text), [tab.heartbeat(&text)]);
+}
+
+#[test]
+fn questions_that_follow_an_answer_share_the_next_one() {
+    let mut world = World::joined(2, 10);
+    world.pass(600);
+    world.editors[0].is_mute = true;
+    let mut pings = Vec::new();
+    // Each tab lacks more than the one before it.
+    for asker in (1..10).rev() {
+        let mut ping = announcement(Kind::Ping, 200 + asker, world.editors[0].text.version());
+        ping.to = Some(ReplicaId(200));
+        pings.push(ping);
+        let text = world.editors[0].text.clone();
+        world.editors[asker as usize].text.merge(&text);
+        world.edit(0);
+    }
+    world.sent.clear();
+    for ping in pings.iter().rev() {
+        world.deliver(0, ping);
+        world.pass(20);
+    }
+    world.editors[0].is_mute = false;
+    world.pass(340);
+    assert_eq!([Kind::Here, Kind::Missing].map(|kind| world.count(kind)), [2, 2]);
+    assert!(world.has_converged());
 }
 
 #[test]

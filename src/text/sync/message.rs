@@ -1,16 +1,18 @@
 //! The messages that tabs broadcast.
 
+use super::Summary;
 use crate::text::{ReplicaId, Version};
 
 /// What a message is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Kind {
-    /// Announces the sender's `version`. It asks the others for a heartbeat, and for the operations that the sender lacks.
+    /// Announces the sender's `version`. It asks for a heartbeat, and for the operations that the sender lacks. With `to`
+    /// it asks only that tab, but released tabs answer too.
     Hello,
     /// A heartbeat with the sender's `version`.
     Here,
-    /// Asks the tab `to` for a heartbeat.
+    /// Asks the tab `to` for a heartbeat. With a `version` it also asks for what the sender lacks, unless `to` is a released tab.
     Ping,
     /// The sender's latest `changes`.
     Changes,
@@ -58,12 +60,15 @@ pub struct Message {
     pub version: Option<Version>,
     /// Bytes for [`Replica::apply`](crate::text::Replica::apply).
     pub changes: Option<Vec<u8>>,
+    /// The state of the sender's annotations.
+    #[doc(hidden)]
+    pub summary: Option<Summary>,
 }
 
 impl Message {
     /// A message without any optional field.
     pub fn new(kind: Kind, from: ReplicaId) -> Message {
-        Message { kind, from, to: None, version: None, changes: None }
+        Message { kind, from, to: None, version: None, changes: None, summary: None }
     }
 
     /// Whether the message has all fields that its kind needs.

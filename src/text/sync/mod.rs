@@ -1,9 +1,9 @@
 //! Syncs replicas over a broadcast channel that may lose, duplicate and reorder messages, such as the one between the tabs of a
 //! browser.
 //!
-//! Each tab broadcasts its edits once, and its version in a heartbeat. A tab that lacks operations asks for them. A tab that has
-//! them answers after a short random wait, unless another tab answers first. No tab forwards a message, and none has a special
-//! role.
+//! Each tab broadcasts its edits once, and its version in a heartbeat. A tab that lacks operations asks one tab that has them,
+//! and all tabs hear the answer. A newcomer asks all tabs: one answers after a short random wait, unless another answers first.
+//! Only timers cause questions, and only questions cause answers. No tab forwards a message, and none has a special role.
 //!
 //! A [`Tab`] has no clock, channel or random source. The caller passes the time in milliseconds, broadcasts the messages that the
 //! methods return, and calls [`Tab::tick`] when [`Tab::due`] says so. The caller also applies the changes in a message, so an
@@ -35,9 +35,12 @@
 //! assert_eq!(tabs[1].1.text(), "Hello");
 //! ```
 
+mod annotations;
 mod message;
 mod peer;
 
+#[doc(hidden)]
+pub use annotations::Summary;
 pub use message::{Kind, Message};
 pub use peer::Peer;
 
@@ -55,8 +58,12 @@ const ANSWER_MS: u64 = 40;
 /// Missing operations may still be on their way. So a tab asks after a delay, which doubles with each question.
 const ASK_MS: u64 = 300;
 const ASK_MAX_MS: u64 = 2400;
+/// After so many questions without an answer, a tab asks all tabs.
+const UNANSWERED_MAX: u32 = 3;
 /// All questions within this time get one common heartbeat.
 const HERE_MS: u64 = 5;
+/// On a busy machine many tabs ask before they hear the first answer. So the questions after an answer wait, and share one.
+const REST_MS: u64 = 500;
 /// All moves of the cursors within this time share one message.
 const CURSORS_MS: u64 = 40;
 const PEERS_MAX: usize = 64;
@@ -81,9 +88,19 @@ pub struct Tab {
     peers: Vec<Peer>,
     beat_at: u64,
     here_at: Option<u64>,
+    /// The earliest time of our next answer to a question for us alone.
+    rests_until: u64,
     cursors_at: Option<u64>,
     ask_at: Option<u64>,
     ask_ms: u64,
+    /// How many questions we have sent since the last answer.
+    unanswered: u32,
+    /// The digest of the caller's annotations, if it has any.
+    digest: Option<i64>,
+    /// Digests whose annotations we have, the latest first.
+    known_digests: Vec<i64>,
+    /// When we will send all annotations. All questions until then share that answer.
+    annotations_at: Option<u64>,
     /// The state of the generator of delays. The name is its seed, so each tab has other delays.
     random: u64,
 }
@@ -96,9 +113,14 @@ impl Tab {
             peers: Vec::new(),
             beat_at: now,
             here_at: None,
+            rests_until: now,
             cursors_at: None,
             ask_at: None,
             ask_ms: ASK_MS,
+            unanswered: 0,
+            digest: None,
+            known_digests: Vec::new(),
+            annotations_at: None,
             random: name.0,
         }
     }
@@ -121,7 +143,8 @@ impl Tab {
 
     /// Returns the message that asks for peers and missing operations, as after a start or a sleep.
     pub fn hello(&self, text: &Replica) -> Message {
-        Message { version: Some(text.version()), ..Message::new(Kind::Hello, self.name) }
+        let (version, summary) = (Some(text.version()), self.summary(false));
+        Message { version, summary, ..Message::new(Kind::Hello, self.name) }
     }
 
     /// Returns a heartbeat. [`tick`](Tab::tick) returns all that the protocol needs; further ones can carry the caller's news.
@@ -156,31 +179,36 @@ impl Tab {
             return Ok(None);
         }
         let ours = text.version();
+        let was_peer = self.peer(message.from).is_some();
         let is_known = self.hear(now, &ours, message)?;
-        let has_all = message.version.as_ref().is_some_and(|theirs| theirs.covers(&ours));
-        match message.kind {
-            Kind::Bye => {
-                self.peers.retain(|peer| peer.name != message.from);
-                return Ok(None);
-            }
-            Kind::Hello => {
-                self.here_at.get_or_insert(now + HERE_MS);
-                let answer_at = now + self.random_below(ANSWER_MS);
-                if !has_all && let Some(peer) = self.peer(message.from) {
-                    peer.answer_at.get_or_insert(answer_at);
-                }
-            }
-            Kind::Ping if message.to == Some(self.name) => {
-                self.here_at.get_or_insert(now + HERE_MS);
-            }
-            // Another tab has sent everything that we could send.
-            Kind::Missing if has_all => {
-                if let Some(peer) = message.to.and_then(|to| self.peer(to)) {
-                    peer.answer_at = None;
-                }
-            }
-            _ => {}
+        if message.kind == Kind::Bye {
+            self.peers.retain(|peer| peer.name != message.from);
+            return Ok(None);
         }
+        let has_all = message.version.as_ref().map(|theirs| theirs.covers(&ours));
+        let answer_at = self.answer_time(now, message);
+        if has_all == Some(false)
+            && let Some(peer) = self.peer(message.from)
+        {
+            peer.answer_at = peer.answer_at.or(answer_at);
+        }
+        // A peer that asks all tabs for operations needs one answer, and not a heartbeat from each.
+        let wants_operations = was_peer && message.to.is_none() && has_all == Some(false);
+        if let Some(at) = answer_at.filter(|_| !wants_operations) {
+            let at = if message.to.is_some() { at } else { now + HERE_MS };
+            self.here_at = Some(self.here_at.map_or(at, |planned| planned.min(at)));
+        }
+        if message.kind == Kind::Missing
+            && has_all == Some(true)
+            && let Some(peer) = message.to.and_then(|to| self.peer(to))
+        {
+            // Another tab has sent everything that we could send.
+            peer.answer_at = None;
+        }
+        if message.kind == Kind::Missing || message.summary.is_some_and(|theirs| theirs.is_whole) {
+            self.unanswered = 0;
+        }
+        self.hear_summary(message, answer_at);
         self.plan_question(now, text);
         // The sender's hello was lost, or the sender slept so long that we dropped it.
         Ok((!is_known).then(|| self.ping(message.from)))
@@ -189,8 +217,8 @@ impl Tab {
     /// The time of the next call of [`tick`](Tab::tick). Each call with `&mut self` may change it.
     pub fn due(&self) -> u64 {
         let answers = self.peers.iter().map(|peer| peer.answer_at);
-        let timers = [self.here_at, self.cursors_at, self.ask_at].into_iter().chain(answers);
-        timers.flatten().fold(self.beat_at, u64::min)
+        let timers = [self.here_at, self.cursors_at, self.ask_at, self.annotations_at];
+        timers.into_iter().chain(answers).flatten().fold(self.beat_at, u64::min)
     }
 
     /// Returns the messages that are due. An early or late call does no harm.
@@ -200,19 +228,19 @@ impl Tab {
         if expires(&mut self.cursors_at) {
             messages.push(Message::new(Kind::Cursors, self.name));
         }
-        for peer in &mut self.peers {
-            if expires(&mut peer.answer_at) && !peer.version.covers(&text.version()) {
-                messages.push(Message {
-                    to: Some(peer.name),
-                    version: Some(text.version()),
-                    changes: Some(text.changes_since(&peer.version)),
-                    ..Message::new(Kind::Missing, self.name)
-                });
-            }
+        let owes_heartbeat = expires(&mut self.here_at);
+        if owes_heartbeat {
+            self.rests_until = now + REST_MS;
         }
-        if expires(&mut self.ask_at) && self.lacks_operations(text) {
+        // Annotations go first, because they may say what the operations mean.
+        let owes_annotations = expires(&mut self.annotations_at);
+        if owes_annotations {
+            messages.push(Message { summary: self.summary(true), ..self.heartbeat(text) });
+        }
+        messages.extend(self.missing_operations(now, text));
+        if expires(&mut self.ask_at) && self.has_question(text) {
             self.ask_ms = ASK_MAX_MS.min(2 * self.ask_ms);
-            messages.push(self.hello(text));
+            messages.push(self.question(text));
         }
         let beats = self.beat_at <= now;
         if beats {
@@ -220,7 +248,7 @@ impl Tab {
             self.check_silent_peers(now, &mut messages);
             self.plan_question(now, text);
         }
-        if expires(&mut self.here_at) || beats {
+        if (owes_heartbeat && !owes_annotations) || beats {
             messages.push(self.heartbeat(text));
         }
         messages
@@ -240,6 +268,38 @@ impl Tab {
         Ok(true)
     }
 
+    /// When to answer a message, if it is a question that we should answer.
+    fn answer_time(&mut self, now: u64, message: &Message) -> Option<u64> {
+        match (message.kind, message.to) {
+            (Kind::Hello, None) => Some(now + self.random_below(ANSWER_MS)),
+            (Kind::Hello | Kind::Ping, Some(to)) if to == self.name => {
+                Some(self.rests_until.max(now + HERE_MS))
+            }
+            _ => None,
+        }
+    }
+
+    /// One answer for all peers whose time has come: the operations that any of them lacks.
+    fn missing_operations(&mut self, now: u64, text: &Replica) -> Option<Message> {
+        let mut askers = self.peers.iter_mut().filter_map(|peer| {
+            peer.answer_at.take_if(|at| *at <= now)?;
+            (!peer.version.covers(&text.version())).then_some(peer)
+        });
+        let first = askers.next()?;
+        let mut common = first.version.clone();
+        for peer in askers {
+            for (replica, _) in first.version.iter() {
+                common.set(replica, common.of(replica).min(peer.version.of(replica)));
+            }
+        }
+        Some(Message {
+            to: Some(first.name),
+            version: Some(text.version()),
+            changes: Some(text.changes_since(&common)),
+            ..Message::new(Kind::Missing, self.name)
+        })
+    }
+
     /// Drops the peers that have not answered their ping, and pings the other silent ones.
     fn check_silent_peers(&mut self, now: u64, messages: &mut Vec<Message>) {
         self.peers.retain(|peer| peer.pinged_at.is_none_or(|at| now < at + GRACE_MS));
@@ -252,17 +312,37 @@ impl Tab {
         }
     }
 
-    /// Schedules a question if operations are missing. Otherwise it cancels the question, and resets the backoff.
+    /// Schedules a question if something is missing. Otherwise it cancels the question, and resets the backoff.
     fn plan_question(&mut self, now: u64, text: &Replica) {
-        if !self.lacks_operations(text) {
-            (self.ask_at, self.ask_ms) = (None, ASK_MS);
+        if !self.has_question(text) {
+            (self.ask_at, self.ask_ms, self.unanswered) = (None, ASK_MS, 0);
         } else if self.ask_at.is_none() {
             self.ask_at = Some(now + self.ask_ms + self.random_below(self.ask_ms));
         }
     }
 
-    fn lacks_operations(&self, text: &Replica) -> bool {
-        text.held_back() > 0 || self.behind(text) > 0
+    fn has_question(&self, text: &Replica) -> bool {
+        text.held_back() > 0
+            || self.behind(text) > 0
+            || self.peers.iter().any(Peer::has_other_annotations)
+    }
+
+    /// Asks the peer that is most likely to help. It uses a ping if it can, because each released tab answers each hello.
+    fn question(&mut self, text: &Replica) -> Message {
+        let (ours, mut question) = (text.version(), self.hello(text));
+        let rank = |peer: &&mut Peer| {
+            let is_ahead = !ours.covers(&peer.version);
+            (is_ahead, peer.has_other_annotations(), peer.takes_pings, peer.heard_at)
+        };
+        let Some(peer) = self.peers.iter_mut().max_by_key(rank) else { return question };
+        if self.unanswered < UNANSWERED_MAX {
+            question.to = Some(peer.name);
+            question.kind = if peer.takes_pings { Kind::Ping } else { Kind::Hello };
+        }
+        let brings_ours = peer.has_other_annotations() && !peer.takes_pings;
+        peer.questions += 1;
+        self.unanswered += 1;
+        Message { summary: self.summary(brings_ours), ..question }
     }
 
     fn ping(&self, to: ReplicaId) -> Message {

@@ -4,6 +4,8 @@ use crate::text::{ReplicaId, Version};
 
 /// Operations younger than this may still be on their way.
 const TRAVEL_MS: u64 = 1000;
+/// The limit of questions about one digest. Two tabs may be unable to accept each other's annotations.
+const QUESTIONS_MAX: u32 = 32;
 
 /// Another tab that has sent a message recently.
 #[derive(Clone, Debug)]
@@ -22,6 +24,12 @@ pub struct Peer {
     pub(super) answer_at: Option<u64>,
     /// How many of our operations the peer lacks although they had time to arrive.
     pub(super) lag: u64,
+    /// Whether the peer takes a ping as a question. Released tabs take only a hello.
+    pub(super) takes_pings: bool,
+    /// The peer's digest, if that is a reason to ask.
+    pub(super) open_digest: Option<i64>,
+    /// How often we have asked about that digest.
+    pub(super) questions: u32,
     /// Our version at `sampled_at`. The lag counts only these operations.
     sample: Version,
     sampled_at: u64,
@@ -37,9 +45,23 @@ impl Peer {
             pinged_at: None,
             answer_at: None,
             lag: 0,
+            takes_pings: false,
+            open_digest: None,
+            questions: 0,
             sample: ours,
             sampled_at: now,
         }
+    }
+
+    pub(super) fn set_open_digest(&mut self, digest: Option<i64>) {
+        if self.open_digest != digest {
+            (self.open_digest, self.questions) = (digest, 0);
+        }
+    }
+
+    /// Whether we want to ask the peer for its annotations.
+    pub(super) fn has_other_annotations(&self) -> bool {
+        self.open_digest.is_some() && self.questions < QUESTIONS_MAX
     }
 
     /// Records a message of this peer, with its version if the message has one.
