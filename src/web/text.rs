@@ -34,6 +34,9 @@ extern "C" {
     /// The deletions of a history, as TypeScript knows them.
     #[wasm_bindgen(typescript_type = "TextRemoval[]")]
     pub type JsRemovals;
+
+    #[wasm_bindgen(js_namespace = crypto, js_name = getRandomValues)]
+    fn fill_randomly(bytes: &mut [u8]);
 }
 
 /// A replica that JavaScript edits, and that a `TabSync` uses when a message arrives.
@@ -47,6 +50,22 @@ pub struct WebTextReplica {
 }
 
 impl WebTextReplica {
+    /// An empty document, edited under `name`: 16 hexadecimal digits that nobody else has or had.
+    ///
+    /// # Errors
+    /// When `name` is not 16 hexadecimal digits.
+    pub fn new(name: &str) -> Result<WebTextReplica, JsError> {
+        WebTextReplica::create(Some(name.into()))
+    }
+
+    /// A replica called `name` of the document that [`encode`](WebTextReplica::encode) wrote.
+    ///
+    /// # Errors
+    /// When the bytes are damaged or are not a whole document.
+    pub fn decode(bytes: &[u8], name: &str) -> Result<WebTextReplica, JsError> {
+        WebTextReplica::open(bytes, Some(name.into()))
+    }
+
     fn of(replica: LazyReplica) -> WebTextReplica {
         WebTextReplica { replica: Rc::new(RefCell::new(replica)), journal: Journal::default() }
     }
@@ -115,23 +134,27 @@ struct WebRemoval {
 
 #[wasm_bindgen(js_class = TextReplica)]
 impl WebTextReplica {
-    /// An empty document, edited under `name`: 16 hexadecimal digits that nobody else has or had.
+    /// An empty document, edited under `name`: 16 hexadecimal digits that nobody else has or had. Without a name, the
+    /// replica chooses a random one.
     ///
     /// # Errors
     /// When `name` is not 16 hexadecimal digits.
+    #[doc(hidden)]
     #[wasm_bindgen(constructor)]
-    pub fn new(name: &str) -> Result<WebTextReplica, JsError> {
-        Ok(WebTextReplica::of(Replica::new(read_name(name)?).into()))
+    pub fn create(name: Option<String>) -> Result<WebTextReplica, JsError> {
+        Ok(WebTextReplica::of(Replica::new(name_or_random(name)?).into()))
     }
 
-    /// A replica called `name` of the document that [`encode`](WebTextReplica::encode) wrote.
+    /// A replica of the document that [`encode`](WebTextReplica::encode) wrote, with this name or a random one.
     /// It reads the history at the first call other than `text`. That call throws if the history is invalid
     /// although the checksum is correct. For bytes that may be forged use `apply`, which checks everything at once.
     ///
     /// # Errors
     /// When the bytes are damaged or are not a whole document.
-    pub fn decode(bytes: &[u8], name: &str) -> Result<WebTextReplica, JsError> {
-        let replica = LazyReplica::decode(bytes, read_name(name)?).map_err(wrong)?;
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = decode)]
+    pub fn open(bytes: &[u8], name: Option<String>) -> Result<WebTextReplica, JsError> {
+        let replica = LazyReplica::decode(bytes, name_or_random(name)?).map_err(wrong)?;
         Ok(WebTextReplica::of(replica))
     }
 
@@ -431,6 +454,15 @@ impl WebTextReplica {
     pub fn join_step(&mut self) {
         self.replica_mut().join_step();
     }
+}
+
+fn name_or_random(name: Option<String>) -> Result<ReplicaId, JsError> {
+    if let Some(name) = name {
+        return read_name(&name);
+    }
+    let mut bytes = [0; 8];
+    fill_randomly(&mut bytes);
+    Ok(ReplicaId(u64::from_le_bytes(bytes)))
 }
 
 pub(super) fn read_name(name: &str) -> Result<ReplicaId, JsError> {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { Annotations } from "../../www/features/editor/annotations.js";
 import { TabRoom } from "../../www/features/editor/tab-room.js";
 import { Wire } from "../../www/features/editor/wire.js";
+import { TabSync as PackagedSync } from "../../www/package/tab-sync.js";
 import { TabSync, TextReplica, initSync } from "../../www/pkg/text.js";
 import { World } from "./tabs-world.js";
 
@@ -52,7 +53,31 @@ function editor(name, person = { name, tone: 1 }) {
   };
 }
 
-test("a tab sends the messages that a released tab sent", (t) => {
+/** A tab of release debd4afc. It answers each digest that differs from its own with all its annotations. */
+function releasedEditor(name) {
+  const text = new TextReplica(name);
+  const annotations = new Annotations("notes", name, () => {});
+  const sync = new TabSync(text, CHANNEL, {
+    onSend(message) {
+      if (["hello", "here"].includes(message.kind)) message.digest = annotations.digest;
+    },
+    onReceive({ entries, digest }) {
+      if (entries) annotations.take(entries);
+      if (digest !== undefined && digest !== annotations.digest)
+        sync.announce({ entries: annotations.all() });
+    },
+  });
+  return { text, annotations };
+}
+
+function joinedEditors(world, count) {
+  const editors = Array.from({ length: count }, (_, k) => editor(String(k + 1).padStart(16, "0")));
+  for (const { enter } of editors) enter();
+  world.pass(100);
+  return editors;
+}
+
+test("a tab sends the messages that a released tab sent, but only its hello has their digest", (t) => {
   const world = new World(t);
   const { text, annotations, room, type, enter } = editor(ANN, {
     id: "00000000000000a1",
@@ -73,7 +98,12 @@ test("a tab sends the messages that a released tab sent", (t) => {
   room.leave();
   // The order of the heartbeat and the answer is random.
   const byKind = (messages) => messages.toSorted((a, b) => a.kind.localeCompare(b.kind));
-  assert.deepEqual(byKind(world.posted), byKind(RELEASED));
+  const expected = RELEASED.map(({ digest, ...rest }) => ({
+    ...rest,
+    ...(digest !== undefined && { entriesDigest: digest }),
+    ...(rest.kind === "hello" && { digest }),
+  }));
+  assert.deepEqual(byKind(world.posted), byKind(expected));
   assert.equal(new Set(RELEASED.map(({ kind }) => kind)).size, 7);
   assert.deepEqual([world.channels.size, world.due], [0, []], "no channel or timer is left");
 });
@@ -108,6 +138,74 @@ test("texts and annotations reach everybody, whatever the channel loses", (t) =>
     assert.deepEqual([text.text(), annotations.all().length], ["words".repeat(3), 4]);
     assert.deepEqual([annotations.get("title"), room.counts.garbage], ["by 0", 0]);
   }
+});
+
+test("entries that cross on a sound channel, and unchanged names, cause no further message", (t) => {
+  const world = new World(t);
+  const editors = joinedEditors(world, 10);
+  world.posted = [];
+  for (const [k, { annotations }] of editors.entries()) annotations.set(`moments/${k}`, k);
+  for (const { room } of editors) room.rename({ ...room.person });
+  world.pass(10_000);
+  for (const { annotations } of editors) assert.equal(annotations.all().length, 10);
+  assert.deepEqual(
+    world.posted.map(({ kind, entries }) => entries?.length ?? kind),
+    [...Array(10).fill(1), ...Array(50).fill("here")],
+  );
+});
+
+test("ten tabs and a released one repair each other's annotations with a few messages", (t) => {
+  const world = new World(t);
+  const editors = [...joinedEditors(world, 10), releasedEditor(EVE)];
+  world.pass(100);
+  for (const { annotations } of [editors[0], editors.at(-1)]) {
+    world.posted = [];
+    // Entries from a file are not announced.
+    annotations.take([{ key: annotations.by, rev: 1, by: BOB, value: 1 }]);
+    world.pass(10_000);
+    for (const other of editors) assert.equal(other.annotations.get(annotations.by), 1);
+    const repairs = world.posted.filter(({ kind, entries }) => kind !== "here" || entries);
+    assert.ok(repairs.length <= 5, `${repairs.length} messages`);
+  }
+});
+
+test("the package's sync carries the journal, so each tab finds the conflict", (t) => {
+  const world = new World(t);
+  const [ann, bob, eve] = [new TextReplica(), new TextReplica(), new TextReplica()];
+  const [annSync, bobSync] = [ann, bob].map((text) => new PackagedSync(text, CHANNEL));
+  ann.insert(0, "Pay 100 euros.");
+  annSync.share(ann.takeChanges());
+  world.pass(100);
+  assert.equal(bob.text(), "Pay 100 euros.");
+  bob.replace(6, 1, "9"); // Bob does not even share it.
+  ann.replace(5, 1, "5");
+  annSync.share(ann.takeChanges());
+  world.pass(5000);
+  const wordings = (text) => text.conflicts().map(({ sides }) => sides.map(({ words }) => words).sort());
+  assert.deepEqual(wordings(ann), [["109", "150"]]);
+
+  // Bob's next sync still has all pages. An editor accepts them, and has the same digest.
+  for (const sync of [annSync, bobSync]) sync.close();
+  new PackagedSync(bob, CHANNEL);
+  new PackagedSync(eve, CHANNEL);
+  const { annotations, enter } = editor(ANN);
+  enter();
+  world.pass(5000);
+  assert.deepEqual([eve.text(), wordings(eve)], ["Pay 159 euros.", [["109", "150"]]]);
+  assert.equal(world.posted.findLast(({ from }) => from === bob.name).entriesDigest, annotations.digest);
+});
+
+test("two tabs with one name each get one error", (t) => {
+  const world = new World(t);
+  const errors = [];
+  new TabSync(new TextReplica(ANN), CHANNEL, { onError: (error) => errors.push(error.message) });
+  world.broadcast(CHANNEL, { ...FROM_BOB, from: ANN, kind: "bye" });
+  world.pass(10);
+  assert.deepEqual(errors, []);
+  new TabSync(new TextReplica(ANN), CHANNEL);
+  assert.throws(() => world.pass(3000), /two tabs use the name 0+aa/);
+  world.pass(10_000);
+  assert.equal(errors.length, 1);
 });
 
 test("malformed and foreign messages are counted and change nothing", (t) => {
@@ -156,7 +254,8 @@ test("a sync without hooks joins an editor, and is missed when its channel dies"
   const text = new TextReplica(BOB);
   const sync = new TabSync(text, CHANNEL);
   world.pass(100);
-  assert.deepEqual([text.text(), sync.peers], ["from the editor", [{ name: ANN, wasFirst: true }]]);
+  assert.equal(text.text(), "from the editor");
+  assert.deepEqual(sync.peers, [{ name: ANN, wasFirst: true, version: text.version() }]);
   assert.deepEqual([room.peers.get(BOB).person.name, room.counts.garbage], ["Somebody", 0]);
   [...world.channels][1].postMessage = () => {};
   world.pass(12_000);

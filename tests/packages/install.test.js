@@ -302,6 +302,12 @@ console.log(linearizable, verdict, bob.text());
 `;
 const USED = "no ok HelloWorld";
 
+const USE_TEXT = `
+import { TextReplica, init } from "synod/text";
+await init();
+console.log(new TextReplica().name.length);
+`;
+
 /** Bundles `use.js` with Vite, and returns the first thing that it prints in a browser. @param {string} folder */
 async function bundled(folder) {
   writeFileSync(
@@ -333,7 +339,10 @@ async function bundled(folder) {
 
 /** The same with types, as strict as they come. */
 const TYPED = `
-import { TabSync, TextReplica, check, run, type Judgement, type Report } from "synod";
+import { TabSync, TextReplica, check, run, type Judgement, type Report, type TextConflict } from "synod";
+import * as text from "synod/text";
+await text.init();
+const conflicts: TextConflict[] = new text.TextReplica().conflicts();
 const judged: Judgement = check("", { steps: 5 });
 const report: Report = await run({ protocol: "raft" });
 console.log(judged.linearizable, report.verdict, new TextReplica("1").text());
@@ -392,6 +401,11 @@ for (const from of ["a file", "git"]) {
       const packed = readdirSync(folder).find((name) => name.endsWith(".tgz"));
       run("npm", ["install", "--ignore-scripts=false", packed ? `./${packed}` : `git+${git}`], folder);
       assert.equal(run("node", ["use.js"], folder), `${USED}\n`);
+      assert.equal(run("node", ["--input-type=module", "--eval", USE_TEXT], folder), "16\n");
+      assert.match(
+        readFileSync(join(folder, "node_modules/synod/examples/textarea.html"), "utf8"),
+        /synod\/text/,
+      );
       writeFileSync(join(folder, "use.ts"), TYPED);
       run(join(root, "node_modules", ".bin", "tsc"), TSC, folder);
       await serves("npx", ["synod"], folder);

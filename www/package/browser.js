@@ -1,9 +1,9 @@
 // The package for bundlers, which find the wasm modules by their addresses.
 import * as checker from "../pkg/check.js";
-import startText, { TabSync, TextReplica } from "../pkg/text.js";
 import { checks } from "./checks.js";
 import { positions } from "./positions.js";
 import { runner } from "./runs.js";
+import { TabSync, TextReplica, init as startText } from "./text-browser.js";
 
 await Promise.all([checker.default(), startText()]);
 

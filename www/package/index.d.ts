@@ -4,8 +4,9 @@ import type { Answers, PositionProtocol, Question, Reading } from "../wasm/posit
 
 export { check, checkFile, checkFolder, drawAnomaly } from "../pkg/check.js";
 export type { CheckOptions } from "../pkg/check.js";
-export { TabSync, TextReplica } from "../pkg/text.js";
-export type { TabHooks, TabMessage, TabPeer, TextPatch } from "../pkg/text.js";
+export { TabSync, TextReplica } from "./text.js";
+export type { TabAnnotations, TabHooks, TabMessage, TabPeer } from "./text.js";
+export type { TextAuthor, TextConflict, TextPatch, TextRange, TextSnapshot, TextWording } from "./text.js";
 export type { AnomalyExample, AnomalyRecord, LevelJudgement, TransactionJudgement } from "../pkg/types.js";
 export type { Judgement, Report, Scenario } from "../pkg/types.js";
 export type { Answers, Finding, Position, PositionError, Question } from "../wasm/position-types.js";

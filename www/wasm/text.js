@@ -21,7 +21,8 @@ export function textReplica(name) {
  * @param {TextReplica} replica
  * @param {string} channel
  * @param {import("../pkg/text.js").TabHooks} hooks
+ * @param {import("../pkg/text.js").TabAnnotations} annotations
  */
-export function tabSync(replica, channel, hooks) {
-  return new TabSync(replica, channel, hooks);
+export function tabSync(replica, channel, hooks, annotations) {
+  return new TabSync(replica, channel, hooks, annotations);
 }

@@ -1,7 +1,7 @@
 //! The tabs' messages as the plain objects that travel on the channel. Released tabs read and write this format.
 
 use super::super::text::show_name;
-use crate::text::sync::{Kind, Message};
+use crate::text::sync::{Kind, Message, Summary};
 use crate::text::{ReplicaId, Version};
 use js_sys::{Array, Number, Object, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -43,6 +43,17 @@ pub(super) fn write(message: &Message) -> Object {
     if let Some(changes) = &message.changes {
         set(&data, "changes", Uint8Array::from(&changes[..]).into());
     }
+    if let Some(summary) = message.summary {
+        let digest = JsValue::from(summary.digest as f64);
+        // A released editor answers each `digest` that differs from its own. So only a hello has that field.
+        if message.kind == Kind::Hello {
+            set(&data, "digest", digest.clone());
+        }
+        set(&data, "entriesDigest", digest);
+        if summary.is_whole {
+            set(&data, "hasAllEntries", true.into());
+        }
+    }
     // The editor refuses these kinds without presence. The caller may replace the empty values.
     if matches!(message.kind, Kind::Hello | Kind::Here | Kind::Cursors) {
         set(&data, "cursors", Array::new().into());
@@ -81,7 +92,21 @@ fn read_fields(data: &JsValue) -> Option<Message> {
     if let Some(changes) = present("changes") {
         message.changes = Some(read_bytes(&changes)?);
     }
+    message.summary = read_summary(data);
     Some(message)
+}
+
+fn read_summary(data: &JsValue) -> Option<Summary> {
+    let digest = read_digest(data, "entriesDigest");
+    let mut summary = Summary::new(digest.or_else(|| read_digest(data, "digest"))?);
+    summary.is_released = digest.is_none();
+    summary.is_whole = field(data, "hasAllEntries").is_truthy();
+    // The digest beside a new entry proves no loss: when several tabs write at once, their entries cross.
+    (summary.is_whole || field(data, "entries").is_undefined()).then_some(summary)
+}
+
+pub(super) fn read_digest(object: &JsValue, name: &str) -> Option<i64> {
+    field(object, name).as_f64().map(|digest| digest as i64)
 }
 
 /// Accepts only the spelling that tabs write, because callers compare names as strings.

@@ -1,15 +1,15 @@
-//! Connects a [`Tab`] to a `BroadcastChannel`, a timer and the caller's hooks.
+//! Connects a [`Tab`] to a `BroadcastChannel`, a timer, and the caller's hooks and annotations.
 //!
 //! A hook may use the replica, send a message or close the link. So nothing is borrowed while a hook runs.
 
-use super::super::text::{SharedReplica, show_patches, wrong};
+use super::super::text::{SharedReplica, show_name, show_patches, wrong};
 use super::format::{self, Ignored, field};
 use crate::text::Replica;
-use crate::text::sync::{Message, Tab};
+use crate::text::sync::{Kind, Message, Tab};
 use js_sys::{Array, Function, Object};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wasm_bindgen::prelude::{Closure, JsCast, JsValue, wasm_bindgen};
+use wasm_bindgen::prelude::{Closure, JsCast, JsError, JsValue, wasm_bindgen};
 use web_sys::{BroadcastChannel, MessageEvent};
 
 // `web-sys` offers these only as methods of a window or a worker, and Node has neither.
@@ -32,7 +32,11 @@ pub(super) struct Link {
     replica: SharedReplica,
     channel: BroadcastChannel,
     hooks: JsValue,
+    /// A `TabAnnotations`, or an empty object.
+    annotations: JsValue,
     timer: Cell<JsValue>,
+    /// Whether we have reported another tab with our name.
+    has_namesake: Cell<bool>,
     /// `None` once the link is closed.
     running: RefCell<Option<Running>>,
 }
@@ -49,11 +53,14 @@ impl Link {
         replica: SharedReplica,
         channel: &str,
         hooks: JsValue,
+        annotations: JsValue,
     ) -> Result<Rc<Link>, JsValue> {
         let tab = Tab::new(replica.borrow().get().map_err(wrong)?.name(), now());
         let channel = BroadcastChannel::new(channel)?;
-        let (timer, running) = Default::default();
-        let link = Rc::new(Link { replica, channel, hooks, timer, running });
+        let annotations = if annotations.is_object() { annotations } else { Object::new().into() };
+        let (timer, has_namesake, running) = Default::default();
+        let link =
+            Rc::new(Link { replica, channel, hooks, annotations, timer, has_namesake, running });
         let on_timer = link.callback(|link, _| link.tick());
         let on_message = link.callback(|link, event| {
             link.pass(&event.unchecked_ref::<MessageEvent>().data(), Link::receive)
@@ -80,8 +87,13 @@ impl Link {
 
     /// Calls the core. Returns `None` if the link is closed.
     pub fn with<T>(&self, call: impl FnOnce(&mut Tab, &Replica) -> T) -> Option<T> {
+        let digest = format::read_digest(&self.annotations, "digest");
         let mut running = self.running.borrow_mut();
-        Some(call(&mut running.as_mut()?.tab, self.replica.borrow().get().ok()?))
+        let tab = &mut running.as_mut()?.tab;
+        if let Some(digest) = digest {
+            tab.set_digest(digest);
+        }
+        Some(call(tab, self.replica.borrow().get().ok()?))
     }
 
     pub fn hello(self: &Rc<Link>) -> Outcome {
@@ -96,6 +108,10 @@ impl Link {
     /// Broadcasts a message, with the caller's `fields`.
     pub fn send(self: &Rc<Link>, message: &Message, fields: Option<&Object>) -> Outcome {
         let data = format::write(message);
+        if message.summary.is_some_and(|summary| summary.is_whole) {
+            let all = call_method(&self.annotations, "all", &JsValue::UNDEFINED)?;
+            format::set(&data, "entries", all.unwrap_or_default());
+        }
         if let Some(fields) = fields {
             Object::assign(&data, fields);
         }
@@ -139,10 +155,17 @@ impl Link {
     }
 
     fn hear(self: &Rc<Link>, message: &Message, data: &JsValue) -> Outcome {
-        if self.with(|_, text| text.name() == message.from) != Some(false) {
-            return Ok(());
+        match self.with(|_, text| text.name() == message.from) {
+            Some(false) => {}
+            // A page that has loaded again may still hear its own goodbye.
+            Some(true) if message.kind != Kind::Bye => return self.report_namesake(message),
+            _ => return Ok(()),
         }
         if self.call("accepts", data)?.is_some_and(|accepts| accepts.is_falsy()) {
+            return self.ignore(Ignored::Invalid);
+        }
+        let entries = field(data, "entries");
+        if !entries.is_undefined() && call_method(&self.annotations, "merge", &entries).is_err() {
             return self.ignore(Ignored::Invalid);
         }
         if let Some(changes) = &message.changes
@@ -160,8 +183,21 @@ impl Link {
         }
     }
 
+    /// Gives the caller an error, once.
+    fn report_namesake(&self, message: &Message) -> Outcome {
+        if self.has_namesake.replace(true) {
+            return Ok(());
+        }
+        let name = show_name(message.from);
+        let words = format!("two tabs use the name {name}, so their texts can differ for ever");
+        let error =
+            JsError::new(&format!("{words}. `new TextReplica()` chooses a new name")).into();
+        self.call("onError", &error)?.map(drop).ok_or(error)
+    }
+
     /// Applies the changes of a message, or has the caller do it. Returns whether they are valid.
     fn apply(&self, changes: &[u8], data: &JsValue) -> Result<bool, JsValue> {
+        call_method(&self.annotations, "beforeChanges", &JsValue::UNDEFINED)?;
         match self.call("apply", &field(data, "changes")) {
             Ok(None) => {}
             called => return Ok(called.is_ok()),
@@ -199,14 +235,23 @@ impl Link {
 
     /// Calls a hook. Returns `None` if the caller has no such hook.
     fn call(&self, hook: &str, argument: &JsValue) -> Result<Option<JsValue>, JsValue> {
-        let hook = field(&self.hooks, hook).dyn_into::<Function>().ok();
-        hook.map(|hook| hook.call1(&self.hooks, argument)).transpose()
+        call_method(&self.hooks, hook, argument)
     }
 
     fn callback(self: &Rc<Link>, run: Handler) -> Callback {
         let link = Rc::clone(self);
         Closure::new(move |argument: JsValue| run(&link, &argument))
     }
+}
+
+/// Returns `None` if the object has no such method.
+fn call_method(
+    object: &JsValue,
+    name: &str,
+    argument: &JsValue,
+) -> Result<Option<JsValue>, JsValue> {
+    let method = field(object, name).dyn_into::<Function>().ok();
+    method.map(|method| method.call1(object, argument)).transpose()
 }
 
 fn now() -> u64 {

@@ -4,7 +4,7 @@ mod format;
 mod link;
 
 use super::text::{WebTextReplica, show_name};
-use js_sys::{Array, Object};
+use js_sys::{Array, Object, Uint8Array};
 use link::Link;
 use std::rc::Rc;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -17,14 +17,16 @@ export interface TabMessage {
   from: string;
   [field: string]: unknown;
 }
-/** Another tab. `wasFirst` says whether it was on the channel before this one. */
-export interface TabPeer { name: string; wasFirst: boolean }
+/** Another tab. `wasFirst` says whether it was on the channel before this one. `version` is the last one that it has announced. */
+export interface TabPeer { name: string; wasFirst: boolean; version: Uint8Array }
 /** The callbacks of a `TabSync`. Most programs need only `onPatches`. */
 export interface TabHooks {
   /** Called when another tab's edits have changed the replica's text. */
   onPatches?(patches: TextPatch[]): void;
   /** Called when `peers`, `behind` or `lagging` may have changed. */
   onChange?(): void;
+  /** Called once if another tab has this replica's name. Without this hook, the error is thrown. */
+  onError?(error: Error): void;
   /** Called before a message is sent. It may add fields. */
   onSend?(message: TabMessage): void;
   /** Checks the added fields of a message that has arrived. If it returns false, the sync ignores the message. */
@@ -38,6 +40,16 @@ export interface TabHooks {
   /** Simulates faults, in both directions. Returns the delay of each copy of a message in milliseconds: `[]` loses it.
    * Without a result the message passes at once. */
   delays?(data: unknown): number[] | undefined;
+}
+/** Data beside the text, which the sync repairs too. Send new entries with `announce({ entries })`. */
+export interface TabAnnotations {
+  /** An integer hash of all entries. */
+  readonly digest: number;
+  all(): unknown[];
+  /** Takes another tab's entries, in any order and any number of times. It throws if they are invalid. */
+  merge(entries: unknown): void;
+  /** Called before another tab's changes are applied. */
+  beforeChanges?(): void;
 }"#;
 
 /// Keeps a replica in sync with those of other tabs, and repairs lost messages. It runs until `close` is called.
@@ -46,19 +58,36 @@ pub struct WebTabSync {
     link: Rc<Link>,
 }
 
+impl WebTabSync {
+    /// Joins the tabs on the `BroadcastChannel` with the name `channel`, without annotations.
+    ///
+    /// # Errors
+    /// When the browser cannot open the channel.
+    pub fn new(
+        replica: &WebTextReplica,
+        channel: &str,
+        hooks: JsValue,
+    ) -> Result<WebTabSync, JsValue> {
+        WebTabSync::open(replica, channel, hooks, JsValue::UNDEFINED)
+    }
+}
+
 #[wasm_bindgen(js_class = TabSync)]
 impl WebTabSync {
     /// Joins the tabs on the `BroadcastChannel` with the name `channel`.
     ///
     /// # Errors
     /// When the browser cannot open the channel.
+    #[doc(hidden)]
     #[wasm_bindgen(constructor)]
-    pub fn new(
+    pub fn open(
         replica: &WebTextReplica,
         channel: &str,
         #[wasm_bindgen(unchecked_optional_param_type = "TabHooks")] hooks: JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "TabAnnotations | null")]
+        annotations: JsValue,
     ) -> Result<WebTabSync, JsValue> {
-        Ok(WebTabSync { link: Link::open(replica.shared(), channel, hooks)? })
+        Ok(WebTabSync { link: Link::open(replica.shared(), channel, hooks, annotations)? })
     }
 
     /// Sends the result of the replica's `takeChanges` to the other tabs. Without this call they get an edit only after the
@@ -104,6 +133,11 @@ impl WebTabSync {
                 let shown = Object::new();
                 format::set(&shown, "name", show_name(peer.name).into());
                 format::set(&shown, "wasFirst", peer.was_first.into());
+                format::set(
+                    &shown,
+                    "version",
+                    Uint8Array::from(&peer.version.to_bytes()[..]).into(),
+                );
                 peers.push(&shown);
             }
         });

@@ -1,13 +1,14 @@
 // The npm package's example of a shared text area, in two tabs.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
 import { errors, watchErrors } from "../tabs.js";
 
 watchErrors();
 
 /** Does the work of a bundler: it finds the package by its name. */
 const { exports } = JSON.parse(readFileSync("package.json", "utf8"));
-const IMPORT_MAP = `<script type="importmap">{ "imports": { "synod": "${exports["."].default}" } }</script>`;
+const IMPORT_MAP = `<script type="importmap">{ "imports": { "synod/text": "${exports["./text"].default}" } }</script>`;
 
 async function openExample(context) {
   const page = await context.newPage();
@@ -26,8 +27,17 @@ const select = (area, from, to = from) =>
   area.evaluate((it, range) => it.setSelectionRange(...range), [from, to]);
 const selected = (area) => area.evaluate((it) => it.value.slice(it.selectionStart, it.selectionEnd));
 
-test("the example syncs a text area between tabs, and keeps the caret", async ({ context }) => {
+test("the example syncs a text area between tabs, and keeps the caret, undo and a composition", async ({
+  context,
+}) => {
+  const loaded = new Set();
+  context.on("request", (request) => loaded.add(`.${new URL(request.url()).pathname}`));
   const ann = await openExample(context);
+  const files = [...loaded].filter((path) => path.startsWith("./www/"));
+  expect(files.filter((path) => path.endsWith(".wasm"))).toEqual(["./www/pkg/text_bg.wasm"]);
+  const bytes = files.reduce((sum, path) => sum + gzipSync(readFileSync(path)).length, 0);
+  // The budget is for the published module.
+  if (process.env.SYNOD_PROFILE === "module") expect(bytes).toBeLessThanOrEqual(400_000);
   await ann.fill("one 🙂 three");
   const bob = await openExample(context);
   await expect(bob).toHaveValue("one 🙂 three");
@@ -47,6 +57,28 @@ test("the example syncs a text area between tabs, and keeps the caret", async ({
   await ann.page().keyboard.insertText("🙃");
   await expect(bob).toHaveValue("zero and one 🙃 two");
 
+  // Undo takes back only a tab's own edits.
+  await bob.press("ControlOrMeta+z");
+  await expect(ann).toHaveValue("zero and one 🙃 three");
+  await bob.press("ControlOrMeta+Shift+z");
+  await expect(ann).toHaveValue("zero and one 🙃 two");
+
+  // Another tab's edit arrives during a composition, which is one step of undo.
+  const ime = await context.newCDPSession(bob.page());
+  const compose = (text) => ime.send("Input.imeSetComposition", { text, selectionStart: 1, selectionEnd: 1 });
+  await compose("に");
+  await bob.evaluate((it) => {
+    new BroadcastChannel("shared-textarea").onmessage = ({ data }) => (it.dataset[data.kind] = "heard");
+  });
+  await select(ann, 0);
+  await ann.press("Delete");
+  await expect(bob).toHaveAttribute("data-changes");
+  await compose("にほ");
+  await ime.send("Input.insertText", { text: "日本" });
+  for (const area of [ann, bob]) await expect(area).toHaveValue("ero and one 🙃 two日本");
+  await bob.press("ControlOrMeta+z");
+  await expect(ann).toHaveValue("ero and one 🙃 two");
+
   // The tabs repair the loss of a message.
   await ann.evaluate(() => {
     const { postMessage } = BroadcastChannel.prototype;
@@ -54,6 +86,6 @@ test("the example syncs a text area between tabs, and keeps the caret", async ({
       if (message.kind !== "changes") postMessage.call(this, message);
     };
   });
-  await ann.press("Backspace");
-  await expect(bob).toHaveValue("zero and one  two");
+  await ann.press("Delete");
+  await expect(bob).toHaveValue("ro and one 🙃 two");
 });

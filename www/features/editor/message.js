@@ -23,8 +23,6 @@ const CURSORS_MAX = 100;
  * @property {Cursors} [cursors]
  * @property {number} [reverted] how many operations the sender had made when it last restored a
  *   version
- * @property {number} [digest] of the sender's annotations
- * @property {import("./annotations.js").Entry[]} [entries] annotations that others may lack
  */
 
 /** @type {Record<string, string[]>} the fields that each kind needs */
@@ -34,7 +32,6 @@ const REQUIRED_FIELDS = { hello: ["person", "cursors"], here: ["person", "cursor
 const CHECKS = {
   reverted: Number.isSafeInteger,
   digest: Number.isSafeInteger,
-  entries: Array.isArray,
   person: (value) => {
     const { name, tone } = fieldsOf(value);
     return typeof name === "string" && name.length <= NAME_MAX && Number.isSafeInteger(tone);

@@ -1,5 +1,5 @@
-// The other tabs that edit a text. `TabSync` finds them and repairs the text. This file adds what only the editor needs to
-// its messages: people, cursors, restores and annotations.
+// The other tabs that edit a text. `TabSync` finds them, and repairs the text and its annotations. This file adds what only
+// the editor needs to its messages: people, cursors and restores.
 
 import { tabSync } from "../../wasm/text.js";
 import { hasValidPresence } from "./message.js";
@@ -13,18 +13,12 @@ import { countOf } from "./version.js";
 
 /** How long the page reports a tab of another version of Synod after its last message. */
 const FOREIGN_MS = 8000;
-/**
- * The maximum number of times to send the same annotations to a tab. Another version of Synod may never accept them.
- */
-const RESENDS_MAX = 8;
 
 /**
  * @typedef {object} Peer
  * @property {Person} person
  * @property {Cursors} cursors
  * @property {boolean} wasFirst whether the peer was in the room before this tab
- * @property {number} resends how often we have sent it all annotations since either digest changed
- * @property {string} digests the two digests at that time
  */
 
 export class TabRoom {
@@ -69,7 +63,8 @@ export class TabRoom {
   /** Joins the tabs of a text. Throws if the browser has no channel. @param {string} doc @param {Wire} wire */
   enter(doc, wire) {
     this.leave();
-    this.sync = tabSync(this.text, `synod-text/${doc}`, {
+    /** @type {Parameters<typeof tabSync>[2]} */
+    const hooks = {
       apply: this.apply,
       delays: () => wire.delays(),
       accepts: hasValidPresence,
@@ -77,7 +72,8 @@ export class TabRoom {
       onReceive: (message) => this.receive(message),
       onIgnore: (reason) => (reason === "foreign" ? this.noteForeign() : this.counts.garbage++),
       onChange: () => this.dropAbsent(),
-    });
+    };
+    this.sync = tabSync(this.text, `synod-text/${doc}`, hooks, this.annotations);
     this.wire = wire;
   }
 
@@ -116,8 +112,10 @@ export class TabRoom {
 
   /** @param {Person} person */
   rename(person) {
+    // Each tab's first edit reaches all tabs through the storage. They must not all announce that nothing has changed.
+    const isNew = JSON.stringify(person) !== JSON.stringify(this.person);
     this.person = person;
-    this.sync?.announce();
+    if (isNew) this.sync?.announce();
   }
 
   announceRevert() {
@@ -138,25 +136,18 @@ export class TabRoom {
   /** @param {Message} message */
   addPresence(message) {
     this.counts.sent++;
-    const { person, cursors, reverted, annotations } = this;
+    const { person, cursors, reverted } = this;
     if (message.kind === "cursors") message.cursors = cursors;
     if (message.kind === "hello" || message.kind === "here")
-      Object.assign(message, { person, cursors, reverted, digest: annotations.digest });
+      Object.assign(message, { person, cursors, reverted });
   }
 
   /** @param {Message} message */
   receive(message) {
-    const { from, entries, digest } = message;
+    const { from, reverted } = message;
     this.counts.received++;
     const peer = this.notePresence(message);
-    try {
-      if (entries) void this.annotations.merge(entries);
-    } catch {
-      this.counts.garbage++;
-      return;
-    }
-    if (peer && digest !== undefined) this.compare(peer, digest);
-    if (peer && message.reverted !== undefined) this.noteRevert(from, peer.person, message.reverted);
+    if (peer && reverted !== undefined) this.noteRevert(from, peer.person, reverted);
   }
 
   /** Updates and returns the sender's record, if the sync knows the sender. @param {Message} message */
@@ -165,7 +156,7 @@ export class TabRoom {
     const present = this.sync?.peers.find(({ name }) => name === from);
     const shown = person ? cleanPerson(person) : known?.person;
     if (!present || !shown) return null;
-    const peer = known ?? { person: shown, cursors: [], wasFirst: present.wasFirst, resends: 0, digests: "" };
+    const peer = known ?? { person: shown, cursors: [], wasFirst: present.wasFirst };
     peer.person = shown;
     if (cursors) peer.cursors = cursors;
     this.peers.set(from, peer);
@@ -178,19 +169,6 @@ export class TabRoom {
     const known = this.reverts.get(from) ?? countOf(this.text.version(), from);
     this.reverts.set(from, Math.max(known, reverted));
     if (reverted > known) this.onRevert(person);
-  }
-
-  /**
-   * Sends all annotations to a tab whose digest differs. That tab does the same, so both end up with all entries.
-   * @param {Peer} peer
-   * @param {number} digest
-   */
-  compare(peer, digest) {
-    const ours = this.annotations.digest;
-    if (ours === digest) return;
-    const both = `${ours} ${digest}`;
-    if (peer.digests !== both) [peer.digests, peer.resends] = [both, 0];
-    if (peer.resends++ < RESENDS_MAX) this.shareAnnotations(this.annotations.all());
   }
 
   noteForeign() {

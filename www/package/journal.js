@@ -1,0 +1,80 @@
+// The pages of a text's journal as the annotations of a `TabSync`. Entries and digest have the editor's format, so such a
+// sync can join an editor.
+import { fromBase64, toBase64 } from "../lib/bytes.js";
+import { fieldsOf, isInteger } from "../lib/unchecked.js";
+
+/** @typedef {{ key: string, rev: number, by: string, value: unknown }} Entry */
+
+const PAGE = /^journal\/([0-9a-f]{16})\/(\d{1,9})$/;
+
+/** A replica keeps its pages from one sync to the next. @type {WeakMap<TextReplica, Journal>} */
+const journals = new WeakMap();
+
+/** @param {TextReplica} replica */
+export function journalOf(replica) {
+  const journal = journals.get(replica) ?? new Journal(replica);
+  journals.set(replica, journal);
+  return journal;
+}
+
+class Journal {
+  /** @type {Map<string, Entry>} */
+  entries = new Map();
+  digest = 0;
+
+  /** @param {TextReplica} replica */
+  constructor(replica) {
+    this.replica = replica;
+  }
+
+  all() {
+    return [...this.entries.values()];
+  }
+
+  /** Records the replica's latest edits, and returns the changed entries. */
+  record() {
+    const by = this.replica.name;
+    return this.replica.takeJournal().map(([page, bytes]) => {
+      const key = `journal/${by}/${page}`;
+      // A page only grows, so its length orders its revisions.
+      const entry = { key, rev: bytes.length, by, value: toBase64(Uint8Array.from(bytes)) };
+      this.put(entry);
+      return entry;
+    });
+  }
+
+  beforeChanges() {
+    this.record();
+  }
+
+  /** Skips what is no entry, because a program may have its own use for the field. @param {unknown} entries */
+  merge(entries) {
+    for (const entry of Array.isArray(entries) ? entries.filter(isEntry) : []) {
+      const old = this.entries.get(entry.key);
+      if (old && (old.rev > entry.rev || (old.rev === entry.rev && old.by >= entry.by))) continue;
+      const [, writer, page] = PAGE.exec(entry.key) ?? [];
+      if (writer) this.replica.readJournal(writer, Number(page), fromBase64(String(entry.value)));
+      this.put(entry);
+    }
+  }
+
+  /** @param {Entry} entry */
+  put(entry) {
+    const old = this.entries.get(entry.key);
+    this.digest ^= hashOf(entry) ^ (old ? hashOf(old) : 0);
+    this.entries.set(entry.key, entry);
+  }
+}
+
+/** @param {unknown} entry @returns {entry is Entry} */
+function isEntry(entry) {
+  const { key, rev, by } = fieldsOf(entry);
+  return typeof key === "string" && isInteger(rev) && typeof by === "string";
+}
+
+/** FNV-1a. @param {Entry} entry */
+function hashOf({ key, rev, by }) {
+  let hash = 0x811c9dc5;
+  for (const letter of `${key} ${rev} ${by}`) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
+  return hash;
+}
