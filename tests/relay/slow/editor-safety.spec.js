@@ -72,7 +72,8 @@ test("a text that is switched offline waits until the user opens it", async ({ d
   expect(await checkOutbox(other)).toEqual([]);
   const same = await bob.context().newPage();
   await visit(same, links.edit);
-  await expect(status(same)).toContainText("Offline, with unsent changes");
+  await saved(same);
+  expect(await textOf(same)).not.toContain("Draft");
   await same.close();
   expect(await closeTab(bob)).toBe(true);
   expect(await checkOutbox(other)).toEqual([]);

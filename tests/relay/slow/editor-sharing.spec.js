@@ -324,7 +324,7 @@ test(
     await toggle(second, "Offline");
     await put(second, 0, START);
     await stored(second);
-    await first.evaluate(() => window.synod.editor.text.wakeUp());
+    await first.evaluate(() => window.synod.editor.text.comeBack());
     await stored(first);
     expect(await textOf(first)).toBe("");
     await first.close();

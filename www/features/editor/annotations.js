@@ -65,6 +65,8 @@ export class Annotations {
    */
   constructor(doc, by, onChange) {
     this.doc = doc;
+    /** Where the entries are stored: under the text's address, or in a draft. */
+    this.key = doc;
     this.by = by;
     this.onChange = onChange;
   }
@@ -137,12 +139,12 @@ export class Annotations {
     }));
   }
 
-  async read() {
+  async read(from = this.key) {
     try {
       this.take(
         await reader(await this.db, "entries")
           .index("doc")
-          .getAll(this.doc),
+          .getAll(from),
       );
       this.wasRead = true;
     } catch {
@@ -160,21 +162,28 @@ export class Annotations {
   async write() {
     const entries = [...this.waiting.values()];
     if (entries.length === 0 || this.paused) return;
-    const hadFailed = this.failure !== null;
+    const [hadFailed, { key }] = [this.failure !== null, this];
     try {
       const tx = transaction(await this.db, ["entries"], "readwrite");
-      const store = tx.objectStore("entries");
-      // Another tab may have stored newer revisions.
-      const stored = await Promise.all(entries.map(({ key }) => store.get([this.doc, key])));
-      const newer = entries.filter((entry, k) => wins(entry, stored[k]));
-      await Promise.all([...newer.map((entry) => store.put({ ...entry, doc: this.doc })), tx.done]);
-      for (const entry of entries) if (this.waiting.get(entry.key) === entry) this.waiting.delete(entry.key);
+      await Promise.all([putNewer(tx, key, entries), tx.done]);
+      const isDone = (/** @type {Entry} */ entry) =>
+        key === this.key && this.waiting.get(entry.key) === entry;
+      for (const entry of entries.filter(isDone)) this.waiting.delete(entry.key);
       this.failure = null;
     } catch (error) {
       this.database = null;
       this.failure = error;
     }
     if (hadFailed !== (this.failure !== null)) this.onChange();
+  }
+
+  /** Moves the entries of a draft to the stored text, in one transaction. @param {string} draft */
+  async publish(draft) {
+    const tx = transaction(await this.db, ["entries"], "readwrite");
+    const store = tx.objectStore("entries");
+    const entries = await store.index("doc").getAll(draft);
+    await putNewer(tx, this.doc, entries);
+    await Promise.all([...entries.map(({ key }) => store.delete([draft, key])), tx.done]);
   }
 
   async close() {
@@ -184,6 +193,19 @@ export class Annotations {
     // The database may have failed to open.
     await database?.then((db) => db.close()).catch(() => {});
   }
+}
+
+/**
+ * Stores entries, unless another tab has stored newer revisions.
+ * @param {ReturnType<typeof transaction<"readwrite">>} tx
+ * @param {string} doc
+ * @param {Entry[]} entries
+ */
+async function putNewer(tx, doc, entries) {
+  const store = tx.objectStore("entries");
+  const stored = await Promise.all(entries.map(({ key }) => store.get([doc, key])));
+  const newer = entries.filter((entry, k) => wins(entry, stored[k]));
+  await Promise.all(newer.map((entry) => store.put({ ...entry, doc })));
 }
 
 /** Whether an entry replaces another with the same key. @param {Entry} entry @param {Entry | undefined} other */

@@ -3,18 +3,10 @@
 
 import { drawSoon } from "../../lib/frames.js";
 import { unreadOf } from "./comments/unread.js";
-import { isAnyTabOffline } from "./offline-lock.js";
+import { isOffline } from "./offline/switch.js";
 import { OtherPages } from "./other-pages.js";
 import { sharingOf } from "./sharing/sharing.js";
-import {
-  THIS_PAGE,
-  allMarks,
-  canSend,
-  isMarkKey,
-  markUnsent,
-  isHeldElsewhere,
-  removeMark,
-} from "./sharing/unsent.js";
+import { THIS_PAGE, allMarks, canSend, isMarkKey, markUnsent, removeMark } from "./sharing/unsent.js";
 import { readStorage } from "./text-intake.js";
 
 /** @typedef {import("./sharing/unsent.js").Mark} Mark */
@@ -22,7 +14,8 @@ import { readStorage } from "./text-intake.js";
 /** A page that crashes says no goodbye, so the others look for its marks this often. */
 const CHECK_MS = 2000;
 
-const isHeld = (/** @type {Mark} */ { kind }) => kind === "held";
+/** Held changes are in a draft, which only the user publishes. */
+const sendableMarks = () => allMarks().filter(({ kind }) => kind !== "held");
 
 export class Outbox {
   isChecking = false;
@@ -63,18 +56,12 @@ export class Outbox {
     if (own.includes("held")) return true;
     if (!this.pages.isLast) return false;
     // The user was warned of a text that is switched offline when its own page closed.
-    const marks = allMarks().filter(({ doc }) => canSend(doc));
-    const held = new Set(marks.filter(isHeld).map(({ doc }) => doc));
-    return own.some(Boolean) || marks.some(({ doc }) => !held.has(doc));
+    return own.some(Boolean) || sendableMarks().some(({ doc }) => canSend(doc));
   }
 
   /** Another page has set or removed a mark, perhaps one of ours. */
   onMark() {
-    for (const text of this.texts.filter(({ sync }) => sync)) {
-      markUnsent(text.doc, sharingOf(text).unsent);
-      // The user has switched the text offline there.
-      if (text.suspended && text.online && isHeldElsewhere(text.doc)) sharingOf(text).disconnect();
-    }
+    for (const text of this.texts.filter(({ sync }) => sync)) markUnsent(text.doc, sharingOf(text).unsent);
     drawSoon(this.page.draw);
   }
 
@@ -82,7 +69,7 @@ export class Outbox {
     if (this.isChecking || this.page.failed) return;
     this.page.background.closeIdle();
     for (const mark of allMarks()) if (!canSend(mark.doc)) removeMark(mark);
-    if (allMarks().length === 0) return;
+    if (sendableMarks().length === 0) return;
     this.isChecking = true;
     await this.pages.callRoll();
     for (const doc of new Set(this.leftMarks().map((mark) => mark.doc)))
@@ -94,12 +81,12 @@ export class Outbox {
   leftMarks() {
     const docsOf = (/** @type {string} */ page) =>
       page === THIS_PAGE ? this.syncedDocs : (this.pages.all.get(page)?.docs ?? []);
-    return allMarks().filter(({ doc, page }) => !docsOf(page).includes(doc));
+    return sendableMarks().filter(({ doc, page }) => !docsOf(page).includes(doc));
   }
 
   /** @param {string} doc */
   async takeOver(doc) {
-    if (!this.isOurTask(doc) || (await isAnyTabOffline(doc))) return;
+    if (!this.isOurTask(doc)) return;
     const text = this.texts.find((each) => each.doc === doc);
     await (text ? this.addStored(text) : this.openInBackground(doc));
     drawSoon(this.page.draw);
@@ -110,12 +97,11 @@ export class Outbox {
     const text = this.texts.find((each) => each.doc === doc);
     const isShown = text?.suspended === false;
     if (isShown && !this.page.view) return false;
-    // Held changes leave only from a page in which the user sees the text online.
-    if (!(isShown && !document.hidden) && allMarks().some((mark) => mark.doc === doc && isHeld(mark)))
-      return false;
     if (text?.sync) return true;
     const isSyncedElsewhere = [...this.pages.all.values()].some(({ docs }) => docs.includes(doc));
-    return canSend(doc) && !this.isSecondEditor && !isSyncedElsewhere && this.pages.isFirst;
+    return (
+      canSend(doc) && !isOffline(doc) && !this.isSecondEditor && !isSyncedElsewhere && this.pages.isFirst
+    );
   }
 
   /** Adds what other pages have stored to a text that is open here. @param {SharedText} text */
@@ -131,7 +117,6 @@ export class Outbox {
     const { page } = this;
     const text = page.createText(doc);
     text.suspended = true;
-    text.offline.unlock();
     await text.open(page.background.unstored.get(doc));
     // Meanwhile the user may have opened the text, deleted it, or switched it offline.
     if (this.texts.some((each) => each.doc === doc) || !this.isOurTask(doc)) return void text.close(false);

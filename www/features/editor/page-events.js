@@ -22,8 +22,8 @@ export function listenToTab(page) {
   });
   // The browser's Back button may restore the page from the back/forward cache.
   addEventListener("pageshow", (event) => event.persisted && page.text?.comeBack());
-  document.addEventListener("visibilitychange", () => !document.hidden && void page.text?.wakeUp());
-  document.addEventListener("resume", () => void page.text?.wakeUp());
+  document.addEventListener("visibilitychange", () => !document.hidden && page.text?.comeBack());
+  document.addEventListener("resume", () => page.text?.comeBack());
   onThemeChange(() => {
     const second = host.querySelector("iframe")?.contentDocument?.documentElement;
     if (second) second.dataset.theme = document.documentElement.dataset.theme;

@@ -1,6 +1,7 @@
 // Actions on a whole text: open it by name, rename, duplicate and delete it.
 
 import { fieldOf, html, nothing, onSubmit, selectField } from "../../lib/dom.js";
+import { publishLeftDrafts } from "./offline/storage.js";
 import { freshReplicaName } from "./people.js";
 import { IDENTITY, TITLE_MAX, cleanTitle, deleteAnnotations, isSameTitle } from "./texts.js";
 import { forgetRescued, rescued } from "./unstored.js";
@@ -144,6 +145,8 @@ async function deleteText(page) {
   // An update from the relay would store the text again.
   page.sharing?.disconnect();
   try {
+    // The draft of a closed tab would bring the text back.
+    await publishLeftDrafts(text);
     await text.shelf.forget();
   } catch (error) {
     page.connect();

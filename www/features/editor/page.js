@@ -15,7 +15,7 @@ import { drawPage } from "./layout.js";
 import { reportOverruled } from "./merges/page-review.js";
 import { reviewOf } from "./merges/review.js";
 import { askAboutNamesakes } from "./people/naming.js";
-import { isAnyTabOffline } from "./offline-lock.js";
+import { claimDrafts, forgetSwitch, isOffline, secondEditorOf } from "./offline/switch.js";
 import { Outbox } from "./outbox.js";
 import { printWhole } from "./print.js";
 import { reportLosses, reportRestore } from "./restore-notices.js";
@@ -24,7 +24,6 @@ import { SharedText } from "./shared-text.js";
 import { openLink, refuseAddress } from "./sharing/opening.js";
 import { sharedDocs } from "./sharing/shares.js";
 import { sharingOf } from "./sharing/sharing.js";
-import { isHeldElsewhere } from "./sharing/unsent.js";
 import { sharedStoryWords } from "./sharing/words.js";
 import { cleanDoc, cleanTitle, freeName, freeTitle, listTexts, recordUse, titleOf } from "./texts.js";
 import { CAN_SYNC } from "./wire.js";
@@ -168,7 +167,11 @@ export class EditorPage {
     this.route = route;
     const token = takeToken(route);
     const local = localRoute(route);
+    const { hash } = location;
     try {
+      // The second editor's page is part of this tab.
+      if (!route.beside) await claimDrafts();
+      if (location.hash !== hash) return;
       if (token !== null) await openLink(this, route, token);
       else if (!local) refuseAddress(this, route);
       else await (local.doc === null ? this.openUnnamed(local) : this.open(local));
@@ -199,10 +202,6 @@ export class EditorPage {
       }
       return this.stir();
     }
-    // The stored text has the edits that an offline tab holds back. Online, this tab would send them.
-    const { hash } = location;
-    const startsOffline = isHeldElsewhere(name) && (await isAnyTabOffline(name));
-    if (location.hash !== hash) return;
     void this.close();
     this.isExpected = doc !== null && !this.arriving.has(name);
     this.defaultTitle = name;
@@ -213,7 +212,6 @@ export class EditorPage {
     const sharing = sharingOf(text);
     if (sharing.state) this.defaultTitle = "Shared text";
     this.text = text;
-    if (startsOffline && text.online) text.setOnline(false);
     this.arrange();
     this.draw();
     const focused = document.activeElement;
@@ -303,6 +301,7 @@ export class EditorPage {
   /** The sample opens in two editors without the panel. Any other text opens in one editor with the panel. */
   arrange() {
     this.second = this.isSample && !this.beside && parseRoute(location.hash).view !== SINGLE;
+    this.second ||= !this.beside && isOffline(secondEditorOf(this.doc));
     this.panel = !this.isSample;
     this.colours ||= this.isSample;
     this.wasOffline = false;
@@ -313,6 +312,7 @@ export class EditorPage {
     const isBelowScreen = byId("editor-panel").getBoundingClientRect().top > innerHeight - PANEL_VISIBLE_MIN;
     if (field === "panel" && (!this.showsPanel || isBelowScreen)) this.showPanel();
     else this[field] = !this[field];
+    if (!this.second && !this.beside) forgetSwitch(secondEditorOf(this.doc));
     this.settle();
     // On a phone the panel is below the text.
     if (field === "panel") byId("editor-panel").scrollIntoView({ block: "nearest" });

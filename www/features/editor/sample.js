@@ -2,9 +2,10 @@
 // saves what the user types into it.
 
 import { textReplica } from "../../wasm/text.js";
+import { docOfKey } from "./offline/drafts.js";
 import { sharedDocs } from "./sharing/shares.js";
 import { TextStore } from "./text-store.js";
-import { rescuedDocs } from "./unstored.js";
+import { rescuedKeys } from "./unstored.js";
 
 /** The sample's address. The digits keep it apart from the names that users choose. */
 export const SAMPLE_DOC = "sample-5e1d70c4";
@@ -42,7 +43,7 @@ export async function hasOnlySample() {
   const store = new TextStore(SAMPLE_DOC, () => {});
   try {
     const docs = (await store.readWriters()).map(([doc]) => doc);
-    return [...docs, ...rescuedDocs(), ...sharedDocs()].every((doc) => doc === SAMPLE_DOC);
+    return [...docs, ...rescuedKeys().map(docOfKey), ...sharedDocs()].every((doc) => doc === SAMPLE_DOC);
   } catch {
     return false;
   } finally {

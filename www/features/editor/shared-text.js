@@ -4,8 +4,8 @@
 import { askForPersistence } from "../../lib/persistence.js";
 import { textReplica } from "../../wasm/text.js";
 import { Annotations } from "./annotations.js";
-import { isAnyTabOffline } from "./offline-lock.js";
-import { OfflineSwitch } from "./offline-switch.js";
+import { followSwitch, readDrafts } from "./offline/storage.js";
+import { OfflineSwitch } from "./offline/switch.js";
 import { readJournal, writeJournal } from "./merges/journal.js";
 import { noteMoment } from "./moments.js";
 import { freshReplicaName } from "./people.js";
@@ -108,7 +108,7 @@ export class SharedText {
 
   /**
    * @param {string} doc
-   * @param {boolean} remembered whether the name and the Offline switch survive a reload
+   * @param {boolean} remembered whether the name survives a reload: false for the second editor
    * @param {Hooks} hooks
    */
   constructor(doc, remembered, hooks) {
@@ -148,6 +148,7 @@ export class SharedText {
     });
     this.offline = new OfflineSwitch(doc, remembered);
     this.offline.addReplica(this.name);
+    this.shelf.key = this.annotations.key = this.offline.key;
     recordOfflineEdits(this);
   }
 
@@ -194,6 +195,7 @@ export class SharedText {
       this.readAuthors(),
       withTimeout(() => this.annotations.read()).catch(() => {}), // Late annotations are applied when they arrive.
     ]);
+    await readDrafts(this);
     if (this.closed) return;
     if (left) this.keep();
     takeRescued(this);
@@ -209,7 +211,7 @@ export class SharedText {
     // Without the relay's last edits, the stored text would seem to have unsent changes.
     const lacksReceived = this.sync !== null && this.replica.ahead(this.shelf.stored) > 0;
     if (this.keeping.state === "kept" && entries.length === 0 && !lacksReceived) return;
-    rescue(this.doc, this.name, this.replica.changesSince(this.shelf.stored), entries);
+    rescue(this.offline.key, this.name, this.replica.changesSince(this.shelf.stored), entries);
   }
 
   async readAuthors() {
@@ -481,8 +483,6 @@ export class SharedText {
     this.keep();
     this.suspended = true;
     this.room.leave();
-    // Another tab would pass a shared text's offline edits on to the relay.
-    if (!this.sync) this.offline.unlock();
     this.notify({ kind: "state", origin: "own" });
   }
 
@@ -490,8 +490,8 @@ export class SharedText {
     if (!this.suspended) return;
     this.suspended = false;
     this.identity.resume();
-    this.offline.lock();
     this.comeBack();
+    void readDrafts(this);
     this.notify({ kind: "state", origin: "own" });
   }
 
@@ -527,19 +527,13 @@ export class SharedText {
     return this.room.wire;
   }
 
-  /** Rejoins the other tabs. It also reads the storage, because tabs that wrote meanwhile may have closed. */
+  /** Rejoins the other tabs, or catches up with them. It also reads the storage, because tabs that wrote meanwhile may have closed. */
   comeBack() {
     this.annotations.paused = false;
     if (!this.online || this.closed || this.suspended) return;
-    if (!this.wire) this.enter();
+    if (this.wire) this.room.catchUp();
+    else this.enter();
     void readStorage(this);
-  }
-
-  /** Catches up after the page was hidden. */
-  async wakeUp() {
-    this.room.catchUp();
-    // The edits of a tab with its Offline switch on must not appear until it is online again.
-    if (!(await isAnyTabOffline(this.doc))) this.comeBack();
   }
 
   get online() {
@@ -549,6 +543,7 @@ export class SharedText {
   /** @param {boolean} online */
   setOnline(online) {
     this.offline.set(online ? null : { [this.name]: countOf(this.replica.version(), this.name) });
+    followSwitch(this);
     if (online) this.comeBack();
     else this.room.leave();
     this.notify({ kind: "state", origin: "own" });
@@ -576,7 +571,6 @@ export class SharedText {
     clearTimeout(this.moment);
     this.sync?.close();
     this.closed = true;
-    this.offline.unlock();
     globalThis.removeEventListener?.("storage", this.onStorage);
     clearInterval(this.retry);
     clearTimeout(this.check);

@@ -16,13 +16,14 @@ export function readStorage(text) {
 
 /** Applies the changes that other tabs could not store before they closed. @param {SharedText} text */
 export function takeRescued(text) {
-  const found = rescued(text.doc);
+  const { key } = text.offline;
+  const found = rescued(key);
   if (found.length === 0 || text.held) return;
   text.takeAll(found.map(([, changes]) => changes));
-  const isStored = () => !text.closed && text.keeping.state !== "failed";
+  const isStored = () => !text.closed && key === text.offline.key && text.keeping.state !== "failed";
   const merged = found.map(([, , entries]) => text.annotations.merge(entries));
   void Promise.all([text.shelf.keep(text.replica), ...merged]).then(
-    () => isStored() && forgetRescued(found.map(([key]) => key)),
+    () => isStored() && forgetRescued(found.map(([item]) => item)),
   );
 }
 

@@ -1,8 +1,12 @@
 // Stores texts in IndexedDB. For each text it holds a whole document, the pieces added since, and how many operations
 // of each replica these cover. A tab stores its own changes at once. It stores another tab's changes if that tab could
 // not. Compaction happens in one transaction, so that no other tab's piece gets lost.
+//
+// A draft is stored like a text, under its own key. Only its counts are elsewhere: in `documents`, under `[key]`.
+// Earlier releases would list it as a text if they were in `covered`.
 
 import { openDB } from "idb";
+import { docOfKey, isDraft } from "./offline/drafts.js";
 import { forgetLogs } from "./sync/stored-log.js";
 import { reader, transaction } from "./transaction.js";
 import { readVersion, writeVersion } from "./version.js";
@@ -45,6 +49,8 @@ export class TextStore {
   /** @param {string} doc @param {(keeping: StorageState) => void} onKeeping */
   constructor(doc, onKeeping) {
     this.doc = doc;
+    /** Where the text is stored: under its address, or in a draft. */
+    this.key = doc;
     this.onKeeping = onKeeping;
   }
 
@@ -84,22 +90,24 @@ export class TextStore {
   /**
    * Reads the stored document and pieces.
    * @param {TextReplica} [text] if it has all stored operations already, they are not read
+   * @param {string} [from]
    */
-  async readIn(text) {
+  async readIn(text, from = this.key) {
+    const { key } = this;
     const tx = transaction(await this.db, STORES, "readonly");
-    this.stored = writeVersion(await this.covered(tx));
+    this.stored = writeVersion(await this.covered(tx, from));
     if (text) {
-      if (this.closed) return;
+      if (this.closed || key !== this.key) return;
       this.wasRead = text.behind(this.stored) === 0;
       if (this.wasRead) return;
     }
     const [whole, pieces] = await Promise.all([
-      tx.objectStore("documents").get(this.doc),
-      tx.objectStore("pieces").index("doc").getAll(this.doc),
+      tx.objectStore("documents").get(from),
+      tx.objectStore("pieces").index("doc").getAll(from),
     ]);
     if (this.closed) return;
     this.pieces = pieces.length;
-    this.wasRead = true;
+    this.wasRead = key === this.key;
     this.failing = false;
     this.say("kept");
     this.take([whole, ...pieces].filter(Boolean).map(({ bytes }) => bytes));
@@ -108,10 +116,12 @@ export class TextStore {
   /**
    * Reads how many operations of each replica are stored.
    * @param {Transaction<"readonly" | "readwrite">} tx
+   * @param {string} key
    * @returns {Promise<Map<string, number>>}
    */
-  async covered(tx) {
-    const covered = await tx.objectStore("covered").index("doc").getAll(this.doc);
+  async covered(tx, key) {
+    if (isDraft(key)) return new Map((await tx.objectStore("documents").get([key]))?.counts);
+    const covered = await tx.objectStore("covered").index("doc").getAll(key);
     return new Map(covered.map(({ replica, count }) => [replica, count]));
   }
 
@@ -159,50 +169,79 @@ export class TextStore {
     return !this.failing;
   }
 
-  /** Starts a write transaction, and reads which operations are stored. */
+  /** Starts a write transaction, and reads which operations are stored. The caller must not write if it `isOver`. */
   async begin() {
+    const { key } = this;
     const tx = transaction(await this.db, STORES, "readwrite");
     const pieces = tx.objectStore("pieces");
-    const [covered, keys] = await Promise.all([this.covered(tx), pieces.index("doc").getAllKeys(this.doc)]);
+    const [covered, keys] = await Promise.all([this.covered(tx, key), pieces.index("doc").getAllKeys(key)]);
     this.pieces = keys.length;
     this.stored = writeVersion(covered);
-    return { tx, pieces, covered, keys };
+    return { tx, pieces, covered, keys, key, isOver: () => this.closed || key !== this.key };
   }
 
   /** @param {TextReplica} text */
   async add(text) {
-    const { tx, pieces, covered } = await this.begin();
-    if (this.closed || text.ahead(writeVersion(covered)) === 0) return;
-    const [bytes, version] = [text.changesSince(writeVersion(covered)), text.version()];
-    await Promise.all([pieces.add({ doc: this.doc, bytes }), ...this.cover(tx, text, covered), tx.done]);
+    const { tx, pieces, covered, key, isOver } = await this.begin();
+    if (isOver()) return;
+    const [known, version] = [writeVersion(covered), text.version()];
+    const piece = text.ahead(known) > 0 && pieces.add({ doc: key, bytes: text.changesSince(known) });
+    // The counts also show that the draft of an empty text exists.
+    await Promise.all([piece, ...this.cover(tx, key, readVersion(version), covered), tx.done]);
+    if (!piece) return;
     this.stored = version;
     this.pieces++;
   }
 
   /**
-   * Records that all operations of the text are stored.
+   * Records that these operations are stored.
    * @param {Transaction<"readwrite">} tx
-   * @param {TextReplica} text
+   * @param {string} key
+   * @param {Map<string, number>} counts
    * @param {Map<string, number>} before
    */
-  cover(tx, text, before) {
-    return [...readVersion(text.version())]
-      .filter(([replica, count]) => count > (before.get(replica) ?? 0))
-      .map(([replica, count]) => tx.objectStore("covered").put({ doc: this.doc, replica, count }));
+  cover(tx, key, counts, before) {
+    const higher = higherCounts(counts, before);
+    if (isDraft(key))
+      return [tx.objectStore("documents").put({ doc: [key], counts: [...new Map([...before, ...higher])] })];
+    return higher.map(([replica, count]) => tx.objectStore("covered").put({ doc: key, replica, count }));
   }
 
   /** Replaces all pieces by one document, if the text contains them all. @param {TextReplica} text */
   async tidy(text) {
-    const { tx, pieces, covered, keys } = await this.begin();
+    const { tx, pieces, covered, keys, key, isOver } = await this.begin();
     // The document would lack pieces that this tab has not received yet, and changes that it holds back.
-    if (this.closed || text.behind(writeVersion(covered)) > 0 || text.heldBack > 0) return;
+    if (isOver() || text.behind(writeVersion(covered)) > 0 || text.heldBack > 0) return;
     await Promise.all([
-      tx.objectStore("documents").put({ doc: this.doc, bytes: text.encode(), saved: Date.now() }),
-      ...keys.map((key) => pieces.delete(key)),
-      ...this.cover(tx, text, covered),
+      tx.objectStore("documents").put({ doc: key, bytes: text.encode(), saved: Date.now() }),
+      ...keys.map((each) => pieces.delete(each)),
+      ...this.cover(tx, key, readVersion(text.version()), covered),
       tx.done,
     ]);
     this.pieces = 0;
+  }
+
+  /** The counts of each draft in this browser. @returns {Promise<Map<string, [string, number][]>>} */
+  async drafts() {
+    const records = await reader(await this.db, "documents").getAll(IDBKeyRange.lowerBound([]));
+    return new Map(records.map(({ doc: [key], counts }) => [key, counts]));
+  }
+
+  /** Adds a draft to the stored text and removes it, in one transaction. @param {string} draft */
+  async publish(draft) {
+    const tx = transaction(await this.db, STORES, "readwrite");
+    const [documents, pieces] = [tx.objectStore("documents"), tx.objectStore("pieces")];
+    const [counts, before] = await Promise.all([this.covered(tx, draft), this.covered(tx, this.doc)]);
+    const keys = await pieces.index("doc").getAllKeys(draft);
+    const isNew = higherCounts(counts, before).length > 0;
+    const parts = isNew ? [await documents.get(draft), ...(await pieces.index("doc").getAll(draft))] : [];
+    await Promise.all([
+      ...parts.filter(Boolean).map(({ bytes }) => pieces.add({ doc: this.doc, bytes })),
+      ...this.cover(tx, this.doc, counts, before),
+      ...keys.map((key) => pieces.delete(key)),
+      ...[draft, [draft]].map((key) => documents.delete(key)),
+      tx.done,
+    ]);
   }
 
   /** Stores an author's name and tone for the history. @param {Author} author */
@@ -220,13 +259,16 @@ export class TextStore {
   }
 
   /**
-   * Lists each stored text with each replica that has written in it.
+   * Lists each stored text with each replica that has written in it. A text may be only in a draft.
    * @returns {Promise<[doc: string, replica: string][]>}
    */
   readWriters() {
-    const read = async () =>
-      /** @type {[string, string][]} */ (await reader(await this.db, "covered").getAllKeys());
-    return withTimeout(read);
+    return withTimeout(async () => {
+      const keys = /** @type {[string, string][]} */ (await reader(await this.db, "covered").getAllKeys());
+      for (const [draft, counts] of await this.drafts())
+        for (const [replica] of counts) keys.push([docOfKey(draft), replica]);
+      return keys;
+    });
   }
 
   /** Like `readWriters`, but lists nothing if the storage fails. */
@@ -266,6 +308,10 @@ export class TextStore {
     await database?.then((db) => db.close()).catch(() => {});
   }
 }
+
+/** @param {Map<string, number>} counts @param {Map<string, number>} before */
+const higherCounts = (counts, before) =>
+  [...counts].filter(([replica, count]) => count > (before.get(replica) ?? 0));
 
 /**
  * Calls `run`, and rejects if it does not finish within TIMEOUT_MS.

@@ -1,8 +1,9 @@
 // Changes that are not stored yet when their tab closes. IndexedDB is too slow then, so they go to localStorage. The next tab
-// that opens the text applies them.
+// that opens the text applies them. `doc` can also be the key of a draft.
 
 import { fromBase64, toBase64 } from "../../lib/bytes.js";
 import { isEntry } from "./annotations.js";
+import { freshReplicaName } from "./people.js";
 
 /** @typedef {import("./annotations.js").Entry} Entry */
 
@@ -17,11 +18,20 @@ export function rescue(doc, replica, changes, entries) {
   }
 }
 
-const rescuedKeys = () => Object.keys(localStorage).filter((key) => key.startsWith(`${PREFIX} `));
+const itemKeys = () => Object.keys(localStorage).filter((key) => key.startsWith(`${PREFIX} `));
 const docOf = (/** @type {string} */ key) => key.split(" ").slice(2).join(" ");
 
-/** Lists the texts for which closed tabs have left changes. Throws if the storage is blocked. */
-export const rescuedDocs = () => rescuedKeys().map(docOf);
+/** Lists the texts and drafts for which closed tabs have left changes. Throws if the storage is blocked. */
+export const rescuedKeys = () => itemKeys().map(docOf);
+
+/** @param {string} draft @param {string} doc */
+export function moveRescued(draft, doc) {
+  for (const [key, changes, entries] of rescued(draft)) {
+    // The storage may have no room for both.
+    localStorage.removeItem(key);
+    rescue(doc, freshReplicaName(), changes, entries);
+  }
+}
 
 /**
  * Reads the changes that closed tabs have left for a text.
@@ -30,7 +40,7 @@ export const rescuedDocs = () => rescuedKeys().map(docOf);
  */
 export function rescued(doc) {
   try {
-    const keys = rescuedKeys().filter((key) => docOf(key) === doc);
+    const keys = itemKeys().filter((key) => docOf(key) === doc);
     return keys.map((key) => {
       const [changes, entries] = JSON.parse(localStorage.getItem(key) ?? "");
       return [key, fromBase64(changes), entries.filter(isEntry)];

@@ -95,7 +95,9 @@ class Sharing {
       });
     this.mark();
     // This page now answers for those changes. A page that is still open sets its mark again.
-    if (text.shelf.wasRead && text.annotations.wasRead) marks.forEach(removeMark);
+    // An offline text has read only its draft, and a text in the background has read no draft.
+    const read = marks.filter(({ kind }) => (kind === "held" ? !text.suspended : text.online));
+    if (text.shelf.wasRead && text.annotations.wasRead) read.forEach(removeMark);
     if (ended) void forgetLogs(text.doc);
     this.disconnectIfIdle();
     this.finishReplacing();

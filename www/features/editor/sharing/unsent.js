@@ -59,9 +59,6 @@ function markKeys() {
 /** The marks that other pages have set for a text. @param {string} doc */
 export const othersMarks = (doc) => allMarks().filter((mark) => mark.doc === doc && mark.page !== THIS_PAGE);
 
-/** Whether another page, open or closed, has switched a text offline with unsent changes. @param {string} doc */
-export const isHeldElsewhere = (doc) => othersMarks(doc).some(({ kind }) => kind === "held");
-
 /** Whether this browser can still send changes of a text. @param {string} doc */
 export function canSend(doc) {
   const share = shareOf(doc);

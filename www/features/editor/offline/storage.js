@@ -1,0 +1,80 @@
+// Moves a text between the storage that all tabs read and the draft of an offline tab. A draft is published when its
+// tab goes online, or when the text is opened after its tab has closed.
+
+import { othersMarks, removeMark } from "../sharing/unsent.js";
+import { readStorage } from "../text-intake.js";
+import { withTimeout } from "../text-store.js";
+import { moveRescued, rescuedKeys } from "../unstored.js";
+import { docOfKey, forgetReload, isDraft, isHeld, reloadMsLeft } from "./drafts.js";
+
+/** Stores the whole text in the place that its switch now names. @param {SharedText} text */
+export function followSwitch(text) {
+  const { shelf, annotations, offline } = text;
+  const before = shelf.key;
+  if (before === offline.key) return;
+  shelf.key = annotations.key = offline.key;
+  // The text is stored first, so that its draft need not be copied. If this fails, the next opening finds the draft.
+  const writes = Promise.all([shelf.keep(text.replica), annotations.store(annotations.all())]);
+  if (isDraft(before)) writes.then(() => publish(text, before)).catch(() => {});
+}
+
+/** Completes a text that the user opens, after its own place in the storage has been read. @param {SharedText} text */
+export async function readDrafts(text) {
+  if (text.closed || text.suspended || text.shelf.failing) return;
+  // The drafts stay if the storage fails.
+  await withTimeout(() => (text.online ? takeLeftDrafts(text) : fillDraft(text))).catch(() => {});
+}
+
+/** @param {SharedText} text */
+async function takeLeftDrafts(text) {
+  const { published, waitMs } = await publishLeftDrafts(text);
+  if (waitMs > 0) setTimeout(() => void readDrafts(text), waitMs);
+  if (published === 0 || !text.online || text.closed) return;
+  await readStorage(text);
+  text.room.catchUp();
+  // A tab that is still offline sets its mark again.
+  for (const mark of othersMarks(text.doc)) if (mark.kind === "held") removeMark(mark);
+}
+
+/**
+ * Publishes the drafts of closed tabs. Returns their number, and how long to wait for tabs that may be reloading.
+ * @param {SharedText} text
+ */
+export async function publishLeftDrafts(text) {
+  let [published, waitMs] = [0, 0];
+  for (const draft of await draftsOf(text)) {
+    // A tab can begin or end its reload while the question is on its way.
+    const before = reloadMsLeft(draft);
+    if (await isHeld(draft)) continue;
+    const reloadMs = Math.max(before, reloadMsLeft(draft));
+    waitMs = Math.max(waitMs, reloadMs);
+    if (reloadMs > 0) continue;
+    await publish(text, draft);
+    published++;
+  }
+  return { published, waitMs };
+}
+
+/** An offline tab has no draft if it counted as closed, or ran an earlier release. @param {SharedText} text */
+async function fillDraft(text) {
+  const { shelf, annotations, doc } = text;
+  if ((await shelf.drafts()).has(shelf.key)) return;
+  await Promise.all([shelf.readIn(undefined, doc), annotations.read(doc)]);
+  void annotations.store(annotations.all());
+  text.keep();
+}
+
+/** @param {SharedText} text */
+async function draftsOf({ shelf, doc }) {
+  const keys = new Set([...(await shelf.drafts()).keys(), ...rescuedKeys()]);
+  return [...keys].filter((key) => isDraft(key) && docOfKey(key) === doc);
+}
+
+/** Each step is atomic, and the last one ends the draft. So a crash loses nothing. @param {SharedText} text @param {string} draft */
+async function publish({ shelf, annotations, doc, closed }, draft) {
+  if (closed) return;
+  moveRescued(draft, doc);
+  await annotations.publish(draft);
+  await shelf.publish(draft);
+  forgetReload(draft);
+}
