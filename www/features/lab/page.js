@@ -1,6 +1,7 @@
 // The lab: replicas of one text side by side. The user chooses the algorithm that orders the letters.
 
 import { ArrowRight, Check, X } from "lucide";
+import { signOf } from "../../common/letters/picture.js";
 import { toneOf } from "../../lib/color.js";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
 import { tick, toggle } from "../../lib/fields.js";
@@ -11,7 +12,7 @@ import { menuButton } from "../../lib/menu.js";
 import { table } from "../../lib/table.js";
 import { minimalChange } from "../../lib/text.js";
 import { SCRIPTS, Session } from "./session.js";
-import { ROWS_MAX, drawPicture, isTree, signOf } from "./picture.js";
+import { ROWS_MAX, drawPicture, isTree } from "./picture.js";
 import { routeHash } from "../../run/links/route.js";
 import { labAlgorithms, siteName } from "../../wasm/text.js";
 

@@ -1,0 +1,90 @@
+// Draws how a replica orders its letters: the text at the bottom, and above each letter what determines its place.
+
+import { html, nothing, svg } from "../../lib/dom.js";
+
+/**
+ * @typedef {object} Letter
+ * @property {string} letter
+ * @property {string} id
+ * @property {number} tone
+ * @property {boolean} visible false if it is deleted
+ * @property {number | null} parent the index of the letter that it hangs from
+ */
+/**
+ * What stands above the text. `step` is the distance between letters.
+ * @typedef {{ step: number, bottom: number, shapes: unknown }} Layer
+ */
+
+/** The height of the row with the text, including the space above it. */
+const TEXT_HEIGHT = 76;
+
+/** Returns a visible character for a letter. @param {string} letter */
+export const signOf = (letter) => (letter === "\n" ? "¶" : letter);
+
+/** @param {Letter} letter */
+const classOf = ({ tone, visible }) => `tone-${tone}${visible ? "" : " gone"}`;
+
+/**
+ * @param {Letter[]} letters
+ * @param {Layer} layer
+ * @param {string} name for screen readers
+ */
+export function drawLetters(letters, layer, name) {
+  const [width, height] = [layer.step * letters.length, layer.bottom + TEXT_HEIGHT];
+  return html`<svg
+    class="lab-picture"
+    role="img"
+    aria-label=${name}
+    width=${width}
+    height=${height}
+    viewBox="0 0 ${width} ${height}"
+  >
+    ${layer.shapes} ${letters.map((letter, k) => drawTile(letter, k, layer))}
+  </svg>`;
+}
+
+/** A letter in the row with the text. @param {Letter} letter @param {number} k @param {Layer} layer */
+function drawTile(letter, k, { step, bottom }) {
+  const size = Math.min(step - 4, 46);
+  const [x, y] = [step * (k + 0.5), bottom + TEXT_HEIGHT - 26];
+  return svg`<g class="lab-tile ${classOf(letter)}">
+    <title>${letter.id}</title>
+    <rect x=${x - size / 2} y=${y - size / 2} width=${size} height=${size} rx="8" />
+    <text x=${x} y=${y} font-size=${size * 0.6}>${signOf(letter.letter)}</text>
+  </g>`;
+}
+
+/** The dotted line from a shape down to its letter. @param {number} x @param {number} top @param {number} bottom */
+export const drawDrop = (x, top, bottom) =>
+  svg`<line class="lab-drop" x1=${x} x2=${x} y1=${top} y2=${bottom + 44} />`;
+
+/**
+ * @param {Letter[]} letters
+ * @param {{ step: number, height: number }} room
+ * @returns {Layer}
+ */
+export function treeLayer(letters, { step, height }) {
+  /** @type {(k: number | null) => number} */
+  const depthOf = (k) => (k === null ? -1 : depthOf(letters[k].parent) + 1);
+  const depths = letters.map((_, k) => depthOf(k));
+  const deepest = Math.max(...depths);
+  const radius = Math.min(step / 2 - 2, 17);
+  const stepY = Math.min((height - 2 * radius) / Math.max(deepest, 1), 1.3 * step);
+  const x = (/** @type {number} */ k) => step * (k + 0.5);
+  const y = (/** @type {number} */ k) => radius + 2 + stepY * depths[k];
+  const bottom = 2 * radius + stepY * deepest;
+  const edges = letters.map(({ parent, tone }, k) =>
+    parent === null
+      ? nothing
+      : svg`<line class="lab-edge tone-${tone}" x1=${x(parent)} y1=${y(parent)} x2=${x(k)} y2=${y(k)} />`,
+  );
+  const nodes = letters.map(
+    (letter, k) => svg`<g class="lab-node ${classOf(letter)}">
+      <title>${letter.id}</title>
+      <circle cx=${x(k)} cy=${y(k)} r=${radius} />
+      <text x=${x(k)} y=${y(k)} font-size=${radius + 2}>${signOf(letter.letter)}</text>
+    </g>`,
+  );
+  const drops = letters.map((_, k) => drawDrop(x(k), y(k), bottom));
+  return { step, bottom, shapes: [drops, edges, nodes] };
+}
