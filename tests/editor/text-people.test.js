@@ -17,6 +17,18 @@ test("two people with one name have the same two labels on both devices", () => 
   assert.equal(first.people.isMe(first.author(second.name)), false);
 });
 
+test("ten writers have ten colours, and a few have only those of earlier releases", () => {
+  const texts = [];
+  for (let k = 0; k < 10; k++) {
+    texts.push(editor(`Writer ${k}`));
+    if (k > 0) send(texts[k - 1], texts[k]).updatePeople();
+    write(texts[k], "x");
+  }
+  const tones = texts.map(({ person }) => person.tone);
+  assert.equal(new Set(tones).size, 10);
+  assert.ok(Math.max(...tones.slice(0, 5)) <= 6);
+});
+
 /** Ann's first device, and a second one on which she has written too. */
 function twoDevices(name = "Ann") {
   const [first, second] = [editor("Ann"), editor(name)];

@@ -8,7 +8,9 @@ const NAMES = [
   "Hedy", "Dennis", "Annie",
 ]; // prettier-ignore
 
-const TONES = 6;
+const TONES = 10;
+/** The tones that differ most. Earlier releases have only these. */
+const FIRST_TONES = 6;
 const NAME_MAX = 24;
 
 /**
@@ -49,7 +51,7 @@ export const cleanPerson = ({ id, name, tone }) => ({
  */
 export function personOf(replica) {
   const number = Number.parseInt(replica.slice(-8), 16);
-  return { name: NAMES[number % NAMES.length], tone: (Math.floor(number / NAMES.length) % TONES) + 1 };
+  return { name: NAMES[number % NAMES.length], tone: (Math.floor(number / NAMES.length) % FIRST_TONES) + 1 };
 }
 
 /**
@@ -60,7 +62,10 @@ export function personOf(replica) {
  */
 export function freePerson({ name, tone }, others) {
   const [names, tones] = [others.map((other) => other.name), others.map((other) => other.tone)];
-  const all = Array.from({ length: TONES }, (_, k) => k + 1);
+  const first = Array.from({ length: FIRST_TONES }, (_, k) => k + 1);
+  const all = first.every((each) => tones.includes(each))
+    ? Array.from({ length: TONES }, (_, k) => k + 1)
+    : first;
   const isDefault = NAMES.includes(name);
   return { name: isDefault ? pickUnused(name, NAMES, names) : name, tone: pickUnused(tone, all, tones) };
 }
