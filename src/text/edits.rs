@@ -188,7 +188,7 @@ impl Replica {
         into.extend(pieces.map(|piece| self.edit(number, piece)));
     }
 
-    fn edit(&self, number: u32, piece: Piece) -> Edit {
+    pub(super) fn edit(&self, number: u32, piece: Piece) -> Edit {
         let name = |id: Id| ElementId { replica: self.log.name(id.agent), seq: id.seq };
         let origin = |id: Id| (!id.is_edge()).then(|| name(id));
         let what = match piece.op {

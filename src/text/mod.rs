@@ -32,6 +32,7 @@
 //! - `encode` writes changes and whole documents, and validates every byte that it reads. `lazy` opens a
 //!   document without reading its history yet.
 //! - `edits` gives the same changes as plain values, for the simulator. It also has the mutants.
+//! - `inside` lists the elements around a cursor, and says why they have their order.
 //! - [`sync`] is the protocol by which replicas on a broadcast channel repair each other's losses.
 //! - `lab` has the algorithms that the page's text lab compares. Nothing here depends on it.
 //!
@@ -49,6 +50,8 @@ mod encode;
 mod error;
 mod history;
 mod id;
+#[doc(hidden)]
+pub mod inside;
 #[doc(hidden)]
 pub mod lab;
 mod lazy;

@@ -15,6 +15,8 @@ mod explore;
 #[cfg(feature = "hunt")]
 mod hunt;
 #[cfg(feature = "text")]
+mod inside;
+#[cfg(feature = "text")]
 mod lab;
 #[cfg(feature = "text")]
 mod merge;

@@ -16,6 +16,7 @@ mod damaged;
 mod delivery;
 mod forge;
 mod fuzzed;
+mod inside;
 mod interleaving;
 mod lab;
 mod merge;

@@ -197,5 +197,15 @@ export const STATES = {
     },
     (page) => openTab(page, "Requirements").then(() => press("Find")(page)),
   ],
+  "the look inside a text": [
+    async (page) => {
+      await page.goto("./#/editor?doc=inside");
+      await page.getByLabel("Offline").check();
+      await page.locator(".cm-content").pressSequentially("milk");
+      await page.keyboard.press("Backspace");
+      await press("Look inside")(page);
+      await shown(page, "#editor-inside .gone");
+    },
+  ],
   "a recording": [dropRecording, press("Details")],
 };

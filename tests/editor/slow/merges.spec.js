@@ -39,6 +39,9 @@ test("both sides see a conflict, one settles it, and an earlier version can be s
   await expect(ann.locator(".unseen-added")).toHaveCount(0);
   await reload(ann);
   await button(ann, "Compare").click();
+  await button(ann, "Why this order?").click();
+  await expect(ann.locator("#editor-inside")).toContainText(/Why “1[25]0” comes before “1[25]0”/);
+  await button(ann, "Compare").click();
   await button(ann.locator(".wordings li", { hasText: "Bob" }), "Use this").click();
   await converge([ann, bob], "We pay 120 euros on Friday.");
   await expect(button(bob, "Compare")).toHaveCount(0);

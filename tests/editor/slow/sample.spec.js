@@ -46,8 +46,14 @@ test("the first visit leads from going offline to a merged text", async ({ conte
   await right.pressSequentially("juice");
   await expect(page.locator("#editor-story")).toContainText("is offline");
   expect(await textOf(page)).not.toContain("juice");
+  const inside = page.locator("#editor-inside");
+  await expect(inside).toBeHidden();
   await page.getByRole("button", { name: "Go online again" }).click();
   await expect.poll(() => textOf(page)).toMatch(/- (applesjuice|juiceapples)$/);
+  const [first, second] = (await textOf(page)).endsWith("juice") ? ["apples", "juice"] : ["juice", "apples"];
+  await expect(inside).toContainText(`Why “${first}” comes before “${second}”`);
+  await left.press("Control+Home");
+  await expect(inside.locator(".lab-tile").first()).toContainText("#");
   await expect(right).toContainText("apples");
   await expect(page.locator("#editor-story")).toContainText("Both editors show the same text again");
 

@@ -1,6 +1,6 @@
 // The bar above the text, and its menus.
 
-import { Download, MessageSquarePlus, PanelRight, Redo2, Undo2, Users } from "lucide";
+import { Download, MessageSquarePlus, Network, PanelRight, Redo2, Undo2, Users } from "lucide";
 import { byId, html, onFile } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
@@ -31,6 +31,15 @@ export function drawBar(page, text) {
       </button>
       <button class="quiet" ?disabled=${page.isPast || text.readOnly} @click=${() => askForComment(page)}>
         ${icon(MessageSquarePlus)} <span class="editor-label">Comment</span>
+      </button>
+      <button
+        class="quiet"
+        title="Show the CRDT behind the letters at the cursor"
+        aria-expanded=${String(page.inside.isOpen)}
+        ?disabled=${page.isPast}
+        @click=${() => page.inside.toggle()}
+      >
+        ${icon(Network)} <span class="editor-label">Look inside</span>
       </button>
       <button
         class="quiet"

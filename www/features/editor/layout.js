@@ -6,6 +6,7 @@ import { routeHash } from "../../run/links/route.js";
 import { drawBar, drawSecondTools } from "./bar.js";
 import { drawNewComments, newsList } from "./comments/news.js";
 import { drawDocuments } from "./documents.js";
+import { drawInside } from "./inside/view.js";
 import { drawLoading } from "./loading.js";
 import { drawReview } from "./merges/page-review.js";
 import { openNamed } from "./page-texts.js";
@@ -36,6 +37,7 @@ export function drawPage(page, text) {
         <div id="editor-second" class="editor-second" ?hidden=${!page.second}>
           ${page.second ? drawSecond(page) : nothing}
         </div>
+        ${drawInside(page, text)}
       </div>
     </main>
     <aside class="editor-panel" id="editor-panel" aria-label="Texts and people" ?hidden=${!page.showsPanel}>

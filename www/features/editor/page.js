@@ -11,6 +11,7 @@ import { commentMarks, commentsOf } from "./comments.js";
 import { unreadOf } from "./comments/unread.js";
 import { createEditor, goTo, applyPatches, showCursors } from "./editor-view.js";
 import { History } from "./history.js";
+import { InsideLook } from "./inside/look.js";
 import { drawPage } from "./layout.js";
 import { reportOverruled } from "./merges/page-review.js";
 import { reviewOf } from "./merges/review.js";
@@ -86,6 +87,7 @@ export class EditorPage {
   /** The title of a text that has stored none. */
   defaultTitle = "";
   background = new Background();
+  inside = new InsideLook(this);
   /** The route that the page was last asked to open. @type {Route | null} */
   route = null;
   isShareOpen = () => false;
@@ -505,6 +507,7 @@ export class EditorPage {
     if (!text || this.failed) return;
     if (view && !text.held) showCursors(view, text);
     this.wasOffline ||= this.guides && (!text.online || this.secondText?.online === false);
+    if (this.guides) this.inside.openAfterMerge();
     render(drawPage(this, text), this.host);
     if (this.isShareOpen()) drawDialog();
     const title = `${this.title} – Synod`;

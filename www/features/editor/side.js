@@ -3,7 +3,6 @@
 import { html, nothing } from "../../lib/dom.js";
 import { tick } from "../../lib/fields.js";
 import { counted, formatCount } from "../../lib/format.js";
-import { routeHash } from "../../run/links/route.js";
 import { commentList } from "./comments/list.js";
 import { resolveAnchor } from "./passages.js";
 
@@ -13,8 +12,11 @@ export function drawSide(page, text) {
     ${page.comments.length > 0 ? commentList(page, text) : nothing}
     ${page.sharing?.state && text.room.peers.size === 0 && !text.hostile ? nothing : channel(text)}
     <p class="editor-note">
-      Every letter has a unique ID and records its neighbours, so edits merge in any order.
-      <a href=${routeHash("lab")}>See it in the lab</a>
+      The text is a CRDT: every letter has a unique ID and records its neighbours, so edits merge in any
+      order.
+      <button class="link" @click=${() => page.inside.openAt(page.view?.state.selection.main.head ?? 0)}>
+        See it in your text
+      </button>
     </p>`;
 }
 

@@ -55,7 +55,7 @@ function guideStory(page, text) {
     return {
       words: [
         syncWords(text).tone === "good" ? "Both editors show the same text again" : "The editors are syncing",
-        "They merge their edits without a server, and each person's words stay together.",
+        "The text is a CRDT: edits merge without a server, and each person's words stay together.",
       ],
       offersTab: true,
       next: { label: "Start your own text", sign: Plus, run: () => page.offerNewText() },

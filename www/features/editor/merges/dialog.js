@@ -35,6 +35,11 @@ export function askToSettle(page, text, index) {
     close();
     askToSettle(page, text, position);
   };
+  const explain = () => {
+    closeDialog();
+    page.goTo(conflict.from);
+    page.inside.openAt(conflict.from, conflict);
+  };
   const isOpen = openDialog(CONFLICT_TITLES[conflict.kind], (close) => {
     const position = review.conflicts.indexOf(conflict);
     const next = html`<button @click=${() => askToSettle(page, text, position + 1)}>Next conflict</button>
@@ -45,6 +50,7 @@ export function askToSettle(page, text, index) {
       ${drawWordings(text, doc, conflict, (side) => button("Use this", side))}
       <div class="actions">
         ${button("Keep as it is", null)} ${review.conflicts.length > 1 ? next : nothing}
+        <button class="link" @click=${explain}>Why this order?</button>
       </div>`;
   });
 

@@ -1,0 +1,83 @@
+// What the look inside a text says about the order of letters, the copies, and the edits that wait.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { copiesOf, waitingOf, writersToShow } from "../../www/features/editor/inside/copies.js";
+import { editWords, namesFor, orderWords } from "../../www/features/editor/inside/words.js";
+import { textReplica } from "../../www/wasm/text.js";
+import { editor, send, write } from "./text-editors.js";
+
+const WRITERS = { "3f00000000000000": "Ann", "3fa0000000000000": "Bob", c000000000000000: "Eve" };
+const replicas = () => Object.keys(WRITERS).map(textReplica);
+
+function explain(replica, at) {
+  const inside = replica.inside(replica.anchor(at, false), 12);
+  return orderWords(
+    inside,
+    namesFor(Object.keys(WRITERS), (name) => WRITERS[name]),
+  ).join(". ");
+}
+
+test("two words at one place are explained by their IDs, in both tabs", () => {
+  const [ann, bob] = replicas();
+  ann.insert(0, "- ");
+  bob.merge(ann);
+  bob.insert(2, "juice");
+  ann.insert(2, "applx");
+  ann.replace(6, 1, "es");
+  ann.merge(bob);
+  bob.merge(ann);
+  assert.equal(explain(ann, 8), explain(bob, 13));
+  assert.match(
+    explain(ann, 8),
+    /^Why “apples” comes before “juice”\. Ann and Bob typed .* lower ID first: 3f0:2 before 3fa:0 /,
+  );
+});
+
+test("an order that the IDs do not decide is not explained by them", () => {
+  const [ann, bob, eve] = replicas();
+  ann.insert(0, "a");
+  eve.insert(0, "e");
+  bob.merge(ann);
+  ann.merge(eve);
+  ann.insert(1, "1");
+  bob.insert(1, "2");
+  ann.merge(bob);
+  assert.equal(ann.text(), "a21e");
+  assert.match(explain(ann, 2), /^Why “2” comes before “1”\. .* further right: 3fa:0 before 3f0:1\.$/);
+});
+
+test("without concurrent words, the letter at the cursor is explained by its neighbour", () => {
+  const [ann] = replicas();
+  assert.match(explain(ann, 0), /^No letters yet/);
+  ann.insert(0, "a😀");
+  ann.insert(1, "\n");
+  assert.match(explain(ann, 1), /^Ann typed “a”, with the ID 3f0:0\. .* the tree starts with it/);
+  assert.match(
+    explain(ann, 2),
+    /^Ann typed “¶”, with the ID 3f0:2\. It was typed just before “😀” \(3f0:1\)/,
+  );
+  assert.match(explain(ann, 4), /just after “a” \(3f0:0\)/);
+});
+
+test("an offline tab's edits wait, and the other copy lacks them", () => {
+  const [ann, bob] = [editor("Ann"), editor("Bob")];
+  write(bob, "Buy ");
+  write(send(bob, ann), "a ");
+  send(ann, bob);
+  ann.setOnline(false);
+  write(ann, "figs");
+  ann.edit([{ at: 4, deleted: 2, text: "" }]);
+  const { count, edits } = waitingOf(ann);
+  assert.deepEqual([count, ...edits.map(editWords)], [6, "insert “figs”", "delete 2 letters"]);
+  const copies = copiesOf([ann, bob], null);
+  assert.deepEqual(
+    copies.map(({ label, counts }) => [label, counts.get(ann.name)]),
+    [
+      ["Ann's tab, offline", 8],
+      ["Bob's tab", 2],
+    ],
+  );
+  assert.deepEqual(writersToShow(copies, [bob.name], 1), [ann.name]);
+  ann.setOnline(true);
+  assert.deepEqual(waitingOf(ann), { count: 0, edits: [] });
+});

@@ -1,0 +1,54 @@
+// What each copy of a text has seen, as far as this page knows, and the edits that wait to be sent.
+
+import { fieldsOf } from "../../../lib/unchecked.js";
+import { readVersion, writeVersion } from "../version.js";
+
+/** @typedef {{ label: string, counts: Map<string, number> }} Copy */
+
+const EDITS_MAX = 4;
+
+/** @param {string} label @param {Uint8Array} version */
+const copyOf = (label, version) => ({ label, counts: readVersion(version) });
+
+/**
+ * Lists the editors of this page, the other tabs with their last announced versions, and the relay.
+ * @param {SharedText[]} editors the first is the page's own
+ * @param {import("../sync/text-sync.js").TextSync | null} relay
+ * @returns {Copy[]}
+ */
+export function copiesOf(editors, relay) {
+  const [text] = editors;
+  const tabs = (text.room.sync?.peers ?? []).filter(({ name }) =>
+    editors.every((each) => each.name !== name),
+  );
+  const copies = editors.map(({ person, online, replica }) =>
+    copyOf(`${person.name}'s tab${online ? "" : ", offline"}`, replica.version()),
+  );
+  for (const tab of tabs) {
+    const { version } = fieldsOf(tab);
+    if (version instanceof Uint8Array) copies.push(copyOf(`${text.author(tab.name).name}'s tab`, version));
+  }
+  if (relay?.hasLoaded) copies.push(copyOf("The relay", relay.room.copy.replica.version()));
+  return copies;
+}
+
+/**
+ * Chooses the replicas whose counts to show: first those on which the copies differ, then those near the cursor.
+ * @param {Copy[]} copies
+ * @param {string[]} near
+ * @param {number} most
+ */
+export function writersToShow(copies, near, most) {
+  const all = [...new Set(copies.flatMap(({ counts }) => [...counts.keys()]))];
+  const differing = all.filter((name) =>
+    copies.some(({ counts }) => counts.get(name) !== copies[0].counts.get(name)),
+  );
+  return [...new Set([...differing, ...near, ...all])].slice(0, most).sort();
+}
+
+/** The number of an editor's operations that wait, and the last of its edits. @param {SharedText} text */
+export function waitingOf({ replica, offline, sync, name }) {
+  const sent = offline.away ?? (sync ? { [name]: sync.sentCount } : {});
+  const version = writeVersion(new Map([...readVersion(replica.version()), ...Object.entries(sent)]));
+  return { count: replica.ahead(version), edits: replica.lastEdits(version, EDITS_MAX).slice(0, EDITS_MAX) };
+}

@@ -1,0 +1,75 @@
+// Whether the look inside the text is open, and which place it shows.
+
+import { drawSoon } from "../../../lib/frames.js";
+
+/** Among so many letters, the view looks for the tie that it opens at. */
+const SEARCHED = 400;
+
+export class InsideLook {
+  isOpen = false;
+  /** Whether the view has opened since the page has loaded. */
+  wasOpen = false;
+  /** The place that is shown until the cursor moves. @type {{ text: SharedText, anchor: Uint8Array } | null} */
+  pinned = null;
+  /** @type {WeakSet<SharedText>} */
+  followed = new WeakSet();
+
+  /** @param {EditorPage} page */
+  constructor(page) {
+    this.page = page;
+  }
+
+  /** The texts of the page's editors. Each change of them draws the view again. */
+  follow() {
+    const editors = [this.page.text, this.page.secondText].flatMap((text) =>
+      text && !text.closed ? [text] : [],
+    );
+    for (const text of editors.filter((each) => !this.followed.has(each))) {
+      this.followed.add(text);
+      text.subscribe(({ kind }) => {
+        if (kind === "cursors" && this.pinned?.text === text) this.pinned = null;
+        if (this.isOpen) drawSoon(this.page.draw);
+      });
+    }
+    return editors;
+  }
+
+  /** @param {SharedText} text */
+  anchorIn(text) {
+    return this.pinned?.text === text ? this.pinned.anchor : text.room.cursors[0]?.head;
+  }
+
+  toggle() {
+    const { page } = this;
+    this.isOpen = !this.isOpen;
+    this.wasOpen = true;
+    this.pinned = null;
+    // There is no room for four columns.
+    if (this.isOpen && page.second) page.panel = false;
+    drawSoon(page.draw);
+  }
+
+  /**
+   * Opens the view where concurrent insertions meet near a position, or else at the cursor.
+   * @param {number} at
+   * @param {import("../passages.js").Range} [range] insertions that meet outside it do not count
+   */
+  openAt(at, { from, to } = { from: 0, to: Infinity }) {
+    const { text } = this.page;
+    if (!text) return;
+    if (!this.isOpen) this.toggle();
+    const { replica } = text;
+    const tie = replica.inside(replica.anchor(at, false), SEARCHED)?.tie;
+    const isInRange = tie && from <= tie.at && tie.at <= to;
+    this.pinned = isInRange ? { text, anchor: replica.anchor(tie.at, false) } : null;
+    drawSoon(this.page.draw);
+  }
+
+  /** Opens the view once, when the sample's editors have merged what they typed apart. */
+  openAfterMerge() {
+    const { text, secondText, view, wasOffline } = this.page;
+    if (this.wasOpen || !wasOffline || !view || !text?.online || !secondText?.online) return;
+    const isMerged = text.replica.version().join() === secondText.replica.version().join();
+    if (isMerged && text.editedAt + secondText.editedAt > 0) this.openAt(view.state.selection.main.head);
+  }
+}

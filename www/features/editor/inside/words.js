@@ -1,0 +1,82 @@
+// The sentences of the look inside a text. The replica supplies the facts.
+
+import { signOf } from "../../../common/letters/picture.js";
+import { counted, shortened } from "../../../lib/format.js";
+
+/** @typedef {import("../../../pkg/text.js").TextId} TextId */
+/** @typedef {import("../../../pkg/text.js").TextInside} TextInside */
+/**
+ * How the view calls a replica's writer, the replica, and one of its letters.
+ * @typedef {{ writer(replica: string): string, replica(replica: string): string, id(id: TextId): string }} Names
+ */
+
+const DIGITS_MIN = 2;
+const QUOTE_MAX = 20;
+
+export const CONFLICT_OF_MEANING =
+  "Conflict-free means that all tabs agree on the order of the letters, not that the words make sense, so the editor still marks conflicts of meaning.";
+
+/**
+ * Shortens the names of some replicas as far as they stay different.
+ * @param {string[]} replicas
+ * @param {(replica: string) => string} writer
+ * @returns {Names}
+ */
+export function namesFor(replicas, writer) {
+  const all = [...new Set(replicas)];
+  let digits = DIGITS_MIN;
+  while (new Set(all.map((name) => name.slice(0, digits))).size < all.length) digits++;
+  const replica = (/** @type {string} */ name) => name.slice(0, digits);
+  return { writer, replica, id: ([name, seq]) => `${replica(name)}:${seq}` };
+}
+
+/** @param {TextId | null} a @param {TextId | null} b */
+export const isSameId = (a, b) => a?.join() === b?.join();
+
+const quoted = (/** @type {string} */ words) => `“${shortened([...words].map(signOf).join(""), QUOTE_MAX)}”`;
+
+/**
+ * Explains the nearest tie, or else the place of the letter at the cursor.
+ * @param {TextInside} inside
+ * @param {Names} names
+ * @returns {[headline: string, sentences: string]}
+ */
+export function orderWords({ letters, cursor, tie }, names) {
+  if (tie) return tieWords(tie, names);
+  if (letters.length === 0) return ["No letters yet", "Type, and each letter appears here with its ID."];
+  const { id, letter, parent, isLeft } = letters[Math.max(0, cursor - 1)];
+  const own = quoted(letter ?? "…");
+  const headline = `${names.writer(id[0])} typed ${own}, with the ID ${names.id(id)}`;
+  if (!parent) return [headline, "It was typed into the empty text, so the tree starts with it."];
+  const above = letters.find((each) => isSameId(each.id, parent))?.letter;
+  const neighbour = above ? `${quoted(above)} (${names.id(parent)})` : `the letter ${names.id(parent)}`;
+  const place = `It was typed just ${isLeft ? "before" : "after"} ${neighbour}, so it hangs from that letter.`;
+  return [headline, `${place} An edit names IDs, not positions, so it finds its place in every tab.`];
+}
+
+/**
+ * @param {import("../../../pkg/text.js").TextTie} tie
+ * @param {Names} names
+ * @returns {[string, string]}
+ */
+function tieWords({ siblings, isById }, names) {
+  const [first, second] = siblings.map(([id, words]) => ({
+    id: names.id(id),
+    writer: names.writer(id[0]),
+    words: quoted(words),
+  }));
+  const writers =
+    first.writer === second.writer ? `Two tabs of ${first.writer}` : `${first.writer} and ${second.writer}`;
+  const rule = isById
+    ? `Then every tab puts the lower ID first: ${first.id} before ${second.id} (in the order 0–9, a–f). Tabs get their IDs at random, so it does not matter who typed first.`
+    : `They had seen different letters after that place. Then every tab puts first the word whose next letter was further right: ${first.id} before ${second.id}.`;
+  return [
+    `Why ${first.words} comes before ${second.words}`,
+    `${writers} typed at one place without seeing each other's word, so both words hang from one letter. ${rule}`,
+  ];
+}
+
+/** @param {import("../../../pkg/text.js").TextEdit} edit */
+export function editWords({ kind, len, text }) {
+  return kind === "insert" ? `insert ${quoted(text)}` : `${kind} ${counted(len, "letter")}`;
+}
