@@ -51,10 +51,10 @@ test("without concurrent words, the letter at the cursor is explained by its nei
   assert.match(explain(ann, 0), /^No letters yet/);
   ann.insert(0, "a😀");
   ann.insert(1, "\n");
-  assert.match(explain(ann, 1), /^Ann typed “a”, with the ID 3f0:0\. .* the tree starts with it/);
+  assert.match(explain(ann, 1), /^Ann typed this “a”\. Its ID is 3f0:0\. .* the tree starts with it/);
   assert.match(
     explain(ann, 2),
-    /^Ann typed “¶”, with the ID 3f0:2\. It was typed just before “😀” \(3f0:1\)/,
+    /^Ann typed this “¶”\. Its ID is 3f0:2\. It was typed just before “😀” \(3f0:1\)/,
   );
   assert.match(explain(ann, 4), /just after “a” \(3f0:0\)/);
 });

@@ -57,7 +57,7 @@ export function drawLetters(letters, layer, name) {
 
 /** A letter in the row with the text. @param {Letter} letter @param {number} k @param {Layer} layer */
 function drawTile(letter, k, { step, bottom }) {
-  const size = Math.min(step - 4, 46);
+  const size = Math.min(step - 4, letter.label ? 24 : 46);
   const [x, y] = [step * (k + 0.5), tileY(letter, bottom)];
   return svg`<g class="lab-tile ${classOf(letter)}">
     <title>${letter.id}</title>

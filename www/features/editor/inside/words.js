@@ -46,11 +46,12 @@ export function orderWords({ letters, cursor, tie }, names) {
   if (letters.length === 0) return ["No letters yet", "Type, and each letter appears here with its ID."];
   const { id, letter, parent, isLeft } = letters[Math.max(0, cursor - 1)];
   const own = quoted(letter ?? "…");
-  const headline = `${names.writer(id[0])} typed ${own}, with the ID ${names.id(id)}`;
-  if (!parent) return [headline, "It was typed into the empty text, so the tree starts with it."];
+  const headline = `${names.writer(id[0])} typed this ${own}`;
+  const start = `Its ID is ${names.id(id)}. It was typed`;
+  if (!parent) return [headline, `${start} into the empty text, so the tree starts with it.`];
   const above = letters.find((each) => isSameId(each.id, parent))?.letter;
   const neighbour = above ? `${quoted(above)} (${names.id(parent)})` : `the letter ${names.id(parent)}`;
-  const place = `It was typed just ${isLeft ? "before" : "after"} ${neighbour}, so it hangs from that letter.`;
+  const place = `${start} just ${isLeft ? "before" : "after"} ${neighbour}, so it hangs from that letter.`;
   return [headline, `${place} An edit names IDs, not positions, so it finds its place in every tab.`];
 }
 
