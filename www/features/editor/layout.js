@@ -6,7 +6,6 @@ import { routeHash } from "../../run/links/route.js";
 import { drawBar, drawSecondTools } from "./bar.js";
 import { drawNewComments, newsList } from "./comments/news.js";
 import { drawDocuments } from "./documents.js";
-import { drawInside } from "./inside/view.js";
 import { drawLoading } from "./loading.js";
 import { drawReview } from "./merges/page-review.js";
 import { openNamed } from "./page-texts.js";
@@ -15,6 +14,14 @@ import { isShared } from "./sharing/shares.js";
 import { drawSide } from "./side.js";
 import { drawStory } from "./story.js";
 import { drawStatus } from "./status.js";
+
+/** `InsideLook` draws its content. */
+const INSIDE_CARD = html`<section
+  class="editor-inside"
+  id="editor-inside"
+  aria-label="Inside the text"
+  tabindex="0"
+></section>`;
 
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawPage(page, text) {
@@ -37,7 +44,7 @@ export function drawPage(page, text) {
         <div id="editor-second" class="editor-second" ?hidden=${!page.second}>
           ${page.second ? drawSecond(page) : nothing}
         </div>
-        ${drawInside(page, text)}
+        ${page.inside.isOpen && !page.isPast ? INSIDE_CARD : nothing}
       </div>
     </main>
     <aside class="editor-panel" id="editor-panel" aria-label="Texts and people" ?hidden=${!page.showsPanel}>

@@ -509,6 +509,7 @@ export class EditorPage {
     this.wasOffline ||= this.guides && (!text.online || this.secondText?.online === false);
     if (this.guides) this.inside.openAfterMerge();
     render(drawPage(this, text), this.host);
+    this.inside.update();
     if (this.isShareOpen()) drawDialog();
     const title = `${this.title} – Synod`;
     if (!this.host.hidden && document.title !== title) document.title = title;

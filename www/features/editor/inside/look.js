@@ -1,7 +1,11 @@
 // Whether the look inside the text is open, and which place it shows.
 
-import { drawSoon } from "../../../lib/frames.js";
+import { render } from "../../../lib/dom.js";
+import { drawSoon, drawWithin } from "../../../lib/frames.js";
+import { drawInside } from "./view.js";
 
+/** The view follows a change this much later, so that a key never waits for it. */
+const DELAY_MS = 60;
 /** Among so many letters, the view looks for the tie that it opens at. */
 const SEARCHED = 400;
 
@@ -28,7 +32,7 @@ export class InsideLook {
       this.followed.add(text);
       text.subscribe(({ kind }) => {
         if (kind === "cursors" && this.pinned?.text === text) this.pinned = null;
-        if (this.isOpen) drawSoon(this.page.draw);
+        this.update();
       });
     }
     return editors;
@@ -39,6 +43,16 @@ export class InsideLook {
     return this.pinned?.text === text ? this.pinned.anchor : text.room.cursors[0]?.head;
   }
 
+  update() {
+    if (this.isOpen) drawWithin(this.draw, DELAY_MS);
+  }
+
+  draw = () => {
+    const { page } = this;
+    const card = document.getElementById("editor-inside");
+    if (card && page.text && !page.failed) render(drawInside(page, page.text), card);
+  };
+
   toggle() {
     const { page } = this;
     this.isOpen = !this.isOpen;
@@ -47,6 +61,7 @@ export class InsideLook {
     // There is no room for four columns.
     if (this.isOpen && page.second) page.panel = false;
     drawSoon(page.draw);
+    drawSoon(this.draw);
   }
 
   /**
@@ -62,7 +77,7 @@ export class InsideLook {
     const tie = replica.inside(replica.anchor(at, false), SEARCHED)?.tie;
     const isInRange = tie && from <= tie.at && tie.at <= to;
     this.pinned = isInRange ? { text, anchor: replica.anchor(tie.at, false) } : null;
-    drawSoon(this.page.draw);
+    this.update();
   }
 
   /** Opens the view once, when the sample's editors have merged what they typed apart. */

@@ -22,7 +22,7 @@ const COLUMNS_MAX = 4;
 
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawInside(page, text) {
-  const anchor = page.inside.isOpen && !page.isPast && page.inside.anchorIn(text);
+  const anchor = page.inside.anchorIn(text);
   if (!anchor) return nothing;
   const editors = page.inside.follow();
   const copies = copiesOf(editors, sharingOf(text).sync);
@@ -46,8 +46,7 @@ export function drawInside(page, text) {
   const hasConflict =
     tie !== null || reviewOf(text).conflicts.some(({ from, to }) => from <= head && head <= to);
   const cursor = page.inside.pinned?.text === text ? undefined : inside.cursor;
-  return html`<section class="editor-inside" id="editor-inside" aria-label="Inside the text" tabindex="0">
-    <h2>Inside the CRDT <span>(conflict-free replicated data type)</span></h2>
+  return html`<h2>Inside the CRDT <span>(conflict-free replicated data type)</span></h2>
     <h3 class="inside-headline">${headline}</h3>
     <div class="inside-picture">
       ${letters.length > 0 ? drawTree(text, { letters, tie, cursor }, names, step) : nothing}
@@ -62,8 +61,7 @@ export function drawInside(page, text) {
     <div class="inside-foot">
       <div>${drawWaiting(editors)}</div>
       <a href=${routeHash("lab")}>Other CRDTs in the lab</a>
-    </div>
-  </section>`;
+    </div>`;
 }
 
 /**
