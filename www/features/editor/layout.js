@@ -15,6 +15,14 @@ import { drawSide } from "./side.js";
 import { drawStory } from "./story.js";
 import { drawStatus } from "./status.js";
 
+/** `InsideLook` draws its content. */
+const INSIDE_CARD = html`<section
+  class="editor-inside"
+  id="editor-inside"
+  aria-label="Inside the text"
+  tabindex="0"
+></section>`;
+
 /** @param {EditorPage} page @param {SharedText} text */
 export function drawPage(page, text) {
   const { beside } = page;
@@ -36,6 +44,7 @@ export function drawPage(page, text) {
         <div id="editor-second" class="editor-second" ?hidden=${!page.second}>
           ${page.second ? drawSecond(page) : nothing}
         </div>
+        ${page.inside.isOpen && !page.isPast ? INSIDE_CARD : nothing}
       </div>
     </main>
     <aside class="editor-panel" id="editor-panel" aria-label="Texts and people" ?hidden=${!page.showsPanel}>
