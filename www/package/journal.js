@@ -1,11 +1,10 @@
 // The pages of a text's journal as the annotations of a `TabSync`. Entries and digest have the editor's format, so such a
 // sync can join an editor.
-import { fromBase64, toBase64 } from "../lib/bytes.js";
+import { toBase64 } from "../lib/bytes.js";
+import { hashOf, readJournal, wins } from "../lib/entries.js";
 import { fieldsOf, isInteger } from "../lib/unchecked.js";
 
-/** @typedef {{ key: string, rev: number, by: string, value: unknown }} Entry */
-
-const PAGE = /^journal\/([0-9a-f]{16})\/(\d{1,9})$/;
+/** @typedef {import("../lib/entries.js").Entry} Entry */
 
 /** A replica keeps its pages from one sync to the next. @type {WeakMap<TextReplica, Journal>} */
 const journals = new WeakMap();
@@ -50,10 +49,8 @@ class Journal {
   /** Skips what is no entry, because a program may have its own use for the field. @param {unknown} entries */
   merge(entries) {
     for (const entry of Array.isArray(entries) ? entries.filter(isEntry) : []) {
-      const old = this.entries.get(entry.key);
-      if (old && (old.rev > entry.rev || (old.rev === entry.rev && old.by >= entry.by))) continue;
-      const [, writer, page] = PAGE.exec(entry.key) ?? [];
-      if (writer) this.replica.readJournal(writer, Number(page), fromBase64(String(entry.value)));
+      if (!wins(entry, this.entries.get(entry.key))) continue;
+      readJournal(this.replica, [entry]);
       this.put(entry);
     }
   }
@@ -70,11 +67,4 @@ class Journal {
 function isEntry(entry) {
   const { key, rev, by } = fieldsOf(entry);
   return typeof key === "string" && isInteger(rev) && typeof by === "string";
-}
-
-/** FNV-1a. @param {Entry} entry */
-function hashOf({ key, rev, by }) {
-  let hash = 0x811c9dc5;
-  for (const letter of `${key} ${rev} ${by}`) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
-  return hash;
 }

@@ -4,15 +4,10 @@
 import { openDB } from "idb";
 import { isReplicaName } from "./people.js";
 import { reader, transaction } from "./transaction.js";
+import { hashOf, wins } from "../../lib/entries.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 
-/**
- * @typedef {object} Entry
- * @property {string} key
- * @property {number} rev counts the changes of this entry
- * @property {string} by the replica that made the last change
- * @property {unknown} value null if the entry was deleted
- */
+/** @typedef {import("../../lib/entries.js").Entry} Entry */
 
 const KEY_MAX = 200;
 /** The maximum length of a value as JSON. */
@@ -208,11 +203,6 @@ async function putNewer(tx, doc, entries) {
   await Promise.all(newer.map((entry) => store.put({ ...entry, doc })));
 }
 
-/** Whether an entry replaces another with the same key. @param {Entry} entry @param {Entry | undefined} other */
-export function wins(entry, other) {
-  return !other || entry.rev > other.rev || (entry.rev === other.rev && entry.by > other.by);
-}
-
 /** @param {unknown} entry @returns {entry is Entry} */
 export function isEntry(entry) {
   const { key, rev, by, value } = fieldsOf(entry);
@@ -224,11 +214,4 @@ export function isEntry(entry) {
     isReplicaName(by) &&
     (JSON.stringify(value)?.length ?? Infinity) <= VALUE_MAX
   );
-}
-
-/** FNV-1a. @param {Entry} entry */
-function hashOf({ key, rev, by }) {
-  let hash = 0x811c9dc5;
-  for (const letter of `${key} ${rev} ${by}`) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
-  return hash;
 }

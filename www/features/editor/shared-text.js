@@ -1,12 +1,13 @@
 // One text in this tab: its replica, its sync with other tabs (`room`), its storage (`shelf`), and its annotations. The
 // view edits the text through this class. The class notifies the view of all other changes.
 
+import { readJournal } from "../../lib/entries.js";
 import { askForPersistence } from "../../lib/persistence.js";
 import { textReplica } from "../../wasm/text.js";
 import { Annotations } from "./annotations.js";
 import { followSwitch, readDrafts } from "./offline/storage.js";
 import { OfflineSwitch } from "./offline/switch.js";
-import { readJournal, writeJournal } from "./merges/journal.js";
+import { writeJournal } from "./merges/journal.js";
 import { noteMoment } from "./moments.js";
 import { freshReplicaName } from "./people.js";
 import { Identity } from "./people/identity.js";

@@ -1,6 +1,5 @@
 // What each copy of a text has seen, as far as this page knows, and the edits that wait to be sent.
 
-import { fieldsOf } from "../../../lib/unchecked.js";
 import { readVersion, writeVersion } from "../version.js";
 
 /** @typedef {{ label: string, counts: Map<string, number> }} Copy */
@@ -24,10 +23,7 @@ export function copiesOf(editors, relay) {
   const copies = editors.map(({ person, online, replica }) =>
     copyOf(`${person.name}'s tab${online ? "" : ", offline"}`, replica.version()),
   );
-  for (const tab of tabs) {
-    const { version } = fieldsOf(tab);
-    if (version instanceof Uint8Array) copies.push(copyOf(`${text.author(tab.name).name}'s tab`, version));
-  }
+  for (const { name, version } of tabs) copies.push(copyOf(`${text.author(name).name}'s tab`, version));
   if (relay?.hasLoaded) copies.push(copyOf("The relay", relay.room.copy.replica.version()));
   return copies;
 }

@@ -3,7 +3,8 @@
 
 import { fieldsOf } from "../../../lib/unchecked.js";
 import { textReplica } from "../../../wasm/text.js";
-import { isEntry, wins } from "../annotations.js";
+import { wins } from "../../../lib/entries.js";
+import { isEntry } from "../annotations.js";
 import { freshReplicaName } from "../people.js";
 
 /** @typedef {import("../annotations.js").Entry} Entry */
