@@ -1,0 +1,3 @@
+import { testStills } from "../common/stills.js";
+
+testStills("paxos");
