@@ -1,7 +1,9 @@
 // The history of a text shows only states that somebody saw.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { EditorState } from "@codemirror/state";
 import { Annotations } from "../../www/features/editor/annotations.js";
+import { differenceMarks, differencesOf } from "../../www/features/editor/differences.js";
 import { momentsOf, noteMoment, seenBy } from "../../www/features/editor/moments.js";
 
 /** @param {number} number */
@@ -53,4 +55,15 @@ test("invalid moments are ignored", () => {
     notes.set(`moments/${name}/0`, [moment]);
     assert.deepEqual(momentsOf(notes, name), []);
   }
+});
+
+test("a version shows the words that it has deleted, also behind an addition", () => {
+  const [before, doc] = ["We meet in the old hall", "Today We meet in the hall"];
+  const effects = differenceMarks.set.of({ before, differences: differencesOf(before, doc) });
+  const { state } = EditorState.create({ doc, extensions: differenceMarks.field }).update({ effects });
+  const shown = [];
+  state.field(differenceMarks.field).between(0, doc.length, (from, to, { spec }) => {
+    shown.push(spec.widget?.key ?? doc.slice(from, to));
+  });
+  assert.deepEqual(shown, ["Today ", "deleted old "]);
 });

@@ -252,3 +252,11 @@ fn nothing_that_arrives_makes_a_node_panic() {
     }
     assert!(desk.replies.len() > 5_000, "{}", desk.replies.len());
 }
+
+#[test]
+fn a_client_adds_to_the_cart_that_it_has_read_last() {
+    let clients = serde_json::json!({ "count": 1, "workload": "cart" });
+    let scenario = serde_json::json!({ "protocol": "kv", "clients": clients, "until_ms": 2000 });
+    let history = serde_json::json!(crate::common::runs::report(&scenario).history).to_string();
+    assert!(history.contains(r#"["c0-1","c0-2","c0-3"]"#), "{history}");
+}

@@ -9,6 +9,7 @@ import { valueOf } from "../../www/protocols/kv/values.js";
 import { orderOfVectors, readingOf } from "../../www/protocols/kv/cluster.js";
 import { promise } from "../../www/protocols/kv/counts.js";
 import { coneOf } from "../../www/protocols/kv/causes.js";
+import { way } from "../../www/protocols/kv/ring.js";
 import { unread, versionsOf } from "../../www/protocols/kv/events.js";
 import { historyOf, pointsOf } from "../../www/protocols/kv/history.js";
 import { columnsOf } from "../../www/protocols/kv/graph.js";
@@ -300,4 +301,10 @@ test("the table of vectors says how each node stands to the first one", () => {
     valuesIn(table).filter((value) => /^(Node \d|before|after)$/.test(String(value))),
     ["Node 0", "Node 1", "before", "Node 2", "after"],
   );
+});
+
+test("the way around the ring leads from a key to the last node that keeps it", () => {
+  const tokens = [0, 0.25, 0.5, 0.75].map((at, node) => [at, node]);
+  const [path] = way({ position: 0.1, replicas: [1, 2] }, tokens, 100).values;
+  assert.match(path, / 0\.00 100\.00$/);
 });

@@ -118,7 +118,7 @@ export function drawRing({ key, height, width, moment, controls, choose }) {
  * @param {[number, number][]} tokens
  * @param {number} radius
  */
-function way({ position, replicas }, tokens, radius) {
+export function way({ position, replicas }, tokens, radius) {
   const places = tokens.filter(([, node]) => node === replicas.at(-1)).map(([at]) => at);
   const last = places.find((at) => at >= position) ?? places[0] ?? position;
   return svg`<path class="way" d=${arc(position, last, radius)} />`;
