@@ -101,11 +101,8 @@ async function bench(kinds) {
   if (wanted.some((kind) => BENCHES_IN_BROWSER.includes(kind)))
     await new Steps(1).take("Looking for Chromium", needChromium);
   for (const kind of wanted) {
-    const crate = [".", "crates/oracles"].find((folder) => existsSync(`${folder}/benches/${kind}.rs`));
-    if (crate) {
-      const args = ["bench", "--quiet", `--manifest-path=${crate}/Cargo.toml`, "--bench", kind];
-      await must("cargo", args, { SYNOD_PAGE: "none" });
-    }
+    if (["benches", "crates/oracles/benches"].some((folder) => existsSync(`${folder}/${kind}.rs`)))
+      await must("cargo", ["bench", "--quiet", "--bench", kind], { SYNOD_PAGE: "none" });
     if (existsSync(`benches/${kind}.mjs`)) await must("node", [`benches/${kind}.mjs`]);
   }
   if (wanted.includes("text")) await must("npm", ["run", "--silent", "--prefix", "benches/peers", "bench"]);

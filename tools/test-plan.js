@@ -127,7 +127,7 @@ function unitRunsOf(parts) {
     .filter((name) => existsSync(`crates/${name}/src/lib.rs`))
     .map((name) => `--package=synod-${name}`);
   return [
-    ...(modules.length > 0 ? [["--package=synod", "--lib", ...UNOPTIMISED, "--", ...modules]] : []),
+    ...(modules.length > 0 ? [["--lib", ...UNOPTIMISED, "--", ...modules]] : []),
     ...(crates.length > 0 ? [[...crates, "--lib"]] : []),
   ];
 }

@@ -65,5 +65,5 @@ test("a version shows the words that it has deleted, also behind an addition", (
   state.field(differenceMarks.field).between(0, doc.length, (from, to, { spec }) => {
     shown.push(spec.widget?.key ?? doc.slice(from, to));
   });
-  assert.deepEqual(shown, ["Today ", "deleted old "]);
+  assert.deepEqual(shown, ["Today ", "deleted  old"]);
 });

@@ -1,4 +1,5 @@
 //! Independent judges of the scenario's schema and of the search of every run.
+#![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../../../../tests/common/mutate.rs"]
 mod mutate;
