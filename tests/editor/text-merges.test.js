@@ -326,6 +326,8 @@ test("a paste over a selection changes only the lines and words that differ", ()
   assert.deepEqual(changed("Pay 100 now.\nAt noon 😀.", "Pay 150 now.\nAt noon 😁."), ["100|150", "😀|😁"]);
   assert.deepEqual(changed("- milk\n- rice\n", "- milk\n- jam\n- rice\n"), ["|- jam\n"]);
   assert.deepEqual(changed("Book the hall", "Order the food"), ["Book the hall|Order the food"]);
+  const edited = changed("- milk\n- eggs\n- rice\n- tea", "- oat milk\n- rice\n- tea\n- salt");
+  assert.doesNotMatch(edited.join(), /rice|tea/);
   assert.deepEqual(changed("The same", "The same"), []);
 
   const first = "The fee is 100 euros.\nLunch is at noon.";

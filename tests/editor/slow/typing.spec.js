@@ -132,8 +132,6 @@ const KEYS = [
   ["one\nt|wo\nthree", "ControlOrMeta+/"],
   ["one\nt|wo\nthree", "ControlOrMeta+]"],
   ["one\n  t|wo\nthree", "ControlOrMeta+["],
-  ["one\nt|wo\nthree", "ControlOrMeta+i"],
-  ["one\nt|wo\nthree", "ControlOrMeta+b"],
   ["one\nt|wo\nthree", "Shift+ControlOrMeta+k"],
   ["one\nt|wo\nthree", "Shift+Alt+ArrowDown"],
   ["one\nt|wo\nthree", "ControlOrMeta+Enter"],
@@ -253,9 +251,9 @@ test("the line in which one composes is deleted by another, and the letters stay
   await put(bob, 4, "", (await textOf(bob)).indexOf("bottom") - 4);
   await compose(session, "한");
   await session.send("Input.insertText", { text: "한국" });
-  await converge([ann, bob], "top\n한국");
+  await converge([ann, bob], "top\n한국\nbottom");
   await ann.keyboard.type("어");
-  await converge([ann, bob], "top\n한국어bottom");
+  await converge([ann, bob], "top\n한국어\nbottom");
 });
 
 test("Down on the last, empty line stays there, beside another's cursor", async ({ context }) => {

@@ -25,6 +25,9 @@ const LINE_HEIGHT = 12;
 /** Returns a visible character for a letter. @param {string} letter */
 export const signOf = (letter) => (letter === "\n" ? "¶" : letter);
 
+/** An empty shape would look like no letter. @param {Letter} letter */
+const markOf = ({ letter }) => (letter === " " ? "·" : signOf(letter));
+
 /** @param {Letter} letter */
 const classOf = ({ tone, visible, isMarked }) =>
   `tone-${tone}${visible ? "" : " gone"}${isMarked ? " marked" : ""}`;
@@ -62,7 +65,7 @@ function drawTile(letter, k, { step, bottom }) {
   return svg`<g class="lab-tile ${classOf(letter)}">
     <title>${letter.id}</title>
     <rect x=${x - size / 2} y=${y - size / 2} width=${size} height=${size} rx="8" />
-    <text x=${x} y=${y} font-size=${size * 0.6}>${signOf(letter.letter)}</text>
+    <text x=${x} y=${y} font-size=${size * 0.6}>${markOf(letter)}</text>
     ${letter.label?.map((line, row) => svg`<text class="lab-label" x=${x} y=${y + LINE_HEIGHT * (row + 2)}>${line}</text>`)}
   </g>`;
 }
@@ -104,7 +107,7 @@ export function treeLayer(letters, { step, height, isFlat = false }) {
     (letter, k) => svg`<g class="lab-node ${classOf(letter)}">
       <title>${letter.id}</title>
       <circle cx=${x(k)} cy=${y(k)} r=${radius} />
-      <text x=${x(k)} y=${y(k)} font-size=${radius + 2}>${signOf(letter.letter)}</text>
+      <text x=${x(k)} y=${y(k)} font-size=${radius + 2}>${markOf(letter)}</text>
     </g>`,
   );
   const drops = letters.map((_, k) => drawDrop(x(k), y(k), bottom));

@@ -52,7 +52,7 @@ export function drawInside(page, text) {
       ${letters.length > 0 ? drawTree(text, { letters, tie, cursor }, names, step) : nothing}
     </div>
     <p class="inside-legend">
-      <span>ID: a tab, and its operation's number</span> ${near.map(drawWriter)}
+      <span>Above: the tree. Below: the text, with IDs (tab and number)</span> ${near.map(drawWriter)}
       ${letters.some(({ visible }) => !visible) ? html`<span><s>Deleted</s> letters stay</span>` : nothing}
     </p>
     <p>${sentences}</p>
@@ -104,7 +104,7 @@ function drawCopies(copies, writers, drawWriter) {
       : formatCount(count);
   };
   const rows = copies.map((copy) => [copy.label, ...writers.map((writer) => cell(copy, writer))]);
-  return table(rows, { kind: "inside-table", head: ["Operations seen, by", ...writers.map(drawWriter)] });
+  return table(rows, { kind: "inside-table", head: ["Has the operations of", ...writers.map(drawWriter)] });
 }
 
 /** @param {SharedText[]} editors */

@@ -38,9 +38,14 @@ function narrow(change, old, [unit, ...finer]) {
   const parts = compare(old, change.insert, unit).flatMap(({ from, to, insert }) =>
     narrow({ from: change.from + from, to: change.from + to, insert }, old.slice(from, to), finer),
   );
-  const kept = parts.reduce((rest, { from, to }) => rest - (to - from), old.length);
-  // Other words that only share blanks and articles with the old ones are one replacement.
-  return 2 * kept > Math.min(old.length, change.insert.length) ? parts : [change];
+  const starts = [change.from, ...parts.map(({ to }) => to)];
+  const kept = starts
+    .map((start, k) => old.slice(start - change.from, (parts[k]?.from ?? change.to) - change.from))
+    .join("");
+  // An equal line always stays. But other words that only share blanks and articles with the old ones are one replacement.
+  const isAlike =
+    finer.length > 0 ? /\S/.test(kept) : 2 * kept.length > Math.min(old.length, change.insert.length);
+  return isAlike ? parts : [change];
 }
 
 /**
