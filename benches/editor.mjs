@@ -5,6 +5,8 @@ import { launchChromium } from "../tools/browser.js";
 
 const TABS = 4;
 const KEYS = 60;
+/** A fast typist. */
+const KEY_MS = 120;
 const PASTES = 7;
 
 const server = spawn("node", ["tools/serve.js", "dist"], { env: { ...process.env, PORT: "0" } });
@@ -56,15 +58,14 @@ await page.close();
 
 const tabs = [];
 for (let k = 0; k < TABS; k++) tabs.push(await openTab("keys"));
-await tabs[0].evaluate(() => {
-  window.synod.editor.view.dispatch({ changes: { from: 0, insert: "All that is solid. ".repeat(5264) } });
+const [typist] = tabs;
+await typist.evaluate(() => {
+  const insert = `${"All that is solid. ".repeat(20)}\n\n`.repeat(262);
+  window.synod.editor.view.dispatch({ changes: { from: 0, insert } });
 });
 for (const tab of tabs) await tab.waitForFunction(() => window.synod.editor.view.state.doc.length >= 100_000);
-await tabs[0].bringToFront();
-await tabs[0].locator(".cm-content").focus();
-await tabs[0].keyboard.press("ControlOrMeta+End");
-await tabs[0].evaluate(() => {
-  Object.assign(window, { keys: [], scripts: [] });
+await typist.bringToFront();
+await typist.evaluate(() => {
   addEventListener(
     "keydown",
     () => {
@@ -72,18 +73,29 @@ await tabs[0].evaluate(() => {
       requestAnimationFrame(() => {
         const { port1, port2 } = new MessageChannel();
         // A message posted inside a frame comes right behind its painting.
-        port1.onmessage = () => /** @type {any} */ (window).keys.push(performance.now() - start);
+        port1.onmessage = () => /** @type {any} */ (window).keys?.push(performance.now() - start);
         port2.postMessage(null);
       });
     },
     true,
   );
-  addEventListener("keyup", () => {}, true);
 });
-for (let k = 0; k < KEYS; k++) await tabs[0].keyboard.type("x", { delay: 30 });
-await tabs[0].waitForFunction((count) => /** @type {any} */ (window).keys.length >= count, KEYS);
-const keys = await tabs[0].evaluate(() => /** @type {any} */ (window).keys);
-console.log(`a key until it is painted, 100,000 characters, ${TABS} tabs: ${spread(keys)}`);
+
+/** @param {string} what */
+async function typeKeys(what) {
+  await typist.locator(".cm-content").focus();
+  await typist.keyboard.press("ControlOrMeta+End");
+  await typist.evaluate(() => new Promise((done) => setTimeout(done, 1000)));
+  await typist.evaluate(() => void Object.assign(window, { keys: [] }));
+  await typist.keyboard.type("x".repeat(KEYS), { delay: KEY_MS });
+  await typist.waitForFunction((count) => /** @type {any} */ (window).keys.length >= count, KEYS);
+  const keys = await typist.evaluate(() => /** @type {any} */ (window).keys);
+  console.log(`a key until it is painted, 100,000 characters, ${TABS} tabs, ${what}: ${spread(keys)}`);
+}
+
+await typeKeys("inside view closed");
+await typist.getByRole("button", { name: "Look inside" }).first().click();
+await typeKeys("inside view open");
 
 await browser.close();
 server.kill();
