@@ -284,3 +284,26 @@ fn typing_into_a_new_line_stays_there_while_its_page_is_on_the_way() {
     reader.repair();
     assert_eq!(reader.text(), ".one\nnew\ntwo");
 }
+
+#[test]
+fn an_edit_by_lines_gives_the_same_text_as_a_plain_one_and_is_one_undo_step() {
+    const TYPED: [&str; 7] = ["", "", "\n", "\n😀", "a\n", "b", "\n\nc\n"];
+    for seed in 0..200 {
+        let (mut rng, [mut plain, mut by_lines]) = (Rng::new(seed), writers("one\n\ntwo\nthree"));
+        for _ in 0..30 {
+            let (before, at) = (plain.text(), rng.below(plain.replica.len() + 1));
+            let len = rng.below(4.min(plain.replica.len() - at + 1));
+            let text = TYPED[rng.below(TYPED.len())];
+            plain.replica.replace(at, len, text).expect("inside the text");
+            by_lines.replica.seal_step();
+            by_lines.splice(at, len, text);
+            assert_eq!(by_lines.text(), plain.text(), "seed {seed}");
+            if len + text.len() > 0 {
+                let mut undone = by_lines.clone();
+                undone.undo(1);
+                assert_eq!(undone.text(), before, "seed {seed}");
+            }
+        }
+        assert_eq!(by_lines.reload(3).text(), plain.text(), "seed {seed}");
+    }
+}
