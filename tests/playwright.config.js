@@ -11,8 +11,8 @@ export default defineConfig({
   forbidOnly: !!process.env.CI,
   retries: 0,
   // Limits for what hangs, not for what is slow: other work may take most of the machine.
-  timeout: 120_000,
-  expect: { timeout: 20_000 },
+  timeout: 240_000,
+  expect: { timeout: 60_000 },
   // One more than CI has cores: many tests wait for playback or for another tab.
   workers: 3,
   fullyParallel: true,

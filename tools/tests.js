@@ -253,7 +253,10 @@ async function runKinds(plan, built, linted) {
   const native = take("native", onCompiled);
   // The page's tests have time limits, so they wait until nothing compiles. The other kinds run side by side.
   const quiet = Promise.all([Promise.race([compiled, native]), inChrome, take("api"), linted]);
-  await Promise.all([native, built.then(() => take("js")), quiet.then(() => take("page"))]);
+  const inJs = built.then(() => take("js"));
+  // The slow tests in Node use both cores for a quarter of an hour.
+  const calm = plan.profile === "quick" ? quiet : Promise.all([quiet, inJs]);
+  await Promise.all([native, inJs, calm.then(() => take("page"))]);
   const withServers = take("postgres").then(() => take("nginx"));
   await Promise.all([take("packages"), take("library"), withServers, take("long")]);
   return results;
