@@ -12,7 +12,11 @@ import { fromBase64 } from "./bytes.js";
 
 const JOURNAL_PAGE = /^journal\/([0-9a-f]{16})\/(\d{1,9})$/;
 
-/** Whether an entry replaces another with the same key. @param {Entry} entry @param {Entry | undefined} other */
+/**
+ * Whether an entry replaces another with the same key.
+ * @param {Entry} entry
+ * @param {Entry | undefined} other
+ */
 export function wins(entry, other) {
   return !other || entry.rev > other.rev || (entry.rev === other.rev && entry.by > other.by);
 }

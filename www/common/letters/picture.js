@@ -31,7 +31,11 @@ const markOf = ({ letter }) => (letter === " " ? "·" : signOf(letter));
 /** @param {Letter} letter */
 const classOf = ({ tone, visible, isMarked }) =>
   `tone-${tone}${visible ? "" : " gone"}${isMarked ? " marked" : ""}`;
-/** The height of the middle of a letter's tile. @param {Letter} letter @param {number} bottom */
+/**
+ * The height of the middle of a letter's tile.
+ * @param {Letter} letter
+ * @param {number} bottom
+ */
 const tileY = ({ label }, bottom) => bottom + TEXT_HEIGHT - (label ? 45 : 26);
 
 /**
@@ -58,7 +62,12 @@ export function drawLetters(letters, layer, name) {
   </svg>`;
 }
 
-/** A letter in the row with the text. @param {Letter} letter @param {number} k @param {Layer} layer */
+/**
+ * A letter in the row with the text.
+ * @param {Letter} letter
+ * @param {number} k
+ * @param {Layer} layer
+ */
 function drawTile(letter, k, { step, bottom }) {
   const size = Math.min(step - 4, letter.label ? 24 : 46);
   const [x, y] = [step * (k + 0.5), tileY(letter, bottom)];
@@ -70,7 +79,12 @@ function drawTile(letter, k, { step, bottom }) {
   </g>`;
 }
 
-/** The dotted line from a shape down to its letter. @param {number} x @param {number} top @param {number} bottom */
+/**
+ * The dotted line from a shape down to its letter.
+ * @param {number} x
+ * @param {number} top
+ * @param {number} bottom
+ */
 export const drawDrop = (x, top, bottom) =>
   svg`<line class="lab-drop" x1=${x} x2=${x} y1=${top} y2=${bottom + 40} />`;
 

@@ -309,7 +309,10 @@ export class TextStore {
   }
 }
 
-/** @param {Map<string, number>} counts @param {Map<string, number>} before */
+/**
+ * @param {Map<string, number>} counts
+ * @param {Map<string, number>} before
+ */
 const higherCounts = (counts, before) =>
   [...counts].filter(([replica, count]) => count > (before.get(replica) ?? 0));
 

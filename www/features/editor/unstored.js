@@ -24,7 +24,10 @@ const docOf = (/** @type {string} */ key) => key.split(" ").slice(2).join(" ");
 /** Lists the texts and drafts for which closed tabs have left changes. Throws if the storage is blocked. */
 export const rescuedKeys = () => itemKeys().map(docOf);
 
-/** @param {string} draft @param {string} doc */
+/**
+ * @param {string} draft
+ * @param {string} doc
+ */
 export function moveRescued(draft, doc) {
   for (const [key, changes, entries] of rescued(draft)) {
     // The storage may have no room for both.

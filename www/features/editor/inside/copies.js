@@ -6,7 +6,10 @@ import { readVersion, writeVersion } from "../version.js";
 
 const EDITS_MAX = 4;
 
-/** @param {string} label @param {Uint8Array} version */
+/**
+ * @param {string} label
+ * @param {Uint8Array} version
+ */
 const copyOf = (label, version) => ({ label, counts: readVersion(version) });
 
 /**

@@ -20,7 +20,10 @@ const STEP_MIN = 26;
 const DIGIT_WIDTH = 7;
 const COLUMNS_MAX = 4;
 
-/** @param {EditorPage} page @param {SharedText} text */
+/**
+ * @param {EditorPage} page
+ * @param {SharedText} text
+ */
 export function drawInside(page, text) {
   const anchor = page.inside.anchorIn(text);
   if (!anchor) return nothing;

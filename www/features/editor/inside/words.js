@@ -30,7 +30,10 @@ export function namesFor(replicas, writer) {
   return { writer, replica, id: ([name, seq]) => `${replica(name)}:${seq}` };
 }
 
-/** @param {TextId | null} a @param {TextId | null} b */
+/**
+ * @param {TextId | null} a
+ * @param {TextId | null} b
+ */
 export const isSameId = (a, b) => a?.join() === b?.join();
 
 const quoted = (/** @type {string} */ words) => `“${shortened([...words].map(signOf).join(""), QUOTE_MAX)}”`;

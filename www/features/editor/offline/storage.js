@@ -70,7 +70,11 @@ async function draftsOf({ shelf, doc }) {
   return [...keys].filter((key) => isDraft(key) && docOfKey(key) === doc);
 }
 
-/** Each step is atomic, and the last one ends the draft. So a crash loses nothing. @param {SharedText} text @param {string} draft */
+/**
+ * Each step is atomic, and the last one ends the draft. So a crash loses nothing.
+ * @param {SharedText} text
+ * @param {string} draft
+ */
 async function publish({ shelf, annotations, doc, closed }, draft) {
   if (closed) return;
   moveRescued(draft, doc);
