@@ -1,5 +1,5 @@
-//! How fast the lock manager is, natively, on one core: the table alone, the detector of deadlocks, and
-//! pairs of acquire and release through a simulated cluster. Prints; decides nothing.
+//! How fast the lock table and its detector of deadlocks are, on one core. Prints; decides nothing.
+//! benches/lock-service measures real nodes.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
 use std::sync::Arc;
@@ -7,8 +7,6 @@ use std::time::Instant;
 use synod::base::{ClientId, Micros, RequestId};
 use synod::protocol::locks::{LockOp, LockTable, Mode, Options, Terms};
 use synod::protocol::machine::{Answer, Replicated, StateMachine, Step};
-use synod::scenario::{Scenario, build};
-use synod::sim::Simulation;
 
 const CLIENTS: u64 = 1_000;
 
@@ -129,34 +127,6 @@ fn detector() {
     say("a tree of queues of ten", tree.check(1..=WAITERS));
 }
 
-fn token(run: &dyn Simulation) -> f64 {
-    let node = run.node(synod::base::NodeId(0)).expect("it is there");
-    node.view["machine"]["token"].as_f64().expect("a number")
-}
-
-/// Pairs of acquire and release a second through three nodes, in the world, with the trace recorded.
-fn cluster(clients: usize, batch: usize, window: usize) -> f64 {
-    let text = format!(
-        r#"{{ "protocol": "locks", "nodes": 3, "invariants": false,
-            "options": {{ "batch": {batch}, "window": {window}, "snapshot_every": 5000,
-                          "machine": {{ "ttl_ms": 60000 }} }},
-            "clients": {{ "count": {clients}, "workload": "own_lock", "think_ms": [0, 2], "timeout_ms": 5000 }},
-            "script": [{{ "at_ms": 10, "do": "timeout", "node": 0, "timer": "election" }}] }}"#
-    );
-    let scenario = Scenario::parse(&text).expect("it is well formed");
-    let mut run = build(&scenario, u32::MAX).expect("it fits");
-    let mut to = Micros::from_ms(1_000);
-    run.advance(to).expect("no budget");
-    let before = token(run.as_ref());
-    let start = Instant::now();
-    while run.position() < 3_000_000 {
-        to += Micros::from_ms(50);
-        run.advance(to).expect("no budget");
-    }
-    let seconds = start.elapsed().as_secs_f64();
-    (token(run.as_ref()) - before) / seconds
-}
-
 fn main() {
     table_alone(1_000, false); // warms up
     println!("the table alone, commands a second");
@@ -169,8 +139,4 @@ fn main() {
         );
     }
     detector();
-    println!("acquire and release through three nodes, pairs a second");
-    for clients in [10, 100, 1_000] {
-        println!("  {clients:>6} clients: {:.0}", cluster(clients, 1_000, 4));
-    }
 }

@@ -68,11 +68,12 @@ const verbs = {
         "www/pkg",
         "node_modules",
         "test-results",
+        "benches/lock-service/target",
         "benches/peers/node_modules",
+        "benches/peers/target",
         "benches/relay/yjs/node_modules",
       ])
         rmSync(made, { recursive: true, force: true });
-      rmSync("benches/peers/target", { recursive: true, force: true });
       await must("cargo", ["clean", "--quiet"]);
     },
   },

@@ -7,6 +7,7 @@ mod completions;
 mod exhaustive;
 mod hunt;
 mod list;
+mod locks;
 mod merge;
 mod node;
 mod notices;
@@ -26,6 +27,7 @@ mod ready;
 
 // The work, and the process that does it.
 mod batch;
+mod host;
 mod outcome;
 mod play;
 mod server;
@@ -69,6 +71,7 @@ pub fn main() -> ExitCode {
         "hunt" => hunt::run(args),
         "merge" => merge::run(args),
         "node" => node::run(args),
+        "locks" => return locks::run(args),
         "list" => list::run(args),
         "open" => open::run(args),
         "serve" => serve::run(args),
@@ -109,6 +112,7 @@ fn synod() -> Command {
         .subcommand(hunt::command())
         .subcommand(merge::command())
         .subcommand(node::command())
+        .subcommand(locks::command())
         .subcommand(list::command())
         .subcommand(open::command())
         .subcommand(serve::command())

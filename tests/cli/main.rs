@@ -7,6 +7,8 @@ mod colour;
 mod exhaustive;
 mod junit;
 mod list;
+#[cfg(unix)]
+mod locks;
 mod node;
 mod open;
 #[cfg(unix)]

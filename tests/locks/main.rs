@@ -9,6 +9,7 @@ mod common;
 mod designs;
 mod detector;
 mod fixture;
+mod host;
 mod robust;
 mod rules;
 mod slow;

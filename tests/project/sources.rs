@@ -5,9 +5,10 @@ use std::fs;
 use std::path::Path;
 
 /// What package managers write. The bench of other libraries has its own.
-pub const LOCK_FILES: [&str; 4] = [
+pub const LOCK_FILES: [&str; 5] = [
     "Cargo.lock",
     "package-lock.json",
+    "benches/lock-service/Cargo.lock",
     "benches/peers/Cargo.lock",
     "benches/peers/package-lock.json",
 ];

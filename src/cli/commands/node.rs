@@ -7,6 +7,7 @@ mod wire;
 
 use self::replica::{Output, Replica, Settings};
 use self::wire::Envelope;
+use super::host::driver::Clock;
 use super::outcome::Exit;
 use super::text::printable;
 use clap::{Arg, ArgMatches, Command, value_parser};
@@ -14,9 +15,8 @@ use std::hash::{BuildHasher, RandomState};
 use std::io::{self, BufRead, Write};
 use std::path::PathBuf;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
-use std::time::Duration;
 use std::{env, thread};
-use synod::base::{Core, Micros};
+use synod::base::Core;
 use synod::protocol::raft::KvRaft;
 
 /// These mutants would change nothing, because the node takes no snapshots and its cluster keeps its members.
@@ -70,20 +70,16 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
 fn serve(settings: &Settings) -> io::Result<()> {
     let inbox = read_messages();
     let Ok(init) = inbox.recv() else { return Ok(()) };
-    #[allow(clippy::disallowed_types)] // A real process has a real clock.
-    let start = std::time::Instant::now();
-    let now = || Micros(start.elapsed().as_micros() as u64);
+    let clock = Clock::start();
     let mut replica = Replica::start(&init, settings)?;
     loop {
         write(&replica.save_and_take_output()?)?;
-        let wait =
-            replica.next_deadline().map(|due| Duration::from_micros(due.0.saturating_sub(now().0)));
-        match inbox.recv_timeout(wait.unwrap_or(Duration::MAX)) {
-            Ok(message) => replica.receive(message, now()),
+        match clock.wait(&inbox, replica.next_deadline()) {
+            Ok(message) => replica.receive(message, clock.now()),
             Err(RecvTimeoutError::Timeout) => {}
             Err(RecvTimeoutError::Disconnected) => return Ok(()),
         }
-        replica.fire_timers(now());
+        replica.fire_timers(clock.now());
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::files::is_stream;
 use clap::{Arg, ArgAction, ArgMatches, ValueHint, value_parser};
+use std::env;
 use std::path::{Path, PathBuf};
 
 /// An argument that is a path.
@@ -48,6 +49,18 @@ pub fn paths_of<'a>(args: &'a ArgMatches, name: &str) -> Vec<&'a Path> {
 
 pub fn number_of(args: &ArgMatches, name: &str) -> Option<u64> {
     args.get_one(name).copied()
+}
+
+/// The folder of `--data`. The default is `synod/NAME` in the user's data folder.
+pub fn data_folder(args: &ArgMatches, name: &str) -> Result<PathBuf, &'static str> {
+    let variable = if cfg!(windows) { "LOCALAPPDATA" } else { "XDG_DATA_HOME" };
+    let usual =
+        if cfg!(target_os = "macos") { "Library/Application Support" } else { ".local/share" };
+    let chosen = env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
+    let data = chosen.or_else(|| Some(env::home_dir()?.join(usual)));
+    let default = data.map(|data| data.join("synod").join(name));
+    let folder = path_of(args, "data").map(Path::to_owned).or(default);
+    folder.ok_or("you have no home folder. Choose a folder with --data.")
 }
 
 /// Whether `--json` or one of the given options writes a document to standard output. No other text may go there then.

@@ -1,7 +1,7 @@
 //! `synod relay`: runs the relay for shared texts and lectures. `synod serve --share` has the same options.
 
 use super::console::print;
-use super::options::{self, number_of, path_of};
+use super::options::{self, number_of};
 use super::outcome::Exit;
 use super::server::{self, Sharing};
 use super::text::{self, Text};
@@ -133,16 +133,7 @@ fn is_guest() -> bool {
 }
 
 pub fn folder_of(args: &ArgMatches) -> Result<PathBuf, &'static str> {
-    let folder = path_of(args, "data").map(Path::to_owned).or_else(default_folder);
-    folder.ok_or("you have no home folder. Choose a folder with --data.")
-}
-
-fn default_folder() -> Option<PathBuf> {
-    let variable = if cfg!(windows) { "LOCALAPPDATA" } else { "XDG_DATA_HOME" };
-    let usual =
-        if cfg!(target_os = "macos") { "Library/Application Support" } else { ".local/share" };
-    let chosen = env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
-    Some(chosen.or_else(|| Some(env::home_dir()?.join(usual)))?.join("synod").join("relay"))
+    options::data_folder(args, "relay")
 }
 
 /// Returns the URL that `--public-address` names, with a slash at its end. A host alone gets HTTP and the server's `port`.

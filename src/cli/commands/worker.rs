@@ -61,6 +61,11 @@ pub fn end_with_parent() {
     }
 }
 
+/// The variable that makes a child of this process a worker for [`end_with_parent`].
+pub fn parent_variable() -> (&'static str, String) {
+    (PARENT, std::process::id().to_string())
+}
+
 /// Sends the result for one file to the parent.
 pub fn send(outcome: &Outcome) {
     let json = serde_json::to_vec(outcome).unwrap_or_default();
@@ -92,7 +97,7 @@ pub fn run(outcomes: &mut Vec<Outcome>) -> Option<End> {
     let (reader, writer) = io::pipe().ok()?;
     let mut command = Command::new(env::current_exe().ok()?);
     command.args(env::args_os().skip(1)).envs([
-        (PARENT, std::process::id().to_string()),
+        parent_variable(),
         (FIRST_FILE, outcomes.len().to_string()),
         console::worker_variable(),
     ]);

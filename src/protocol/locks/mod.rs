@@ -44,6 +44,9 @@ mod rule_names;
 mod session;
 mod setup;
 mod storage;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod stored;
 mod table;
 mod timeouts;
 mod trie;

@@ -141,15 +141,25 @@ impl<O> Default for Log<O> {
 /// Builds a log from its entries, for a program that stores them itself.
 impl<O> FromIterator<Arc<Entry<O>>> for Log<O> {
     fn from_iter<I: IntoIterator<Item = Arc<Entry<O>>>>(entries: I) -> Log<O> {
-        let mut log = Log::default();
+        Log::restored(Position::default(), 0, entries)
+    }
+}
+
+impl<O> Log<O> {
+    /// The log whose stored `entries` follow a snapshot's `last` entry and `chain`.
+    #[doc(hidden)]
+    pub fn restored(
+        last: Position,
+        chain: u64,
+        entries: impl IntoIterator<Item = Arc<Entry<O>>>,
+    ) -> Log<O> {
+        let mut log = Log::after(last, chain);
         for entry in entries {
             log.push(entry);
         }
         log
     }
-}
 
-impl<O> Log<O> {
     /// An empty log that continues after `base`, whose digest is `chain`.
     pub(super) fn after(base: Position, chain: u64) -> Log<O> {
         Log { slots: Seq::starting_at(base.index.saturating_add(1)), base, base_chain: chain }

@@ -1,8 +1,9 @@
-//! Connects the Raft core with Maelstrom's messages. It does for one node what the simulator does for all.
+//! Connects the Raft core with Maelstrom's messages.
 //!
 //! A client of Maelstrom always asks the same node. So each node acts as one client of Raft: it numbers the requests
 //! that it receives, and forwards them to the leader. It never sends a request twice, so Raft needs no sessions.
 
+use super::super::host::driver::{Driver, Effects};
 use super::journal::Journal;
 use super::store::{ErrorCode, Request, Store};
 use super::wire::{Envelope, Init, PeerMessage};
@@ -10,12 +11,9 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::{io, mem};
-use synod::base::{
-    Class, Context, Core, Draws, Effect, Effects, Input, Micros, Milestone, NodeId, RequestId,
-};
-use synod::protocol::raft::{Mutant, Op, Options, Raft, Reply, Timer};
+use synod::base::{Class, Core, Effect, Micros, Milestone, NodeId, RequestId};
+use synod::protocol::raft::{Mutant, Options, Raft, Reply};
 
 /// A request that is lost gets no reply. Beyond this number, the node forgets the oldest one.
 const WAITING_MAX: usize = 10_000;
@@ -49,16 +47,12 @@ pub struct Output {
 }
 
 pub struct Replica {
-    raft: Raft<Store>,
-    members: Vec<NodeId>,
+    driver: Driver<Store>,
     /// Maelstrom's name for each member.
     names: Vec<String>,
-    rng: Draws,
-    deadlines: BTreeMap<Timer, Micros>,
     journal: Option<Journal>,
     /// The clients' requests that have no reply yet, by their serial numbers.
     waiting: BTreeMap<u64, Envelope>,
-    serial: u64,
     output: Output,
 }
 
@@ -68,32 +62,18 @@ impl Replica {
         let Init { node_id, node_ids: names } = Init::deserialize(&init.body).map_err(|error| {
             io::Error::other(format!("the first message must be `init`: {error}"))
         })?;
-        let options = Arc::new(settings.options());
+        let options = settings.options();
         Raft::<Store>::check_options(&options, names.len()).map_err(io::Error::other)?;
         let id = find(&names, &node_id)
             .ok_or_else(|| io::Error::other("`node_ids` of `init` lacks this node"))?;
         let journal =
             settings.folder.as_ref().map(|folder| Journal::open(folder, id)).transpose()?;
         let disk = journal.as_ref().map(Journal::saved).cloned().unwrap_or_default();
-        let members: Vec<NodeId> = NodeId::first(names.len()).collect();
-        let mut rng = Context::rng_of(settings.seed, id);
-        let mut effects = Effects::default();
-        let mut context = Context::new(id, Micros::ZERO, &members, &mut rng);
-        let mut replica = Replica {
-            raft: Raft::boot(&options, disk, &mut context, &mut effects),
-            // A late reply to a request from before a restart must not match a new request.
-            serial: rng.between(0, 1 << 52),
-            members,
-            names,
-            rng,
-            deadlines: BTreeMap::new(),
-            journal,
-            waiting: BTreeMap::new(),
-            output: Output::default(),
-        };
+        let driver = Driver::boot(options, id, names.len(), disk, settings.seed);
+        let (waiting, output) = Default::default();
+        let mut replica = Replica { driver, names, journal, waiting, output };
         replica.output.log.push(format!("This log calls {node_id} node {id}."));
         replica.reply(init, json!({ "type": "init_ok" }));
-        replica.perform(effects, Micros::ZERO);
         Ok(replica)
     }
 
@@ -103,7 +83,8 @@ impl Replica {
         };
         match serde_json::from_value(message.body) {
             Ok(PeerMessage::Raft(message)) => {
-                self.handle(Input::Message { from, message: message.into() }, now)
+                let effects = self.driver.receive(from, message, now);
+                self.perform(effects);
             }
             Ok(PeerMessage::Forward { serial, request }) => self.submit(from, serial, request, now),
             Ok(PeerMessage::ForwardReply { serial, reply }) => self.complete(serial, reply),
@@ -114,21 +95,18 @@ impl Replica {
     }
 
     pub fn next_deadline(&self) -> Option<Micros> {
-        self.deadlines.values().min().copied()
+        self.driver.next_deadline()
     }
 
     pub fn fire_timers(&mut self, now: Micros) {
-        while let Some((&timer, _)) = self.deadlines.iter().find(|(_, due)| **due <= now) {
-            self.deadlines.remove(&timer);
-            self.handle(Input::Timer(timer), now);
-        }
+        let effects = self.driver.fire_timers(now);
+        self.perform(effects);
     }
 
     /// No message may leave before the state that it promises is saved.
     pub fn save_and_take_output(&mut self) -> io::Result<Output> {
         if let Some(journal) = &mut self.journal {
-            // The clone shares the log and the store with the original.
-            journal.save(self.raft.clone().into_disk())?;
+            journal.save(self.driver.disk())?;
         }
         Ok(mem::take(&mut self.output))
     }
@@ -138,48 +116,39 @@ impl Replica {
             Ok(request) => request,
             Err(error) => return self.reply(&message, error),
         };
-        self.serial += 1;
-        let serial = self.serial;
+        let (id, serial) = (self.id(), self.driver.next_serial());
         self.waiting.insert(serial, message);
         if self.waiting.len() > WAITING_MAX {
             self.waiting.pop_first();
         }
-        match self.raft.leader().filter(|leader| *leader != self.raft.id()) {
+        match self.driver.raft().leader().filter(|leader| *leader != id) {
             Some(leader) => self.send_to_peer(leader, &PeerMessage::Forward { serial, request }),
-            None => self.submit(self.raft.id(), serial, request, now),
+            None => self.submit(id, serial, request, now),
         }
     }
 
     /// Gives the core a request that the node `origin` has received.
     fn submit(&mut self, origin: NodeId, serial: u64, request: Request, now: Micros) {
         let id = RequestId { client: origin.0.into(), serial };
-        self.handle(Input::Request { id, op: Op::Machine(request), stamp: () }, now);
+        let effects = self.driver.request(id, request, now);
+        self.perform(effects);
     }
 
-    fn handle(&mut self, input: Input<Raft<Store>>, now: Micros) {
-        let mut effects = Effects::default();
-        let mut context = Context::new(self.raft.id(), now, &self.members, &mut self.rng);
-        self.raft.handle(input, &mut context, &mut effects);
-        self.perform(effects, now);
+    fn id(&self) -> NodeId {
+        self.driver.raft().id()
     }
 
-    fn perform(&mut self, effects: Effects<Raft<Store>>, now: Micros) {
-        for effect in effects.list {
+    fn perform(&mut self, effects: Effects<Store>) {
+        for effect in effects {
             match effect {
                 Effect::Send { to, message } => {
                     self.send_to_peer(to, &PeerMessage::Raft(message.into()))
                 }
-                Effect::SetTimer { timer, after } => {
-                    self.deadlines.insert(timer, now + after);
-                }
-                Effect::CancelTimer(timer) => {
-                    self.deadlines.remove(&timer);
-                }
                 Effect::Reply { id, reply } => self.return_to_origin(id, reply),
                 Effect::Milestone(fact) if fact.class() > Class::Step => {
-                    self.output.log.push(format!("{}.", fact.sentence(self.raft.id())));
+                    self.output.log.push(format!("{}.", fact.sentence(self.id())));
                 }
-                Effect::Milestone(_) | Effect::Ignore(_) => {}
+                _ => {}
             }
         }
     }
@@ -191,7 +160,7 @@ impl Replica {
             _ => ErrorCode::TemporarilyUnavailable.reply("this node knows no current leader"),
         };
         let origin = NodeId(client as u16);
-        if origin == self.raft.id() {
+        if origin == self.id() {
             self.complete(serial, reply);
         } else {
             self.send_to_peer(origin, &PeerMessage::ForwardReply { serial, reply });
@@ -218,7 +187,7 @@ impl Replica {
     }
 
     fn send(&mut self, dest: String, body: Value) {
-        let src = self.names[self.raft.id().index()].clone();
+        let src = self.names[self.id().index()].clone();
         self.output.messages.push(Envelope { src, dest, body });
     }
 }

@@ -57,7 +57,7 @@ impl fmt::Display for Request {
 }
 
 /// The values, by the JSON text of their keys.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Store(Arc<BTreeMap<String, Value>>);
 
 impl StateMachine for Store {

@@ -1,0 +1,78 @@
+//! A node's files on a real disk.
+
+use super::journal::Storage;
+use std::fs::{self, File, TryLockError};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+pub struct Files {
+    journal: PathBuf,
+    /// The file that gets the writes.
+    current: Option<File>,
+    /// Keeps a second process away.
+    _lock: File,
+}
+
+impl Files {
+    /// Takes the files of the journal at this path.
+    pub fn open(journal: &Path) -> io::Result<Files> {
+        let journal = std::path::absolute(journal)?;
+        let missing = journal.ancestors().skip(1).take_while(|folder| !folder.exists());
+        for folder in missing.collect::<Vec<_>>().into_iter().rev() {
+            fs::create_dir_all(folder)?;
+            sync_name(folder)?;
+        }
+        let lock = File::create(journal.with_extension("lock"))?;
+        lock.try_lock().map_err(|error| match error {
+            TryLockError::WouldBlock => io::Error::other("another process uses this file"),
+            TryLockError::Error(error) => error,
+        })?;
+        Ok(Files { journal, current: None, _lock: lock })
+    }
+
+    fn draft(&self) -> PathBuf {
+        self.journal.with_extension("draft")
+    }
+
+    fn current(&mut self) -> &mut File {
+        self.current.as_mut().expect("a journal begins with a draft")
+    }
+}
+
+impl Storage for Files {
+    fn read(&mut self) -> io::Result<Option<Vec<u8>>> {
+        match fs::read(&self.journal) {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            result => result.map(Some),
+        }
+    }
+
+    fn create_draft(&mut self) -> io::Result<()> {
+        self.current = Some(File::create(self.draft())?);
+        Ok(())
+    }
+
+    fn append(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.current().write_all(bytes)
+    }
+
+    fn sync(&mut self) -> io::Result<()> {
+        self.current().sync_data()
+    }
+
+    fn rename_draft(&mut self) -> io::Result<()> {
+        fs::rename(self.draft(), &self.journal)
+    }
+
+    fn sync_folder(&mut self) -> io::Result<()> {
+        sync_name(&self.journal)
+    }
+}
+
+/// Syncs the folder that lists `path`. Windows cannot sync a folder.
+fn sync_name(path: &Path) -> io::Result<()> {
+    match path.parent() {
+        Some(folder) if cfg!(unix) => File::open(folder)?.sync_all(),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,196 @@
+//! `synod locks run`: runs a command while it holds a lock.
+
+use super::super::console;
+use super::super::text::Text;
+use super::client::{ATTEMPT_MAX, Client, PATIENCE};
+use super::command::{Command, Grant, Refusal, Response, Wish};
+use super::processes::{CLIENT_VARIABLE, Signals, Tree, Watchdog};
+use std::ffi::OsString;
+use std::io::ErrorKind;
+use std::process::ExitStatus;
+use std::time::Duration;
+use tokio::process::Child;
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+
+/// The exit codes of `run` itself. The first two are those of `sysexits.h` for a temporary failure and a broken protocol.
+const NOT_GRANTED: u8 = 75;
+const LOST: u8 = 76;
+const CANNOT_START: u8 = 126;
+const NOT_FOUND: u8 = 127;
+
+/// Why the command has not run to its end.
+struct Failure(u8, String);
+
+struct Holder {
+    client: Client,
+    wish: Wish,
+    ttl: Duration,
+}
+
+/// Returns the exit code.
+pub async fn run(client: Client, wish: Wish, words: &[&OsString]) -> Result<u8, String> {
+    let mut signals = Signals::listen().map_err(|error| error.to_string())?;
+    let mut holder = Holder { client, ttl: Duration::from_millis(wish.ttl_ms), wish };
+    let acquired = tokio::select! {
+        acquired = holder.acquire() => acquired,
+        code = signals.next() => {
+            holder.leave_queue().await;
+            return Ok(code);
+        }
+    };
+    let ended = match acquired {
+        Ok((token, since)) => holder.hold(token, since, words, &mut signals).await,
+        Err(failure) => Err(failure),
+    };
+    Ok(ended.unwrap_or_else(|Failure(code, message)| {
+        console::eprint(&Text::error(&message));
+        code
+    }))
+}
+
+impl Holder {
+    /// Returns the token, and the time from which the lease counts.
+    async fn acquire(&mut self) -> Result<(u64, Instant), Failure> {
+        let start = Instant::now();
+        loop {
+            let waited = start.elapsed().as_millis() as u64;
+            let wait_ms = self.wish.wait_ms.map(|limit| limit.saturating_sub(waited));
+            let command = Command::Acquire(Wish { wait_ms, ..self.wish.clone() });
+            let each = ATTEMPT_MAX.min(self.ttl * 2 / 3);
+            let Ok((response, sent)) = timeout(PATIENCE, self.client.call(&command, each)).await
+            else {
+                return Err(Failure(NOT_GRANTED, self.client.no_leader()));
+            };
+            let (code, message) = match response {
+                // Too little of this lease is left. The same request renews it.
+                Response::Held { .. } if sent.elapsed() > self.ttl / 2 => continue,
+                Response::Held { token, .. } => return Ok((token, sent)),
+                Response::Waiting { .. } | Response::Refused { error: Refusal::Lost, .. } => {
+                    continue;
+                }
+                Response::Refused {
+                    error: Refusal::WrongSecret | Refusal::BadRequest,
+                    message,
+                } => (2, message),
+                Response::Refused { message, .. } => (NOT_GRANTED, message),
+                other => (NOT_GRANTED, other.to_string()),
+            };
+            return Err(Failure(
+                code,
+                format!("did not get the lock {}: {message}", self.wish.lock),
+            ));
+        }
+    }
+
+    async fn leave_queue(&mut self) {
+        let command = Command::Acquire(Wish { wait_ms: Some(0), ..self.wish.clone() });
+        let call = timeout(ATTEMPT_MAX, self.client.call(&command, ATTEMPT_MAX));
+        if let Ok((Response::Held { token, .. }, _)) = call.await {
+            self.release(token).await;
+        }
+    }
+
+    /// Runs the command, and releases the lock. Returns the command's exit code.
+    async fn hold(
+        &mut self,
+        token: u64,
+        since: Instant,
+        words: &[&OsString],
+        signals: &mut Signals,
+    ) -> Result<u8, Failure> {
+        let (mut child, watchdog) = match start(words, &self.wish.client, token) {
+            Ok(started) => started,
+            Err(failure) => {
+                self.release(token).await;
+                return Err(failure);
+            }
+        };
+        let (grace, lock) = (self.ttl / 10, self.wish.lock.clone());
+        let mut tree = Tree::of(child.id(), &self.wish.client);
+        let (lost, is_stopped) = tokio::select! {
+            // After a pause of this process, the command may have run on without the lock.
+            biased;
+            cause = self.renew(token, since) => (Some(cause), true),
+            is_stopped = await_end(&mut child, &mut tree, signals) => (None, is_stopped),
+        };
+        if is_stopped {
+            tree.terminate();
+            tree.kill_after(grace);
+        }
+        let code = child.wait().await.map_or(CANNOT_START, code_of);
+        watchdog.dismiss();
+        if let Some(cause) = lost {
+            return Err(Failure(
+                LOST,
+                format!("lost the lock {lock}, and stopped the command: {cause}"),
+            ));
+        }
+        self.release(token).await;
+        Ok(code)
+    }
+
+    /// Renews the lease until that fails. Returns the cause while a fifth of the lease is left to stop the command.
+    async fn renew(&mut self, token: u64, mut since: Instant) -> String {
+        let command = Command::Renew(self.grant(token));
+        loop {
+            sleep_until(since + self.ttl / 5).await;
+            let call = self.client.call(&command, ATTEMPT_MAX.min(self.ttl / 5));
+            match timeout_at(since + self.ttl * 4 / 5, call).await {
+                Ok((Response::Held { .. }, sent)) => since = sent,
+                Ok((Response::Refused { error: Refusal::Lost, .. }, _)) => {
+                    return "its lease has ended".to_owned();
+                }
+                _ => return "no leader has renewed its lease in time".to_owned(),
+            }
+        }
+    }
+
+    async fn release(&mut self, token: u64) {
+        let command = Command::Release(self.grant(token));
+        if timeout(PATIENCE.min(self.ttl), self.client.call(&command, ATTEMPT_MAX)).await.is_err() {
+            console::eprint_line(
+                "No leader has confirmed the release. The lock is free when its lease ends.",
+            );
+        }
+    }
+
+    fn grant(&self, token: u64) -> Grant {
+        Grant { client: self.wish.client.clone(), lock: self.wish.lock.clone(), token }
+    }
+}
+
+fn start(words: &[&OsString], client: &str, token: u64) -> Result<(Child, Watchdog), Failure> {
+    let failure = |error: std::io::Error| {
+        let code = if error.kind() == ErrorKind::NotFound { NOT_FOUND } else { CANNOT_START };
+        Failure(code, format!("cannot start {}: {error}", words[0].display()))
+    };
+    let mut watchdog = Watchdog::start(client).map_err(failure)?;
+    let mut command = tokio::process::Command::new(words[0]);
+    command
+        .args(&words[1..])
+        .env("SYNOD_LOCK_TOKEN", token.to_string())
+        .env(CLIENT_VARIABLE, client);
+    let child = command.spawn().map_err(failure)?;
+    watchdog.watch(child.id());
+    Ok((child, watchdog))
+}
+
+/// Waits for the command. A signal asks it to end, and a second one ends the wait. Returns whether a signal came.
+async fn await_end(child: &mut Child, tree: &mut Tree, signals: &mut Signals) -> bool {
+    for is_asked in [false, true] {
+        tokio::select! {
+            _ = child.wait() => return is_asked,
+            _ = signals.next() => tree.terminate(),
+        }
+    }
+    true
+}
+
+/// The exit code as a shell reports it.
+fn code_of(status: ExitStatus) -> u8 {
+    #[cfg(unix)]
+    if let Some(signal) = std::os::unix::process::ExitStatusExt::signal(&status) {
+        return 128 + signal as u8;
+    }
+    status.code().and_then(|code| u8::try_from(code).ok()).unwrap_or(u8::MAX)
+}

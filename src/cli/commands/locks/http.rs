@@ -1,0 +1,178 @@
+//! The HTTP interface of a node: who may use it, and what each route does.
+
+use super::cluster::{Cluster, SECRET_VARIABLE};
+use super::command::{Command, Refusal, Response};
+use super::listener::{CONNECTIONS_MAX, Surplus};
+use super::node::Input;
+use super::peers;
+use axum::Router;
+use axum::extract::{Request, State};
+use axum::http::uri::Authority;
+use axum::http::{HeaderMap, HeaderName, Method, StatusCode, header};
+use axum::response::{self, IntoResponse};
+use serde::de::DeserializeOwned;
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::sync::mpsc::SyncSender;
+use std::time::Duration;
+use synod::base::NodeId;
+use tokio::sync::oneshot;
+
+const BODY_MAX: usize = 4_096;
+const BODY_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// A response, or the node to ask instead.
+pub type Outcome = Result<Response, Option<NodeId>>;
+
+pub struct Site {
+    pub cluster: Cluster,
+    pub id: NodeId,
+    pub inbox: SyncSender<Input>,
+}
+
+pub fn router(site: Arc<Site>) -> Router {
+    Router::new().fallback(respond).with_state(site)
+}
+
+async fn respond(State(site): State<Arc<Site>>, request: Request) -> response::Response {
+    let is_surplus = request.extensions().get::<Surplus>().is_some();
+    let mut response = route(site, request, is_surplus).await.unwrap_or_else(|it| encode(&it));
+    if is_surplus && response.status() != StatusCode::SWITCHING_PROTOCOLS {
+        response
+            .headers_mut()
+            .insert(header::CONNECTION, header::HeaderValue::from_static("close"));
+    }
+    response
+}
+
+async fn route(
+    site: Arc<Site>,
+    request: Request,
+    is_surplus: bool,
+) -> Result<response::Response, Response> {
+    admit(&site.cluster, request.headers())?;
+    let uri = request.uri().clone();
+    let command = match (request.method(), uri.path()) {
+        (&Method::GET, peers::PATH) => return peers::accept(site, request),
+        _ if is_surplus => {
+            let message = format!(
+                "this node has reached its limit of connections, at most {CONNECTIONS_MAX}"
+            );
+            return Err(Response::refused(Refusal::Unavailable, message));
+        }
+        (&Method::POST, "/acquire") => Command::Acquire(read(request).await?),
+        (&Method::POST, "/renew") => Command::Renew(read(request).await?),
+        (&Method::POST, "/release") => Command::Release(read(request).await?),
+        (&Method::GET, "/status") => Command::Status,
+        _ => {
+            let message =
+                "the routes are POST /acquire, POST /renew, POST /release and GET /status";
+            return Err(Response::refused(Refusal::NotFound, message));
+        }
+    };
+    command.check().map_err(|message| Response::refused(Refusal::BadRequest, message))?;
+    let (caller, outcome) = oneshot::channel();
+    // If the inbox is full, this drops the caller.
+    let _ = site.inbox.try_send(Input::Request(caller, command));
+    match outcome.await {
+        Ok(Ok(response)) => Ok(encode(&response)),
+        Ok(Err(Some(leader))) => {
+            let leader = site.cluster.nodes[leader.index()];
+            let refusal =
+                Response::refused(Refusal::NotLeader, format!("the leader is at {leader}"));
+            let location = [(header::LOCATION, format!("http://{leader}{}", uri.path()))];
+            Ok((location, encode(&refusal)).into_response())
+        }
+        Ok(Err(None)) => Err(Response::refused(Refusal::Unavailable, "this node knows no leader")),
+        Err(_) => Err(Response::refused(Refusal::Unavailable, "this node takes no requests now")),
+    }
+}
+
+pub fn text_of(headers: &HeaderMap, name: HeaderName) -> &str {
+    headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
+}
+
+/// Refuses web pages, and callers without the secret.
+fn admit(cluster: &Cluster, headers: &HeaderMap) -> Result<(), Response> {
+    let forbidden = |message| Err(Response::refused(Refusal::Forbidden, message));
+    if headers.contains_key(header::ORIGIN) {
+        return forbidden("web pages may not use this service, and this request has an Origin");
+    }
+    let given = text_of(headers, header::AUTHORIZATION).split_once(' ');
+    let given = given.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"));
+    let message = match (&cluster.secret, given) {
+        (Some(secret), Some((_, given))) if is_same(secret, given) => return Ok(()),
+        (Some(_), _) => format!(
+            "the secret is missing or wrong: set {SECRET_VARIABLE}, or send it as `Authorization: Bearer SECRET`"
+        ),
+        // The caller believes that the node is protected.
+        (None, Some(_)) => {
+            format!("this node has no secret, but the request has one from {SECRET_VARIABLE}")
+        }
+        // A page can point its own name at loopback, and then reads from there without an Origin.
+        (None, None) if is_loopback(text_of(headers, header::HOST)) => return Ok(()),
+        (None, None) => {
+            return forbidden("without a secret, the Host must be localhost or a loopback address");
+        }
+    };
+    Err(Response::refused(Refusal::WrongSecret, message))
+}
+
+/// Compares digests, so that the time of a refusal does not show how much of a guess is right.
+fn is_same(secret: &str, given: &str) -> bool {
+    use sha2::{Digest, Sha256};
+    Sha256::digest(secret) == Sha256::digest(given)
+}
+
+fn is_loopback(host: &str) -> bool {
+    host.parse::<Authority>().is_ok_and(|site| {
+        let ip = site.host().trim_matches(['[', ']']).parse::<IpAddr>();
+        site.host().eq_ignore_ascii_case("localhost") || ip.is_ok_and(|ip| ip.is_loopback())
+    })
+}
+
+async fn read<T: DeserializeOwned>(request: Request) -> Result<T, Response> {
+    let bad = |message: &str| Response::refused(Refusal::BadRequest, message);
+    // A form cannot send this type, so this also stops browsers that send no Origin.
+    if !text_of(request.headers(), header::CONTENT_TYPE)
+        .to_lowercase()
+        .starts_with("application/json")
+    {
+        return Err(bad("the request needs the header `Content-Type: application/json`"));
+    }
+    let body =
+        tokio::time::timeout(BODY_TIMEOUT, axum::body::to_bytes(request.into_body(), BODY_MAX));
+    let body = body.await.map_err(|_| bad("the body has not arrived in time"))?;
+    let body = body.map_err(|_| {
+        Response::refused(Refusal::TooLarge, format!("a body can have {BODY_MAX} bytes"))
+    })?;
+    let json = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&body);
+    serde_json::from_slice(json)
+        .map_err(|error| bad(&format!("the body must be a JSON object in UTF-8: {error}")))
+}
+
+fn encode(response: &Response) -> response::Response {
+    let status = match response {
+        Response::Waiting { .. } => StatusCode::ACCEPTED,
+        Response::Refused { error, .. } => status_of(*error),
+        _ => StatusCode::OK,
+    };
+    let json = serde_json::to_string(response).unwrap_or_default() + "\n";
+    (status, [(header::CONTENT_TYPE, "application/json")], json).into_response()
+}
+
+fn status_of(refusal: Refusal) -> StatusCode {
+    match refusal {
+        Refusal::Busy | Refusal::TimedOut | Refusal::Deadlock | Refusal::Lost => {
+            StatusCode::CONFLICT
+        }
+        Refusal::Limit => StatusCode::TOO_MANY_REQUESTS,
+        Refusal::BadRequest => StatusCode::BAD_REQUEST,
+        Refusal::NotFound => StatusCode::NOT_FOUND,
+        Refusal::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
+        Refusal::WrongSecret => StatusCode::UNAUTHORIZED,
+        Refusal::Forbidden => StatusCode::FORBIDDEN,
+        Refusal::NotLeader => StatusCode::TEMPORARY_REDIRECT,
+        Refusal::Unavailable => StatusCode::SERVICE_UNAVAILABLE,
+    }
+}

@@ -1,0 +1,167 @@
+//! Keeps a node's term, vote, snapshot and log in one file that survives a power cut.
+//!
+//! Each line is a record: its length and the CRC-32 of its JSON, both as eight hexadecimal digits, and then the JSON. The
+//! first record is a [`Start`], and each later one a [`Change`]. A node syncs after each record, so a crash can tear only
+//! the last one. With each snapshot the node writes a new file, and renames it to the old one.
+
+use super::super::host::change::Change;
+use super::super::host::wire::StoredSnapshot;
+use super::command::Command;
+use super::service::Service;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use std::io;
+use synod::base::NodeId;
+use synod::protocol::raft::Disk;
+
+/// The version of the records, and of the messages between nodes.
+pub const VERSION: u32 = 1;
+/// The bytes before a record's JSON.
+const HEAD: usize = 18;
+
+/// What a journal needs of the file system.
+pub trait Storage {
+    /// The journal, if there is one.
+    fn read(&mut self) -> io::Result<Option<Vec<u8>>>;
+    /// Begins an empty draft. All later writes go to that file.
+    fn create_draft(&mut self) -> io::Result<()>;
+    fn append(&mut self, bytes: &[u8]) -> io::Result<()>;
+    /// Waits until the device has all writes.
+    fn sync(&mut self) -> io::Result<()>;
+    /// Makes the draft the journal.
+    fn rename_draft(&mut self) -> io::Result<()>;
+    /// Waits until the device has the new name.
+    fn sync_folder(&mut self) -> io::Result<()>;
+}
+
+/// A node's place in its cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Seat {
+    pub node: NodeId,
+    pub nodes: usize,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Start {
+    version: u32,
+    seat: Seat,
+    snapshot: Option<StoredSnapshot<Service>>,
+    state: Change<Command>,
+}
+
+/// The part of a [`Start`] that all versions have.
+#[derive(Deserialize)]
+struct Versioned {
+    version: u32,
+}
+
+pub struct Journal<S> {
+    storage: S,
+    seat: Seat,
+    saved: Disk<Service>,
+}
+
+impl<S: Storage> Journal<S> {
+    /// Opens the journal, or creates it.
+    pub fn open(mut storage: S, seat: Seat) -> io::Result<Journal<S>> {
+        let stored = storage.read()?.map(|bytes| replay(&bytes, seat)).transpose();
+        let saved = stored.map_err(io::Error::other)?.unwrap_or_default();
+        let mut journal = Journal { storage, seat, saved: Disk::default() };
+        // This drops a torn record. It also syncs a record that a killed process has written but not synced.
+        journal.rewrite(saved)?;
+        Ok(journal)
+    }
+
+    /// What the device has.
+    pub fn saved(&self) -> &Disk<Service> {
+        &self.saved
+    }
+
+    /// Returns when the device has `disk`. After an error the file's end is unknown, so the node must stop.
+    pub fn save(&mut self, disk: Disk<Service>) -> io::Result<()> {
+        let covered = |disk: &Disk<Service>| disk.snapshot.as_ref().map(|snapshot| snapshot.last);
+        if covered(&disk) != covered(&self.saved) {
+            return self.rewrite(disk);
+        }
+        if let Some(change) = Change::between(&self.saved, &disk) {
+            self.write(&change)?;
+            self.saved = disk;
+        }
+        Ok(())
+    }
+
+    fn rewrite(&mut self, disk: Disk<Service>) -> io::Result<()> {
+        let snapshot = disk.snapshot.as_ref().map(StoredSnapshot::from);
+        self.storage.create_draft()?;
+        self.write(&Start {
+            version: VERSION,
+            seat: self.seat,
+            snapshot,
+            state: Change::whole(&disk),
+        })?;
+        self.storage.rename_draft()?;
+        self.storage.sync_folder()?;
+        self.saved = disk;
+        Ok(())
+    }
+
+    fn write(&mut self, record: &impl Serialize) -> io::Result<()> {
+        let json = serde_json::to_string(record)?;
+        let (length, sum) = (HEAD + json.len() + 1, crc32fast::hash(json.as_bytes()));
+        self.storage.append(format!("{length:08x} {sum:08x} {json}\n").as_bytes())?;
+        self.storage.sync()
+    }
+}
+
+fn replay(bytes: &[u8], seat: Seat) -> Result<Disk<Service>, String> {
+    let mut records = Vec::new();
+    let mut rest = bytes;
+    while let Some((json, after)) = first_record(rest) {
+        records.push(json);
+        rest = after;
+    }
+    // The first record was synced before the file got its name.
+    let Some((first, later)) = records.split_first().filter(|_| is_torn(rest)) else {
+        return Err(format!("line {} is damaged", records.len() + 1));
+    };
+    let Versioned { version } = parse(first)?;
+    if version != VERSION {
+        return Err(format!(
+            "the file has version {version}, and this program reads version {VERSION}"
+        ));
+    }
+    let start: Start = parse(first)?;
+    if start.seat != seat {
+        let Seat { node, nodes } = start.seat;
+        return Err(format!("the file belongs to node {node} of a cluster of {nodes}"));
+    }
+    let changes = [Ok(start.state)].into_iter().chain(later.iter().map(|json| parse(json)));
+    let snapshot = start.snapshot.map(StoredSnapshot::into_snapshot);
+    Ok(Change::replay(snapshot, changes.collect::<Result<_, _>>()?))
+}
+
+fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, String> {
+    serde_json::from_slice(json).map_err(|error| format!("a record is damaged: {error}"))
+}
+
+/// The eight digits at `start`.
+fn number_at(bytes: &[u8], start: usize) -> Option<u32> {
+    u32::from_str_radix(str::from_utf8(bytes.get(start..start + 8)?).ok()?, 16).ok()
+}
+
+/// The JSON of the first record, if that is intact, and the bytes after it.
+fn first_record(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
+    let (record, rest) = bytes.split_at_checked(number_at(bytes, 0)? as usize)?;
+    let json = record.get(HEAD..)?.strip_suffix(b"\n")?;
+    (number_at(record, 9)? == crc32fast::hash(json)).then_some((json, rest))
+}
+
+/// Whether a crash can have made `rest` of one record: its end is missing, or zeros stand for a part of it.
+fn is_torn(rest: &[u8]) -> bool {
+    let rest = &rest[..rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)];
+    let length = number_at(rest, 0).map_or(usize::MAX, |length| length as usize);
+    let is_cut = rest.len() < length && !rest.ends_with(b"\n");
+    let has_hole = rest.len() <= length && rest.contains(&0);
+    let is_one_line = !rest.strip_suffix(b"\n").unwrap_or(rest).contains(&b'\n');
+    is_one_line && (is_cut || has_hole)
+}

@@ -1,0 +1,80 @@
+//! Runs one node as a process. One thread has the core and the disk, and another has all sockets.
+
+use super::super::console;
+use super::super::host::driver::Clock;
+use super::cluster::Cluster;
+use super::command::Command;
+use super::files::Files;
+use super::http::{self, Outcome, Site};
+use super::journal::Seat;
+use super::replica::{self, Message, OPEN_MAX, Output, Replica};
+use super::{listener, peers};
+use std::hash::{BuildHasher, RandomState};
+use std::net::SocketAddr;
+use std::path::Path;
+use std::sync::{Arc, mpsc};
+use std::{io, thread};
+use synod::base::NodeId;
+use tokio::net::{TcpListener, TcpSocket};
+use tokio::sync::oneshot;
+
+pub enum Input {
+    Message(NodeId, Message),
+    Request(oneshot::Sender<Outcome>, Command),
+}
+
+/// Returns only with an error.
+pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> {
+    let (address, nodes) = (cluster.nodes[id.index()], cluster.nodes.len());
+    let path = folder.join(format!("node-{id}.journal"));
+    let stop = |error: io::Error| format!("node {id} stops: {}: {error}", path.display());
+    let runtime = super::runtime()?;
+    let handle = runtime.handle().clone();
+    let _context = handle.enter();
+    let socket = listen(address)
+        .map_err(|error| format!("node {id} cannot listen at {address}: {error}"))?;
+    let (files, seed) = (Files::open(&path).map_err(stop)?, RandomState::new().hash_one(()));
+    let seat = Seat { node: id, nodes };
+    let mut replica = Replica::start(replica::options(), files, seat, seed).map_err(stop)?;
+
+    let (sender, inbox) = mpsc::sync_channel(OPEN_MAX);
+    let site = Arc::new(Site { cluster, id, inbox: sender });
+    let link = |to| (to != id).then(|| peers::link(Arc::clone(&site), to));
+    let links: Vec<_> = NodeId::first(nodes).map(link).collect();
+    thread::spawn(move || runtime.block_on(listener::serve(socket, http::router(site))));
+    log(&format!("Node {id} listens at {address}, as process {}.", std::process::id()));
+
+    let emit = |output: Output<oneshot::Sender<Outcome>>| match output {
+        Output::Send(to, message) => {
+            drop(links[to.index()].as_ref().map(|it| it.try_send(message)))
+        }
+        Output::Respond(caller, response) => drop(caller.send(Ok(response))),
+        Output::Redirect(caller, leader) => drop(caller.send(Err(leader))),
+        Output::Log(line) => log(&line),
+    };
+    let clock = Clock::start();
+    loop {
+        let first = clock.wait(&inbox, replica.next_deadline());
+        for input in first.into_iter().chain(inbox.try_iter()).take(OPEN_MAX) {
+            match input {
+                Input::Message(from, message) => replica.receive(from, message, clock.now()),
+                Input::Request(caller, command) => replica.request(caller, command, clock.now()),
+            }
+        }
+        replica.fire_timers(clock.now());
+        replica.flush(emit).map_err(stop)?;
+    }
+}
+
+fn listen(address: SocketAddr) -> io::Result<TcpListener> {
+    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    // A node must get its port back at once after a crash. On Windows, this option would let two processes share it.
+    socket.set_reuseaddr(cfg!(unix))?;
+    socket.bind(address)?;
+    // After an election all clients connect at once.
+    socket.listen(listener::CONNECTIONS_MAX as u32)
+}
+
+pub fn log(line: &str) {
+    console::eprint_line(line);
+}

@@ -1,0 +1,134 @@
+//! The links between nodes. A node opens one to each other node by an HTTP upgrade, and writes a line of JSON for each
+//! message. Raft repeats what is lost, so a link that is down or full drops messages.
+
+use super::command::{Refusal, Response};
+use super::http::{Site, text_of};
+use super::journal::VERSION;
+use super::node::{Input, log};
+use super::replica::Message;
+use axum::body::Body;
+use axum::extract::Request;
+use axum::http::{HeaderName, StatusCode, header};
+use axum::response::{self, IntoResponse};
+use hyper::upgrade::Upgraded;
+use hyper_util::rt::TokioIo;
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+use synod::base::NodeId;
+use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::sync::mpsc;
+use tokio::time::{sleep, timeout};
+
+pub const PATH: &str = "/peer";
+const FROM: HeaderName = HeaderName::from_static("synod-from");
+const NODES: HeaderName = HeaderName::from_static("synod-nodes");
+
+const QUEUE_MAX: usize = 256;
+/// The limits on clients and locks keep a snapshot below this size.
+const LINE_MAX: u64 = 128 << 20;
+const RETRY_PAUSE: Duration = Duration::from_millis(50);
+/// The receiver sends a byte this often. Without that, TCP needs minutes to notice that a machine has gone.
+const PULSE: Duration = Duration::from_secs(1);
+const SILENCE_MAX: Duration = Duration::from_secs(3);
+
+fn protocol() -> String {
+    format!("synod-locks/{VERSION}")
+}
+
+/// Keeps a link to node `to`. Returns the queue of its messages.
+pub fn link(site: Arc<Site>, to: NodeId) -> mpsc::Sender<Message> {
+    let (sender, mut queue) = mpsc::channel(QUEUE_MAX);
+    tokio::spawn(async move {
+        let mut last_refusal = String::new();
+        loop {
+            match timeout(SILENCE_MAX, connect(&site, to)).await {
+                Ok(Ok(Ok(stream))) => drop(send_all(stream, &mut queue).await),
+                Ok(Ok(Err(refusal))) if refusal != last_refusal => {
+                    log(&format!("Node {to} refuses node {}: {refusal}.", site.id));
+                    last_refusal = refusal;
+                }
+                _ => {}
+            }
+            sleep(RETRY_PAUSE).await;
+            while queue.try_recv().is_ok() {}
+        }
+    });
+    sender
+}
+
+/// The inner error is the other node's refusal.
+async fn connect(site: &Site, to: NodeId) -> io::Result<Result<Upgraded, String>> {
+    let request = Request::get(PATH)
+        .header(header::CONNECTION, "upgrade")
+        .header(header::UPGRADE, protocol())
+        .header(FROM, site.id.0)
+        .header(NODES, site.cluster.list())
+        .body(Body::empty());
+    let address = site.cluster.nodes[to.index()];
+    let response = site.cluster.send(address, request.map_err(io::Error::other)?).await?;
+    if response.status() == StatusCode::SWITCHING_PROTOCOLS {
+        return hyper::upgrade::on(response).await.map(Ok).map_err(io::Error::other);
+    }
+    Ok(Err(match super::client::decode(response).await? {
+        Some(Response::Refused { message, .. }) => message,
+        _ => format!("another program listens at {address}"),
+    }))
+}
+
+/// Returns when the link breaks.
+async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Message>) -> io::Result<()> {
+    let (mut reader, mut writer) = tokio::io::split(TokioIo::new(stream));
+    let pulses = async { while let Ok(Ok(_)) = timeout(SILENCE_MAX, reader.read_u8()).await {} };
+    let messages = async {
+        let mut batch = Vec::new();
+        while queue.recv_many(&mut batch, QUEUE_MAX).await > 0 {
+            let mut lines = Vec::new();
+            for message in batch.drain(..) {
+                serde_json::to_writer(&mut lines, &message)?;
+                lines.push(b'\n');
+            }
+            writer.write_all(&lines).await?;
+        }
+        Ok(())
+    };
+    tokio::select! { () = pulses => Ok(()), result = messages => result }
+}
+
+/// Turns a request of another node into a link.
+pub fn accept(site: Arc<Site>, request: Request) -> Result<response::Response, Response> {
+    let refusal = |message: String| Response::refused(Refusal::Forbidden, message);
+    let headers = request.headers();
+    if text_of(headers, header::UPGRADE) != protocol() {
+        return Err(refusal(format!("its links speak {}", protocol())));
+    }
+    let from = text_of(headers, FROM).parse().ok().map(NodeId);
+    let from = from.filter(|from| from.index() < site.cluster.nodes.len());
+    let from = from.filter(|_| text_of(headers, NODES) == site.cluster.list());
+    let from = from.ok_or_else(|| refusal(format!("its nodes are {}", site.cluster.list())))?;
+    tokio::spawn(async move {
+        let stream = hyper::upgrade::on(request).await.map_err(io::Error::other)?;
+        receive_all(stream, from, &site).await
+    });
+    let headers = [(header::CONNECTION, "upgrade".to_owned()), (header::UPGRADE, protocol())];
+    Ok((StatusCode::SWITCHING_PROTOCOLS, headers).into_response())
+}
+
+/// Returns when the link breaks.
+async fn receive_all(stream: Upgraded, from: NodeId, site: &Site) -> io::Result<()> {
+    let (reader, mut writer) = tokio::io::split(TokioIo::new(stream));
+    let pulses = async {
+        while writer.write_u8(b'\n').await.is_ok() {
+            sleep(PULSE).await;
+        }
+    };
+    let messages = async {
+        let (mut reader, mut line) = (BufReader::with_capacity(64 << 10, reader), Vec::new());
+        while (&mut reader).take(LINE_MAX).read_until(b'\n', &mut line).await? > 0 {
+            let _ = site.inbox.try_send(Input::Message(from, serde_json::from_slice(&line)?));
+            line.clear();
+        }
+        Ok(())
+    };
+    tokio::select! { () = pulses => Ok(()), result = messages => result }
+}

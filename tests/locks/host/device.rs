@@ -1,0 +1,100 @@
+//! A disk that loses what was not synced.
+
+use super::commands::locks::journal::Storage;
+use std::cell::RefCell;
+use std::io;
+use std::rc::Rc;
+use synod::base::Draws;
+
+#[derive(Default)]
+pub struct File {
+    pub bytes: Vec<u8>,
+    synced: usize,
+}
+
+#[derive(Default)]
+pub struct State {
+    /// The last one gets the writes.
+    files: Vec<File>,
+    /// The file that has the journal's name, and the one that has it after a power cut.
+    named: Option<usize>,
+    named_on_device: Option<usize>,
+    /// After this many further operations, each one fails.
+    pub fuse: Option<u64>,
+    pub syncs: u64,
+}
+
+#[derive(Clone, Default)]
+pub struct Device(pub Rc<RefCell<State>>);
+
+impl Device {
+    pub fn with(bytes: &[u8]) -> Device {
+        let files = vec![File { bytes: bytes.to_vec(), synced: bytes.len() }];
+        let state = State { files, named: Some(0), named_on_device: Some(0), ..State::default() };
+        Device(Rc::new(RefCell::new(state)))
+    }
+
+    pub fn journal(&self) -> Vec<u8> {
+        self.clone().read().unwrap().unwrap()
+    }
+
+    /// Mostly, all that was not synced is lost. Sometimes a part of it stays, or the new name does.
+    pub fn cut_power(&self, rng: &mut Draws) {
+        let state = &mut *self.0.borrow_mut();
+        if rng.between(0, 3) > 0 {
+            state.named = state.named_on_device;
+        }
+        state.named_on_device = state.named;
+        let Some(File { bytes, synced }) = state.named.map(|named| &mut state.files[named]) else {
+            return;
+        };
+        let point = rng.between(*synced as u64, bytes.len() as u64) as usize;
+        match rng.between(0, 5) {
+            0 => bytes.truncate(point),
+            1 => bytes[point..].fill(0),
+            2 => bytes[*synced..point].fill(0),
+            _ => bytes.truncate(*synced),
+        }
+        *synced = bytes.len();
+    }
+
+    fn operate(&self, operation: impl FnOnce(&mut State)) -> io::Result<()> {
+        let state = &mut *self.0.borrow_mut();
+        if let Some(left) = &mut state.fuse {
+            *left = left.checked_sub(1).ok_or_else(|| io::Error::other("the node has crashed"))?;
+        }
+        operation(state);
+        Ok(())
+    }
+}
+
+impl Storage for Device {
+    fn read(&mut self) -> io::Result<Option<Vec<u8>>> {
+        let state = self.0.borrow();
+        Ok(state.named.map(|named| state.files[named].bytes.clone()))
+    }
+
+    fn create_draft(&mut self) -> io::Result<()> {
+        self.operate(|state| state.files.push(File::default()))
+    }
+
+    fn append(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.operate(|state| state.files.last_mut().unwrap().bytes.extend(bytes))
+    }
+
+    fn sync(&mut self) -> io::Result<()> {
+        self.operate(|state| {
+            let file = state.files.last_mut().unwrap();
+            file.synced = file.bytes.len();
+            state.syncs += 1;
+        })
+    }
+
+    fn rename_draft(&mut self) -> io::Result<()> {
+        self.operate(|state| state.named = Some(state.files.len() - 1))
+    }
+
+    fn sync_folder(&mut self) -> io::Result<()> {
+        self.operate(|state| state.named_on_device = state.named)
+    }
+}

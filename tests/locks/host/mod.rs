@@ -1,0 +1,41 @@
+//! The parts of `synod locks` that have neither clock nor sockets. tests/cli/locks has the real processes.
+
+/// The program is no library, so its modules are compiled again here.
+#[expect(dead_code, reason = "the program uses the rest")]
+#[path = "../../../src/cli/commands"]
+mod commands {
+    pub mod host {
+        #[expect(clippy::disallowed_types, reason = "the program has a real clock")]
+        pub mod driver;
+
+        pub mod change;
+        pub mod wire;
+    }
+    pub mod locks {
+        pub mod command;
+        pub mod journal;
+        pub mod replica;
+        pub mod service;
+    }
+}
+
+mod device;
+mod journal;
+mod power_cuts;
+mod service;
+
+use commands::locks::command::{Command, Grant, Wish};
+use synod::protocol::locks::Mode;
+
+fn wish(client: &str, lock: &str) -> Wish {
+    let (client, lock) = (client.into(), lock.into());
+    Wish { client, lock, mode: Mode::Exclusive, ttl_ms: 3_600_000, wait_ms: None }
+}
+
+fn acquire(client: &str, lock: &str) -> Command {
+    Command::Acquire(wish(client, lock))
+}
+
+fn grant(client: &str, lock: &str, token: u64) -> Grant {
+    Grant { client: client.into(), lock: lock.into(), token }
+}
