@@ -52,7 +52,7 @@ fn clients_and_nodes_need_the_secret() {
         assert_eq!((code, said.contains("secret is missing or wrong")), (2, true), "{said}");
     }
     let third = format!(
-        "SYNOD_LOCKS_NODES=$SYNOD_LOCKS_NODES,{}; cd $(mktemp -d other.XXX)",
+        "SYNOD_LOCKS_NODES=$SYNOD_LOCKS_NODES,{}; mkdir other; cd other",
         super::free_address()
     );
     for (setup, words) in

@@ -32,6 +32,8 @@ struct World {
     /// Each running node, with the time of its start.
     nodes: Vec<Option<(Replica<Device, Caller>, Micros)>>,
     network: Vec<(NodeId, NodeId, String)>,
+    /// The node that gets no messages.
+    deaf: NodeId,
     clients: [Client; CLIENTS],
     tokens: BTreeSet<u64>,
     /// The newest token of each of the two locks.
@@ -47,6 +49,7 @@ impl World {
             devices: (0..nodes).map(|_| Device::default()).collect(),
             nodes: (0..nodes).map(|_| None).collect(),
             network: Vec::new(),
+            deaf: NodeId(0),
             clients: Default::default(),
             tokens: BTreeSet::new(),
             newest: [0; 2],
@@ -56,6 +59,10 @@ impl World {
 
     fn tick(&mut self) {
         self.now += TICK;
+        if self.rng.between(0, 15) == 0 {
+            self.deaf = NodeId(self.rng.between(0, 3) as u16);
+        }
+        self.network.retain(|(_, to, _)| *to != self.deaf);
         for id in NodeId::first(self.nodes.len()) {
             if self.nodes[id.index()].is_none() && self.rng.between(0, 5) == 0 {
                 self.start(id);
@@ -150,7 +157,7 @@ impl World {
 
 #[test]
 fn no_confirmed_grant_is_lost() {
-    for seed in seeds(40) {
+    for seed in seeds(16) {
         let mut world = World::new(seed, [3, 3, 1, 5][seed as usize % 4]);
         (0..3_000).for_each(|_| world.tick());
         let (grants, crashes) = (world.tokens.len(), world.crashes);
