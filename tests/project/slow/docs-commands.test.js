@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -138,6 +139,15 @@ async function serve(command, place) {
   assert.fail(`${command} has printed no address:\n${printed.all}`);
 }
 
+/** The lock service runs until the end of its page. Its clients find it through a variable. */
+async function serveLocks(command, place, t) {
+  const probes = [0, 1, 2].map(() => createServer().listen(0, "127.0.0.1"));
+  await Promise.all(probes.map((probe) => once(probe, "listening")));
+  place.env.SYNOD_LOCKS_NODES = probes.map((probe) => `127.0.0.1:${probe.address().port}`).join(",");
+  await Promise.all(probes.map((probe) => once(probe.close(), "close")));
+  t.after(start(command, place).stop);
+}
+
 /** Whether a command has printed what the page shows. A line `…` stands for any lines. */
 function fits(shown, printed, isVarying) {
   const literal = (line) => line.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&");
@@ -178,6 +188,7 @@ for (const page of PAGES.toReversed()) {
     for (const entry of commands) {
       const [, folder] = /^cd (\S+)$/.exec(entry.command) ?? [];
       if (folder) place.cwd = join(place.cwd, folder);
+      else if (entry.command === "synod locks serve") await serveLocks(entry.command, place, t);
       else await (SERVER.test(entry.command) ? serve(entry.command, place) : run(entry, place));
     }
   });

@@ -136,8 +136,9 @@ const PARTS = new Map([
       ),
   ],
   ...commands
-    .filter(([name]) => entriesOf(nativeHelp(name)).length > 0)
-    .map(([name]) => [`synod ${name}`, () => optionsIn(nativeHelp(name))]),
+    .flatMap(([name]) => (name === "locks" ? entriesOf(nativeHelp(name)).map(([it]) => [name, it]) : [[name]]))
+    .filter((words) => entriesOf(nativeHelp(...words)).length > 0)
+    .map((words) => [`synod ${words.join(" ")}`, () => optionsIn(nativeHelp(...words))]),
   ...["init", "grade"].map((name) => [
     `npx synod ${name}`,
     () => optionsIn(helpOf(process.execPath, "www/package/synod.js", name)),
