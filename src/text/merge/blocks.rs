@@ -46,15 +46,16 @@ fn agreed_deletions(table: &Table) -> Vec<bool> {
     is_agreed
 }
 
-/// The part of `range` in a block. If a side has deleted the whole line, the part includes its line break.
+/// The part of `range` in a block. If a side has deleted the whole line, the part includes its line break,
+/// unless the line has got other letters since.
 pub fn part_in(table: &Table, block: &Range<usize>, range: &Range<usize>) -> Range<usize> {
     let part = common(block, range);
     let goes_with_line = |k: usize| {
         let mut without = table.sides.iter().filter(|side| !side.shown[k]).peekable();
-        (table.merged[k] && without.peek().is_some())
+        (table.before[k] && without.peek().is_some())
             && without.all(|side| !side.shown[block.clone()].contains(&true))
     };
-    if part != *block {
+    if part != *block || block.clone().any(|k| table.now[k] && !table.merged[k]) {
         part
     } else if part.end < table.letters.len() && goes_with_line(part.end) {
         part.start..part.end + 1

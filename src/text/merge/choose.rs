@@ -93,7 +93,7 @@ impl Journal {
         let end = rest.take_while(|(a, b)| a == b).count();
         let index = place.start + start as u32;
         let text = String::from_iter(&new[start..new.len() - end]);
-        let insert = (!text.is_empty()).then(|| Insertion { index, text, source: Vec::new() });
+        let insert = (!text.is_empty()).then(|| Insertion { index, text, ..Default::default() });
         let hide = vec![layout.around(index..place.end - end as u32)];
         let plan = Plan { hide, show: Vec::new(), insert: Vec::from_iter(insert) };
         let (places, first) =
@@ -200,9 +200,10 @@ fn steps(layout: &Layout<'_>, plan: &Plan) -> Vec<Step> {
     let mut steps: Vec<Step> = Vec::new();
     // The index of the last insertion, and its last letter.
     let mut last: Option<(u32, Id)> = None;
-    for Insertion { index, text, source } in &plan.insert {
+    for Insertion { index, text, source, is_behind } in &plan.insert {
         steps.extend(source.iter().cloned().flat_map(delete));
-        let gap = layout.around(*index..*index).start;
+        let gap = layout.around(*index..*index);
+        let gap = if *is_behind { gap.end } else { gap.start };
         let id = |at: Option<u32>| {
             at.filter(|&at| at < layout.len).map_or(Id::EDGE, |at| local(layout.id(at)))
         };

@@ -64,7 +64,10 @@ pub fn clashes(table: &Table) -> Vec<Range<usize>> {
     let pairs = judge
         .neighbours()
         .filter(|(a, b)| judge.overwrites(a, b) || judge.overwrites(b, a) || judge.competes(a, b));
-    let (doubled, pairs): (Vec<_>, Vec<_>) = pairs.partition(|(a, b)| add_same_lines(a, b));
+    let is_doubled = |&(a, b): &(&Change, &Change)| {
+        add_same_lines(a, b) && judge.has_line(a) && judge.has_line(b)
+    };
+    let (doubled, pairs): (Vec<_>, Vec<_>) = pairs.partition(is_doubled);
     let words = judge.garbled().into_iter().chain(judge.repeated()).chain(judge.displaced());
     let words = words.filter(|range| !judge.is_edited(range.clone()));
     let mut ranges: Vec<Range<usize>> = Vec::new();
@@ -192,6 +195,14 @@ impl Judge<'_> {
             (!word.base.is_empty() && is_at(opening, word.base.start) && is_displaced())
                 .then(|| hull(opening.letters.clone(), word.letters.clone()))
         })
+    }
+
+    /// Whether a change is more than a part of one line.
+    fn has_line(&self, Change { side, letters, inserted, .. }: &Change) -> bool {
+        let (table, shown) = (self.table, &self.table.sides[*side].shown);
+        let previous = table.read(shown, 0..letters.start).last();
+        let next = table.read(shown, letters.end..shown.len()).next();
+        inserted.contains('\n') || previous.into_iter().chain(next).all(|each| each.1 == '\n')
     }
 
     fn is_edited(&self, range: Range<usize>) -> bool {

@@ -79,11 +79,13 @@ pub(super) struct Plan {
     pub insert: Vec<Insertion>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Insertion {
     /// The number of visible scalars before it.
     pub index: u32,
     pub text: String,
     /// The visible letters that move here; none if the text is new.
     pub source: Vec<Range<u32>>,
+    /// Whether it goes behind the deleted letters at that index, and not before them.
+    pub is_behind: bool,
 }

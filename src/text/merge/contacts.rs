@@ -285,8 +285,11 @@ impl Search<'_> {
     fn deletions_of_origin(&self, k: usize, left: u32, pairs: &mut Vec<[(usize, u32); 2]>) {
         let Survey { touches, layout, journal, .. } = self.survey;
         let op = touches.all[k].op;
-        // Typing at the start of a line goes behind the deleted lines above it.
-        if layout.is_visible(left) || layout.letter(left) == Some('\n') {
+        // Typing at the start of a line goes behind the deleted lines above it. Enter at the end of the text goes
+        // behind the deleted words there.
+        if (layout.is_visible(left) || layout.letter(left) == Some('\n'))
+            || self.survey.was_deleted(layout.id(left), op)
+        {
             return;
         }
         for j in touches.near(left..left + 1) {

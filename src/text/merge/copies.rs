@@ -9,7 +9,7 @@ use super::moves::{Instance, Passage};
 use super::ranges::{common, hull, join, outside, overlapping, runs};
 use super::sorting::sort_by;
 use super::survey::Survey;
-use super::touches::{Effect, Touch, is_undone, plus};
+use super::touches::plus;
 use crate::text::ElementId;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -87,24 +87,13 @@ fn shared_places(survey: &Survey<'_>, own: usize, other: usize) -> Vec<Range<u32
                 (Some(at), _) => places.push(at..at + 1),
                 (None, _) => {}
             }
-            let is_edit = || {
-                journal.missed(other.copy, original) || was_deleted(survey, original, other.copy)
-            };
+            let is_edit =
+                || journal.missed(other.copy, original) || survey.was_deleted(original, other.copy);
             continues = is_shared || (continues && is_edit());
             next = plus(next, 1);
         }
     }
     places
-}
-
-/// Whether the writer of `op` knew a letter as deleted.
-fn was_deleted(survey: &Survey<'_>, letter: ElementId, op: ElementId) -> bool {
-    let Survey { layout, touches, journal, .. } = survey;
-    let deletes = |it: Touch| {
-        (it.effect == Effect::Delete && journal.saw(op, it.op))
-            && !(survey.is_cut(it.op) || is_undone(layout, it.op))
-    };
-    layout.position(letter).is_some_and(|at| touches.within(at..at + 1).any(deletes))
 }
 
 /// Whether the letter at `at`, in one holder, is too new to be in the other.
@@ -114,7 +103,7 @@ fn is_new(survey: &Survey<'_>, other: Holder, at: u32) -> bool {
     survey.journal.missed(survey.moves.passages[k].copy, original)
 }
 
-/// Extends a place of a copy by the new words at its ends, in their lines.
+/// Extends a place of a copy by the words at its ends, in their lines, that are new or that the other mover had deleted.
 fn with_additions(
     survey: &Survey<'_>,
     own: Holder,
@@ -125,9 +114,13 @@ fn with_additions(
         return place;
     };
     let copy = survey.moves.passages[k].copy;
+    let is_outdated = |at: u32| {
+        let Holder::Copy(other) = other else { return false };
+        survey.was_deleted(survey.moves.original(layout.id(at)), survey.moves.passages[other].copy)
+    };
     let belongs = |&at: &u32| {
         layout.letter(at).is_some_and(|letter| letter != '\n')
-            && is_new(survey, other, at)
+            && (is_new(survey, other, at) || is_outdated(at))
             && (layout.id(at) == copy || survey.journal.saw(layout.id(at), copy))
     };
     let left = (0..layout.index(place.start)).rev().map(|index| layout.position_at(index));
@@ -160,7 +153,14 @@ fn conflict(survey: &Survey<'_>, group: &Repeats) -> Option<Conflict> {
         let repeats = group.values().filter_map(|others| others.get(holder)).flatten();
         let edits =
             runs(repeats.clone().cloned().flatten().filter(|&at| is_new(survey, *holder, at)));
-        let hide = join(repeats.flat_map(|it| outside(&edits, with_blanks(layout, it.clone()))));
+        let dropped = |place: &Range<u32>| {
+            let all = with_blanks(layout, place.clone());
+            // Edits that are left keep their line, until a choice carries or drops them.
+            let has_edits = overlapping(&edits, place).iter().any(|it| !layout.is_hidden(it));
+            let is_line = layout.text(all.clone()).contains('\n');
+            outside(&edits, if has_edits && is_line { place.clone() } else { all })
+        };
+        let hide = join(repeats.flat_map(dropped));
         Wording {
             writers: vec![id.replica],
             text: layout.text(place.clone()).trim().to_owned(),

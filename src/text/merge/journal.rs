@@ -144,6 +144,14 @@ impl Journal {
         writer.view(op.replica, op.seq, sighting as u32)
     }
 
+    /// The same view, with the edits that its writer went on to make until `other` arrived.
+    pub(super) fn until<'a>(&self, view: View<'a>, other: ElementId) -> View<'a> {
+        let mut counts = view.counts.get(&other.replica).into_iter().flatten();
+        let arrival = counts.find(|&&(_, count)| other.seq < count);
+        let sightings = &self.writers[&view.writer].sightings;
+        View { own: arrival.map_or(u32::MAX, |&(at, _)| sightings[at as usize]), ..view }
+    }
+
     /// Whether the journal says that the writer of `op` had `other` by then.
     pub(super) fn saw(&self, op: ElementId, other: ElementId) -> bool {
         self.view_at(op).is_some_and(|view| view.has(other))
@@ -154,11 +162,13 @@ impl Journal {
         self.view_at(op).is_some_and(|view| !view.has(other))
     }
 
-    /// A number that grows whenever operations or pages of others arrive.
+    /// A number that grows whenever operations or pages of others arrive, or we undo a deletion.
     pub(super) fn arrived(&self, replica: &Replica) -> u64 {
         let others = self.writers.iter().filter(|each| *each.0 != replica.name());
         let bytes: usize = others.map(|(_, writer)| writer.read).sum();
-        replica.history_len() - u64::from(replica.log.next(ME)) + bytes as u64
+        let own = &replica.log.agents[ME as usize];
+        let restored: u64 = own.restored.iter().map(|(start, end)| u64::from(end - start)).sum();
+        replica.history_len() - u64::from(own.next) + bytes as u64 + restored
     }
 
     pub(super) fn moves(&self) -> impl Iterator<Item = (ReplicaId, &Move)> {

@@ -3,6 +3,7 @@
 //! Enter at the end of a line and Enter at the start of the next one give the same text. Only the second leaves the
 //! first line alone. Two writers who delete one line must also delete the same line break.
 
+use crate::text::id::Id;
 use crate::text::oplog::Op;
 use crate::text::tree::Place;
 use crate::text::{Error, ME, Replica};
@@ -26,19 +27,23 @@ impl Replica {
             return self.delete(index, len);
         }
         let adds_line = text.starts_with('\n') && self.is_break(end);
+        let adds_last_line = text.starts_with('\n') && index > 0 && end == self.len();
         let is_prefix = (end < self.len() && !self.is_break(end))
             && (index == 0 || self.is_break(index - 1))
             && !text.ends_with('\n');
-        if !adds_line && !is_prefix {
+        if !adds_line && !adds_last_line && !is_prefix {
             return self.replace(index, len, text);
         }
         if len > 0 {
             self.delete(index, len)?;
             self.join_step();
         }
-        match adds_line {
-            true => self.insert(index + 1, &format!("{}\n", &text[1..])),
-            false => self.insert_prefix(index, text),
+        if adds_line {
+            return self.insert(index + 1, &format!("{}\n", &text[1..]));
+        }
+        match if is_prefix { self.deleted_lines_above(index) } else { self.deleted_end() } {
+            Some(left) => self.insert_after(left, text),
+            None => self.insert(index, text),
         }
     }
 
@@ -54,22 +59,30 @@ impl Replica {
         self.replace_by_lines(range.start as usize, range.len(), text)
     }
 
-    /// Inserts at the start of a line, behind the deleted lines above it. Others may still edit those.
-    fn insert_prefix(&mut self, index: usize, text: &str) -> Result<(), Error> {
-        let (first, start) = (self.tree.visible(index as u32), self.log.next(ME));
+    /// The end of the deleted lines above the line at `index`. Others may still edit those, so typing goes behind them.
+    fn deleted_lines_above(&mut self, index: usize) -> Option<Place> {
+        let first = self.tree.visible(index as u32);
         let earlier =
             std::iter::successors(self.tree.previous(first), |&it| self.tree.previous(it));
         let mut deleted = earlier.take_while(|&place| self.tree.span(place).dels > 0);
-        let len = text.chars().count();
-        let Some(left) = deleted.find(|&place| self.has_break_at(place)) else {
-            return self.insert(index, text);
-        };
+        deleted.find(|&place| self.has_break_at(place))
+    }
+
+    /// The last of the deleted letters at the end of the last line. They stay in that line when it gets a line break.
+    fn deleted_end(&mut self) -> Option<Place> {
+        let last = self.tree.visible(self.len() as u32 - 1);
+        let later = std::iter::successors(self.tree.after(last), |&it| self.tree.after(it));
+        later.take_while(|&place| !self.has_break_at(place)).last()
+    }
+
+    fn insert_after(&mut self, left: Place, text: &str) -> Result<(), Error> {
+        let (start, len) = (self.log.next(ME), text.chars().count());
         if len >= (u32::MAX - start) as usize {
             return Err(Error::Full);
         }
-        let [left, right] =
-            [left, self.tree.after(left).unwrap_or(first)].map(|it| self.tree.id(it));
-        self.execute(ME, len as u32, Op::Insert { left, right, text: 0 }, text, &mut Vec::new());
+        let right = self.tree.after(left).map_or(Id::EDGE, |it| self.tree.id(it));
+        let op = Op::Insert { left: self.tree.id(left), right, text: 0 };
+        self.execute(ME, len as u32, op, text, &mut Vec::new());
         self.steps.record(&self.log, start);
         Ok(())
     }

@@ -16,7 +16,7 @@ use super::journal::{Journal, View};
 use super::moves::Instance;
 use super::ranges::{common, hull, overlap};
 use super::survey::Survey;
-use super::touches::{Effect, Maker};
+use super::touches::{Effect, Maker, Touch};
 use crate::text::{ElementId, Patch, Replica};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -71,20 +71,23 @@ fn misplaced(survey: &Survey<'_>) -> Plan {
     for pair in stretches.windows(2).filter(|pair| pair[0].first.replica != pair[1].first.replica) {
         let (left, right) = (pair[0].place.end - 1, pair[1].place.start);
         let found = move_past(survey, left, right).or_else(|| move_past(survey, right, left));
-        if let Some((letters, to)) = found
-            && !overlap(&used, &hull(letters.start..letters.end + 1, to..to + 1))
-        {
+        let Some((letters, last_break)) = found else { continue };
+        let is_behind = layout.index(last_break) < letters.start;
+        let to = layout.index(last_break) + u32::from(!is_behind);
+        if !layout.is_visible(last_break) {
+            plan.show.push(last_break..last_break + 1);
+        } else if !overlap(&used, &hull(letters.start..letters.end + 1, to..to + 1)) {
             used = hull(letters.start..letters.end + 1, to..to + 1);
             let place = layout.around(letters);
             let source = layout.visible(place.clone()).map(|it| it.place).collect();
-            plan.insert.push(Insertion { index: to, text: layout.text(place), source });
+            plan.insert.push(Insertion { index: to, text: layout.text(place), source, is_behind });
         }
     }
     plan
 }
 
 /// The letter at `own` may belong to a line beyond the new lines that begin at `other`. Returns the indexes of the
-/// letters that must move with it, and the index where they belong.
+/// letters that must move with it, and the position of the last line break that they must pass. That may be a deleted one.
 fn move_past(survey: &Survey<'_>, own: u32, other: u32) -> Option<(Range<u32>, u32)> {
     let layout = &survey.layout;
     let ([own_id, other_id], forward) = ([own, other].map(|at| layout.id(at)), own < other);
@@ -96,26 +99,42 @@ fn move_past(survey: &Survey<'_>, own: u32, other: u32) -> Option<(Range<u32>, u
     {
         return None;
     }
-    let visible =
-        |from: u32, forward: bool| layout.beyond(from, forward).filter(|&at| layout.is_visible(at));
+    let [typist, adder] = [(typist, other_id), (adder, own_id)]
+        .map(|(view, unseen)| survey.journal.until(view, unseen));
+    let is_visible = |&at: &u32| layout.is_visible(at);
+    let is_slip = |at: &u32| {
+        layout.id(*at).replica == typist.writer && !is_visible(at) && !survey.shows(&typist, *at)
+    };
+    let line = layout.beyond(other, !forward).take_while(|at| !is_break(at) || is_slip(at));
+    let letters = Vec::from_iter(line.filter(is_visible));
     // The adder must have begun a line, and must have seen nothing of what stands in that line now.
-    let letters = Vec::from_iter(visible(other, !forward).take_while(|at| !is_break(at)));
     let mut behind = layout.beyond(other, !forward);
-    if !behind.find(|at| is_break(at) || survey.shows(&adder, *at)).is_none_or(|at| is_break(&at))
+    let is_seen = |at: u32| survey.shows(&adder, at) && !survey.is_repaired(at, true);
+    if !behind.find(|at| is_break(at) || is_seen(*at)).is_none_or(|at| is_break(&at))
         || letters.iter().any(|&at| adder.has(layout.id(at)) || survey.is_repaired(at, false))
     {
         return None;
     }
     let next = survey.nearest(&typist, own, forward);
-    let unseen = layout.beyond(own, forward).take_while(|&at| Some(at) != next);
-    let unseen = Vec::from_iter(unseen.filter(|&at| layout.is_visible(at)));
-    let last_break = unseen.iter().copied().rfind(is_break)?;
-    // Otherwise both have typed into one empty line, and that is a conflict.
-    if next.is_none_or(|at| is_break(&at)) && unseen.last() != Some(&last_break) {
+    let unseen = Vec::from_iter(layout.beyond(own, forward).take_while(|&at| Some(at) != next));
+    let last = unseen.iter().rposition(is_visible)?;
+    // An adder who has deleted the typist's line may have taken the line break of its own last line with it.
+    let was_taken = |at: &u32| {
+        (is_break(at) && adder.has(layout.id(*at)) && !survey.is_repaired(*at, true))
+            && (!is_break(&unseen[last]) && next.is_some_and(|next| !is_break(&next)))
+            && survey.nearest(&adder, *at, forward).is_none_or(|at| is_break(&at))
+    };
+    let taken = unseen[last..].iter().copied().find(was_taken);
+    let last_break = taken.or(unseen.iter().copied().filter(is_visible).rfind(is_break))?;
+    // If the letters end their line, they stay where a line break can part them from the new lines. Where none can, both
+    // have typed into one empty line, and that is a conflict.
+    let mut gap = unseen.iter().take_while(|&&at| at != other);
+    let is_apart = is_break(&other) || gap.any(|at| is_break(at) && typist.has(layout.id(*at)));
+    if next.is_none_or(|at| is_break(&at)) && (is_apart || unseen[last] != last_break) {
         return None;
     }
     let [near, far] = [own, *letters.last()?].map(|at| layout.index(at));
-    Some((near.min(far)..near.max(far) + 1, layout.index(last_break) + u32::from(forward)))
+    Some((near.min(far)..near.max(far) + 1, last_break))
 }
 
 /// Case 2. It looks at each place where a deleted line break stands inside a line.
@@ -135,7 +154,7 @@ fn lost_breaks(survey: &Survey<'_>) -> Plan {
 
 /// The line break to restore among the deleted letters of `gap`, unless a writer's text had no line break there either.
 fn lost_break(survey: &Survey<'_>, gap: Range<u32>) -> Option<u32> {
-    let Survey { layout, touches, .. } = survey;
+    let Survey { layout, touches, journal, .. } = survey;
     let mut last_ops = BTreeMap::new();
     let by_writers =
         touches.within(gap.start - 1..gap.end + 1).filter(|it| it.maker != Maker::Repair);
@@ -147,12 +166,24 @@ fn lost_break(survey: &Survey<'_>, gap: Range<u32>) -> Option<u32> {
         last_ops.into_values().map(|op| proven_view(survey, op)).collect::<Option<_>>()?;
     let breaks =
         Vec::from_iter(layout.letters(gap.clone()).filter(|it| it.1 == '\n').map(|it| it.0));
+    // An undo or a choice that brings letters back does not mean to join their line to another.
+    let is_revived = |at: u32| {
+        let had_break = |view: View<'_>| breaks.iter().any(|&at| survey.shows(&view, at));
+        let revives = |it: &Touch| match (it.maker, it.effect) {
+            (Maker::Writer, Effect::Restore(op)) => journal.view_at(op).is_some_and(had_break),
+            (Maker::Choice(_), Effect::Restore(_)) => true,
+            _ => false,
+        };
+        let mut restores = touches.within(at..at + 1).filter(revives);
+        restores.any(|it| journal.view_at(it.op).is_some_and(|view| view.mends_lines))
+            && !breaks.iter().any(|&at| survey.is_repaired(at, false))
+    };
     let has_joined = |view: &View<'_>| {
         let goes_on = |from: u32, forward: bool| {
             let is_end = |at: u32| layout.letter(at) == Some('\n');
             let mut line = layout.beyond(from, forward);
             let counts = |&at: &u32| match layout.is_visible(at) {
-                true => is_end(at) || view.has(survey.typed_id(at)),
+                true => is_end(at) || (view.has(survey.typed_id(at)) && !is_revived(at)),
                 false => survey.shows(view, at),
             };
             line.find(counts).is_some_and(|at| !is_end(at))

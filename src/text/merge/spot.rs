@@ -111,7 +111,7 @@ impl<'a> Spot<'a> {
             match insertions.last_mut().filter(|last| last.index == index) {
                 Some(last) => last.text.push(letter),
                 None => {
-                    insertions.push(Insertion { index, text: letter.into(), source: Vec::new() })
+                    insertions.push(Insertion { index, text: letter.into(), ..Default::default() })
                 }
             }
         }

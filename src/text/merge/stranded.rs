@@ -3,7 +3,7 @@
 
 use super::blanks::with_blanks;
 use super::conflict::{Conflict, ConflictKind, Insertion, Plan, Wording};
-use super::ranges::{contains, hull, join, runs};
+use super::ranges::{contains, hull, join, outside, runs};
 use super::sorting::{set, sort_by};
 use super::survey::{Decision, Survey};
 use super::vacated::Vacated;
@@ -92,9 +92,9 @@ fn letters(
         })
     };
     let all = layout.letters(vacated.place.clone());
-    all.filter(|&(at, _, is_stray)| !(is_stray && vacated.is_beside(survey, at)))
-        .filter_map(letter)
-        .collect()
+    let belongs =
+        |it: &Letter| contains(&vacated.letters, it.at) || !vacated.is_beside(survey, it.at);
+    all.filter_map(letter).filter(belongs).collect()
 }
 
 /// The words with edits. Only a separator that both places still have ends a word.
@@ -127,9 +127,31 @@ fn words<'a>(survey: &Survey<'_>, letters: &'a [Letter]) -> Vec<Word<'a>> {
             Some(first) if passages.any(|other| other != first) => State::Divided,
             _ => State::Edited,
         };
-        words.push(Word { letters: word, home, state });
+        let line = (state != State::Divided).then(|| deleted_line(survey, word, &home)).flatten();
+        words.push(Word { letters: word, home: line.unwrap_or(home), state });
     }
     words
+}
+
+/// If a writer has deleted the whole line of these letters, their home with what the mover has added at its ends.
+fn deleted_line(survey: &Survey<'_>, letters: &[Letter], home: &Range<u32>) -> Option<Range<u32>> {
+    let Survey { layout, moves, journal, .. } = survey;
+    let deletion = |it: &Letter| it.edits.first().copied().filter(|_| !it.is_stray);
+    let before = journal.view_at(letters.iter().map(deletion).min()??)?;
+    let after = before.with_later_edits();
+    let is_in_line = |at: &u32| layout.letter(*at).is_some_and(|letter| letter != '\n');
+    let is_empty = |(from, forward): (&Letter, bool)| {
+        let known = layout.beyond(from.at, forward).filter(|&at| survey.shows(&before, at));
+        known.take_while(is_in_line).all(|at| !survey.shows(&after, at))
+    };
+    let is_added = |&index: &u32| {
+        let at = layout.position_at(index);
+        is_in_line(&at) && !after.has(moves.original(layout.id(at)))
+    };
+    [(letters.first()?, false), (letters.last()?, true)].into_iter().all(is_empty).then(|| {
+        let start = (0..home.start).rev().take_while(is_added).last().unwrap_or(home.start);
+        start..home.end + (home.end..).take_while(is_added).count() as u32
+    })
 }
 
 fn conflict(survey: &Survey<'_>, vacated: &Vacated, words: &[Word<'_>]) -> Option<Conflict> {
@@ -170,13 +192,14 @@ fn conflict(survey: &Survey<'_>, vacated: &Vacated, words: &[Word<'_>]) -> Optio
         .iter()
         .flat_map(|each| &each.plan.hide)
         .filter(|it| !vacated.place.contains(&it.start));
-    let places = join(homes.chain(removed.cloned())).into_iter().chain([vacated.place.clone()]);
+    let visible = layout.visible(vacated.place.clone()).flat_map(|it| it.place);
+    let beside = runs(visible.filter(|&at| vacated.is_beside(survey, at)));
+    let old = outside(&beside, vacated.place.clone())
+        .filter(|part| letters().any(|it| !it.edits.is_empty() && part.contains(&it.at)));
+    let places = join(homes.chain(removed.cloned())).into_iter().chain(old);
     let places = places.map(|place| layout.extents(&place)).collect();
-    // The line break that keeps the strays off the next line goes with them.
-    let mended = mended_break(survey, &vacated.place);
-    for wording in wordings.iter_mut().filter(|_| !strays.is_empty()) {
-        wording.plan.hide.extend(mended.map(|at| at..at + 1));
-    }
+    let line = strays.iter().cloned().reduce(hull).and_then(|it| own_line(survey, vacated, it));
+    wordings.iter_mut().for_each(|wording| wording.plan.hide.extend(line.clone()));
     Some(Conflict {
         id: layout.id(vacated.letters.first()?.start),
         kind: ConflictKind::MoveAndEdit,
@@ -189,14 +212,19 @@ fn conflict(survey: &Survey<'_>, vacated: &Vacated, words: &[Word<'_>]) -> Optio
     })
 }
 
-/// The line break that a repair has restored to give the letters of `place` a line of their own.
-fn mended_break(survey: &Survey<'_>, place: &Range<u32>) -> Option<u32> {
+/// The line of these strays, if it is only there for them: a repair has restored its line break, or a choice has left it.
+fn own_line(survey: &Survey<'_>, vacated: &Vacated, strays: Range<u32>) -> Option<Range<u32>> {
     let layout = &survey.layout;
-    let line = layout.around(layout.index(place.start)..layout.index(place.end));
+    let line = layout.around(layout.index(strays.start)..layout.index(strays.end));
     let ends = [Some(line.end).filter(|&at| at < layout.len), line.start.checked_sub(1)];
     let mut ends = ends.into_iter().flatten();
-    let is_line = ends.clone().all(|at| layout.letter(at) == Some('\n'));
-    ends.find(|&at| is_line && survey.is_repaired(at, false))
+    if !ends.clone().all(|at| layout.letter(at) == Some('\n')) {
+        return None;
+    }
+    match vacated.is_dropped {
+        true => Some(with_blanks(layout, strays)),
+        false => ends.find(|&at| survey.is_repaired(at, false)).map(|at| at..at + 1),
+    }
 }
 
 impl Word<'_> {
@@ -250,7 +278,7 @@ impl Word<'_> {
                     run.iter().rev().find_map(|letter| letter.home).map_or(index, |home| home + 1);
             } else if !text.is_empty() {
                 let source = runs(wanted.filter(|letter| letter.is_stray).map(|letter| letter.at));
-                plan.insert.push(Insertion { index, text, source });
+                plan.insert.push(Insertion { index, text, source, is_behind: false });
             }
         }
         text

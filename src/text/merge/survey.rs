@@ -6,7 +6,7 @@ use super::journal::{Journal, View};
 use super::layout::Layout;
 use super::moves::{Homes, Moves, Passage};
 use super::ranges::overlap;
-use super::touches::{Effect, Maker, Touch, Touches, plus};
+use super::touches::{Effect, Maker, Touch, Touches, is_undone, plus};
 use crate::text::{ElementId, Replica};
 use std::ops::Range;
 
@@ -97,6 +97,16 @@ impl<'a> Survey<'a> {
         let seen: Vec<_> = self.touches.within(at..at + 1).filter(|it| view.has(it.op)).collect();
         let is_undone = |op: ElementId| seen.iter().any(|it| it.effect == Effect::Restore(op));
         seen.iter().all(|touch| touch.effect != Effect::Delete || is_undone(touch.op))
+    }
+
+    /// Whether the writer of `op` knew a letter as deleted.
+    pub fn was_deleted(&self, letter: ElementId, op: ElementId) -> bool {
+        let Survey { layout, touches, journal, .. } = self;
+        let deletes = |it: Touch| {
+            (it.effect == Effect::Delete && journal.saw(op, it.op))
+                && !(self.is_cut(it.op) || is_undone(layout, it.op))
+        };
+        layout.position(letter).is_some_and(|at| touches.within(at..at + 1).any(deletes))
     }
 
     /// The position of the letter that came after `at` in a writer's text, or before it.

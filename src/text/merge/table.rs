@@ -12,7 +12,8 @@ use std::ops::Range;
 pub type Shown = Vec<bool>;
 
 pub struct Table {
-    /// Each letter that some version shows, with its position.
+    /// Each letter that some version shows, with its position. Also each line break that a side has typed and deleted:
+    /// it may have gone with the next line, and still ends a new one.
     pub letters: Vec<(u32, char)>,
     /// The text that all sides started from.
     pub before: Shown,
@@ -77,8 +78,13 @@ impl Table {
         let shows = |counts: &[i32], at: u32| {
             typed[(at - place.start) as usize].is_some_and(|offset| counts[offset] <= 0)
         };
+        let insertions = eras.group.iter().filter(|touch| touch.effect == Effect::Insert);
+        let added = join(insertions.map(|touch| touch.place.clone()));
         let letters: Vec<_> = (parts.flat_map(|part| layout.letters(part)))
-            .filter(|&(at, _, now)| now || versions.iter().any(|counts| shows(counts, at)))
+            .filter(|&(at, letter, now)| {
+                (now || versions.iter().any(|counts| shows(counts, at)))
+                    || (letter == '\n' && contains(&added, at))
+            })
             .collect();
         let shown =
             |counts: &Vec<i32>| letters.iter().map(|it| shows(counts, it.0)).collect::<Shown>();

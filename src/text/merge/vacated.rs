@@ -1,6 +1,7 @@
 //! The places that moved passages have left, and the edits that others made there without knowing of the move.
 
 use super::conflict::ConflictKind;
+use super::journal::View;
 use super::moves::{Letters, Passage};
 use super::ranges::{common, contains, hull, join, overlap};
 use super::sorting::sort_by;
@@ -18,7 +19,7 @@ pub struct Vacated {
     /// The operations that took the passage away: a cut, the undo of a move, or the choice of another copy.
     pub removals: Vec<ElementId>,
     /// Whether it held a copy that a choice has dropped. All edits there count, also those of the writer who chose.
-    is_dropped: bool,
+    pub is_dropped: bool,
 }
 
 /// The vacated places. Dropped copies come first, and then the sources of moves that still stand.
@@ -88,8 +89,9 @@ impl Vacated {
             .filter(|copy| copy.iter().any(|part| drops.iter().any(|it| overlap(&it.place, part))));
         let parts = copies.flatten().flat_map(|part| layout.stretches(common(&part, place)));
         let letters = join(parts.filter(|it| it.deletions > 0).map(|it| it.place));
-        let edits =
-            layout.letters(place.clone()).filter(|it| it.2 && choice.view.has(layout.id(it.0)));
+        let is_edit =
+            |it: &(u32, char, bool)| it.2 && it.1 != '\n' && choice.view.has(layout.id(it.0));
+        let edits = layout.letters(place.clone()).filter(is_edit);
         let place =
             edits.map(|it| it.0..it.0 + 1).fold(letters.iter().cloned().reduce(hull)?, hull);
         Some(Vacated { letters, place, removals, is_dropped: true }.with_ends(survey))
@@ -158,21 +160,38 @@ impl Vacated {
     }
 
     /// Whether the letter at `at` is in a new line above or below the passage. Such a line lies inside the place if the
-    /// mover had typed at that end of the passage.
+    /// mover had typed at that end of the passage, or its writer had deleted that end.
     pub fn is_beside(&self, survey: &Survey<'_>, at: u32) -> bool {
-        let layout = &survey.layout;
+        let (layout, id) = (&survey.layout, survey.typed_id(at));
+        let is_known =
+            |&at: &u32| layout.id(at).replica == id.replica || is_known_to(survey, id, at);
         let is_outside = |forward: bool| {
-            let mut passed = self.letters.iter().filter(|each| (each.start > at) == forward);
+            let passed = self.letters.iter().filter(|each| (each.start > at) == forward);
+            let mut passed = passed.flat_map(|each| [each.start, each.end - 1]).filter(is_known);
+            let is_passage = |at: &u32| contains(&self.letters, *at) && is_known(at);
             let inwards = std::iter::once(at).chain(layout.beyond(at, !forward));
-            let mut strays =
-                inwards.take_while(|&at| self.place.contains(&at) && layout.is_visible(at));
-            !passed.any(|each| {
-                [each.start, each.end - 1]
-                    .iter()
-                    .any(|&end| is_known_to(survey, layout.id(at), end))
-            }) && strays.any(|at| layout.letter(at) == Some('\n'))
+            let mut inwards = inwards.take_while(|at| self.place.contains(at));
+            passed.all(|at| forward && survey.was_deleted(layout.id(at), id))
+                && (inwards.find(|at| is_passage(at) || self.parts(survey, id, *at)))
+                    .is_some_and(|at| !is_passage(&at))
         };
         is_outside(false) || is_outside(true)
+    }
+
+    /// Whether the letter at `at` is a line break between the letter `id` and the passage. One that the same writer has
+    /// typed counts even if it is deleted, unless that writer has joined the two.
+    fn parts(&self, survey: &Survey<'_>, id: ElementId, at: u32) -> bool {
+        let layout = &survey.layout;
+        let is_slip = |view: View<'_>| {
+            let view = self.removals.iter().fold(view, |view, &op| survey.journal.until(view, op));
+            let shows = |at: u32| survey.shows(&view, at);
+            (view.has(layout.id(at)) && !shows(at))
+                && (layout.position(id).is_some_and(shows)
+                    && self.letters.iter().cloned().flatten().any(shows))
+        };
+        let view = || survey.journal.view_at(id).filter(|_| layout.id(at).replica == id.replica);
+        layout.letter(at) == Some('\n')
+            && (layout.is_visible(at) || view().is_some_and(|view| !is_slip(view)))
     }
 
     fn has_remover(&self, op: ElementId) -> bool {
@@ -202,14 +221,18 @@ impl Vacated {
                     && journal.missed(id, touch.op)
             };
             if !belongs
-                || layout.letter(at) == Some('\n')
+                || (at..start).any(|at| self.parts(survey, id, at))
                 || touches.within(at + 1..start).any(was_between)
             {
                 break;
             }
             start = at;
         }
-        start
+        // What continues the line above stays in that line.
+        let previous = layout.index(start).checked_sub(1).and_then(|index| layout.letter_at(index));
+        let is_in_line = previous.is_some_and(|letter| letter != '\n');
+        let passed = layout.letters(start..first).filter(|it| is_in_line && it.1 == '\n').last();
+        passed.map_or(start, |it| it.0 + 1)
     }
 
     /// The end of what others have typed directly after the passage, in its line.

@@ -215,25 +215,28 @@ fn play(seed: u64, may_share: bool) -> Result<(), String> {
     Err(format!("seed {seed}: the conflicts do not end"))
 }
 
-fn play_all(may_share: bool, wrong_percent_max: usize) {
-    let count = sample::count(4000);
-    let mut faults = Vec::from_iter((0..count).filter_map(|seed| play(seed, may_share).err()));
+/// Merges of rare kinds, which a sample would miss.
+const RARE_SEEDS: [u64; 29] = [
+    1184, 1382, 1394, 1413, 1636, 1707, 2321, 2428, 2676, 2825, 2845, 2974, 3274, 3279, 4536, 4809,
+    4939, 5562, 6571, 7555, 9951, 11607, 11668, 14079, 17839, 18155, 18761, 21234, 22058,
+];
+
+fn play_all(may_share: bool) {
+    let seeds = BTreeSet::from_iter((0..sample::count(4000)).chain(RARE_SEEDS));
+    let mut faults = Vec::from_iter(seeds.iter().filter_map(|&seed| play(seed, may_share).err()));
     faults.sort_by_key(String::len);
     let shortest = faults[..faults.len().min(6)].join("\n\n");
-    let is_within = faults.len() * 100 <= count as usize * wrong_percent_max;
-    assert!(is_within, "{} of {count} merges are wrong:\n{shortest}", faults.len());
+    assert!(faults.is_empty(), "{} of {} merges are wrong:\n{shortest}", faults.len(), seeds.len());
 }
 
 #[test]
 fn a_line_that_one_writer_has_touched_arrives_whole_and_unmarked() {
-    play_all(false, 0);
+    play_all(false);
 }
 
-/// A known limit: if one writer has edited a line that was also moved twice, or moved and deleted, those letters can
-/// stand in a neighbour's line until the next choice.
 #[test]
-fn a_conflict_and_its_choices_seldom_touch_another_line() {
-    play_all(true, 1);
+fn a_conflict_and_its_choices_never_touch_another_line() {
+    play_all(true);
 }
 
 /// Two writers whose merge has `## Staff⏎Budget` and `milkrice`, unless it is mended. The second edits as earlier releases do.
@@ -283,6 +286,32 @@ fn typing_into_a_new_line_stays_there_while_its_page_is_on_the_way() {
     reader.replica.merge(&ann.replica);
     reader.repair();
     assert_eq!(reader.text(), ".one\nnew\ntwo");
+}
+
+const LIST: &str = "one\nbuy red apples\nthree";
+
+#[test]
+fn undo_brings_a_line_back_whose_empty_rest_another_has_removed() {
+    let mut pair: [Writer; 2] = writers(LIST);
+    pair[0].edit("[buy red apples|]");
+    sync(&mut pair);
+    pair[1].edit("\n[\n|]");
+    sync(&mut pair);
+    pair[0].undo(1);
+    pair[0].repair();
+    assert_eq!((pair[0].text().as_str(), pair[0].wordings()), (LIST, vec![]));
+}
+
+#[test]
+fn choosing_the_deletion_of_a_moved_line_takes_the_movers_additions_too() {
+    let mut pair: [Writer; 2] = writers(LIST);
+    pair[0].edit("[|## ]buy");
+    pair[0].shift("## buy red apples\n", Some("one"));
+    pair[0].edit("apples[| now]");
+    pair[1].edit("[buy red apples\n|]");
+    sync(&mut pair);
+    pair[0].choose(Some(2));
+    assert_eq!((pair[0].text().as_str(), pair[0].wordings()), ("one\nthree", vec![]));
 }
 
 #[test]
