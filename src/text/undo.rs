@@ -7,9 +7,11 @@
 //! Undoing a [`Replica::revert`] brings back all that it deleted, even if others reverted at the same time.
 
 use super::id::Id;
+use super::merge::outside;
 use super::oplog::{self, Log, Op, Piece};
 use super::{ME, Patch, Replica};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// Our operations from `start` up to `end`.
 #[derive(Clone, Copy, Debug)]
@@ -33,6 +35,8 @@ pub(super) struct Steps {
     joined: bool,
     /// The choices that were undone or redone, until the journal records that.
     pub toggled: Vec<u32>,
+    /// Our operations that undo and redo pass over, in order. The journal finds them.
+    pub void: Vec<Range<u32>>,
 }
 
 impl Steps {
@@ -147,7 +151,9 @@ impl Replica {
         }
         let start = self.log.next(ME);
         let agent = &self.log.agents[ME as usize];
-        let pieces: Vec<Piece> = agent.pieces(ME, step.start, step.end).collect();
+        let parts =
+            outside(if step.reverts { &[] } else { &self.steps.void }, step.start..step.end);
+        let pieces = Vec::from_iter(parts.flat_map(|part| agent.pieces(ME, part.start, part.end)));
         // After a revert, other deletions may hide the same elements. Undo these too.
         let mut wanted = vec![BTreeMap::new(); self.log.agents.len()];
         for piece in &pieces {

@@ -75,8 +75,8 @@ impl WebTextReplica {
             .map_err(wrong)
     }
 
-    /// Mends the lines that a merge has joined although no writer did. Call it before `conflicts`. Returns how the text
-    /// changed.
+    /// Mends the lines that a merge has joined although no writer did. Call it before `conflicts`, `undo` and `redo`.
+    /// Returns how the text changed.
     #[wasm_bindgen(js_name = mendLines)]
     pub fn mend_lines(&mut self) -> JsPatches {
         show_patches(&self.with_journal(|journal, replica| journal.mend_lines(replica)))

@@ -17,6 +17,7 @@ use super::moves::Instance;
 use super::ranges::{common, hull, overlap};
 use super::survey::Survey;
 use super::touches::{Effect, Maker, Touch};
+use super::void::void_edits;
 use crate::text::{ElementId, Patch, Replica};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -26,12 +27,15 @@ const ROUNDS_MAX: usize = 16;
 
 impl Journal {
     /// Mends the lines, and returns how the text changed. After others' edits it costs as much as the search for
-    /// conflicts, so call it before that search, and not for each key.
+    /// conflicts, so call it before that search, and not for each key. Call it before an undo or a redo too: those then
+    /// leave the lines alone that others have deleted.
     pub fn mend_lines(&mut self, replica: &mut Replica) -> Vec<Patch> {
         let arrived = self.arrived(replica);
-        if std::mem::replace(&mut self.mended, arrived) == arrived
-            || Rivals::new(self, replica).is_empty()
-        {
+        if std::mem::replace(&mut self.mended, arrived) == arrived {
+            return Vec::new();
+        }
+        let has_steps = replica.can_undo() || replica.can_redo();
+        if !has_steps && Rivals::new(self, replica).is_empty() {
             return Vec::new();
         }
         let mut patches = Vec::new();
@@ -39,7 +43,10 @@ impl Journal {
             let survey = Survey::new(self, replica);
             let mut plans =
                 [spare_copies, misplaced, lost_breaks].into_iter().map(|it| it(&survey));
-            let Some(plan) = plans.find(|plan| *plan != Plan::default()) else { break };
+            let Some(plan) = plans.find(|plan| *plan != Plan::default()) else {
+                replica.steps.void = void_edits(&survey);
+                break;
+            };
             patches.extend(self.carry_out(replica, None, Vec::new(), &plan).unwrap_or_default());
         }
         patches

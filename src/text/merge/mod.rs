@@ -29,6 +29,7 @@
 //! | `strokes`, `contacts`, `group` | find the concurrent edits at one place |
 //! | `table`, `blocks`, `clashes`, `spot`, `edits` | read each side's wording there, and decide whether they conflict |
 //! | `keys`, `lines` | record edits of whole lines in one way, and mend the lines that a merge has joined |
+//! | `void` | keep undo out of the lines that others have deleted |
 //! | `paste`, `moves` | recognise moves, and follow letters through them |
 //! | `copies`, `vacated`, `stranded` | find passages that were moved twice, or moved and edited |
 //! | `choose`, `by_hand`, `repair` | settle a conflict, and leave one wording after concurrent choices |
@@ -60,11 +61,13 @@ mod survey;
 mod table;
 mod touches;
 mod vacated;
+mod void;
 mod words;
 
 pub use conflict::{Conflict, ConflictKind, Wording};
 pub use journal::Journal;
 pub use paste::Cut;
+pub(super) use ranges::outside;
 
 use super::{Anchor, Bias, Extent, Replica, Snapshot, Version};
 use contacts::Rivals;

@@ -290,6 +290,53 @@ fn typing_into_a_new_line_stays_there_while_its_page_is_on_the_way() {
 
 const LIST: &str = "one\nbuy red apples\nthree";
 
+/// Ann edits the first and the second line. Bob sees that, and deletes the second.
+fn edited_and_deleted(edit: &str) -> [Writer; 2] {
+    let mut pair: [Writer; 2] = writers(LIST);
+    ["[one|1]", edit].into_iter().for_each(|edit| pair[0].edit(edit));
+    pair[0].replica.seal_step();
+    sync(&mut pair);
+    let line = pair[1].text().split_inclusive('\n').nth(1).expect("three lines").to_owned();
+    pair[1].edit(&format!("[{line}|]"));
+    pair
+}
+
+#[test]
+fn undo_passes_over_an_edit_in_a_line_that_another_has_deleted_since() {
+    for edit in ["[red|ripe]", "[buy|get]", "[ apples|]", "[buy red apples|rest]"] {
+        let mut pair = edited_and_deleted(edit);
+        sync(&mut pair);
+        while pair[0].replica.can_undo() {
+            pair[0].undo(1);
+        }
+        sync(&mut pair);
+        assert_eq!((pair[0].text().as_str(), pair[0].wordings()), ("one\nthree", vec![]), "{edit}");
+        let (old, new) = edit.trim_matches(['[', ']']).split_once('|').expect("an edit");
+        pair[1].undo(1);
+        sync(&mut pair);
+        assert_eq!(pair[0].text(), LIST.replace(old, new));
+    }
+}
+
+#[test]
+fn undo_takes_an_edit_back_once_its_line_is_back() {
+    let mut pair = edited_and_deleted("[ red|]");
+    sync(&mut pair);
+    pair[1].undo(1);
+    sync(&mut pair);
+    pair[0].undo(1);
+    assert_eq!(pair[0].text(), LIST.replace("one", "1"));
+}
+
+#[test]
+fn an_undo_at_the_same_time_as_the_deletion_of_its_line_is_marked_in_a_line_of_its_own() {
+    let mut pair = edited_and_deleted("[ red|]");
+    pair[0].undo(1);
+    sync(&mut pair);
+    assert_eq!(pair[0].text(), "1\n red\nthree");
+    assert_eq!(pair[0].wordings(), ["|buy red apples\n"]);
+}
+
 #[test]
 fn undo_brings_a_line_back_whose_empty_rest_another_has_removed() {
     let mut pair: [Writer; 2] = writers(LIST);

@@ -416,7 +416,7 @@ export class EditorPage {
     if (!text || !view || this.failed) return;
     const start = performance.now();
     refreshAddress(this.doc);
-    text.repair(() => text.replica.mendLines());
+    text.mendLines();
     this.counter.count(view.state.doc, (count) => {
       this.count = count;
       drawSoon(this.draw);

@@ -88,6 +88,8 @@ export class SharedText {
   held = null;
   /** Whether an edit was made in the current composition. */
   composed = false;
+  /** Whether others' changes have changed the text since its lines were last repaired. */
+  hasNews = false;
   closed = false;
   steps = new UndoSteps();
   /** The time of this tab's last edit, in milliseconds since 1970. */
@@ -280,6 +282,7 @@ export class SharedText {
   /** @param {"undo" | "redo"} which @returns {TextPatch[]} */
   goBack(which) {
     if (this.readOnly) return [];
+    if (this.hasNews) this.mendLines();
     this.prepareEdit();
     this.noteMoment();
     this.steps.end();
@@ -307,6 +310,12 @@ export class SharedText {
     this.noteMoment();
     this.hooks.onPatches(patches);
     this.spread();
+  }
+
+  /** Repairs the lines that a merge has joined, and finds the edits that an undo must pass over. */
+  mendLines() {
+    this.hasNews = false;
+    this.repair(() => this.replica.mendLines());
   }
 
   /** Sends our own changes to the other tabs and to storage. */
@@ -373,6 +382,7 @@ export class SharedText {
     }
     const before = this.replica.version();
     const patches = this.guard(() => this.replica.apply(changes));
+    this.hasNews ||= patches.length > 0;
     if (patches.length > 0) this.hooks.onPatches(patches);
     if (this.replica.ahead(before) > 0) this.notify({ kind: "text", origin, before, patches });
     this.repair();
