@@ -29,6 +29,14 @@ test("ten writers have ten colours, and a few have only those of earlier release
   assert.ok(Math.max(...tones.slice(0, 5)) <= 6);
 });
 
+test("the second editor takes a colour of its own, however late it meets the first", () => {
+  const { identity } = editor();
+  const person = { id: "0".repeat(16), name: "Ann", tone: identity.person.tone };
+  identity.openedAt = -Infinity;
+  identity.avoidClashes([{ person }]);
+  assert.notEqual(identity.person.tone, person.tone);
+});
+
 /** Ann's first device, and a second one on which she has written too. */
 function twoDevices(name = "Ann") {
   const [first, second] = [editor("Ann"), editor(name)];

@@ -168,8 +168,10 @@ export class Identity {
       const isRival = person.id === id ? wasFirst !== undefined : !hasWritten;
       return isRival && person.name === name && (isNew || wasFirst);
     });
+    // The second editor may take long to start, and the two stand side by side.
+    const yieldsTone = isNew || !this.remembered;
     if (yields && !isTyped && this.picks.name++ < TRIES_MAX)
       this.become(newUser(freePerson(this.user, [...present, ...this.roster.contributors()])));
-    else if (isNew && this.picks.tone < TRIES_MAX && this.avoidTones(present)) this.picks.tone++;
+    else if (yieldsTone && this.picks.tone < TRIES_MAX && this.avoidTones(present)) this.picks.tone++;
   }
 }
