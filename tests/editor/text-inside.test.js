@@ -33,6 +33,14 @@ test("two words at one place are explained by their IDs, in both tabs", () => {
   );
 });
 
+test("the headline quotes no further line", () => {
+  const [ann, bob] = replicas();
+  ann.insert(0, "apples\ntea");
+  bob.insert(0, "\njuice");
+  ann.merge(bob);
+  assert.match(explain(ann, 10), /^Why “apples” comes before “¶juice”\./);
+});
+
 test("an order that the IDs do not decide is not explained by them", () => {
   const [ann, bob, eve] = replicas();
   ann.insert(0, "a");

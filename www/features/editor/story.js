@@ -51,10 +51,11 @@ function guideStory(page, text) {
       next: { label: "Go online again", sign: Wifi, run: reconnect },
     };
   }
+  const isInSync = () => syncWords(text).tone === "good" && !page.inside.awaitsMerge();
   if (page.wasOffline)
     return {
       words: [
-        syncWords(text).tone === "good" ? "Both editors show the same text again" : "The editors are syncing",
+        isInSync() ? "Both editors show the same text again" : "The editors are syncing",
         "The text is a CRDT: edits merge without a server, and each person's words stay together.",
       ],
       offersTab: true,

@@ -84,7 +84,14 @@ export class InsideLook {
   openAfterMerge() {
     const { text, secondText, view, wasOffline } = this.page;
     if (this.wasOpen || !wasOffline || !view || !text?.online || !secondText?.online) return;
-    const isMerged = text.replica.version().join() === secondText.replica.version().join();
-    if (isMerged && text.editedAt + secondText.editedAt > 0) this.openAt(view.state.selection.main.head);
+    if (this.awaitsMerge() || text.editedAt + secondText.editedAt === 0) return;
+    this.openAt(view.state.selection.main.head);
+  }
+
+  /** Whether the view has not opened yet, and one of the sample's editors lacks edits of the other. */
+  awaitsMerge() {
+    const { text, secondText } = this.page;
+    if (this.wasOpen || !text || !secondText) return false;
+    return text.replica.version().join() !== secondText.replica.version().join();
   }
 }

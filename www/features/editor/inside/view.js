@@ -14,7 +14,7 @@ import { CONFLICT_OF_MEANING, editWords, isSameId, namesFor, orderWords } from "
 /** @typedef {import("./copies.js").Copy} Copy */
 
 /** The picture's box, and the margins beside it on a phone. */
-const BOX = { width: 468, height: 96, margins: 62 };
+const BOX = { width: 468, height: 76, margins: 62 };
 const STEP_MIN = 26;
 /** The width of a digit of an ID. */
 const DIGIT_WIDTH = 7;
@@ -55,7 +55,8 @@ export function drawInside(page, text) {
       ${letters.length > 0 ? drawTree(text, { letters, tie, cursor }, names, step) : nothing}
     </div>
     <p class="inside-legend">
-      <span>Above: the tree. Below: the text, with IDs (tab and number)</span> ${near.map(drawWriter)}
+      <span class="inside-caption">The tree, the text, and each ID: tab and number</span>
+      ${near.map(drawWriter)}
       ${letters.some(({ visible }) => !visible) ? html`<span><s>Deleted</s> letters stay</span>` : nothing}
     </p>
     <p>${sentences}</p>

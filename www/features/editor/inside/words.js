@@ -38,6 +38,9 @@ export const isSameId = (a, b) => a?.join() === b?.join();
 
 const quoted = (/** @type {string} */ words) => `“${shortened([...words].map(signOf).join(""), QUOTE_MAX)}”`;
 
+/** What follows in later lines was mostly typed after the merge. @param {string} words */
+const firstLine = (words) => /^\n*[^\n]*/.exec(words)?.[0] ?? words;
+
 /**
  * Explains the nearest tie, or else the place of the letter at the cursor.
  * @param {TextInside} inside
@@ -67,7 +70,7 @@ function tieWords({ siblings, isById }, names) {
   const [first, second] = siblings.map(([id, words]) => ({
     id: names.id(id),
     writer: names.writer(id[0]),
-    words: quoted(words),
+    words: quoted(firstLine(words)),
   }));
   const writers =
     first.writer === second.writer ? `Two tabs of ${first.writer}` : `${first.writer} and ${second.writer}`;
