@@ -376,3 +376,15 @@ test("a new line leaves others' cursors in their lines, and its undo returns to 
   assert.equal(longer.toString(), "one\nnew\ntwo");
   assert.deepEqual(asTyped(ann.goBack("undo")[0], longer), { at: 3, deleted: 4, text: "" });
 });
+
+test("an undo just after the deletion of its line has arrived brings no word back", () => {
+  const [ann, bob] = [editor("Ann"), editor("Bob")];
+  change(bob, { from: 0, insert: "one\nred apples\nthree" });
+  meet(ann, bob);
+  replace(ann, "red", "ripe");
+  meet(ann, bob);
+  replace(bob, "ripe apples\n", "");
+  meet(ann, bob);
+  ann.goBack("undo");
+  assert.equal(ann.replica.text(), "one\nthree");
+});
