@@ -7,6 +7,7 @@ mod allocator;
 mod common;
 
 mod desk;
+mod long_texts;
 mod recovery;
 mod rules;
 mod slow;

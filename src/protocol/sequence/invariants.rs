@@ -20,6 +20,10 @@ numbered!(PROPERTIES {
     CHANGES = "changes as told",
 });
 
+/// Reading a node's text takes long. So the monitor follows the changes that the node reports, and may skip one reading for
+/// each so many bytes of the text. It reads at once if those changes do not give the expected text.
+const BYTES_PER_SKIP: usize = 512;
+
 /// The last observed state of a node.
 #[derive(Clone, Debug, Default)]
 struct Held {
@@ -28,6 +32,8 @@ struct Held {
     /// Whether the text does not match the version. The positions of later edits are then not
     /// checked.
     wrong: bool,
+    /// How often the text was taken from the node's changes since it was last read.
+    skipped: usize,
 }
 
 /// The monitor of a run.
@@ -70,6 +76,8 @@ impl Monitor<Sequence> for Invariants {
             Milestone::Took { changes, .. } => watch.check_text(core, changes, &before),
             Milestone::Waits { .. } => self.early += 1,
             Milestone::Knew { .. } => self.again += 1,
+            // No further edit may follow.
+            Milestone::Even { .. } if before.skipped > 0 => watch.check_text(core, &[], &before),
             Milestone::Even { .. } | Milestone::Reborn { .. } => {}
         }
     }
@@ -122,10 +130,10 @@ impl Watch<'_> {
         let oracle = Arc::clone(&self.all.oracle);
         let at = change.at as usize;
         let id = |number: u32| oracle.letter(number).id;
-        let mut seen = oracle.visible(&before.version).map(id);
+        let seen = |from| oracle.visible(&before.version, from).map(id);
         match how {
             ClientEdit::Insert => {
-                let left = at.checked_sub(1).and_then(|at| seen.nth(at));
+                let left = at.checked_sub(1).and_then(|at| seen(at).next());
                 if sent_origin(edits, &before.version) != Some(left) {
                     let text = format!(
                         "writes “{}” at {at}, but sends the others a different place",
@@ -135,7 +143,7 @@ impl Watch<'_> {
                 }
             }
             _ => {
-                let mut expected: Vec<_> = seen.skip(at).take(change.deleted as usize).collect();
+                let mut expected: Vec<_> = seen(at).take(change.deleted as usize).collect();
                 let mut targets = Vec::new();
                 for edit in edits {
                     if let EditKind::Delete { target, backwards } = edit.what {
@@ -177,10 +185,17 @@ impl Watch<'_> {
         if self.all.ambiguous {
             return;
         }
-        let (version, text) = (core.known().clone(), core.document().text());
-        let expected = self.all.oracle.text(&version);
-        let held = Arc::new(Held { wrong: expected != text || before.wrong, version, text });
-        if apply_changes(changes, &before.text).as_ref() != Some(&held.text) {
+        let version = core.known().clone();
+        let (expected, told) =
+            (self.all.oracle.text(&version), apply_changes(changes, &before.text));
+        let may_skip = !changes.is_empty() && before.skipped < expected.len() / BYTES_PER_SKIP;
+        let (text, skipped) = match may_skip && told.as_ref() == Some(&expected) {
+            true => (expected.clone(), before.skipped + 1),
+            false => (core.document().text(), 0),
+        };
+        let wrong = expected != text || before.wrong;
+        let held = Arc::new(Held { version, text, wrong, skipped });
+        if told.as_ref() != Some(&held.text) {
             let (old, new) = (short(&before.text), short(&held.text));
             let text = format!("reports changes that do not turn “{old}” into “{new}”");
             self.report_here(CHANGES, text);
@@ -261,7 +276,7 @@ impl Watch<'_> {
                 return Some((DELETIONS, what));
             }
         }
-        for number in oracle.visible(version) {
+        for number in oracle.visible(version, 0) {
             let letter = oracle.letter(number);
             let Some(place) = places.get(&letter.id) else {
                 return Some((EXACT, format!("“{}” is missing", letter.letter)));

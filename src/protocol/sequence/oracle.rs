@@ -9,6 +9,12 @@ use std::collections::BTreeMap;
 /// The root of the tree.
 const ROOT: u32 = 0;
 
+/// A block with more letters is split.
+const BLOCK_MAX: usize = 128;
+
+/// A place in the order: a block, and an index in it.
+type Place = (usize, usize);
+
 /// What one operation did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Operation {
@@ -42,6 +48,18 @@ pub(super) struct Letter {
     /// Children to the left and to the right, each in order.
     children: [Vec<u32>; 2],
     deletions: Vec<Deletion>,
+    block: usize,
+}
+
+/// Letters that follow each other. An edit concerns few blocks, so the others need not be read letter by letter.
+#[derive(Clone, Debug, Default)]
+struct Block {
+    letters: Vec<u32>,
+    /// Covers all operations on these letters.
+    edits: Version,
+    /// The text at each version that covers `edits`, and the number of its letters.
+    text: String,
+    len: usize,
 }
 
 /// All edits of a run.
@@ -51,7 +69,7 @@ pub(super) struct Oracle {
     made: BTreeMap<ReplicaId, Vec<Operation>>,
     letters: Vec<Letter>,
     /// The letters in order, without the root.
-    order: Vec<u32>,
+    blocks: Vec<Block>,
 }
 
 impl Default for Oracle {
@@ -60,13 +78,14 @@ impl Default for Oracle {
         Oracle {
             made: BTreeMap::new(),
             letters: vec![letter(root, ' ', ROOT, None)],
-            order: Vec::new(),
+            blocks: vec![Block::default()],
         }
     }
 }
 
 fn letter(id: ElementId, letter: char, left: u32, right: Option<u32>) -> Letter {
-    Letter { id, letter, left, right, children: [Vec::new(), Vec::new()], deletions: Vec::new() }
+    let (children, deletions) = Default::default();
+    Letter { id, letter, left, right, children, deletions, block: 0 }
 }
 
 impl Oracle {
@@ -144,19 +163,21 @@ impl Oracle {
                 };
                 let deletion = Deletion { id, undone_by: None };
                 self.letters[number as usize].deletions.push(deletion);
+                self.note_edit(number, id);
                 Operation::Deleted(number)
             }
             EditKind::Restore { seq } => {
                 let seq = seq + n;
                 let made = self.made.get(&id.replica);
-                if let Some(Operation::Deleted(number)) =
+                if let Some(&Operation::Deleted(number)) =
                     made.and_then(|made| made.get(seq as usize))
                 {
-                    let deletions = &mut self.letters[*number as usize].deletions;
+                    let deletions = &mut self.letters[number as usize].deletions;
                     let undone = ElementId { seq, ..id };
                     if let Some(deletion) = deletions.iter_mut().find(|it| it.id == undone) {
                         deletion.undone_by = deletion.undone_by.or(Some(id.seq));
                     }
+                    self.note_edit(number, id);
                 }
                 Operation::Undid(seq)
             }
@@ -186,11 +207,41 @@ impl Oracle {
             .iter()
             .position(|other| self.comes_before(&new, self.letter(*other), is_right))
             .unwrap_or(siblings.len());
-        let place = self.place_of_child(parent, side, at);
-        self.letters.push(new);
+        let (block, place) = self.place_of_child(parent, side, at);
+        let id = new.id;
+        self.letters.push(Letter { block, ..new });
         self.letters[parent as usize].children[side].insert(at, number);
-        self.order.insert(place, number);
+        self.blocks[block].letters.insert(place, number);
+        self.note_edit(number, id);
+        if self.blocks[block].letters.len() > BLOCK_MAX {
+            self.split(block);
+        }
         number
+    }
+
+    /// The operation `by` has changed a letter.
+    fn note_edit(&mut self, number: u32, by: ElementId) {
+        let block = self.letter(number).block;
+        let edits = &mut self.blocks[block].edits;
+        edits.set(by.replica, edits.of(by.replica).max(by.seq.saturating_add(1)));
+        self.refresh(block);
+    }
+
+    fn refresh(&mut self, place: usize) {
+        let block = &self.blocks[place];
+        let text: String = self.letters_in(block, &block.edits).collect();
+        (self.blocks[place].len, self.blocks[place].text) = (text.chars().count(), text);
+    }
+
+    fn split(&mut self, place: usize) {
+        let first = &mut self.blocks[place];
+        let (letters, edits) = (first.letters.split_off(BLOCK_MAX / 2), first.edits.clone());
+        self.blocks.insert(place + 1, Block { letters, edits, ..Block::default() });
+        for (later, block) in self.blocks.iter().enumerate().skip(place + 1) {
+            block.letters.iter().for_each(|number| self.letters[*number as usize].block = later);
+        }
+        self.refresh(place);
+        self.refresh(place + 1);
     }
 
     /// The order of siblings. Right children go by their right origins, the later one first:
@@ -203,28 +254,29 @@ impl Oracle {
         by_origin.then(new.id.cmp(&other.id)) == Ordering::Less
     }
 
-    /// The index of a letter in the order; `usize::MAX` for the end.
-    fn place(&self, number: Option<u32>) -> usize {
-        let at = number.and_then(|number| self.order.iter().position(|n| *n == number));
-        at.unwrap_or(usize::MAX)
+    /// The place of a letter in the order; its end for `None`.
+    fn place(&self, number: Option<u32>) -> Place {
+        let last = self.blocks.len() - 1;
+        let block = number.map_or(last, |number| self.letter(number).block);
+        let letters = &self.blocks[block].letters;
+        (block, letters.iter().position(|it| Some(*it) == number).unwrap_or(letters.len()))
     }
 
-    /// The index in the order for a new `at`-th child on one side of `parent`.
-    fn place_of_child(&self, parent: u32, side: usize, at: usize) -> usize {
-        let behind = |number: u32| match number {
-            ROOT => 0,
-            _ => self.place(Some(number)).saturating_add(1),
+    /// The place in the order for a new `at`-th child on one side of `parent`.
+    fn place_of_child(&self, parent: u32, side: usize, at: usize) -> Place {
+        let behind = |number: u32| {
+            let (block, index) = self.place(Some(number));
+            if number == ROOT { (0, 0) } else { (block, index + 1) }
         };
         let siblings = &self.letter(parent).children[side];
-        let found = match (side, at) {
+        match (side, at) {
             (1, 0) => behind(parent),
             (1, _) => behind(self.edge(siblings[at - 1], 1)),
             _ => match siblings.get(at) {
                 Some(next) => self.place(Some(self.edge(*next, 0))),
                 None => self.place(Some(parent)),
             },
-        };
-        found.min(self.order.len())
+        }
     }
 
     /// The first or the last letter of a subtree.
@@ -239,8 +291,25 @@ impl Oracle {
         }
     }
 
-    /// The letters that are visible at `version`, in order.
-    pub fn visible<'a>(&'a self, version: &'a Version) -> impl Iterator<Item = u32> + 'a {
+    /// The letters that are visible at `version`, in order, from the position `at` on.
+    pub fn visible(&self, version: &Version, mut at: usize) -> impl Iterator<Item = u32> {
+        let mut blocks = &self.blocks[..];
+        while let [block, later @ ..] = blocks {
+            let len = match version.covers(&block.edits) {
+                true => block.len,
+                false => self.visible_in(block, version).count(),
+            };
+            let Some(rest) = at.checked_sub(len) else { break };
+            (blocks, at) = (later, rest);
+        }
+        blocks.iter().flat_map(|block| self.visible_in(block, version)).skip(at)
+    }
+
+    fn letters_in(&self, block: &Block, version: &Version) -> impl Iterator<Item = char> {
+        self.visible_in(block, version).map(|number| self.letter(number).letter)
+    }
+
+    fn visible_in(&self, block: &Block, version: &Version) -> impl Iterator<Item = u32> {
         // Neighbours mostly have the same author, which saves a lookup.
         let (mut author, mut known) = (None, 0);
         let seen = move |number: &u32| {
@@ -250,7 +319,7 @@ impl Oracle {
             }
             seq < known && !self.is_deleted(*number, version)
         };
-        self.order.iter().copied().filter(seen)
+        block.letters.iter().copied().filter(seen)
     }
 
     /// Whether a letter is deleted at `version`.
@@ -264,8 +333,14 @@ impl Oracle {
 
     /// The text at `version`.
     pub fn text(&self, version: &Version) -> String {
-        let letters = self.visible(version);
-        letters.map(|number| self.letter(number).letter).collect()
+        let mut text = String::with_capacity(self.letters.len());
+        for block in &self.blocks {
+            match version.covers(&block.edits) {
+                true => text.push_str(&block.text),
+                false => text.extend(self.letters_in(block, version)),
+            }
+        }
+        text
     }
 
     /// Roughly how many bytes it takes.
