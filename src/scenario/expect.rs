@@ -77,6 +77,11 @@ pub struct ExpectResult {
 }
 
 impl Expect {
+    /// Whether the expectations depend on milestones of this kind.
+    pub(super) fn reads(&self, kind: &str) -> bool {
+        !self.milestones.is_empty() || self.facts.iter().any(|fact| fact.kind == kind)
+    }
+
     /// The expectations that `report` does not meet, one sentence each. `built_in` is the number of
     /// built-in clients.
     pub fn unmet(&self, report: &Report, built_in: u16) -> Vec<String> {

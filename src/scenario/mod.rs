@@ -96,7 +96,7 @@ pub fn run(scenario: &Scenario, budget: u32) -> Result<Report, ScenarioError> {
 /// When the run is longer than its budget.
 pub fn finish(mut run: Box<dyn Simulation>, until: Micros) -> Result<Report, ScenarioError> {
     advance(run.as_mut(), until)?;
-    Ok(Report::at_end(run.as_ref()))
+    Ok(Report::at_end(run.as_ref(), &|_| true))
 }
 
 fn advance(run: &mut dyn Simulation, until: Micros) -> Result<(), InvalidValue> {
@@ -108,5 +108,5 @@ fn advance(run: &mut dyn Simulation, until: Micros) -> Result<(), InvalidValue> 
 
 /// Reports on a run up to its current time.
 pub fn report(run: &dyn Simulation) -> Report {
-    Report::of(run)
+    Report::of(run, &|_| true)
 }

@@ -73,7 +73,17 @@ impl Opened {
 
     /// The report on a run that has ended, with all notes.
     pub fn report(&self) -> Report {
-        let mut report = Report::at_end(self.run.as_ref());
+        self.report_with(&|_| true)
+    }
+
+    /// The same with only the milestones that the expectations need. In a busy store, milestones take most of a report's memory.
+    #[doc(hidden)]
+    pub fn brief_report(&self) -> Report {
+        self.report_with(&|kind| self.scenario.expect.as_ref().is_some_and(|it| it.reads(kind)))
+    }
+
+    fn report_with(&self, lists: &dyn Fn(&str) -> bool) -> Report {
+        let mut report = Report::at_end(self.run.as_ref(), lists);
         let version = self.earlier_default().map(|earlier| earlier.text);
         let first: Vec<String> = version
             .into_iter()

@@ -134,8 +134,8 @@ pub fn script_notes(run: &dyn Simulation) -> Vec<String> {
 }
 
 impl Report {
-    /// Reports on `run` up to the moment it shows.
-    pub(super) fn of(run: &dyn Simulation) -> Report {
+    /// Reports on `run` up to the moment it shows. It lists the milestones of the kinds that `lists` accepts.
+    pub(super) fn of(run: &dyn Simulation, lists: &dyn Fn(&str) -> bool) -> Report {
         let position = run.position();
         let violations: Vec<_> =
             run.violations().into_iter().filter(|v| v.event < position).collect();
@@ -149,7 +149,7 @@ impl Report {
             trace_hash: format!("{:016x}", run.trace_hash()),
             end: run.now(),
             counts: run.counts(),
-            milestones: run.milestones(),
+            milestones: run.some_milestones(lists),
             verdict: if broken { Verdict::Violated } else { Verdict::Ok },
             violations,
             tallies: run.tallies(),
@@ -165,8 +165,8 @@ impl Report {
     }
 
     /// Reports on a run that will not go on. The rest of its script has had no effect.
-    pub(super) fn at_end(run: &dyn Simulation) -> Report {
-        let mut report = Report::of(run);
+    pub(super) fn at_end(run: &dyn Simulation, lists: &dyn Fn(&str) -> bool) -> Report {
+        let mut report = Report::of(run, lists);
         report.notes.extend(run.later_entries().into_iter().map(notes::no_effect));
         report
     }

@@ -3,7 +3,7 @@
 //! A default may change only together with [`FORMAT_VERSION`]. Version 1 broke that rule once: two releases wrote it with
 //! different defaults. The scenario's expectations are then the only evidence of what its author saw.
 //!
-//! Version 3 has the defaults of version 2, and other rules for PBFT. So a scenario of version 2 keeps its version, and the cores read it.
+//! Versions 3 and 4 have the defaults of version 2, and other rules. So a scenario keeps its version, and the simulator and the cores read it.
 
 use super::format::{FORMAT_VERSION, Scenario};
 use super::registry::Registry;
@@ -118,7 +118,8 @@ fn fit(registry: &Registry, scenario: &Scenario, budget: u32) -> Fit {
     };
     // A run that is too long is judged as far as it got.
     let _ = run.advance(scenario.until);
-    let (report, built_in) = (Report::of(run.as_ref()), scenario.clients.count);
+    let report = Report::of(run.as_ref(), &|kind| expect.reads(kind));
+    let built_in = scenario.clients.count;
     let mut without_words = expect.clone();
     without_words.milestones.retain(|milestone| milestone.says.is_none());
     if expect.unmet(&report, built_in).is_empty() {

@@ -285,12 +285,16 @@ impl<C: Core> Simulation for Run<C> {
     }
 
     fn milestones(&self) -> Vec<MilestoneRecord> {
+        self.some_milestones(&|_| true)
+    }
+
+    fn some_milestones(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<MilestoneRecord> {
         let events = self.trace.events[..self.position() as usize].iter().enumerate();
         events
             .filter_map(|(id, event)| match (event.kind, event.place()) {
                 (EventKind::Milestone(number), Place::Node(node)) => {
                     let fact = &self.trace.milestones[number as usize];
-                    Some(MilestoneRecord {
+                    is_wanted(fact.kind()).then(|| MilestoneRecord {
                         at: event.at,
                         node: NodeId(node),
                         kind: fact.kind().to_owned(),

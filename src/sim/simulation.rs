@@ -94,6 +94,11 @@ pub trait Simulation {
     fn tallies(&self) -> Vec<Tally>;
     /// The milestones up to this moment.
     fn milestones(&self) -> Vec<MilestoneRecord>;
+    /// The milestones of the kinds that `is_wanted` accepts. A record takes far more memory than its fact in the trace.
+    #[doc(hidden)]
+    fn some_milestones(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<MilestoneRecord> {
+        self.milestones().into_iter().filter(|fact| is_wanted(&fact.kind)).collect()
+    }
     /// The clients' requests and responses up to this moment.
     fn history(&self) -> Vec<Operation>;
     /// The numbers of events and messages up to this moment.

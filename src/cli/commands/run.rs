@@ -62,7 +62,7 @@ fn run_file(
         let lines: String = iter::from_fn(|| export.next_slice(run.as_ref())).collect();
         files::write(to, &lines)?;
     }
-    let mut report = opened.report();
+    let mut report = if args.get_flag("json") { opened.report() } else { opened.brief_report() };
     let liveness = args.get_flag("liveness").then(|| play::liveness(scenario, &report));
     let liveness = liveness.transpose().map_err(|error| in_file(file, error))?;
     if matches!(liveness, Some(Liveness::Holds)) {

@@ -78,3 +78,16 @@ fn an_upper_limit_on_words_that_never_occur_has_a_note() {
     assert!(notes("wins term 2")[0].contains("no sentence has the words"));
     assert_eq!(notes("of term 2"), [""; 0]);
 }
+
+#[test]
+fn a_brief_report_has_only_the_facts_that_are_expected() {
+    let document = json!({
+        "protocol": "kv", "nodes": 3, "clients": { "count": 2 }, "until_ms": 500,
+        "expect": { "facts": [{ "kind": "wrote" }] },
+    });
+    let mut opened = synod::scenario::Opened::read(document, u32::MAX).expect("it is valid");
+    let mut report = opened.finish().expect("it is short");
+    assert_ne!(opened.brief_report(), report);
+    report.milestones.retain(|fact| fact.kind == "wrote");
+    assert_eq!(opened.brief_report(), report);
+}
