@@ -6,7 +6,7 @@ use super::further::FurtherValues;
 use synod_types::Micros;
 
 /// The latest format version of scenarios. Outside a scenario, cores follow its rules.
-pub(crate) const LATEST_VERSION: u32 = 3;
+pub(crate) const LATEST_VERSION: u32 = 4;
 
 /// A node's number, clock, members and random number generator.
 #[derive(Debug)]

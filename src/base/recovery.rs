@@ -12,6 +12,13 @@ pub struct Recovery {
     pub(crate) lacks_members: bool,
     /// The greatest latency of a network that is timely for these options.
     pub(crate) latency: Micros,
+    /// The greatest latency of the links of one distant node. Zero if the protocol promises nothing on an uneven
+    /// network, or with a limited bandwidth.
+    pub(crate) distant_latency: Micros,
+    /// The size of the snapshot that a member may need. With a limited bandwidth, it adds to the bound.
+    pub(crate) snapshot_bytes: u32,
+    /// While the members change: the time that the change may take, in addition to the bound.
+    pub(crate) change: Option<Micros>,
     /// The longest time for which a node waits before it gives up its leader. A wait that began during a fault may
     /// still depose a leader.
     pub(crate) timeout: Micros,
@@ -45,7 +52,7 @@ pub(crate) enum Standing {
     TakesPart,
     /// It takes part, but its data differs from that of another member. That is normal while clients write.
     Differs,
-    /// It does not follow the leader, or does not work with another running member.
+    /// It does not follow the leader, waits for a snapshot or for its vote, or does not work with another running member.
     Absent,
 }
 

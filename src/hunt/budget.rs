@@ -1,6 +1,6 @@
 //! The target of a hunt, and the allowed faults.
 
-use crate::base::{Draws, Micros, Pace, TestSetup};
+use crate::base::{Draws, Micros, Pace, Recovery, TestSetup};
 use crate::scenario::{FORMAT_VERSION, Network, Registry, Scenario, ScenarioError};
 use crate::sim::{Action, Clients};
 use serde::{Deserialize, Serialize};
@@ -17,7 +17,7 @@ pub struct Budget {
     pub crashes: bool,
     /// Links are cut in one or both directions, and repaired. Clients are cut off from nodes.
     pub cuts: bool,
-    /// Messages are lost, duplicated, delayed and reordered.
+    /// Messages are lost, duplicated, delayed and reordered. A node is distant, and the bandwidth is limited.
     pub network: bool,
     /// Nodes and clients pause.
     pub pauses: bool,
@@ -108,6 +108,8 @@ pub struct Target {
     pub(super) learners: bool,
     /// Whether the protocol says when it has recovered, and has all its rules.
     pub(super) recovers: bool,
+    /// Whether it also recovers on an uneven network, and such a network is allowed.
+    pub(super) may_be_uneven: bool,
     /// The registry that has the protocol.
     pub(super) registry: Registry,
 }
@@ -141,13 +143,16 @@ impl Target {
             };
             return Err(ScenarioError::new("mutant", format!("{mutant:?}"), expected));
         }
+        let recovery = mutant.is_none().then(|| first_recovery(registry, protocol)).flatten();
+        let copes = recovery.as_ref().is_some_and(|it| it.distant_latency > Micros::ZERO);
         Ok(Target {
+            may_be_uneven: copes && budget.network && budget.any(),
             protocol: protocol.to_owned(),
             mutant: mutant.map(str::to_owned),
             budget,
             conducts: info.conducts,
             learners: info.learners,
-            recovers: mutant.is_none() && reports_recovery(registry, protocol),
+            recovers: recovery.is_some(),
             registry: registry.clone(),
         })
     }
@@ -218,9 +223,9 @@ impl Target {
     }
 }
 
-/// Whether a cluster with the default options says how far it has recovered.
-fn reports_recovery(registry: &Registry, protocol: &str) -> bool {
+/// What a new cluster with the default options says about its recovery.
+fn first_recovery(registry: &Registry, protocol: &str) -> Option<Recovery> {
     let scenario = registry.read(serde_json::json!({ "protocol": protocol, "nodes": 4 }));
     let run = scenario.and_then(|scenario| registry.build_walk(&scenario, u32::MAX));
-    run.is_ok_and(|run| run.recovery().is_some())
+    run.ok()?.recovery()
 }

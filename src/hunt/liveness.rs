@@ -3,7 +3,7 @@
 //! - The last request is answered, and nodes send each other no more messages than before. The reference is a new
 //!   cluster with the same options, all rules and no faults. If that cluster does not respond either, there is no
 //!   violation. For example, a read may wait for the first write, or the load may be too high.
-//! - All running members take part and catch up, and a leader that works stays (`rest.rs`).
+//! - All running members take part and catch up, a leader that works stays, and a change of members ends (`rest.rs`).
 //! - A client that is alone on a key reads its own writes (`own_writes.rs`).
 
 mod own_writes;
@@ -13,16 +13,18 @@ use super::changes::without_mutant;
 use super::trial::{Breach, EVENTS_MAX};
 use crate::base::{Micros, NodeId};
 use crate::scenario::{Network, Registry, Scenario, ScriptEntry, builtin};
-use crate::sim::{Action, Walk};
+use crate::sim::{Action, Entry, Walk};
 use rest::Rest;
 
 const TAKES_PART: &str = "every running node takes part";
 const CATCHES_UP: &str = "every running node catches up";
 const LEADER_STAYS: &str = "a working leader stays";
+const CHANGE_ENDS: &str = "a change of members ends";
 const OWN_WRITES: &str = "a client reads its own writes";
 
 /// The properties of a cluster that has recovered. [`Breach::Invariant`] names them.
-pub(super) const PROPERTIES: [&str; 4] = [TAKES_PART, CATCHES_UP, LEADER_STAYS, OWN_WRITES];
+pub(super) const PROPERTIES: [&str; 5] =
+    [TAKES_PART, CATCHES_UP, LEADER_STAYS, CHANGE_ENDS, OWN_WRITES];
 
 /// The span after the last request in which messages are counted.
 const COUNTED: Micros = Micros::from_ms(2_000);
@@ -52,7 +54,7 @@ impl<'a> Liveness<'a> {
     /// Returns `None` unless the script ends with a request, and the run goes on for `span` after it.
     pub(super) fn of(registry: &'a Registry, scenario: &'a Scenario, span: Micros) -> Option<Self> {
         let last = LastRequest::of(scenario, span)?;
-        let rest = Rest::of(scenario).filter(|_| scenario.options["mutant"].is_null());
+        let rest = scenario.options["mutant"].is_null().then(|| Rest::of(scenario));
         Some(Liveness { registry, scenario, span, last, rest, violated: None })
     }
 
@@ -77,19 +79,43 @@ impl<'a> Liveness<'a> {
 
     /// The violation, if any, in a run that stopped at the event limit.
     pub(super) fn storm(self, run: &dyn Walk) -> Option<Breach> {
-        self.last.storm(self.registry, run, self.scenario, self.span)
+        let storm = self.last.clone().storm(self.registry, run, self.scenario, self.span);
+        storm.filter(|_| !self.is_overloaded())
     }
 
     /// The violation, if any, in a finished run.
     pub(super) fn breach(&self, run: &dyn Walk) -> Option<Breach> {
         let named = |name: &str| Breach::Invariant(name.to_owned());
-        if let Some(name) = self.violated {
-            return Some(named(name));
+        let breach = self.violated.map(named).or_else(|| {
+            self.last.breach(self.registry, self.scenario, self.span).or_else(|| {
+                let recovered_by = self.rest.as_ref()?.recovered_by();
+                own_writes::are_missed(self.scenario, run, recovered_by).then(|| named(OWN_WRITES))
+            })
+        });
+        breach.filter(|_| !self.is_overloaded())
+    }
+
+    /// Whether the load is too high for the bandwidth: messages are late even without the faults.
+    fn is_overloaded(&self) -> bool {
+        use Action::*;
+        if !self.rest.as_ref().is_some_and(Rest::depends_on_load) {
+            return false;
         }
-        self.last.breach(self.registry, self.scenario, self.span).or_else(|| {
-            let recovered_by = self.rest.as_ref()?.recovered_by();
-            own_writes::are_missed(self.scenario, run, recovered_by).then(|| named(OWN_WRITES))
-        })
+        let mut calm = self.scenario.clone();
+        calm.script.retain(|ScriptEntry(Entry { action, .. })| {
+            matches!(action, Bandwidth { .. } | PauseClient { .. } | ResumeClient { .. })
+                || matches!(action, Request { node, .. } if node.is_none_or(|it| it.0 < calm.nodes))
+        });
+        let Ok(mut run) = self.registry.build_walk(&calm, EVENTS_MAX) else { return false };
+        while let Some(recovery) = run.recovery().filter(|_| run.now() < self.last.at) {
+            let arrived = run.timely_from(recovery.latency, Micros::ZERO);
+            if arrived.is_some_and(|at| at.since(run.now()) > recovery.distant_latency)
+                || run.advance(run.now() + recovery.timeout.max(Micros::from_ms(1))).is_err()
+            {
+                return true;
+            }
+        }
+        false
     }
 }
 
@@ -109,7 +135,7 @@ pub fn lone_view_changers(scenario: &Scenario) -> Vec<NodeId> {
 }
 
 /// Tracks the last request of a run.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct LastRequest {
     /// The time of the request.
     at: Micros,

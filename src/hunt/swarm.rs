@@ -22,6 +22,9 @@ pub(super) struct Draft {
 /// delay this long.
 const HEALED: Micros = Micros::from_ms(20_000);
 
+/// One run in so many has an uneven network. Such a run takes as long as ten others.
+const UNEVEN_ONE_IN: u64 = 24;
+
 /// A kind of fault. Some kinds also schedule their repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
@@ -67,6 +70,9 @@ struct Generator<'a> {
 pub(super) fn draft(target: &Target, seed: u64, n: u64) -> Draft {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6576_6572).of(n));
     match target.recovers && rng.coin() {
+        _ if target.may_be_uneven && (n + 1).is_multiple_of(UNEVEN_ONE_IN) => {
+            everyday::uneven(target, rng)
+        }
         true => everyday::draft(target, rng),
         false => with_dense_faults(target, seed, n),
     }

@@ -26,8 +26,8 @@ pub enum Breach {
 
 impl Breach {
     /// Whether this is a liveness violation, which shows only once all faults have ended. Besides `Silence` and
-    /// `Storm` these are `every running node takes part`, `every running node catches up`, `a working leader stays`
-    /// and `a client reads its own writes`.
+    /// `Storm` these are `every running node takes part`, `every running node catches up`, `a working leader stays`,
+    /// `a change of members ends` and `a client reads its own writes`.
     pub fn is_liveness(&self) -> bool {
         match self {
             Breach::Invariant(name) => liveness::PROPERTIES.contains(&name.as_str()),

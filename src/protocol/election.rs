@@ -7,9 +7,11 @@ const ELECTIONS_MAX: u64 = 10;
 
 /// The times that follow from an election timeout and a heartbeat interval.
 pub(super) fn times([shortest, longest]: [Micros; 2], heartbeat: Micros) -> Recovery {
+    let spare = shortest.since(heartbeat);
     Recovery {
         // An election takes two round trips, with a pre-vote.
-        latency: Micros(shortest.since(heartbeat).0 / 4),
+        latency: Micros(spare.0 / 4),
+        distant_latency: Micros(spare.0 / 2),
         timeout: longest,
         bound: Micros(ELECTIONS_MAX * longest.0),
         ..Recovery::default()

@@ -131,8 +131,8 @@ pub enum Action {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         reorder: Option<Ratio>,
     },
-    /// Limits how much each node can send to the others. Its messages leave one after the other, each
-    /// after the time that its size takes.
+    /// Limits how much each node can send to the others. Its links share that bandwidth. On each link,
+    /// messages leave one after the other, each after the time that its size takes.
     Bandwidth {
         /// Megabits a second, from 1 to 100000; no limit when left out.
         #[serde(default, skip_serializing_if = "Option::is_none")]

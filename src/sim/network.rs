@@ -191,27 +191,32 @@ impl Network {
         self.cuts > 0 && known && self.links[from.index() * self.nodes + to.index()].cut
     }
 
-    /// The greatest latency of any link.
-    #[cfg(feature = "hunt")]
-    pub(super) fn latency_max(&self) -> Micros {
-        let of = |link: &Link| self.conditions[link.conditions as usize].latency[1];
-        self.links.iter().map(of).max().unwrap_or_default()
-    }
-
     /// Whether every link works as at the start: none is cut, loses messages, reorders them or is
     /// slower, and none waits for manual delivery.
     #[cfg(feature = "hunt")]
     pub(super) fn is_whole(&self) -> bool {
-        let bad = |link: &Link| {
-            let now = &self.conditions[link.conditions as usize];
-            let slow = now.latency[1] > self.conditions[0].latency[1];
-            slow || now.loss > Ratio::ZERO || now.reorder > Ratio::ZERO
+        self.is_timely(Micros::NEVER, Micros::ZERO)
+    }
+
+    /// Whether the network is whole, with at most `latency`. The links of one node may be slower, up to `distant`.
+    #[cfg(feature = "hunt")]
+    pub(super) fn is_timely(&self, latency: Micros, distant: Micros) -> bool {
+        let usual = self.conditions[0].latency[1];
+        let of = |link: &Link| &self.conditions[link.conditions as usize];
+        let is_bad = |now: &Conditions| {
+            now.latency[1] > usual.max(distant)
+                || now.loss > Ratio::ZERO
+                || now.reorder > Ratio::ZERO
         };
-        self.cuts == 0
+        let slow = (0..self.links.len()).filter(|place| of(&self.links[*place]).latency[1] > usual);
+        let slow: Vec<_> = slow.map(|place| [place / self.nodes, place % self.nodes]).collect();
+        usual <= latency
+            && self.cuts == 0
             && self.client_cuts.is_empty()
             && !self.manual
             && self.client_loss == Ratio::ZERO
-            && !self.links.iter().any(bad)
+            && !self.links.iter().map(of).any(is_bad)
+            && (0..self.nodes).any(|node| slow.iter().all(|ends| ends.contains(&node)))
     }
 
     /// From this moment on random numbers come from another seed.
@@ -369,6 +374,17 @@ mod tests {
             network.set_conditions(change, |from, _| from == A);
             assert_eq!(network.is_whole(), whole);
         }
+    }
+
+    #[cfg(feature = "hunt")]
+    #[test]
+    fn a_timely_network_has_at_most_one_distant_node() {
+        let [latency, distant] = [25, 50].map(Micros::from_ms);
+        let mut network = Network::new(9, 4, Conditions::default(), false);
+        network.set_conditions(|c| c.latency[1] = distant, |from, to| from == A || to == A);
+        assert!(network.is_timely(latency, distant) && !network.is_timely(latency, latency));
+        network.set_conditions(|c| c.latency[1] = distant, |from, _| from == B);
+        assert!(!network.is_timely(latency, distant));
     }
 
     #[test]

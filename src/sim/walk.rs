@@ -63,9 +63,10 @@ pub trait Walk: Simulation {
         None
     }
 
-    /// When the messages in flight will have arrived, if every link works with at most this latency.
+    /// When the messages in flight will have arrived, if every link works with at most `latency`. The links of one
+    /// node may take up to `distant`.
     #[doc(hidden)]
-    fn timely_from(&self, _latency: Micros) -> Option<Micros> {
+    fn timely_from(&self, _latency: Micros, _distant: Micros) -> Option<Micros> {
         None
     }
 
@@ -388,11 +389,10 @@ impl<C: Core> Walk for Run<C> {
         C::recovery(&self.world.cluster())
     }
 
-    fn timely_from(&self, latency: Micros) -> Option<Micros> {
-        let network = &self.world.network;
+    fn timely_from(&self, latency: Micros, distant: Micros) -> Option<Micros> {
         let flying = self.world.flying.iter().filter(|(_, flying)| !flying.arrived);
         let last = flying.map(|(_, flying)| flying.due).fold(self.world.now, Micros::max);
-        (network.is_whole() && network.latency_max() <= latency).then_some(last)
+        self.world.network.is_timely(latency, distant).then_some(last)
     }
 
     fn requests(&self) -> u32 {

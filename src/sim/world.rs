@@ -59,7 +59,7 @@ impl<C: Core> World<C> {
             flying: Slab::default(),
             nodes: NodeId::first(count).map(|id| Slot::new(setup.seed, id, true)).collect(),
             network: Network::new(setup.seed, count, setup.conditions, setup.manual),
-            uplinks: Uplinks::default(),
+            uplinks: Uplinks::in_version(version),
             clients: Vec::new(),
             monitor: C::Invariants::default(),
             mark: Mark::default(),
@@ -257,7 +257,7 @@ impl<C: Core> World<C> {
             self.event(trace, Place::Node(from.0), event, EventKind::Ignore(reason));
             return;
         }
-        let leaves = self.uplinks.leave(from, self.now, || message.cost().bytes);
+        let leaves = self.uplinks.leave(from, to, self.now, || message.cost().bytes);
         let fate = self.network.fate(from, to, leaves);
         if self.impersonates(from) {
             let fate = (fate.due, fate.lost);

@@ -6,6 +6,7 @@ mod allocator;
 #[path = "../common/mod.rs"]
 mod common;
 
+mod catch_up;
 mod chaos;
 mod counts;
 mod designs;

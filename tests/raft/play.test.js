@@ -108,6 +108,13 @@ test("a new node is a learner first, and then old and new members decide togethe
   until(run, /^The cluster now has 4 voting members$/);
 });
 
+test("a leader says why it gives up a join", async () => {
+  const run = await freePlay("raft");
+  run.act({ do: "join" });
+  run.act({ do: "crash", node: 3 });
+  assert.match(until(run, /^Node 0 gives up adding node 3$/).watch, /^Node 3 does not respond/);
+});
+
 test("a left-out rule is a stop where it makes a difference", async () => {
   const figure = lessonsOf("raft").find(({ name }) => name === "figure-8").scenario;
   const director = await guided({

@@ -2,7 +2,7 @@
 //!
 //! The protocol says how each member stands at a moment, and which times follow from its options ([`Recovery`]).
 
-use super::{CATCHES_UP, LEADER_STAYS, TAKES_PART};
+use super::{CATCHES_UP, CHANGE_ENDS, LEADER_STAYS, TAKES_PART};
 use crate::base::recovery::{Member, Standing};
 use crate::base::{Micros, NodeId, Recovery};
 use crate::scenario::Scenario;
@@ -17,6 +17,10 @@ const SAMPLES_PER_TIMEOUT: u64 = 3;
 pub(super) struct Rest {
     /// When the last fault ended, and the messages that it had delayed arrived.
     calm: Micros,
+    /// Whether `calm` includes the wait for these messages.
+    has_waited: bool,
+    /// The lowest limit of the bandwidth, in Mbit/s.
+    mbps: Option<u32>,
     /// The time of the next sample, once the calm has begun.
     next: Option<Micros>,
     /// For each member, the latest view that it may ask for because of the faults.
@@ -35,6 +39,8 @@ struct Watch {
     bound: Micros,
     /// When all members last took part.
     complete: Micros,
+    /// When no change of the members was last in progress.
+    settled: Micros,
     /// When the members last had the same data, or a client last sent a request.
     equal: Micros,
     requests: u32,
@@ -47,19 +53,21 @@ struct Watch {
 }
 
 impl Rest {
-    /// Returns `None` if the script limits the bandwidth, because the latency then depends on the load.
-    pub(super) fn of(scenario: &Scenario) -> Option<Rest> {
-        let mut calm = Micros::ZERO;
+    pub(super) fn of(scenario: &Scenario) -> Rest {
+        let mut rest = Rest::default();
         for entry in scenario.script.iter().map(|entry| &entry.0) {
             match entry.action {
-                Action::Bandwidth { .. } => return None,
+                Action::Bandwidth { mbps } => {
+                    rest.mbps = rest.mbps.into_iter().chain(mbps).min();
+                    rest.calm = entry.at;
+                }
                 Action::Request { .. }
                 | Action::PauseClient { .. }
                 | Action::ResumeClient { .. } => {}
-                _ => calm = entry.at,
+                _ => rest.calm = entry.at,
             }
         }
-        Some(Rest { calm, ..Rest::default() })
+        rest
     }
 
     /// The next time after `now` at which to call [`Rest::observe`].
@@ -78,7 +86,8 @@ impl Rest {
         if now < self.next.unwrap_or(self.just_before()) {
             return None;
         }
-        let Some(recovery) = run.recovery() else {
+        let applies = |it: &Recovery| self.mbps.is_none() || it.distant_latency > Micros::ZERO;
+        let Some(recovery) = run.recovery().filter(applies) else {
             self.next = Some(Micros::NEVER);
             return None;
         };
@@ -91,8 +100,11 @@ impl Rest {
             return None;
         }
         let watch = self.watch.get_or_insert_with(|| Watch::new(now));
+        // Each member may need the snapshot, and it has to share the bandwidth with the load.
+        let bits = 2 * 8 * u64::from(recovery.snapshot_bytes) * recovery.members.len() as u64;
+        let transfer = Micros(self.mbps.map_or(0, |mbps| bits / u64::from(mbps.max(1))));
         (watch.timeout, watch.bound) =
-            (watch.timeout.max(recovery.timeout), watch.bound.max(recovery.bound));
+            (watch.timeout.max(recovery.timeout), watch.bound.max(recovery.bound + transfer));
         let is_excused = |it: &Member| {
             it.asks_for > 0 && self.excused.get(&it.id).is_some_and(|view| it.asks_for <= *view)
         };
@@ -115,10 +127,11 @@ impl Rest {
         if is_early {
             return false;
         }
-        match run.timely_from(recovery.latency) {
+        match run.timely_from(recovery.latency, recovery.distant_latency) {
+            Some(_) if self.has_waited => return true,
             // The copy of a duplicated message takes two delays.
             Some(arrived) if arrived.since(run.now()).0 <= 2 * recovery.latency.0 => return true,
-            Some(arrived) => self.calm = arrived,
+            Some(arrived) => (self.calm, self.has_waited) = (arrived, true),
             None => self.next = Some(Micros::NEVER),
         }
         false
@@ -127,6 +140,11 @@ impl Rest {
     /// Whether the protocol promises to recover from the present state.
     pub(super) fn is_promised(&self) -> bool {
         self.watch.is_some()
+    }
+
+    /// Whether the promise holds only if the bandwidth is enough for the load.
+    pub(super) fn depends_on_load(&self) -> bool {
+        self.is_promised() && self.mbps.is_some()
     }
 
     /// Whether recovery is promised, and was complete at the last sample.
@@ -148,6 +166,7 @@ impl Watch {
             timeout: Micros::ZERO,
             bound: Micros::ZERO,
             complete: now,
+            settled: now,
             equal: now,
             requests: 0,
             mark: (0, now),
@@ -179,7 +198,7 @@ impl Watch {
     }
 
     /// Within the bound, all members take part, reach what any of them had reached, and have the same data if
-    /// no client disturbs them.
+    /// no client disturbs them. A change of the members ends.
     fn check_members(
         &mut self,
         run: &dyn Walk,
@@ -200,7 +219,12 @@ impl Watch {
         if least >= self.mark.0.min(most) {
             self.mark = (most, now);
         }
-        self.is_at_rest = is_complete && is_equal && least == most;
+        self.is_at_rest = is_complete && is_equal && least == most && recovery.change.is_none();
+        match recovery.change {
+            Some(span) if now.since(self.settled) > self.bound + span => return Some(CHANGE_ENDS),
+            Some(_) => {}
+            None => self.settled = now,
+        }
         if now.since(self.complete) > self.bound {
             return Some(TAKES_PART);
         }

@@ -1,11 +1,12 @@
 //! The runs that people make by hand: few faults, one after the other, with long pauses, mostly with the default
-//! options. Some nodes may stay down, and some runs have many clients at once. Each run checks recovery.
+//! options. Some nodes may stay down, and some runs have many clients at once, or an uneven network. Each run checks recovery.
 
 use super::{Draft, HEALED};
 use crate::base::{ClientId, Draws, Micros, NodeId, Pace, TestSetup};
 use crate::hunt::budget::Target;
 use crate::scenario::{Network, Scenario, ScriptEntry};
 use crate::sim::{Action, Clients, Entry};
+use serde_json::json;
 
 /// How many clients send the script's requests.
 const USERS: u64 = 3;
@@ -15,6 +16,9 @@ const LOADED_ONE_IN: u64 = 16;
 
 /// The options whose defaults make a run many times slower. The setup chooses how often they apply.
 const COSTLY_DEFAULTS: [&str; 1] = ["auth"];
+
+/// So many keys of so many bytes give a snapshot that takes half a second at 1 Mbit/s.
+const LARGE_STATE: (u64, usize) = (60, 1_000);
 
 /// Writes one script, from its start to its end.
 struct Author<'a> {
@@ -45,14 +49,29 @@ pub(super) fn draft(target: &Target, mut rng: Draws) -> Draft {
         (setup.workload, setup.nodes) = (0, setup.nodes.max(3));
     }
     let load = if is_loaded { rng.one(&[10, 25, 40, 60]) } else { 0 };
-    let user = ClientId::from(load);
-    let mut author =
-        Author { target, setup, rng, script: Vec::new(), now: 0, load, user, asked: 0 };
+    let mut author = Author::new(target, setup, rng, load);
     author.write();
     author.finish()
 }
 
-impl Author<'_> {
+/// A run in which a node returns or joins, mostly under load. One node may be distant, and the bandwidth limited.
+pub(super) fn uneven(target: &Target, mut rng: Draws) -> Draft {
+    let mut setup = target.setup(Pace::Natural, &mut rng);
+    setup.options.clear();
+    setup.set("snapshot_every", rng.one(&[0, 3, 10, 50]));
+    (setup.workload, setup.nodes) = (0, setup.nodes.max(3));
+    let load = rng.one(&[0, 3, 10, 25]);
+    let mut author = Author::new(target, setup, rng, load);
+    author.write_uneven();
+    author.finish()
+}
+
+impl<'a> Author<'a> {
+    fn new(target: &'a Target, setup: TestSetup, rng: Draws, load: u16) -> Author<'a> {
+        let user = ClientId::from(load);
+        Author { target, setup, rng, script: Vec::new(), now: 0, load, user, asked: 0 }
+    }
+
     fn write(&mut self) {
         self.work(None);
         let counts: &[u64] = if self.load > 0 { &[0, 1, 1, 1, 2] } else { &[0, 1, 2, 3] };
@@ -77,11 +96,66 @@ impl Author<'_> {
         for _ in 0..self.rng.between(0, 2) {
             self.work(repaired.take());
         }
-        self.end_load();
-        // After a long pause, the cluster must have recovered without the help of a request.
+        self.end_load(2_000);
+        self.ask_last(repaired);
+    }
+
+    fn write_uneven(&mut self) {
+        let joins = self.target.budget.members && self.setup.hardships.membership;
+        let newcomer = NodeId(self.setup.nodes);
+        let mbps = self.rng.one(&[None, Some(1), Some(1), Some(10)]);
+        if mbps.is_some() {
+            self.put(Action::Bandwidth { mbps });
+        }
+        let any = self.node();
+        let distant = self.rng.one(&[None, Some(any), Some(if joins { newcomer } else { any })]);
+        self.move_away(distant.filter(|node| *node != newcomer));
+        self.now += 500;
+        let fault = self.fault().filter(|_| self.rng.between(0, 3) > 0);
+        fault.iter().for_each(|(_, fault, _)| self.put(fault.clone()));
+        // The state of the lock manager has only the locks that are held.
+        if self.target.protocol != "locks" && self.rng.coin() {
+            self.enlarge_state();
+        }
+        self.now += self.rng.one(&[100, 500, 1_500]);
+        fault.into_iter().for_each(|(_, _, repair)| self.put(repair));
+        if joins {
+            self.now += self.rng.one(&[0, 500]);
+            self.put(Action::Join {});
+            self.move_away(distant.filter(|node| *node == newcomer));
+            if self.target.budget.crashes && self.rng.between(0, 3) == 0 {
+                self.now += self.rng.one(&[1, 30, 100]);
+                self.put(Action::Crash { node: newcomer });
+            }
+        }
+        // Longer than the bound, so that nodes have to catch up under the load.
+        self.end_load(6_000);
+        self.ask_last(None);
+    }
+
+    /// Makes the links of a node as slow as the default timeouts allow.
+    fn move_away(&mut self, node: Option<NodeId>) {
+        let latency = Some(self.rng.one(&[[40, 40], [30, 50]]).map(Micros::from_ms));
+        let (loss, duplicate, reorder) = (None, None, None);
+        for (from, to) in [(node, None), (None, node)].into_iter().filter(|_| node.is_some()) {
+            self.put(Action::Link { from, to, latency, loss, duplicate, reorder });
+        }
+    }
+
+    fn enlarge_state(&mut self) {
+        let (keys, bytes) = LARGE_STATE;
+        for n in 0..keys {
+            let op = json!({ "put": [format!("{n:0bytes$}"), n] });
+            self.put(Action::Request { node: None, client: None, op });
+            self.now += 20;
+        }
+    }
+
+    /// After a long pause, the cluster must have recovered without the help of a request.
+    fn ask_last(&mut self, returned: Option<NodeId>) {
         self.now += self.rng.one(&[100, 1_000, 5_000]);
         self.user = ClientId::from(self.load) + USERS as ClientId;
-        self.ask(repaired);
+        self.ask(returned);
     }
 
     fn put(&mut self, action: Action) {
@@ -146,10 +220,10 @@ impl Author<'_> {
         self.put(Action::Request { node, client: Some(self.user), op: op.unwrap_or_default() });
     }
 
-    /// Lets the load go on for several timeouts after the last fault, and then stops it.
-    fn end_load(&mut self) {
+    /// Lets the load go on for so many milliseconds after the last fault, and then stops it.
+    fn end_load(&mut self, span: u64) {
         if self.load > 0 {
-            self.now += 2_000;
+            self.now += span;
             (0..ClientId::from(self.load))
                 .for_each(|client| self.put(Action::PauseClient { client }));
             // The requests that wait are still ordered.

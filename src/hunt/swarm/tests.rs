@@ -66,3 +66,35 @@ fn only_allowed_faults_occur() {
     }
     assert!(!names.iter().any(|name| ["crash", "link", "skew"].contains(name)));
 }
+
+/// Version 3 lacks the rules for catching up, so the same runs show that the search finds what they mend.
+#[test]
+fn uneven_runs_recover_only_from_version_4_on() {
+    for (protocol, properties) in [
+        (
+            "raft",
+            &[
+                "a change of members ends",
+                "a working leader stays",
+                "every running node takes part",
+            ][..],
+        ),
+        ("paxos", &["a working leader stays", "every running node takes part"]),
+        ("locks", &["a change of members ends"]),
+    ] {
+        let target = Target::new(protocol, None, Budget::default()).expect("it is there");
+        let mut missing = properties.to_vec();
+        let mut runs = (1..200).map(|n| draft(&target, 1, n * UNEVEN_ONE_IN - 1));
+        while !missing.is_empty() {
+            let Draft { scenario, answer_within } = runs.next().expect("each is found");
+            let breach = |version| {
+                let scenario = Scenario { version, ..scenario.clone() };
+                try_out(&scenario, answer_within, None).expect("it is valid").breach
+            };
+            if let Some(Breach::Invariant(name)) = breach(3) {
+                assert_eq!(breach(4), None, "{protocol}: {name}");
+                missing.retain(|property| *property != name);
+            }
+        }
+    }
+}

@@ -119,6 +119,9 @@ impl Handler<'_, '_> {
 
     /// Phase 1 (b).
     fn on_prepare(&mut self, from: NodeId, ballot: Ballot, first: u64) {
+        if self.node.is_too_far_behind(first) {
+            return self.out.ignore("a proposer that lacks a large snapshot");
+        }
         let node = &mut *self.node;
         let unknown = node.always_prepares.then(Ledger::default);
         let ledger = unknown.as_ref().unwrap_or(&node.learner.ledger);
@@ -411,8 +414,11 @@ impl Handler<'_, '_> {
     /// Asks for the rest of what is chosen, if the last response has helped.
     fn ask_for_more(&mut self, from: NodeId, before: u64) {
         let learner = &self.node.learner;
-        if learner.executed > before && learner.executed < learner.reported {
-            self.send(from, Message::Ask { from: learner.next() });
+        if learner.executed > before
+            && learner.executed < learner.reported
+            && let Some(question) = self.node.ask_for_next()
+        {
+            self.send(from, question);
         }
     }
 
@@ -444,7 +450,11 @@ impl Handler<'_, '_> {
 impl Handler<'_, '_> {
     fn set_election_timer(&mut self) {
         let [low, high] = self.node.options.election_timeout;
-        self.out.set_timer(Timer::Election, self.ctx.between(low, high));
+        let mut timeout = self.ctx.between(low, high);
+        if self.node.learner.executed < self.node.learner.reported {
+            timeout = timeout + self.node.snapshot_wait();
+        }
+        self.out.set_timer(Timer::Election, timeout);
     }
 
     /// No message came from a leader, or phase 1 found no quorum.
@@ -501,9 +511,10 @@ impl Handler<'_, '_> {
             self.node.acceptor.promised = ballot;
         }
         self.learn_up_to(ballot, chosen);
-        let next = self.node.learner.next();
-        if next <= chosen {
-            self.out.send(from, Message::Ask { from: next });
+        if self.node.learner.next() <= chosen
+            && let Some(question) = self.node.ask_for_next()
+        {
+            self.out.send(from, question);
         }
         if lease > 0 && self.node.is_acceptor() {
             self.node.grant_lease(Some(from));

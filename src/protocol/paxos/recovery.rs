@@ -2,7 +2,7 @@
 
 use super::{Options, Paxos};
 use crate::base::recovery::Member;
-use crate::base::{Micros, Recovery};
+use crate::base::{Cost, Micros, Recovery};
 use crate::protocol::election;
 
 /// `running` has the nodes that have neither crashed nor paused.
@@ -43,10 +43,14 @@ fn multi(options: &Options, running: &[&Paxos]) -> Recovery {
         })
     };
     let works = running.iter().all(|node| follows(node));
+    let snapshot = leader.and_then(|leader| leader.learner.ledger.snapshot.as_ref());
+    let times = election::times(options.election_timeout, options.heartbeat);
     Recovery {
         is_promised: true,
+        bound: times.bound + running[0].snapshot_wait(),
+        snapshot_bytes: Cost::of(&snapshot).bytes,
         leader: leader.filter(|_| works).map(|it| (it.id, u64::from(it.leader_ballot.round))),
         members: running.iter().map(|it| Member::new(it.id, follows(it), it.executed())).collect(),
-        ..election::times(options.election_timeout, options.heartbeat)
+        ..times
     }
 }

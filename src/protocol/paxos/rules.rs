@@ -3,12 +3,18 @@
 use super::lease::{Grant, Lease};
 use super::proposer::{Choice, Leading, Phase, Reported};
 use super::{Accept, Ballot, Message, Mutant, Paxos, Value, Values, Voters};
-use crate::base::{NodeId, explain};
+use crate::base::{Cost, Micros, NodeId, explain};
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use std::sync::Arc;
 
 /// The most values that one message proposes.
 pub(super) const PROPOSED_AT_ONCE: u64 = 256;
+
+/// A snapshot has this many election timeouts to arrive.
+const SNAPSHOT_TIMEOUTS: u64 = 10;
+
+/// The size of the largest snapshot that a promise carries.
+const PROMISED_BYTES_MAX: u32 = 4_096;
 
 impl Paxos {
     /// Single-decree: begins phase 2, and returns the ballot with what the node proposes in it.
@@ -45,6 +51,34 @@ impl Paxos {
             let vote = self.accepted(slot)?;
             Message::Accepted { ballot: vote.ballot, slot, values: vote.value.clone().into() }
         })
+    }
+
+    /// Multi-Paxos: asks for the chosen values that the node lacks. Each answer may be a whole snapshot,
+    /// so the node does not repeat a question within an election timeout.
+    pub(super) fn ask_for_next(&mut self) -> Option<Message> {
+        let (from, timeout) = (self.learner.next(), self.options.election_timeout[1]);
+        if self.question.is_some_and(|(slot, at)| slot == from && self.now.since(at) < timeout) {
+            return None;
+        }
+        self.question = self.expects_snapshots.then_some((from, self.now));
+        Some(Message::Ask { from })
+    }
+
+    /// Multi-Paxos: how much longer than others a node that is behind waits for the leader. Its heartbeats
+    /// may wait behind a snapshot. The wait has to end, because all running nodes may be behind.
+    pub(super) fn snapshot_wait(&self) -> Micros {
+        Micros(
+            u64::from(self.expects_snapshots)
+                * SNAPSHOT_TIMEOUTS
+                * self.options.election_timeout[1].0,
+        )
+    }
+
+    /// Whether a promise for the slots from `first` on would carry a large snapshot. Such a promise may come
+    /// too late for each ballot. The node with the latest snapshot needs none, so it can lead instead.
+    pub(super) fn is_too_far_behind(&self, first: u64) -> bool {
+        let snapshot = self.learner.ledger.snapshot_of(first).filter(|_| self.expects_snapshots);
+        snapshot.is_some_and(|snapshot| Cost::of(snapshot).bytes > PROMISED_BYTES_MAX)
     }
 
     /// Single-decree: a node that does not know the chosen value asks the others, one after

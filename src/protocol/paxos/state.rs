@@ -85,6 +85,11 @@ pub struct Paxos {
     /// Single-decree: the node uses no shortcut through what it has learnt. As proposer it runs a
     /// ballot for each request, and as acceptor it reports only its vote (Simple, 2.2).
     pub(super) always_prepares: bool,
+    /// Multi-Paxos: whether the node may have to wait for a snapshot that is slower than an election timeout.
+    /// Before format version 4, it does not allow for that.
+    pub(super) expects_snapshots: bool,
+    /// If so: the slot that it has asked for last, and when.
+    pub(super) question: Option<(u64, Micros)>,
     pub(super) mutant: Arrivals,
 }
 
@@ -109,6 +114,10 @@ impl Paxos {
             prepared_at: Micros::ZERO,
             asked: ctx.id.0,
             always_prepares: always_prepare && options.is_single(),
+            expects_snapshots: ctx.version >= 4
+                && options.snapshot_every > 0
+                && !options.is_single(),
+            question: None,
             mutant: Arrivals::default(),
         }
     }

@@ -88,6 +88,9 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         let index = self.applied;
+        if let Some((leader, parts)) = self.as_leader().filter(|(_, parts)| parts.uneven_rules) {
+            leader.keep_needed_entries(index, &parts);
+        }
         self.disk.log.compact(index);
         if self.disk.log.base().index != index {
             return;

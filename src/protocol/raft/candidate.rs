@@ -34,6 +34,11 @@ impl<M: StateMachine> Raft<M> {
         // have continued without it, and it must not disturb them (thesis, 4.2.3).
         if self.options.pre_vote || !self.config().votes(self.id) {
             self.pre_campaign(out);
+        } else if self.is_far_behind {
+            // Its heartbeats may wait behind the data that it needs. In a later term it would
+            // refuse that data, and depose the leader.
+            explain::applied(Rule::AskFirstWhileBehind);
+            self.pre_campaign(out);
         } else {
             self.campaign(false, out);
         }

@@ -53,6 +53,11 @@ impl Config {
         !self.outgoing.is_empty()
     }
 
+    /// Whether a change of the voters has further steps.
+    pub(super) fn is_changing(&self) -> bool {
+        self.is_joint() || self.future_voters().next().is_some()
+    }
+
     /// Whether `node` has a vote.
     pub fn votes(&self, node: NodeId) -> bool {
         self.voters.contains(&node) || self.outgoing.contains(&node)

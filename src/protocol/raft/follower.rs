@@ -1,6 +1,7 @@
 //! How every node responds to candidates and leaders: it votes, and accepts entries and snapshots.
 
 use super::options::explain_left_out;
+use super::replicate::FEW_ENTRIES;
 use super::state::{Outbox, Raft, Role};
 use super::{
     Append, AppendReply, AppendResult, Ask, Log, Message, Milestone, Mutant, Payload, Position,
@@ -94,6 +95,7 @@ impl<M: StateMachine> Raft<M> {
         if prev.index >= log.base().index && log.term_at(prev.index) != Some(prev.term) {
             explain::applied(Rule::RefuseAppendMismatch);
             let conflict = conflict_at(log, prev.index, self.options.fast_backtrack);
+            self.note_lag(append.commit);
             return self.refuse(from, append, conflict, out);
         }
         explain::applied(Rule::AcceptAppend);
@@ -112,6 +114,7 @@ impl<M: StateMachine> Raft<M> {
             self.commit = commit;
             self.apply_committed(out);
         }
+        self.note_lag(append.commit);
         if self.options.is(Mutant::MatchOwnLast) {
             explain_left_out(matched < self.disk.log.last_index());
             matched = self.disk.log.last_index();
@@ -119,6 +122,12 @@ impl<M: StateMachine> Raft<M> {
         let result = AppendResult::Accepted { matched };
         let reply = AppendReply { term: append.term, round: append.round, result };
         out.send(from, Message::AppendEntriesReply(reply));
+    }
+
+    /// Notes whether the node is far behind the leader's commit index. Even one entry may come as a large snapshot.
+    fn note_lag(&mut self, commit: u64) {
+        let near = if self.options.snapshot_every > 0 { 0 } else { FEW_ENTRIES };
+        self.is_far_behind = self.uneven_rules && commit.saturating_sub(self.commit) > near;
     }
 
     /// Accepts `from` as the leader of the current term. Returns false if that is impossible.

@@ -14,7 +14,7 @@ impl<M: StateMachine> Raft<M> {
     /// The node has won an election (section 5.2).
     pub(super) fn become_leader(&mut self, votes: Vec<NodeId>, out: &mut Outbox<M>) {
         let last = self.disk.log.last_index();
-        let leader = Leader::new(self.id, self.config(), last);
+        let leader = Leader::new(self.id, self.config(), last, self.now);
         self.role = Role::Leader(Box::new(leader));
         self.leader = Some(self.id);
         out.cancel_timer(Timer::Election);
@@ -55,9 +55,10 @@ impl<M: StateMachine> Raft<M> {
 
     /// The leader's own state, and what it reads of the rest when it sends messages.
     #[inline]
-    fn as_leader(&mut self) -> Option<(&mut Leader<M>, NodeParts<'_, M>)> {
+    pub(super) fn as_leader(&mut self) -> Option<(&mut Leader<M>, NodeParts<'_, M>)> {
         let Raft { role: Role::Leader(leader), disk, options, .. } = self else { return None };
-        Some((leader, NodeParts { disk, commit: self.commit, options, now: self.now }))
+        let (commit, now, uneven_rules) = (self.commit, self.now, self.uneven_rules);
+        Some((leader, NodeParts { disk, commit, options, now, uneven_rules }))
     }
 
     /// Sends all peers the entries that their windows allow. With `force` each gets at least a heartbeat.
@@ -88,6 +89,9 @@ impl<M: StateMachine> Raft<M> {
         self.send_to_all(true, out);
         self.advance_commit(out);
         self.count_round(out);
+        if self.uneven_rules {
+            self.watch_change(out);
+        }
     }
 
     /// The quorum timer has fired. A leader that has had no response from a majority for an election timeout steps
@@ -139,6 +143,10 @@ impl<M: StateMachine> Raft<M> {
                 if is_current {
                     // Every append of this round carries at least the commit index of its start.
                     peer.commit = peer.commit.max(leader.rounds.commit.min(matched));
+                }
+                // The response of a distant node comes when later rounds have begun.
+                if let Some((_, commit)) = peer.farewell.take_if(|(from, _)| *from <= reply.round) {
+                    peer.commit = peer.commit.max(commit.min(matched));
                 }
                 peer.on_accepted(matched, self.now);
                 self.after_match(place, out);
@@ -211,6 +219,13 @@ impl<M: StateMachine> Raft<M> {
         leader
             .peers
             .retain(|peer| config.knows(peer.node) || (peer.commit < since && !silent(peer)));
-        leader.peers.iter().any(|peer| !config.knows(peer.node))
+        let mut some_remain = false;
+        for peer in leader.peers.iter_mut().filter(|peer| !config.knows(peer.node)) {
+            some_remain = true;
+            if self.uneven_rules {
+                peer.farewell.get_or_insert((leader.rounds.begun + 1, self.commit));
+            }
+        }
+        some_remain
     }
 }

@@ -1,11 +1,12 @@
 //! The state that only a leader has, and how it counts majorities.
 
 use super::config::{Config, reached_by_quorum};
+use super::log::Log;
 use super::message::Batch;
 use super::options::Mutant;
-use super::peer::Peer;
+use super::peer::{Joining, Peer};
 use super::rounds::{Read, Rounds};
-use crate::base::{NodeId, RequestId};
+use crate::base::{Micros, NodeId, RequestId};
 use crate::protocol::machine::StateMachine;
 use std::collections::VecDeque;
 
@@ -18,6 +19,8 @@ pub(super) struct Leader<M: StateMachine> {
     pub own_votes: [bool; 2],
     /// The entries of the last append, because most followers get the same ones.
     pub cache: (u64, u64, Batch<M::Op>),
+    /// Entries that a snapshot has replaced, and that followers still need. They end where the log begins.
+    pub kept: Log<M::Op>,
     pub rounds: Rounds,
     /// The reads that wait for a round.
     pub reads: VecDeque<Read<M::Op>>,
@@ -30,11 +33,12 @@ pub(super) struct Leader<M: StateMachine> {
 }
 
 impl<M: StateMachine> Leader<M> {
-    pub(super) fn new(id: NodeId, config: &Config, last: u64) -> Leader<M> {
+    pub(super) fn new(id: NodeId, config: &Config, last: u64, now: Micros) -> Leader<M> {
         let mut leader = Leader {
             peers: Vec::new(),
             own_votes: [false; 2],
             cache: (0, 0, Batch::EMPTY),
+            kept: Log::default(),
             rounds: Rounds::default(),
             reads: VecDeque::new(),
             transfer: None,
@@ -42,21 +46,24 @@ impl<M: StateMachine> Leader<M> {
             clocks: M::take_office(last),
             values: Vec::new(),
         };
-        leader.apply_config(id, config, last);
+        leader.apply_config(id, config, last, now);
         leader
     }
 
     /// Applies a new configuration: adds new nodes and updates who votes. A removed node stays until it
     /// has the entry that removes it.
-    pub(super) fn apply_config(&mut self, id: NodeId, config: &Config, last: u64) {
+    pub(super) fn apply_config(&mut self, id: NodeId, config: &Config, last: u64, now: Micros) {
         for node in config.everybody() {
             if let Err(place) = self.place(node)
                 && node != id
             {
-                self.peers.insert(place, Peer::new(node, last.saturating_add(1)));
+                self.peers.insert(place, Peer::new(node, last.saturating_add(1), now));
             }
         }
         for peer in &mut self.peers {
+            if !config.future_voters().any(|learner| learner == peer.node) {
+                peer.joining = Joining::default();
+            }
             peer.voter = config.voters.binary_search(&peer.node).is_ok();
             peer.outgoing = config.outgoing.binary_search(&peer.node).is_ok();
         }
@@ -71,6 +78,11 @@ impl<M: StateMachine> Leader<M> {
     /// The peer `node`.
     pub(super) fn peer(&self, node: NodeId) -> Option<&Peer> {
         self.place(node).ok().map(|place| &self.peers[place])
+    }
+
+    /// The peer `node`, to change it.
+    pub(super) fn peer_mut(&mut self, node: NodeId) -> Option<&mut Peer> {
+        self.place(node).ok().map(|place| &mut self.peers[place])
     }
 
     /// Whether the leader and the peers for which `yes` holds are a majority. While the configuration is

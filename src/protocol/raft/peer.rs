@@ -45,7 +45,7 @@ pub(super) struct Peer {
     pub in_flight: VecDeque<u64>,
     /// When the leader received its last response.
     pub heard: Option<Micros>,
-    /// When the follower last accepted an append or a snapshot.
+    /// When the follower last accepted an append or a snapshot. At first, when this record was made.
     accepted: Micros,
     /// The follower has responded since the last quorum check.
     pub active: bool,
@@ -55,11 +55,39 @@ pub(super) struct Peer {
     pub voter: bool,
     /// The follower votes in the old configuration while the configuration is joint.
     pub outgoing: bool,
+    /// While the node leaves: a round, and a commit index that all appends carry from that round on.
+    pub farewell: Option<(u64, u64)>,
+    pub joining: Joining,
+}
+
+/// How a learner that is to get a vote catches up (thesis, 4.2.1).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Default)]
+pub(super) struct Joining {
+    /// The last entry of the current round of catching up, and when that round began.
+    round: Option<(u64, Micros)>,
+    /// How many entries the learner lacked when the current period began, and when that was.
+    pub period: Option<(u64, Micros)>,
 }
 
 impl Peer {
-    pub(super) fn new(node: NodeId, next: u64) -> Peer {
-        Peer { node, next, active: true, ..Peer::default() }
+    pub(super) fn new(node: NodeId, next: u64, now: Micros) -> Peer {
+        Peer { node, next, accepted: now, active: true, ..Peer::default() }
+    }
+
+    /// Whether the leader has waited for a response for `timeout`.
+    pub(super) fn is_silent(&self, now: Micros, timeout: Micros) -> bool {
+        now.since(self.heard.unwrap_or(self.accepted)) >= timeout
+    }
+
+    /// Thesis, 4.2.1: in each round, the learner gets the entries up to `last` that the leader had at
+    /// the round's start. Returns whether a round has ended within `timeout`. After a slower one, the next begins.
+    pub(super) fn ends_quick_round(&mut self, last: u64, now: Micros, timeout: Micros) -> bool {
+        match self.joining.round {
+            Some((end, _)) if self.matched < end => {}
+            Some((_, began)) if now.since(began) < timeout => return true,
+            _ => self.joining.round = Some((last, now)),
+        }
+        false
     }
 
     fn probe_from(&mut self, next: u64) {

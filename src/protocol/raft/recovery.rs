@@ -1,8 +1,9 @@
 //! How far a cluster of Raft has recovered from its faults.
 
+use super::peer::Mode;
 use super::state::Raft;
 use crate::base::recovery::Member;
-use crate::base::{Cluster, Micros, NodeId, Recovery};
+use crate::base::{Cluster, Cost, Micros, NodeId, Recovery};
 use crate::protocol::election;
 use crate::protocol::machine::StateMachine;
 
@@ -36,14 +37,24 @@ pub(super) fn of<M: StateMachine>(cluster: &Cluster<'_, Raft<M>>) -> Recovery {
     let step = if options.fast_backtrack { u64::from(options.batch) } else { 1 };
     let repair = Micros(newest.log().last_index() / step * options.heartbeat.0);
     let works = members.iter().all(|raft| follows(raft));
+    let config = newest.config();
+    let waits = |id: NodeId| {
+        let peer = newest.role.leader().and_then(|leader| leader.peer(id));
+        peer.is_some_and(|peer| matches!(peer.mode, Mode::Snapshot { .. }))
+            || config.future_voters().any(|learner| learner == id)
+    };
+    let member = |it: &&Raft<M>| Member::new(it.id, follows(it) && !waits(it.id), progress(it));
     Recovery {
+        snapshot_bytes: Cost::of(&newest.disk.snapshot).bytes,
+        // A new node may gain on the leader for one period before it stops.
+        change: config.is_changing().then(|| Micros(2 * newest.join_period(true).0)),
         is_promised: !disrupts
-            && newest.config().has_quorum(&ids, None)
+            && config.has_quorum(&ids, None)
             && voters.all(|raft| raft.config().has_quorum(&ids, None)),
         bound: times.bound + repair,
         leader: leader.filter(|_| works).map(|leader| (leader.id, leader.term())),
         handovers: &["transfer", "remove"],
-        members: members.iter().map(|it| Member::new(it.id, follows(it), progress(it))).collect(),
+        members: members.iter().map(member).collect(),
         ..times
     }
 }

@@ -1,11 +1,17 @@
 //! How a leader sends its log to the other nodes (section 5.3).
 
 use super::leader_state::Leader;
-use super::peer::Mode;
+use super::peer::{Mode, Peer};
 use super::{Append, Batch, Disk, Log, Message, Options, Position, Raft, Reply};
 use crate::base::{Effects, Micros};
 use crate::protocol::machine::StateMachine;
 use std::sync::Arc;
+
+/// So many entries travel about as fast as a heartbeat.
+pub(super) const FEW_ENTRIES: u64 = 64;
+
+/// The most entries that a leader keeps for its followers after a snapshot has replaced them.
+const KEPT_MAX: u64 = 100_000;
 
 /// The parts of a node that its leader role reads when it sends messages.
 pub(super) struct NodeParts<'a, M: StateMachine> {
@@ -13,6 +19,7 @@ pub(super) struct NodeParts<'a, M: StateMachine> {
     pub commit: u64,
     pub options: &'a Options<M::Options>,
     pub now: Micros,
+    pub uneven_rules: bool,
 }
 
 impl<M: StateMachine> Leader<M> {
@@ -26,17 +33,19 @@ impl<M: StateMachine> Leader<M> {
     ) {
         let last = parts.disk.log.last_index();
         let window = parts.options.window as usize;
+        let timeout = parts.options.election_timeout[1];
         loop {
             let peer = &mut self.peers[place];
             let room = match peer.mode {
                 Mode::Snapshot { .. } if !force => return,
-                // After an election timeout the snapshot may be lost. Until then a heartbeat is enough.
+                // The snapshot is lost if the follower responds to heartbeats an election timeout
+                // later. While the follower is silent, the snapshot may just be slow.
                 Mode::Snapshot { sent, .. } => {
-                    if parts.now.since(sent) >= parts.options.election_timeout[1] {
+                    let heard = peer.heard.filter(|_| parts.uneven_rules).unwrap_or(parts.now);
+                    if heard.since(sent) >= timeout {
                         return self.send_snapshot(place, parts, out);
                     }
-                    return out
-                        .send(peer.node, self.append(Position::default(), Batch::EMPTY, parts));
+                    return self.send_heartbeat(place, parts, out);
                 }
                 Mode::Probe { waiting } => force || !waiting,
                 Mode::Replicate => peer.in_flight.len() < window,
@@ -47,11 +56,22 @@ impl<M: StateMachine> Leader<M> {
             }
             debug_assert!(peer.next > peer.matched, "nextIndex is above matchIndex");
             let index = peer.next - 1;
-            let Some(term) = parts.disk.log.term_at(index) else {
-                return self.send_snapshot(place, parts, out);
+            let log = if index < self.kept.last_index() { &self.kept } else { &parts.disk.log };
+            let Some(term) = log.term_at(index) else {
+                // A snapshot for a node that is down would only block its link.
+                if !parts.uneven_rules || !peer.is_silent(parts.now, timeout) {
+                    self.send_snapshot(place, parts, out);
+                } else if force {
+                    self.send_heartbeat(place, parts, out);
+                }
+                return;
             };
-            let count = u64::from(parts.options.batch);
-            let to = if new { last.min(index.saturating_add(count)) } else { index };
+            let mut count = u64::from(parts.options.batch);
+            if parts.uneven_rules && peer.mode != Mode::Replicate {
+                // Each heartbeat repeats a probe, so a large one would fill the link.
+                count = count.min(FEW_ENTRIES);
+            }
+            let to = if new { log.last_index().min(index.saturating_add(count)) } else { index };
             match &mut peer.mode {
                 Mode::Probe { waiting } => *waiting = true,
                 _ if new => {
@@ -61,7 +81,7 @@ impl<M: StateMachine> Leader<M> {
                 _ => {}
             }
             let (node, probing) = (peer.node, peer.mode != Mode::Replicate);
-            let entries = self.batch(&parts.disk.log, index + 1, to);
+            let entries = Self::batch(&mut self.cache, log, index + 1, to);
             out.send(node, self.append(Position { term, index }, entries, parts));
             if probing {
                 return;
@@ -70,21 +90,52 @@ impl<M: StateMachine> Leader<M> {
         }
     }
 
-    fn batch(&mut self, log: &Log<M::Op>, from: u64, to: u64) -> Batch<M::Op> {
+    fn batch(
+        cache: &mut (u64, u64, Batch<M::Op>),
+        log: &Log<M::Op>,
+        from: u64,
+        to: u64,
+    ) -> Batch<M::Op> {
         if from > to {
             return Batch::EMPTY;
         }
         // A leader's own log only grows (section 5.3), so these entries stay the same.
-        if (self.cache.0, self.cache.1) != (from, to) {
+        if (cache.0, cache.1) != (from, to) {
             let entries = log.entries(from, to).map(Arc::clone).collect();
-            self.cache = (from, to, entries);
+            *cache = (from, to, entries);
         }
-        self.cache.2.clone()
+        cache.2.clone()
     }
 
     fn append(&self, prev: Position, entries: Batch<M::Op>, parts: &NodeParts<M>) -> Message<M> {
         let (term, round) = (parts.disk.term, self.rounds.token(parts.options.mutant));
         Message::AppendEntries(Append { term, round, prev, commit: parts.commit, entries })
+    }
+
+    /// Sends a heartbeat that fits every log.
+    fn send_heartbeat(&self, place: usize, parts: &NodeParts<M>, out: &mut Effects<Raft<M>>) {
+        out.send(self.peers[place].node, self.append(Position::default(), Batch::EMPTY, parts));
+    }
+
+    /// A snapshot is about to replace the entries up to `end`. Keeps those that a follower needs, if it responds or gets a
+    /// snapshot. Under load, a distant follower would otherwise need one snapshot after another.
+    pub(super) fn keep_needed_entries(&mut self, end: u64, parts: &NodeParts<M>) {
+        let has = |peer: &Peer| match peer.mode {
+            Mode::Snapshot { index, .. } => index,
+            _ if peer.is_silent(parts.now, parts.options.election_timeout[1]) => end,
+            _ => peer.matched,
+        };
+        let unneeded = self.peers.iter().map(has).fold(end, u64::min);
+        let log = &parts.disk.log;
+        let index = unneeded.max(log.base().index);
+        let (Some(term), Some(chain)) = (log.term_at(index), log.chain_at(index)) else { return };
+        if self.kept.last_index() != index {
+            self.kept = Log::after(Position { term, index }, chain);
+        }
+        for entry in log.entries(index + 1, end) {
+            self.kept.push(Arc::clone(entry));
+        }
+        self.kept.compact(unneeded.max(end.saturating_sub(KEPT_MAX)));
     }
 
     /// Sends the snapshot, because the log no longer has the entries that the peer needs (section 7).

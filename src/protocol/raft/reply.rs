@@ -2,6 +2,8 @@
 
 use crate::base::{Display, HashAs, InvalidValue, NodeId, Schema, SerializeAs};
 use serde::{Deserialize, Deserializer, Serialize, de};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 
 /// A client's request: an operation of the state machine, or a change of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Schema, Display)]
@@ -81,6 +83,19 @@ pub enum Reply<T> {
     #[json({ refused: _0 })]
     #[hash()]
     Refused(&'static str),
+}
+
+impl<T> Reply<T> {
+    /// A refusal that names a node, as in "`subject`: node 3 `does`". A reason has to be static, so each
+    /// different one is allocated once and never freed.
+    pub(super) fn refused_for(subject: &'static str, node: NodeId, does: &'static str) -> Self {
+        static REASONS: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
+        let mut reasons = REASONS.lock().unwrap_or_else(PoisonError::into_inner);
+        let text = format!("{subject}: node {node} {does}");
+        let reason = reasons.get(text.as_str()).copied().unwrap_or_else(|| text.leak());
+        reasons.insert(reason);
+        Reply::Refused(reason)
+    }
 }
 
 #[cfg(test)]

@@ -76,6 +76,10 @@ pub(super) enum Rule {
     RefuseDuringTransfer,
     /// It refuses a change of members until an entry of its own term is committed.
     ChangeWaitsForCommit,
+    /// As leader, it gives up adding a node that does not catch up.
+    GiveUpJoin,
+    /// It is far behind, so it asks for pre-votes before it raises its term.
+    AskFirstWhileBehind,
     /// It takes a later term from a message.
     AdoptTerm,
     /// It ignores a response from an older term.

@@ -111,6 +111,10 @@ pub struct Raft<M: StateMachine> {
     /// last one is in effect, whether it is committed or not (section 6).
     pub(super) configs: Vec<(u64, Arc<Config>)>,
     pub(super) state: Replicated<M>,
+    /// Whether the rules for uneven networks apply. That holds from format version 4 on.
+    pub(super) uneven_rules: bool,
+    /// Whether the node has to catch up with the last append's commit index, and that may take long.
+    pub(super) is_far_behind: bool,
 }
 
 /// The effects of one input, with the context from which election timeouts are drawn.
@@ -157,6 +161,8 @@ impl<M: StateMachine> Raft<M> {
             configs: vec![(base, config)],
             state,
             disk,
+            uneven_rules: out.ctx.version >= 4,
+            is_far_behind: false,
         };
         for index in raft.disk.log.first_index()..=raft.disk.log.last_index() {
             raft.note_config(index);

@@ -83,7 +83,8 @@ fn a_scenario_keeps_the_rules_of_its_version() {
         assert_eq!(unmet(document.clone()).is_empty(), catches_up, "version {version}");
         let opened = played(document);
         assert_eq!(opened.scenario.version, version.max(2));
-        let advises = opened.report().notes.iter().any(|note| note.contains(r#""version": 3"#));
+        let advice = format!(r#""version": {FORMAT_VERSION}"#);
+        let advises = opened.report().notes.iter().any(|note| note.contains(&advice));
         assert_eq!(advises, !catches_up, "version {version}");
     }
 }

@@ -55,6 +55,7 @@ const UNREST = new Map([
   ["every running node takes part", "a running node takes no part"],
   ["every running node catches up", "a running node stays behind"],
   ["a working leader stays", "a leader that works is replaced"],
+  ["a change of members ends", "a change of members never ends"],
   ["a client reads its own writes", "a client does not read its own last write"],
 ]);
 

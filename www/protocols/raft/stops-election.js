@@ -223,8 +223,9 @@ function campaigned(step) {
     : from >= 0
       ? "Enough nodes would vote for it."
       : !isForced && silenceOf(step, fact.term - 1);
+  const isBehind = context.events.some(({ rules }) => rules?.includes("ask_first_while_behind"));
   const does = isAsking
-    ? "It raises its term only if a majority would vote for it."
+    ? `It ${isBehind ? "is still catching up, so it " : ""}raises its term only if a majority would vote for it.`
     : `It moves to term ${fact.term} and votes for itself.`;
   const isYours = isForced && context.isByUser;
   const hopeless = !supportOf(moment, id, [id]).is_quorum && whyCannotWin(moment, id);

@@ -9,6 +9,7 @@ import { copiesMark } from "./stops-log.js";
 
 /** @typedef {import("./step.js").Step} Step */
 /** @typedef {import("./step.js").Telling} Telling */
+/** @typedef {{ given_up: number, is_silent: boolean }} GivenUp The note of a leader that gives up a join. */
 
 /** @param {number[]} ids @param {number[]} others */
 const without = (ids, others) => ids.filter((id) => !others.includes(id));
@@ -25,7 +26,7 @@ export function changeOf({ voters, outgoing }) {
 }
 
 /** @param {Step} step @returns {Telling} */
-function proposed({ moment, id, view, context }) {
+function proposed({ event, moment, id, view, context }) {
   // If the leader alone is a majority, one step takes several stages. The last one is in effect.
   const last = context.events.findLast(({ name }) => name === "config_appended");
   const { index } = /** @type {{ config_appended: { index: number } }} */ (last?.fact).config_appended;
@@ -37,6 +38,17 @@ function proposed({ moment, id, view, context }) {
     claims: { members: { node: id, config } },
   };
   const stuck = lacksReplies(moment, id);
+  const { config_appended: note } = /** @type {{ config_appended?: GivenUp }} */ (event.notes ?? {});
+  if (note)
+    return {
+      ...about,
+      name: "A join ends",
+      headline: `Node ${id} gives up adding node ${note.given_up}`,
+      why: joined(
+        `Node ${note.given_up} ${note.is_silent ? "does not respond" : "is too slow to catch up"}, so it gets no vote.`,
+        stuck || "Other changes of members can follow.",
+      ),
+    };
   if (outgoing)
     return {
       ...about,

@@ -15,7 +15,7 @@ import { readPlay } from "../play/shared.js";
 /** The version of the link format. The scenario has its own version. */
 const LINK_VERSION = 1;
 /** The format version of the scenarios that the page writes: `FORMAT_VERSION` in src/scenario/format.rs. */
-export const SCENARIO_VERSION = 3;
+export const SCENARIO_VERSION = 4;
 /** From this version on, a scenario has only one meaning. A link gives it to a scenario that names none, which has the same rules. */
 export const FIXED_DEFAULTS_VERSION = 2;
 /** Some mail and chat programs truncate longer links. */

@@ -149,3 +149,13 @@ fn without_faults_version_3_of_pbft_sends_no_more_messages() {
     };
     assert_eq!(sent(3), sent(2));
 }
+
+/// The leader's messages queue up, so its heartbeats come too late.
+#[test]
+fn a_load_beyond_the_bandwidth_is_no_violation() {
+    let document = json!({
+        "version": 4, "protocol": "paxos", "nodes": 9, "network": { "bandwidth_mbps": 1 },
+        "clients": { "count": 150, "workload": "writes" }, "invariants": false, "script": [],
+    });
+    assert_eq!(violated(document), None);
+}
