@@ -388,6 +388,7 @@ impl Handler<'_, '_> {
     /// Another node says what is chosen.
     fn on_chosen(&mut self, from: NodeId, slot: u64, values: &Values) {
         let before = self.node.executed();
+        self.node.question.take_if(|(asked, _)| *asked == slot);
         for (slot, value) in values.slots_from(slot) {
             self.learn(slot, value);
             self.execute();
@@ -398,8 +399,13 @@ impl Handler<'_, '_> {
     /// Another node sends its snapshot.
     fn on_install(&mut self, from: NodeId, snapshot: &Arc<Snapshot>) {
         let before = self.node.executed();
+        self.node.question.take_if(|(asked, _)| *asked <= snapshot.slot);
         self.install(snapshot);
-        self.ask_for_more(from, before);
+        // The node may have accepted the later slots meanwhile, as the next heartbeat shows. A question
+        // before that would bring another snapshot.
+        if !self.node.expects_snapshots {
+            self.ask_for_more(from, before);
+        }
     }
 
     fn install(&mut self, snapshot: &Arc<Snapshot>) {
@@ -450,11 +456,9 @@ impl Handler<'_, '_> {
 impl Handler<'_, '_> {
     fn set_election_timer(&mut self) {
         let [low, high] = self.node.options.election_timeout;
-        let mut timeout = self.ctx.between(low, high);
-        if self.node.learner.executed < self.node.learner.reported {
-            timeout = timeout + self.node.snapshot_wait();
-        }
-        self.out.set_timer(Timer::Election, timeout);
+        let answered_by = self.node.question.map(|(_, at)| at + self.node.snapshot_wait());
+        let wait = answered_by.unwrap_or_default().since(self.node.now);
+        self.out.set_timer(Timer::Election, self.ctx.between(low, high) + wait);
     }
 
     /// No message came from a leader, or phase 1 found no quorum.

@@ -64,8 +64,8 @@ impl Paxos {
         Some(Message::Ask { from })
     }
 
-    /// Multi-Paxos: how much longer than others a node that is behind waits for the leader. Its heartbeats
-    /// may wait behind a snapshot. The wait has to end, because all running nodes may be behind.
+    /// Multi-Paxos: how long after a question the node does not try to lead. Its heartbeats may wait behind
+    /// the answer. The wait has to end, because all running nodes may have asked a leader that has failed.
     pub(super) fn snapshot_wait(&self) -> Micros {
         Micros(
             u64::from(self.expects_snapshots)
