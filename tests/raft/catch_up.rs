@@ -46,7 +46,8 @@ fn join(at_ms: u64) -> Value {
 
 /// Gives the links of a node a latency, and adds the rest of the script.
 fn with_distant(at_ms: u64, node: u16, ms: u64, rest: &[Value]) -> Vec<Value> {
-    let link = |end| json!({ "at_ms": at_ms, "do": "link", end: node, "latency_ms": [ms, ms] });
+    let link =
+        |end: &str| json!({ "at_ms": at_ms, "do": "link", end: node, "latency_ms": [ms, ms] });
     [rest, &["from", "to"].map(link)].concat()
 }
 

@@ -55,9 +55,9 @@ pub(super) struct Letter {
 #[derive(Clone, Debug, Default)]
 struct Block {
     letters: Vec<u32>,
-    /// Covers all operations on these letters.
-    edits: Version,
-    /// The text at each version that covers `edits`, and the number of its letters.
+    /// The time of the last operation on these letters.
+    changed: usize,
+    /// The text after that operation, and the number of its letters.
     text: String,
     len: usize,
 }
@@ -70,6 +70,10 @@ pub(super) struct Oracle {
     letters: Vec<Letter>,
     /// The letters in order, without the root.
     blocks: Vec<Block>,
+    /// The time of each operation on a letter: how many of them were recorded before it.
+    times: BTreeMap<(ReplicaId, u32), usize>,
+    /// Covers all these operations.
+    latest: Version,
 }
 
 impl Default for Oracle {
@@ -79,6 +83,8 @@ impl Default for Oracle {
             made: BTreeMap::new(),
             letters: vec![letter(root, ' ', ROOT, None)],
             blocks: vec![Block::default()],
+            times: BTreeMap::new(),
+            latest: Version::new(),
         }
     }
 }
@@ -222,21 +228,30 @@ impl Oracle {
     /// The operation `by` has changed a letter.
     fn note_edit(&mut self, number: u32, by: ElementId) {
         let block = self.letter(number).block;
-        let edits = &mut self.blocks[block].edits;
-        edits.set(by.replica, edits.of(by.replica).max(by.seq.saturating_add(1)));
+        self.blocks[block].changed = self.times.len();
+        self.times.insert((by.replica, by.seq), self.times.len());
+        self.latest.set(by.replica, by.seq.saturating_add(1));
         self.refresh(block);
+    }
+
+    /// The time of the first operation that `version` lacks. Blocks that have not changed since then show their text.
+    fn first_unknown(&self, version: &Version) -> usize {
+        let first = |(author, _)| {
+            self.times.range((author, version.of(author))..=(author, u32::MAX)).next()
+        };
+        self.latest.iter().filter_map(first).fold(usize::MAX, |least, (_, time)| least.min(*time))
     }
 
     fn refresh(&mut self, place: usize) {
         let block = &self.blocks[place];
-        let text: String = self.letters_in(block, &block.edits).collect();
+        let text: String = self.letters_in(block, &self.latest).collect();
         (self.blocks[place].len, self.blocks[place].text) = (text.chars().count(), text);
     }
 
     fn split(&mut self, place: usize) {
         let first = &mut self.blocks[place];
-        let (letters, edits) = (first.letters.split_off(BLOCK_MAX / 2), first.edits.clone());
-        self.blocks.insert(place + 1, Block { letters, edits, ..Block::default() });
+        let (letters, changed) = (first.letters.split_off(BLOCK_MAX / 2), first.changed);
+        self.blocks.insert(place + 1, Block { letters, changed, ..Block::default() });
         for (later, block) in self.blocks.iter().enumerate().skip(place + 1) {
             block.letters.iter().for_each(|number| self.letters[*number as usize].block = later);
         }
@@ -293,9 +308,9 @@ impl Oracle {
 
     /// The letters that are visible at `version`, in order, from the position `at` on.
     pub fn visible(&self, version: &Version, mut at: usize) -> impl Iterator<Item = u32> {
-        let mut blocks = &self.blocks[..];
+        let (mut blocks, unknown) = (&self.blocks[..], self.first_unknown(version));
         while let [block, later @ ..] = blocks {
-            let len = match version.covers(&block.edits) {
+            let len = match block.changed < unknown {
                 true => block.len,
                 false => self.visible_in(block, version).count(),
             };
@@ -334,8 +349,9 @@ impl Oracle {
     /// The text at `version`.
     pub fn text(&self, version: &Version) -> String {
         let mut text = String::with_capacity(self.letters.len());
+        let unknown = self.first_unknown(version);
         for block in &self.blocks {
-            match version.covers(&block.edits) {
+            match block.changed < unknown {
                 true => text.push_str(&block.text),
                 false => text.extend(self.letters_in(block, version)),
             }
@@ -345,7 +361,7 @@ impl Oracle {
 
     /// Roughly how many bytes it takes.
     pub fn weight(&self) -> usize {
-        self.letters.len() * (size_of::<Letter>() + 24)
+        self.letters.len() * (size_of::<Letter>() + 24) + self.times.len() * 32
     }
 }
 
