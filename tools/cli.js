@@ -19,6 +19,7 @@ const BENCHES = [
   "challenges",
   "programs",
   "exercises",
+  "places",
   "experiments",
   "frames",
   "play",

@@ -57,7 +57,7 @@ function on_message(sender, { type }) {
     failure.text,
     "The check waited 2.0 s for an answer, in vain. Client 0 waits for node 0, which last sent " +
       '"ask", and has since received "yes" from node 1 and nothing from node 2. ' +
-      "Broken rule: Every request gets an answer within 2.0 s. See line 5.",
+      "Broken rule: Every request gets an answer within 2.0 s. Noticed at line 5.",
   );
 });
 
@@ -81,7 +81,7 @@ test("a wrong answer names the check's demand, and the line of the reply", () =>
   const { failure } = verdictOf(WRITE_THEN_READ, slowStore(5).replace("value = 1", "value = 2"));
   assert.equal(
     failure.text,
-    'The answer to "read" was 2. Expected: 1. Broken rule: A read follows a write. See line 3.',
+    'The answer to "read" was 2. Expected: 1. Broken rule: A read follows a write. Noticed at line 3.',
   );
 });
 

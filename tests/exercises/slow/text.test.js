@@ -90,7 +90,7 @@ test("a failure in a long text quotes the place, and names a line", () => {
 });
 
 test("words that mix fail only the extra part", () => {
-  assert.match(verdictOf(DESIGNS.digits, "Unmixed words").failure.text, /do not mix\. See line/);
+  assert.match(verdictOf(DESIGNS.digits, "Unmixed words").failure.text, /do not mix\. Noticed at line/);
   assert.ok(isExtra(handlers.classes, handlers.classes.checks.at(-1)));
 });
 

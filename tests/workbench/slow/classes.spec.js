@@ -48,7 +48,7 @@ test("a pasted Raft gets its messages on its own lines @long", async ({ page }) 
   await paste(page, withWaitForCommit(completed()));
   await expect(check(page, "Late votes")).toContainText("leads term 2 too", SLOW);
   await check(page, "Late votes").getByRole("button", { name: "Watch it fail" }).click();
-  await expect(page.locator(".cm-line.wrong")).toContainText("become_leader", SLOW);
+  await expect(page.locator(".cm-line:is(.wrong, .noticed)")).toContainText("become_leader", SLOW);
   await openTab(page, "Checks");
 
   await paste(page, withTermCheck(withWaitForCommit(completed())));

@@ -15,13 +15,13 @@ test("one walks through the failing step, and a print leads to its own", async (
   const failing = await showCheck(page, "Any requests");
   await failing.getByRole("button", { name: "Watch it fail" }).click();
   await expect(headline(page)).toContainText("Broken rule", PLAYED);
-  await expect(page.locator(".cm-line.wrong")).toBeVisible();
+  await expect(page.locator(".cm-line:is(.wrong, .noticed)")).toBeVisible();
 
   const opener = page.getByRole("button", { name: "Walk through the lines" });
   await opener.click();
   const walk = page.getByRole("region", { name: "Walk through the lines" });
   const marked = page.locator(".cm-line.walked");
-  await expect(page.locator(".cm-line.walked.wrong")).toBeInViewport();
+  await expect(page.locator(".cm-line.walked:is(.wrong, .noticed)")).toBeInViewport();
   await expect(walk).toContainText("on_message › handle_prepare");
   await page.keyboard.press("Home");
   await expect(marked).toContainText("highest =");
@@ -44,7 +44,7 @@ test("one walks through the failing step, and a print leads to its own", async (
 
   const toFailure = page.getByRole("button", { name: "Go to the failure" });
   await toFailure.click();
-  await expect(page.locator(".cm-line.walked.wrong")).toBeInViewport();
+  await expect(page.locator(".cm-line.walked:is(.wrong, .noticed)")).toBeInViewport();
   await expect(toFailure).toBeDisabled();
 
   // The lines of the run are no longer those of the editor.

@@ -92,7 +92,7 @@ test("a failing run stops at the broken rule and its line, and Next plays the ha
   await expect(sentence(page)).toContainText(/^Node \d asked to accept .*None.* See line \d+\.$/);
   await expect(scene(page).getByRole("button", { name: /^✕ Accept in/ })).toBeVisible();
   await expect(scene(page).getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  const line = page.locator(".cm-line.wrong");
+  const line = page.locator(".cm-line:is(.wrong, .noticed)");
   await expect(line).toContainText('"type": "accept"');
   await expect(line).toBeInViewport();
   await scene(page).getByRole("button", { name: "Play the harm" }).click();
@@ -126,7 +126,7 @@ test("a failure's words cover no button, and after a fix the stage says that its
   await type(page, quickSolution);
   await expectGreen(page);
   await expect(caption).toContainText("You have changed your code since this run.");
-  await expect(page.locator(".cm-line.wrong")).toHaveCount(0);
+  await expect(page.locator(".cm-line:is(.wrong, .noticed)")).toHaveCount(0);
   await caption.getByRole("button", { name: "Play it with the new code" }).click();
   await expect(caption).toHaveText("Stress test");
 });

@@ -141,6 +141,16 @@ export class Grader {
     return (await ask()) ?? [];
   }
 
+  /**
+   * Where a learner should look for their mistake.
+   * @param {{ scenario: CodeScenario, failure: Failure }} failed
+   * @param {Language} language
+   */
+  async placesOf(failed, language) {
+    await this.#start(language);
+    return /** @type {Failure["places"]} */ (await this.#recorder?.ask({ task: "places", given: failed }));
+  }
+
   /** @param {string} [why] */
   stop(why) {
     for (const process of [this.#examiner, this.#recorder, this.#spare]) process?.stop(why);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { examine } from "../judge/examiner.js";
 import { record } from "../judge/recorder.js";
+import { placesOf } from "../judge/rules/places.js";
 import { runnerOf } from "../judge/runner.js";
 import { shrinkFailure } from "../judge/shrink.js";
 import { LANGUAGES, Program } from "../runtime/program.js";
@@ -48,6 +49,7 @@ const tasks =
     : {
         record: (question) => record(question, program),
         shrink: ({ exercise, check, verdict }) => shrinkFailure(runnerOf(program), exercise, check, verdict),
+        places: (failed) => placesOf(runnerOf(program), failed, program.onBeat),
         states: (scenario) =>
           record({ scenario }, program) &&
           program.states.map(({ before, input, commands, dead }) => ({ before, input, commands, dead })),

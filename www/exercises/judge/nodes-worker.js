@@ -4,6 +4,7 @@
 import { runCheck } from "./checks.js";
 import { examine } from "./examiner.js";
 import { record } from "./recorder.js";
+import { placesOf } from "./rules/places.js";
 import { runnerOf } from "./runner.js";
 import { shrinkFailure } from "./shrink.js";
 import { LANGUAGES, Program } from "../runtime/program.js";
@@ -62,6 +63,10 @@ const tasks = {
   shrink: ({ exercise, check, verdict }) => {
     setProgram(plain);
     return shrinkFailure(run, exercise, check, verdict);
+  },
+  places: (failed) => {
+    setProgram(plain);
+    return placesOf(run, failed, onBeat);
   },
   walk: (past) => walkStep(past, onBeat),
   /** Runs a scenario up to `to_ms`. Returns the states of its nodes from index `known` on. */

@@ -35,6 +35,7 @@ import { completion } from "./completion.js";
 import { folding, refolding, unfolding } from "./folding.js";
 import {
   WALKED,
+  NOTICED,
   RAN,
   UNREACHED,
   WRONG,
@@ -174,7 +175,13 @@ export class CodeEditor {
     const line = failure?.line ?? 0;
     const lineExists = line >= 1 && line <= state.doc.lines;
     const { from, to } = state.doc.line(lineExists ? line : 1);
-    const diagnostic = { from, to, severity: /** @type {const} */ ("error"), message: failure?.text ?? "" };
+    /** @type {import("@codemirror/lint").Diagnostic} */
+    const diagnostic = {
+      from,
+      to,
+      severity: failure?.isNoticed ? "info" : "error",
+      message: failure?.text ?? "",
+    };
     this.view.dispatch(setDiagnostics(state, lineExists ? [diagnostic] : []));
   }
 
@@ -203,8 +210,9 @@ export class CodeEditor {
    * Marks the lines that ran, and scrolls to them unless the editor has the focus.
    * @param {number[]} lines in the order in which they ran
    * @param {number} [wrong] the line of a failure
+   * @param {boolean} [isNoticed] whether that line may be correct
    */
-  markRan(lines, wrong) {
+  markRan(lines, wrong, isNoticed) {
     const { view } = this;
     const all = [...lines.filter((line) => line !== wrong), ...(wrong ? [wrong] : [])];
     const { doc } = view.state;
@@ -215,7 +223,8 @@ export class CodeEditor {
     const existing = [
       ...new Set(valid.map((line) => doc.lineAt(view.lineBlockAt(doc.line(line).from).from).number)),
     ];
-    const marks = existing.map((line) => (line === wrong ? WRONG : RAN).range(doc.line(line).from));
+    const failing = isNoticed ? NOTICED : WRONG;
+    const marks = existing.map((line) => (line === wrong ? failing : RAN).range(doc.line(line).from));
     view.dispatch({ effects: ranLayer.set(marks) });
     if (existing.length > 0 && !view.hasFocus) this.keepInView(existing);
   }

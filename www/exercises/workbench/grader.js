@@ -3,6 +3,7 @@
 
 import { Checker } from "./checker.js";
 import { inRunningOrder } from "./parts.js";
+import { hasPlaces } from "../judge/rules/places.js";
 import { isExtra } from "../judge/stages.js";
 import { inLanguage } from "../judge/values.js";
 
@@ -94,6 +95,20 @@ export class Grader {
   add(verdict) {
     this.verdicts.push(verdict);
     this.onVerdict();
+  }
+
+  /** Adds the places to look at to a failure of the current code. The quick checks come first. @param {Failure} failure */
+  async findPlaces(failure) {
+    const { scenario } = this.verdicts.find((it) => it.failure === failure) ?? {};
+    if (this.state !== "done" || !scenario || failure.places || !hasPlaces(failure)) return;
+    const { sandbox, given, turn } = this;
+    failure.places = [];
+    try {
+      await sandbox.load(given?.language ?? "javascript"); // a later check may have had to stop the worker
+      if (turn === this.turn) failure.places = await sandbox.ask("places", { scenario, failure });
+    } catch {
+      // The failure stands without its places.
+    }
   }
 
   /** Whether the current code passes all quick checks that count. */

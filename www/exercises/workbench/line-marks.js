@@ -25,6 +25,7 @@ export const lineMarks = [ranLayer.field, walkedLayer.field, unreachedLayer.fiel
 
 export const RAN = Decoration.line({ class: "ran" });
 export const WRONG = Decoration.line({ class: "ran wrong" });
+export const NOTICED = Decoration.line({ class: "ran noticed" });
 export const WALKED = Decoration.line({ class: "walked" });
 export const UNREACHED = Decoration.line({ class: "unreached" });
 

@@ -55,13 +55,14 @@ async function readLink(page, route) {
   const check = checks.find(({ name }) => name === about.check);
   if (!check || program.code !== code + library[language]) return null;
   const failure = /** @type {Failure} */ (about.failure);
+  const place = failure.places?.[Number(new URLSearchParams(route.query).get("look")) - 1];
   return {
     whole,
     check,
     language,
     code,
     // The command shrinks only what a search has found, so any run of a link may be long.
-    verdict: { scenario, failure, isLong: true },
+    verdict: { scenario, failure, isLong: true, place },
   };
 }
 

@@ -295,6 +295,7 @@ export class ExercisesPage {
     const finished = this.guide.checks.filter(({ name }) => !grader.isPending(name));
     const failure = finished.map(({ name }) => grader.verdictOf(name)?.failure).find((it) => it?.line);
     this.editor?.mark(failure && { ...failure, text: withPlaces(failure.text, code) });
+    if (failure && !failure.places) void grader.findPlaces(failure).then(() => failure.places && this.draw());
     return failure;
   }
 

@@ -2,7 +2,7 @@
 
 import { CircleCheck, CircleX, Hourglass } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
-import { capital, counted } from "../../lib/format.js";
+import { capital, counted, inMs, lowerFirst } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { withPlaces } from "../runtime/bundle.js";
 import { routeHash } from "../../run/links/route.js";
@@ -55,6 +55,28 @@ function drawFailure({ text, rule }, code) {
     );
 }
 
+/**
+ * @param {Verdict} verdict
+ * @param {ExercisesPage} page
+ */
+function drawPlaces(verdict, page) {
+  const places = verdict.failure?.places ?? [];
+  if (places.length === 0) return nothing;
+  const drawPlace = (/** @type {typeof places[number]} */ place) => {
+    const { method, line, reason, node, at_ms } = place;
+    const show = () => void page.panel.show(verdict.name, async () => ({ ...verdict, place }));
+    return html`<p>
+      <button class="link" title="Show the step of node ${node} at ${inMs(at_ms)}" @click=${show}>
+        ${method}</button
+      >, ${lowerFirst(page.lineWords(line))}: ${reason}
+    </p>`;
+  };
+  return html`<section class="exercise-places">
+    <h4>Where to look</h4>
+    ${places.map(drawPlace)}
+  </section>`;
+}
+
 /** @param {Check} check @param {ExercisesPage} page @param {Check[]} [above] the checks that stand above it */
 function drawCheck({ name, demands, deep, extra }, page, above = []) {
   const { grader, panel } = page;
@@ -81,6 +103,7 @@ function drawCheck({ name, demands, deep, extra }, page, above = []) {
       ${!deep || (failure && !isOutdated) ? watch : nothing}
     </div>
     ${failure ? html`<p class="failure bad">${isOutdated ? "Before your last edit: " : ""}${words}</p>` : nothing}
+    ${verdict && !isPending && !repetition ? drawPlaces(verdict, page) : nothing}
     ${!repetition && failure?.text.includes(demands) ? nothing : html`<p>${demands}</p>`}
     ${deep && !verdict && !page.hunter.isBusy ? html`<p>The deep search runs this once the quick checks pass.</p>` : nothing}
     ${verdict?.figures ? html`<p class="figures">${verdict.figures}</p>` : nothing}

@@ -52,7 +52,8 @@ export class StagePanel {
   /** Brings the editor, the prints and the walk to the stage's moment. @param {Player} player */
   follow(player) {
     const { page, stage, prints } = this;
-    if (this.isOfThisCode(player.scenario)) page.editor?.markRan(stage.linesThatRan, stage.wrongLine);
+    if (this.isOfThisCode(player.scenario))
+      page.editor?.markRan(stage.linesThatRan, stage.wrongLine, stage.isNoticed);
     else page.editor?.markRan([]);
     if (prints.follow(player, stage.loads, stage.acting)) {
       page.draw();
@@ -113,7 +114,7 @@ export class StagePanel {
   /**
    * Puts the run that `find` returns on the stage. It plays, unless it is a preview.
    * @param {string} name the name of the run's check
-   * @param {() => Promise<Partial<Verdict> & { isLong?: boolean }>} find
+   * @param {() => Promise<Partial<Verdict> & { isLong?: boolean, place?: import("../judge/rules/places.js").Place }>} find it may name a place to show
    */
   async show(name, find, isPreview = false) {
     const { page, stage } = this;
@@ -129,6 +130,10 @@ export class StagePanel {
         : stage.play(scenario, failure && withFiles(failure, page.code), isLong));
       if (request !== this.requests) return stage.pause();
       this.run = scenario;
+      if (found.place) {
+        stage.goToPlace(found.place);
+        page.goTo(found.place.line);
+      }
     } catch (error) {
       if (request !== this.requests) return;
       this.errorText = `The run cannot be shown. ${errorWords(error)}`;

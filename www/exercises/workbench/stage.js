@@ -15,7 +15,8 @@ import { STEADY } from "../../run/pace.js";
 import { clamp } from "../../run/picture/geometry.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { stopsOf, storyOf } from "./failure-stops.js";
-import { actingNode } from "./walk/steps.js";
+import { SAME_MS } from "./lead-up.js";
+import { actingNode, isStep } from "./walk/steps.js";
 
 /** How often the editor and the panels follow the run, in milliseconds. */
 const UPDATE_MS = 150;
@@ -51,6 +52,7 @@ export class Stage {
     this.seen = this.previewed = "";
     /** The line of the failure, and the index of its stop. @type {number | undefined} */
     this.line = undefined;
+    this.isNoticed = false;
     this.failedAt = -1;
     /** The node whose step `goTo` has shown, and where. @type {{ node: number | null, place: string }} */
     this.chosen = { node: null, place: "" };
@@ -149,6 +151,18 @@ export class Stage {
     this.chosen = { node, place: this.place };
   }
 
+  /** Pauses at the step of a place to look at. @param {import("../judge/rules/places.js").Place} place */
+  goToPlace({ node, at_ms, line }) {
+    const simulation = this.player?.simulation;
+    const isThen = (/** @type {TraceEvent} */ it) => it.node === node && Math.abs(it.at_ms - at_ms) < SAME_MS;
+    // A node can take several steps at one time.
+    for (const { id } of simulation?.trace(0, simulation.length).filter((it) => isStep(it) && isThen(it)) ??
+      []) {
+      this.goTo(id, node);
+      if (this.linesThatRan.includes(line)) return;
+    }
+  }
+
   /** The lines that ran at the last step. A test node runs other code, and a preview marks nothing yet. @returns {number[]} */
   get linesThatRan() {
     if (!this.player || this.moment === this.previewed) return [];
@@ -187,6 +201,7 @@ export class Stage {
     const stops = !failure ? [] : isLong ? storyOf(director, failure) : stopsOf(player, failure);
     director.stopAt(stops);
     this.line = failure?.line ?? undefined;
+    this.isNoticed = failure?.isNoticed === true;
     this.failedAt = stops.findIndex(({ broken = true }) => broken);
     player.seek(Math.max(0, first - BEFORE_MS));
     const { tour } = director;

@@ -1,6 +1,7 @@
 // Gathers what helps with a failure: the prints of its run, a link that plays it, and a recording for the debugger.
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { hasPlaces } from "../judge/rules/places.js";
 import { withPlaces } from "../runtime/bundle.js";
 import { routeTo, shortPathOf } from "./links.js";
 import { PYTHON, quoted } from "./options.js";
@@ -15,6 +16,7 @@ import { textOfLine } from "./terminal.js";
  * @typedef {object} Details
  * @property {string} text the failure's whole text, whose lines are those of the files
  * @property {number | null} line of the whole work
+ * @property {(import("../judge/rules/places.js").Place & { link?: string })[]} [places]
  * @property {import("./report.js").Print[]} prints
  * @property {string} [printsFile] has all prints, if they are too many to show
  * @property {string} [link]
@@ -64,7 +66,14 @@ export class Failures {
     /** @type {Details} */
     const details = { text, line: failure.line, prints: [] };
     if (!scenario) return details;
-    const route = await routeTo(source, { ...verdict, scenario }, failure, text);
+    if (hasPlaces(failure))
+      details.places = await grader.placesOf({ scenario, failure }, source.language).catch(() => []);
+    const route = await routeTo(
+      source,
+      { ...verdict, scenario },
+      { ...failure, places: details.places },
+      text,
+    );
     details.link = `${site.address}${route}`;
     const states = await grader.statesOf(scenario, source.language).catch(() => null);
     if (!states)
@@ -72,7 +81,11 @@ export class Failures {
     const run = stepsUpTo(states, scenario, failure);
     details.prints = printsIn(run.steps, scenario);
     try {
-      if (site.isShort) details.link = `${site.address}${shortPathOf(store, route)}`;
+      if (site.isShort) {
+        const linkTo = (/** @type {string} */ to) => `${site.address}${shortPathOf(store, to)}`;
+        details.link = linkTo(route);
+        details.places?.forEach((place, at) => (place.link = linkTo(`${route}&look=${at + 1}`)));
+      }
       if (details.prints.length > PRINTS_MAX) details.printsFile = this.#storePrints(name, details.prints);
       if (source.language === "python" && run.focus) {
         const about = { source, folder: this.folder, scenario, check: name, text, line: failure.line };

@@ -1,6 +1,6 @@
 // The lines that tell a learner about checks, failures and success.
 import { isExtra, requirementsOf, summaryOf } from "../judge/stages.js";
-import { counted, listed } from "../../lib/format.js";
+import { counted, inMs, listed } from "../../lib/format.js";
 
 /** @typedef {import("./terminal.js").Line} Line */
 /** @typedef {import("./source.js").Source} Source */
@@ -50,7 +50,11 @@ export const printLine = ({ at_ms, node, text }) =>
   `${at_ms.toFixed(1).padStart(8)} ms  node ${node}  ${text}`;
 
 /** @param {Source} source @param {Check} check @param {Details} details @returns {Line[]} */
-export function failureLines(source, check, { text, line, prints, printsFile, link, replay, problem }) {
+export function failureLines(
+  source,
+  check,
+  { text, line, places = [], prints, printsFile, link, replay, problem },
+) {
   const row = (/** @type {string} */ label, /** @type {string | undefined} */ value) =>
     /** @type {Line[]} */ (value ? [["    ", ["soft", label.padEnd(8)], value]] : []);
   const shown = prints.slice(-PRINTS_MAX);
@@ -59,6 +63,13 @@ export function failureLines(source, check, { text, line, prints, printsFile, li
     [["strong", `${source.place(line)}:`], ` ${text}`],
     ...row("code", line ? source.textAt(line) : undefined),
     ...row("check", check.demands),
+    ...places.flatMap((place, at) => [
+      ...row(`look ${at + 1}`, `${source.place(place.line)} in ${place.method}: ${place.reason}`),
+      ...row(
+        "",
+        `node ${place.node} at ${inMs(place.at_ms)}: ${place.link ?? `add &look=${at + 1} to the link below`}`,
+      ),
+    ]),
     ...row(
       "prints",
       shown.length < prints.length ? `the last ${shown.length} of ${prints.length}${all}` : undefined,

@@ -3,7 +3,7 @@
 import { formatValue } from "../judge.js";
 import { watchClocksClass, watchClocksClassClients } from "../../clocks/monitor/class.js";
 import { watchClocks } from "../../clocks/monitor/index.js";
-import { lineOf } from "./line.js";
+import { lineOf, lineSentence } from "./line.js";
 import { watchLocks } from "../../locks/monitor/index.js";
 import { watchLocksClass } from "../../locks/monitor/class.js";
 import { BrokenRule } from "./monitor.js";
@@ -93,15 +93,17 @@ export function audit({ rules, responds = false }, scenario, { states, end_ms, v
 export function explainBroken({ broken, last }, states, code) {
   const step = broken.clue.step ?? last;
   const clue = { ...broken.clue, within: broken.clue.within ?? `handle_${step.message.type}` };
-  const line = code === undefined ? null : lineOf(states, clue.place ?? step.place, clue, code);
-  const [rule, action] = [broken.message, describe(broken, step, line)];
+  const found = code === undefined ? null : lineOf(states, clue.place ?? step.place, clue, code);
+  const where = { line: found?.line ?? null, ...(found && !found.isIssuer && { isNoticed: true }) };
+  const [rule, detail] = [broken.message, describe(broken, step)];
+  const action = found ? `${detail} ${lineSentence(where)}` : detail;
   const { node, at_ms } = step;
   const { kind, who, text } = states[step.place].input;
   const earlier =
     clue.earlier ?? (clue.since_ms === undefined ? undefined : [{ node, at_ms: clue.since_ms }]);
   return {
-    ...{ kind: "rule", rule, detail: describe(broken, step, null), text: `Broken rule: ${rule} ${action}` },
-    ...{ at_ms, line, node, ...(earlier && { earlier }) },
+    ...{ kind: "rule", rule, detail, text: `Broken rule: ${rule} ${action}` },
+    ...{ at_ms, ...where, node, ...(earlier && { earlier }) },
     step: { node, action, input: { kind, who, text }, output: wrongOutput(step, broken) },
   };
 }
@@ -121,12 +123,11 @@ function judgeStep(judge, step) {
   }
 }
 
-/** @param {BrokenRule} broken @param {Step} step @param {number | null} line */
-function describe({ action, clue }, { node, started_ms }, line) {
+/** @param {BrokenRule} broken @param {Step} step */
+function describe({ action, clue }, { node, started_ms }) {
   const hasRestarted = started_ms > (clue.since_ms ?? Infinity);
   return [
     `Node ${node} ${action}.`,
     ...(hasRestarted ? ["It had restarted in between, so it may have lost what it did not save."] : []),
-    ...(line ? [`See line ${line}.`] : []),
   ].join(" ");
 }

@@ -12,7 +12,7 @@ const STEPS_KEPT = 8;
  * @param {number} place the state after the step that broke the rule
  * @param {import("./monitor.js").Clue} clue
  * @param {string} code the learner's code, without a library
- * @returns {number}
+ * @returns {{ line: number, isIssuer: boolean }} `isIssuer` says that this very line has issued the clue's command
  */
 export function lineOf(states, place, clue, code) {
   const lines = code.split("\n");
@@ -21,13 +21,17 @@ export function lineOf(states, place, clue, code) {
   const { states: life } = traceLife(inputs.reverse());
   // The step may have run none of the learner's lines. Then the last one before it counts, or the handler of requests.
   const isOwn = (/** @type {number} */ line) => line <= lines.length;
-  return (
-    lineIn(life[life.length - 1], clue, lines) ??
+  const last = life[life.length - 1];
+  const line =
+    lineIn(last, clue, lines) ??
     life.slice(2).flatMap(linesThatRan).findLast(isOwn) ??
     rangeOf(lines, "on_request")?.first ??
-    Math.max(1, lines.findIndex((line) => /^(class|def|function) /.test(line)) + 1)
-  );
+    Math.max(1, lines.findIndex((line) => /^(class|def|function) /.test(line)) + 1);
+  return { line, isIssuer: last.lines?.[clue.command ?? -1] === line };
 }
+
+/** The sentence that names a failure's line. @param {Pick<Failure, "line" | "isNoticed">} failure */
+export const lineSentence = ({ line, isNoticed }) => `${isNoticed ? "Noticed at" : "See"} line ${line}.`;
 
 /** @param {State} state @returns {number[]} */
 const linesThatRan = ({ memory }) => JSON.parse(memory ?? "{}")["lines that ran"] ?? [];

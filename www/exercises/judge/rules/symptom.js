@@ -2,7 +2,7 @@
 
 import { floodError } from "../../runtime/limits.js";
 import { programsOf } from "../../runtime/options.js";
-import { lineOf } from "./line.js";
+import { lineOf, lineSentence } from "./line.js";
 import { StepReader } from "./steps.js";
 import { arrivalOf, isOf, whoWaits } from "./waiting.js";
 
@@ -32,10 +32,12 @@ export function explainSymptom(symptom, run, watcher, code) {
   const isSilent = step?.kind === "message" && step.sent.length + step.replies.length === 0;
   const sought = isSilent && waiting ? { within: `handle_${step.message.type}`, ...clue } : clue;
   const line =
-    code === undefined || !step ? null : lineOf(report.states, clue.place ?? step.place, sought, code);
+    code === undefined || !step ? null : lineOf(report.states, clue.place ?? step.place, sought, code).line;
+  // A symptom shows that something has gone wrong, but not where.
+  const where = { line, ...(line && { isNoticed: true }) };
   const detail = waiting ? `${text} ${waiting.text}` : text;
-  const whole = `${detail} Broken rule: ${rule}${line ? ` See line ${line}.` : ""}`;
-  return { kind, rule, detail, text: whole, at_ms, line, ...(step && { node: step.node }) };
+  const whole = `${detail} Broken rule: ${rule}${line ? ` ${lineSentence(where)}` : ""}`;
+  return { kind, rule, detail, text: whole, at_ms, ...where, ...(step && { node: step.node }) };
 }
 
 /** @param {Step[]} steps @param {number} nodes @param {import("./monitor.js").Watcher} watcher @param {Symptom["operation"]} operation */
@@ -85,6 +87,6 @@ function explainError({ rule, text, at_ms }, { report, scenario }, code) {
   // No line raises the error for too much traffic.
   const dead = report.states.find((state, place) => place > 0 && state.dead);
   if (!dead?.traffic || !floodError(dead.traffic)) return failure;
-  const line = lineOf(report.states, dead.before, { command: 0 }, code);
-  return { ...failure, line, text: `${text} See line ${line}.` };
+  const { line } = lineOf(report.states, dead.before, { command: 0 }, code);
+  return { ...failure, line, text: `${text} ${lineSentence({ line })}` };
 }

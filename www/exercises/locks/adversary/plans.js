@@ -23,6 +23,12 @@ export const NAMES = [
   { owners: ["ann", "bob", "cem", "dan", "eva"], locks: ["door", "gate", "roof", "safe"] },
   { owners: ["xx", "x", "xy", "X", "y"], locks: ["x", "xx", "y", "xy"] },
 ];
+/** @param {import("../../judge/search/plan.js").Json} setup */
+const withPlainNames = (setup) => ({
+  ...setup,
+  owners: NAMES[0].owners.slice(0, setup.owners.length),
+  locks: NAMES[0].locks.slice(0, setup.locks.length),
+});
 /** In seconds. */
 const LEASES = [0.15, 0.25, 0.25, 0.4, 0.8, 1, 3];
 /** The nodes' clocks differ by at most this time. */
@@ -200,6 +206,7 @@ export const lockSearch = (Style, focus) => ({
     ...(setup.isRough ? [{ ...setup, isRough: false }] : []),
     ...(setup.nodes > 3 ? [{ ...setup, nodes: 3, ahead_ms: setup.ahead_ms?.slice(0, 3) }] : []),
     ...(setup.locks.length > 1 ? [{ ...setup, locks: setup.locks.slice(0, -1) }] : []),
+    ...(NAMES[0].owners.includes(setup.owners[0]) ? [] : [withPlainNames(setup)]),
   ],
   begin: (run, setup) => new Adversary(new Style(run, setup), focus.leased),
 });

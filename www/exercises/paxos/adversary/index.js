@@ -15,6 +15,8 @@ import { AT_ONCE, OLD_REPLY, SITUATIONS } from "./view.js";
 
 /** Values that count as false are values too, and so are two that look alike. */
 const VALUES = ["red", "green", "blue", 0, "0", ""];
+/** Shrinking tries the first three in place of the others. @param {Json} value */
+const isPlain = (value) => VALUES.slice(0, 3).includes(value);
 /** Nothing that a node has promised or accepted may expire. */
 const PAUSE_MS = 7_200_000;
 /** So many held messages arrive at the very end. */
@@ -131,7 +133,10 @@ const rounds = (makeProposers, isClass, demandsProgress = false) => ({
     Object.entries(move.kind === "round" ? PLAIN : {})
       .filter(([field, plain]) => move[field] !== plain)
       .map(([field, plain]) => ({ ...move, [field]: plain })),
-  simplerSetups: (setup) => (setup.warmUp.length > 0 ? [{ ...setup, warmUp: [] }] : []),
+  simplerSetups: (setup) => [
+    ...(setup.warmUp.length > 0 ? [{ ...setup, warmUp: [] }] : []),
+    ...(setup.values.every(isPlain) ? [] : [{ ...setup, values: VALUES.slice(0, setup.values.length) }]),
+  ],
   begin: (run, setup) => new Player(new Adversary(makeProposers(run), demandsProgress), setup),
 });
 

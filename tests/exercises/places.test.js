@@ -1,0 +1,104 @@
+// A failure says where it was noticed, and leads back to where it may have gone wrong.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { runCheck } from "../../www/exercises/judge/checks.js";
+import { textOf } from "../../www/exercises/judge/format.js";
+import { placesOf } from "../../www/exercises/judge/rules/places.js";
+import { Random } from "../../www/exercises/judge/search/random.js";
+import { strategyOf } from "../../www/exercises/judge/search/strategies.js";
+import { exerciseOf, run } from "./run.js";
+
+const check = {
+  name: "Reads",
+  demands: "A read follows a write.",
+  scenario: {
+    nodes: 3,
+    script: [
+      { at_ms: 10, node: 0, op: "write" },
+      { at_ms: 100, node: 1, op: "read" },
+    ],
+    until_ms: 200,
+  },
+  expect: { results: ["ok", 1] },
+};
+
+async function failureOf(code) {
+  const verdict = runCheck(run, await exerciseOf("echo"), check, "javascript", code);
+  return { ...verdict.failure, places: placesOf(run, verdict) };
+}
+
+test("a wrong answer leads to the last change of a variable", async () => {
+  const { text, isNoticed, places } = await failureOf(`let value = 0;
+function on_request(client, op) {
+  if (op === "write") send(1, { type: "store" });
+  reply(client, op === "read" ? value : "ok");
+}
+function on_message() {
+  value = 2;
+}`);
+  assert.ok(isNoticed && text.endsWith("Noticed at line 4."), text);
+  assert.deepEqual(
+    places.map(({ line, method, node }) => [line, method, node]),
+    [
+      [4, "on_request", 1],
+      [7, "on_message", 1],
+    ],
+  );
+  assert.match(places[1].reason, /value, in the last step that changed it/);
+  assert.ok(places[1].at_ms < 100);
+});
+
+test("a wrong answer leads to the sender of the message, on another node", async () => {
+  const { places } = await failureOf(`let reader;
+function on_request(client, op) {
+  if (op === "write") return reply(client, "ok");
+  reader = client;
+  send(0, { type: "ask" });
+}
+function on_message(from, message) {
+  if (message.type === "ask") return answer(from);
+  reply(reader, message.value);
+}
+function answer(to) {
+  send(to, { type: "value", value: 2 });
+}`);
+  const { line, node, reason } = places.find(({ method }) => method === "answer");
+  assert.deepEqual([line, node, reason], [12, 0, "This sent a message to node 1 that led to the failure."]);
+});
+
+test("only the line that sends a forbidden message is shown as the mistake", async () => {
+  const paxos = await exerciseOf("paxos");
+  const solution = textOf(paxos.source.javascript, "solution");
+  const firstFailure = (code) =>
+    paxos.checks.reduce(
+      (found, each) => found ?? runCheck(run, paxos, each, "javascript", code).failure,
+      undefined,
+    );
+  const code = solution.replace("{ promised, accepted }", "{ accepted }");
+  const { kind, line, isNoticed, text } = firstFailure(code);
+  assert.deepEqual([kind, isNoticed], ["rule", undefined], text);
+  assert.match(code.split("\n")[line - 1], /send\(/);
+});
+
+test("shrinking tries plain names and values, and ends there", async () => {
+  for (const [id, name] of [
+    ["locks", "Any waits"],
+    ["paxos", undefined],
+  ]) {
+    const { checks } = await exerciseOf(id);
+    const { search } = checks.find((it) => it.deep && it.search && (!name || it.name === name));
+    const { setup, simplerSetups } = strategyOf(search);
+    const namesOf = ({ owners = [], locks = [], values = [] }) => [...owners, ...locks, ...values];
+    const isPlain = (it) => namesOf(it).every((text) => /^[a-z]{3,}$/.test(text));
+    const random = new Random(1);
+    const awkward = Array.from({ length: 40 }, (_, index) => setup(random, index)).filter(
+      (it) => !isPlain(it),
+    );
+    assert.ok(awkward.length > 0);
+    for (let last of awkward) {
+      while (simplerSetups(last).length > 0) last = simplerSetups(last).at(-1);
+      assert.ok(isPlain(last), JSON.stringify(last));
+    }
+  }
+});
