@@ -19,7 +19,6 @@ const BENCHES = [
   "challenges",
   "programs",
   "exercises",
-  "places",
   "experiments",
   "frames",
   "play",

@@ -20,7 +20,7 @@ const STEPS_MAX = 200;
 /** How many messages lead back from the failure. */
 const HOPS_MAX = 3;
 /**
- * How much a line counts for each reason. benches/places.mjs measures the result. How many passing runs reach a line has
+ * How much a line counts for each reason. tests/exercises/slow/places.test.js measures the result. How many passing runs reach a line has
  * made no difference there.
  */
 const WEIGHTS = { noticed: 1, sameStep: 0.3, sent: 0.3, named: 0.4, changed: 0.3, recent: 0.1 };
