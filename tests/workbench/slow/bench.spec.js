@@ -95,6 +95,10 @@ test("only the deep search makes an exercise done, and green says what it covere
   await open(page, "javascript", "echo");
   await expectGreen(page);
   await expect(page.locator(".exercise-done")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".exercise-done")).toContainText(/No mistake was found in [1-9][\d,]* runs/);
+  await button(page, "What the checks can miss").click();
+  await expect(page.getByRole("heading", { name: "What the checks can miss" })).toBeFocused();
+  await openTab(page, "Checks");
   const covered = page.getByRole("region", { name: "What the checks covered" });
   await expect(covered).toContainText(/\d runs, .* \d+ of \d+ reached/s);
   const line = code.split("\n").findIndex((text) => text.includes("not called")) + 1;

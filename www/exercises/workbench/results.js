@@ -5,8 +5,8 @@ import { html, nothing } from "../../lib/dom.js";
 import { capital, counted } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { withPlaces } from "../runtime/bundle.js";
-import { routeHash } from "../../run/links/route.js";
 import { drawCoverage } from "./covered.js";
+import { drawDone } from "./done.js";
 import { repetitionOf } from "../judge/faults.js";
 import { hasSolution } from "./styles.js";
 import { isHunt } from "./guide.js";
@@ -107,28 +107,10 @@ function drawSearch({ hunter }) {
   </div>`;
 }
 
-/** @param {Exercise} exercise @param {number} count of the checks that count @param {ExercisesPage} page */
-function drawDone({ id, title, checks }, count, { list }) {
-  const next = list[list.findIndex((it) => it.id === id) + 1];
-  const searched = checks.some(({ deep, extra }) => deep && !extra)
-    ? ", and the deep search found no fault"
-    : "";
-  return html`<div class="exercise-done">
-    ${icon(CircleCheck)}
-    <div>
-      <h2>${title}: done</h2>
-      <p>
-        ${count === 1 ? "The check passes" : `All ${count} checks pass`}${searched}.
-        ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
-      </p>
-    </div>
-  </div>`;
-}
-
 /** What matters most comes first: the first failure, or how far the code has come. @param {Exercise} exercise @param {ExercisesPage} page */
 export function drawResults(exercise, page) {
   const { grader, hunter, guide, meter } = page;
-  const { phase, count } = standingOf(exercise, grader, hunter);
+  const { phase } = standingOf(exercise, grader, hunter);
   const { checks, part } = guide;
   const isUrgent = (/** @type {Check} */ check) => !check.extra || part?.extra || isHunt(check);
   const first = checks.find((check) => isUrgent(check) && grader.verdictOf(check.name)?.failure);
@@ -140,7 +122,7 @@ export function drawResults(exercise, page) {
   const showsCost = target && !part?.extra && (part?.isTarget || phase === "done");
   return html`<h2 class="hidden">Checks</h2>
     ${drawOwnRaft(page.raft, () => page.openRaft())}
-    ${isDone && hasSolution(exercise, page.language) ? drawDone(exercise, count, page) : nothing}
+    ${isDone && hasSolution(exercise, page.language) ? drawDone(exercise, page) : nothing}
     ${isSearching && !(first && part?.extra) ? drawSearch(page) : nothing}
     ${
       first

@@ -10,14 +10,14 @@ import { isExtra } from "../judge/stages.js";
  * @param {Exercise} exercise
  * @param {import("./grader.js").Grader} grader
  * @param {{ isBusy: boolean }} hunter
- * @returns {{ phase: Phase, words: string, count: number }} `count` is the number of checks that count
+ * @returns {{ phase: Phase, words: string }}
  */
 export function standingOf(exercise, grader, hunter) {
   const checks = exercise.checks
     .filter((check) => !isExtra(exercise, check))
     .sort((a, b) => (a.part ?? 0) - (b.part ?? 0));
   const count = checks.length;
-  const standing = (/** @type {Phase} */ phase, /** @type {string} */ words) => ({ phase, words, count });
+  const standing = (/** @type {Phase} */ phase, /** @type {string} */ words) => ({ phase, words });
   if (grader.loaded !== null)
     return standing(
       "checking",

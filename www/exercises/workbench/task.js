@@ -5,6 +5,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
+import { MISSES, MISSES_TITLE } from "../judge/misses.js";
 import { CALLS, HANDLERS, PYTHON_NOTES } from "./api.js";
 import { openHomework } from "./homework.js";
 import { partCommentsIn } from "./outline.js";
@@ -98,5 +99,7 @@ export function drawAbout({ goal, text, isClass }, language) {
   const python = html`<h2>How this Python differs</h2>
     ${paragraphs(isClass ? PYTHON_NOTES.slice(0, 1) : PYTHON_NOTES)}`;
   return html`<p><strong>${goal}</strong></p>
-    ${paragraphs(text)} ${isClass ? nothing : calls} ${language === "python" ? python : nothing}`;
+    ${paragraphs(text)} ${isClass ? nothing : calls} ${language === "python" ? python : nothing}
+    <h2 id="exercise-misses" tabindex="-1">${MISSES_TITLE}</h2>
+    ${paragraphs(MISSES)}`;
 }

@@ -1,4 +1,5 @@
 // The lines that tell a learner about checks, failures and success.
+import { MISSES, MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
 import { isExtra, requirementsOf, summaryOf } from "../judge/stages.js";
 import { counted, listed } from "../../lib/format.js";
 
@@ -101,6 +102,7 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
     isChoice
       ? [["good", `${exercise.title}: ${tally}.`], " The others have not run."]
       : [["success", ` PASSED  ${exercise.title}: ${tally} `]],
+    ...sentence(!isChoice, `${noMistakeIn(exercise, verdicts)} --list says what the checks can miss.`),
     ...sentence(
       !isChoice && extra.total > 0,
       `Extra parts: ${extra.passed} of ${counted(extra.total, "check")} passed.`,
@@ -126,7 +128,7 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
 const section = (title, items) =>
   items.length > 0 ? [[["strong", title]], ...items.map((item) => [`  ${item}`])] : [];
 
-/** The task, its parts with their checks, and its requirements. @param {Source} source @returns {Line[]} */
+/** The task, its parts with their checks, its requirements, and what can be missed. @param {Source} source @returns {Line[]} */
 export function listLines(source) {
   const { exercise } = source;
   const { tasks = [], checks } = exercise;
@@ -154,5 +156,7 @@ export function listLines(source) {
     ...parts,
     ...(others.length > 0 ? /** @type {Line[]} */ ([[], [["strong", "Checks"]], ...others]) : []),
     ...(requirements.length > 0 ? [[], ...section("Requirements", requirements)] : []),
+    [],
+    ...section(MISSES_TITLE, MISSES),
   ];
 }

@@ -1,0 +1,43 @@
+// Draws the card for code that passes all checks. It says what was tried, and never that the code is correct.
+
+import { CircleCheck } from "lucide";
+import { html, nothing } from "../../lib/dom.js";
+import { icon } from "../../lib/icons.js";
+import { routeHash } from "../../run/links/route.js";
+import { MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
+
+/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
+
+/**
+ * @param {Exercise} exercise
+ * @param {ExercisesPage} page
+ */
+function drawFinding(exercise, { grader, panes, host }) {
+  const showMisses = () => {
+    panes.open("about");
+    /** @type {HTMLElement | null} */ (host.querySelector("#exercise-misses"))?.focus();
+  };
+  return html`<p>
+    ${noMistakeIn(exercise, grader.verdicts)}
+    <button class="link" @click=${showMisses}>${MISSES_TITLE}</button>
+  </p>`;
+}
+
+/**
+ * @param {Exercise} exercise
+ * @param {ExercisesPage} page
+ */
+export function drawDone(exercise, page) {
+  const { id, title } = exercise;
+  const next = page.list[page.list.findIndex((it) => it.id === id) + 1];
+  return html`<div class="exercise-done">
+    ${icon(CircleCheck)}
+    <div>
+      <h2>${title}: done</h2>
+      ${drawFinding(exercise, page)}
+      <p class="exercise-onward">
+        ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
+      </p>
+    </div>
+  </div>`;
+}
