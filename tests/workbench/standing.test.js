@@ -81,3 +81,15 @@ test("a failure that an earlier check has too is named as a repetition", () => {
   ];
   for (const [failure, words] of cases) assert.equal(repetitionOf(failure, earlier), words);
 });
+
+test("a syntax error stands for all checks, until one verdict shows that it is gone", () => {
+  const grader = new Grader(() => {});
+  const words = () => standingOf(exercise, grader, { isBusy: false }).words;
+  const failing = (name, at_ms) => ({ name, passed: false, failure: { text: "SyntaxError: oops", at_ms } });
+  edit(grader, {});
+  for (const name of ["quick", "extra"]) grader.add(failing(name, 0));
+  edit(grader, {});
+  assert.equal(words(), "The code has a syntax error.");
+  grader.add(failing("quick", 12));
+  assert.match(words(), /Next: quick/);
+});

@@ -58,6 +58,26 @@ test("success says what it covered, and which lines never ran", () => {
   assert.match(synod(folder, "grade", "echo.js", "--list").text, /^What the checks can miss\n {2}A search/m);
 });
 
+test("a syntax error is reported once, without a node or a run", () => {
+  const folder = folderWith({ "echo.js": `${ECHO}\nlet 1;` });
+  const { status, text } = synod(folder, "grade", "echo.js");
+  assert.equal(status, 1);
+  assert.match(
+    text,
+    /^Echo.*\necho\.js:\d+: No check can run: .*SyntaxError.*\n\nEcho: 0 of \d checks pass\.\n$/,
+  );
+  const [{ checks }] = JSON.parse(synod(folder, "grade", "echo.js", "--for-tests").stdout);
+  assert.match(checks[1].report, /^echo\.js:\d+: line \d+: SyntaxError/);
+});
+
+test("an extra part without its method is not attempted", () => {
+  const code = solutionOf("locks/classes.py").replace("def heartbeat(", "def unused(");
+  const { status, text } = synod(folderWith({ "locks.py": code }), "grade", "locks.py");
+  assert.equal(status, 0, text);
+  assert.match(text, /^ {2}not run Heartbeats .*: not attempted .*needs a method heartbeat/m);
+  assert.doesNotMatch(text, /has failed|Links play/);
+});
+
 test("one check can be chosen, and passing it is not called success", () => {
   const folder = folderWith({ "mine.js": ECHO, "wrong.js": "function on_request() {}" });
   const { status, text } = synod(folder, "grade", "mine.js", "--exercise", "echo", "--check", "THERE and");
@@ -88,6 +108,8 @@ test("what cannot be graded ends with 2, and a file with --csv still gets the ta
     [["missing.py"], /There is no file/],
     [[".", "--watch"], /--watch needs one file/],
     [["echo.js", "--watch", "--csv", "marks.csv"], /--watch does not go with --csv/],
+    [["echo.js", "--port", "0"], /--port needs --watch/],
+    [["echo.js", "--watch", "--port", "65536"], /--port needs a whole number/],
     [["echo.js", "--page", "javascript:1"], /--page needs the address/],
   ]) {
     const { status, text } = synod(folder, "grade", ...args);
@@ -113,8 +135,8 @@ test("a short link leads to the whole one, on the server that has noted itself",
 });
 
 /** Starts to watch. `next` returns the output up to the next match. */
-function watch(t, folder, file, env = {}) {
-  const child = spawn(process.execPath, [PROGRAM, "grade", file, "--watch"], {
+function watch(t, folder, file, env = {}, args = []) {
+  const child = spawn(process.execPath, [PROGRAM, "grade", file, "--watch", ...args], {
     cwd: folder,
     env: { ...ENV, ...env },
   });
@@ -153,6 +175,11 @@ test("--watch grades each save, also an atomic one and that of a module", { time
   assert.match(await round(), /There is no file/);
   writeFileSync(join(folder, "echo.py"), solutionOf("echo/solution.py"));
   assert.match(await round(), /PASSED/);
+});
+
+test("--port wins over the variable PORT", { timeout: 120_000 }, async (t) => {
+  const next = watch(t, folderWith({ "echo.js": ECHO }), "echo.js", { PORT: "none" }, ["--port", "0"]);
+  assert.match(await next(/Waiting for the next save/), /PASSED/);
 });
 
 test("a save cancels the deep search", { timeout: 120_000 }, async (t) => {

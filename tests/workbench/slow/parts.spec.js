@@ -73,9 +73,10 @@ test("pasted code opens the first part that fails, and a slip while typing does 
   await expect(line(page, "function handle_prepare")).toHaveCount(0);
   await page.keyboard.type(")");
   await graded(page);
-  await expect(status(page)).toContainText(/^0 of \d+ checks pass/);
+  await expect(status(page)).toHaveText("The code has a syntax error.");
   await expect(heading(page)).toHaveText(/^Part 3/);
-  await expect(check(page, "One proposer")).toContainText("SyntaxError");
+  await expect(page.locator(".exercise-checks li")).toHaveText([/No check can run.*Line \d+: SyntaxError/s]);
+  await expect(page.getByRole("button", { name: "Watch it fail" })).toHaveCount(0);
 });
 
 test("the learner moves between parts, and unfolds the given code", async ({ page }) => {

@@ -1,4 +1,5 @@
 // What the verdicts of a row come to. All reports take their words and figures from here.
+import { syntaxErrorOf } from "../judge/faults.js";
 import { isExtra, summaryOf } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
 import { escapeControls } from "../../lib/text.js";
@@ -21,19 +22,18 @@ export const printable = (text, length) =>
  */
 export function takeVerdicts(row, verdicts) {
   const [problem] = checksOf({ ...row, verdicts }).flatMap(({ verdict, failure, isExtra }) => {
-    const cause = failure && !isExtra && causeOf(failure, verdict?.failure?.at_ms === 0, row);
+    const cause = failure && !isExtra && causeOf(failure, Boolean(syntaxErrorOf(verdict?.failure)), row);
     return cause ? `${cause}: ${failure.replace(/^.*?(?=line \d)/i, "").replace("SyntaxError: ", "")}` : [];
   });
   row.verdicts = problem ? undefined : verdicts;
   if (problem) row.problem = problem;
 }
 
-/** Why a failure says nothing about the protocol, if so. @param {string} text @param {boolean} isAtStart @param {Row} row */
-function causeOf(text, isAtStart, { isPasted }) {
+/** Why a failure says nothing about the protocol, if so. @param {string} text @param {boolean} isSyntax @param {Row} row */
+function causeOf(text, isSyntax, { isPasted }) {
   if (text.includes("a node has no module named"))
     return "The code needs a module that was not handed in, and that Synod lacks";
-  // Code that runs can raise such an error too, as JSON.parse does.
-  if (!isAtStart || !/\b(Syntax|Indentation|Tab)Error/.test(text)) return undefined;
+  if (!isSyntax) return undefined;
   return isPasted
     ? "The code was pasted as text, and may have lost its layout"
     : "The code has a syntax error";

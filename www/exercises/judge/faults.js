@@ -24,3 +24,20 @@ export function repetitionOf(failure, earlier) {
   }
   return "";
 }
+
+/** What went wrong, without the node that ran into it. @param {Failure} failure */
+const errorOf = ({ text }) => text.replace(/^The code of node \d+ has failed: /, "");
+
+/**
+ * The words for code that cannot be loaded because of its syntax, or "". No node and no run are to blame for that.
+ * @param {Failure} [failure]
+ */
+export function syntaxErrorOf(failure) {
+  // Code that runs can raise such an error too, as JSON.parse does.
+  const isSyntax = failure?.at_ms === 0 && /\b(Syntax|Indentation|Tab)Error/.test(failure.text);
+  return isSyntax ? errorOf(failure) : "";
+}
+
+/** The words for a method that is missing or empty, or "". @param {Failure} failure */
+export const unwrittenIn = (failure) =>
+  /this method is still empty| needs a method /.test(failure.text) ? errorOf(failure) : "";

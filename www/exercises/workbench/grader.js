@@ -3,6 +3,7 @@
 
 import { Checker } from "./checker.js";
 import { inRunningOrder } from "./parts.js";
+import { syntaxErrorOf } from "../judge/faults.js";
 import { isExtra } from "../judge/stages.js";
 import { inLanguage } from "../judge/values.js";
 
@@ -93,7 +94,14 @@ export class Grader {
   /** @param {Verdict} verdict on the current code */
   add(verdict) {
     this.verdicts.push(verdict);
+    // One verdict shows whether the code can be loaded now.
+    this.former = this.former.filter(({ failure }) => !syntaxErrorOf(failure));
     this.onVerdict();
+  }
+
+  /** The failure of code that cannot be loaded. It stands for all checks. */
+  get syntaxError() {
+    return [...this.verdicts, ...this.former].map(({ failure }) => failure).find(syntaxErrorOf);
   }
 
   /** Whether the current code passes all quick checks that count. */

@@ -8,6 +8,7 @@ import { followPersistence } from "../../lib/persistence.js";
 import { prefer, preference } from "../../lib/preferences.js";
 import { unreachedLines } from "./covered.js";
 import { Files } from "./files.js";
+import { syntaxErrorOf } from "../judge/faults.js";
 import { exerciseFor } from "../judge/format.js";
 import { Grader } from "./grader.js";
 import { Guide } from "./guide.js";
@@ -26,6 +27,7 @@ import { StagePanel } from "./stage-panel.js";
 import { withDepth } from "../judge/stages.js";
 import { standingOf } from "./standing.js";
 import { inStyle, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
+import { drawSyntaxError } from "./syntax-error.js";
 import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
 import { WorkStore } from "./work.js";
 import { describePlace, locate, withPlaces } from "../runtime/bundle.js";
@@ -294,7 +296,9 @@ export class ExercisesPage {
     const { grader, code } = this;
     const finished = this.guide.checks.filter(({ name }) => !grader.isPending(name));
     const failure = finished.map(({ name }) => grader.verdictOf(name)?.failure).find((it) => it?.line);
-    this.editor?.mark(failure && { ...failure, text: withPlaces(failure.text, code) });
+    this.editor?.mark(
+      failure && { ...failure, text: withPlaces(syntaxErrorOf(failure) || failure.text, code) },
+    );
     return failure;
   }
 
@@ -436,9 +440,12 @@ export class ExercisesPage {
 
   draw() {
     const { exercise, panes, panel } = this;
+    const { syntaxError } = this.grader;
     const looks = [panes.isRunApart && "run-apart", this.files.isDropping && "dropping"].filter(Boolean);
     const drawPanes = (/** @type {Exercise} */ it) => [
-      panes.drawPane("checks", () => drawResults(it, this)),
+      panes.drawPane("checks", () =>
+        syntaxError ? drawSyntaxError(syntaxError, it, this) : drawResults(it, this),
+      ),
       panes.drawPane("requirements", () => drawRequirements(it, this)),
       panes.drawPane("about", () => drawAbout(it, this.language)),
     ];

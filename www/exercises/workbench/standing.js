@@ -23,6 +23,7 @@ export function standingOf(exercise, grader, hunter) {
       "checking",
       `${grader.loaded < 100 ? "Loading" : "Starting"} Python. You can read and type meanwhile.`,
     );
+  if (grader.syntaxError) return standing("fails", "The code has a syntax error.");
   // A failure of a quick check stands until the check has run again. The deep search may take a minute to get there.
   const known = checks.flatMap(({ name, deep }) =>
     deep && grader.isPending(name) ? [] : (grader.verdictOf(name) ?? []),

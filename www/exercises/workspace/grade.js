@@ -18,6 +18,7 @@ import { Watcher } from "./watch.js";
 
 const USAGE = `With one .py, .ipynb or .js file in place of FOLDER, it prints each failure whole, and also takes:
   --watch               checks the file on each save, and serves the links to failing runs
+  --port PORT           with --watch, serves at this port; by default, 8080 or the next free one
   --check NAME          runs only the check that has this in its name; can be given several times
   --list                lists the task, its checks and its requirements, and runs nothing
   --page ADDRESS        lets links name the page at this address, such as that of your course
@@ -25,6 +26,7 @@ const USAGE = `With one .py, .ipynb or .js file in place of FOLDER, it prints ea
 
 const OWN_OPTIONS = /** @type {const} */ ({
   watch: { type: "boolean" },
+  port: { type: "string" },
   check: { type: "string", multiple: true },
   list: { type: "boolean" },
   page: { type: "string" },
@@ -72,6 +74,13 @@ async function gradeFile(args) {
   const { watch, list, "for-tests": json, check: checks = [] } = values;
   const [path] = positionals;
   if (watch && (list || json)) throw new Error(`--watch does not go with --${list ? "list" : "for-tests"}.`);
+  if (values.port !== undefined) {
+    if (!watch || values.page !== undefined)
+      throw new Error("--port needs --watch, and does not go with --page.");
+    if (!/^\d+$/.test(values.port) || Number(values.port) > 65535)
+      throw new Error(`--port needs a whole number from 0 to 65535, not “${values.port}”.`);
+    process.env.PORT = values.port;
+  }
   const { seconds } = limitsOf(values);
   const page = values.page === undefined ? undefined : pageAddress(values.page);
   const course = await readCourse(values.exercises, values.exercise ?? []);

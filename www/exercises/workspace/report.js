@@ -1,4 +1,5 @@
 // The lines that tell a learner about checks, failures and success.
+import { syntaxErrorOf } from "../judge/faults.js";
 import { MISSES, MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
 import { isExtra, requirementsOf, summaryOf } from "../judge/stages.js";
 import { counted, listed } from "../../lib/format.js";
@@ -89,6 +90,7 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
   const tally = `${passed} of ${main.length} ${isChoice ? "chosen " : ""}checks pass`;
   const sentence = (/** @type {unknown} */ isWanted, /** @type {string} */ text) =>
     isWanted ? [[text]] : [];
+  if (syntaxErrorOf(first?.failure)) return [[["bad", `${exercise.title}: ${tally}.`]]];
   if (passed < main.length)
     return [
       [["bad", `${exercise.title}: ${tally}.`]],

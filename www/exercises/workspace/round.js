@@ -1,6 +1,7 @@
 // Grades one work once, and prints each verdict as it comes.
-import { repetitionOf } from "../judge/faults.js";
-import { isExtra } from "../judge/stages.js";
+import { repetitionOf, syntaxErrorOf, unwrittenIn } from "../judge/faults.js";
+import { isExtra, skipped } from "../judge/stages.js";
+import { withPlaces } from "../runtime/bundle.js";
 import { Failures } from "./failures.js";
 import { failureLines, headingOf, resultOf, summaryLines, verdictLine } from "./report.js";
 import { textOfLine } from "./terminal.js";
@@ -79,13 +80,30 @@ async function gradeWork(grader, source, only, { terminal, site }, { signal, onV
   const reports = new Map();
   /** The verdicts whose failure has been printed in full. @type {Verdict[]} */
   const printed = [];
+  let hasSyntaxError = false;
   const take = async (/** @type {Verdict} */ verdict) => {
     const { name, failure } = verdict;
     const line = verdictLine(exercise, checkOf(name), verdict);
     signal?.throwIfAborted();
     onVerdict?.();
     failures.forget(name);
-    if (!failure) return terminal.print(line);
+    if (!failure) return hasSyntaxError ? undefined : terminal.print(line);
+    const syntaxError = withPlaces(syntaxErrorOf(failure), source.code);
+    if (syntaxError) {
+      const place = `${source.place(failure.line)}:`;
+      reports.set(name, `${place} ${syntaxError}`);
+      if (!hasSyntaxError) terminal.print([["strong", place], ` No check can run: ${syntaxError}`]);
+      hasSyntaxError = true;
+      return;
+    }
+    // Who chooses an extra check is working on it, and needs the whole failure.
+    const unwritten = !only && isExtra(exercise, checkOf(name)) && unwrittenIn(failure);
+    if (unwritten) {
+      const words = `not attempted (${withPlaces(unwritten, source.code)})`;
+      const notRun = verdictLine(exercise, checkOf(name), skipped(checkOf(name)));
+      reports.set(name, words);
+      return terminal.print([...notRun, ["soft", `: ${words}`]]);
+    }
     const lines = failureLines(source, checkOf(name), await failures.describe(verdict, failure, grader));
     reports.set(name, lines.map((each) => textOfLine(each)).join("\n"));
     signal?.throwIfAborted();

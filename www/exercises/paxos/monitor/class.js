@@ -17,7 +17,8 @@ const RULES = {
   value: "A proposer takes the accepted value with the highest number, or else its own value.",
   chosen: "A value is chosen only when a majority has accepted the same proposal.",
   oneValue: "A proposal number has only one value.",
-  success: "“propose” reports success only if its own value is chosen.",
+  success:
+    "“propose” reports success only if its own value is chosen. This is the exercise's convention, not a rule of Paxos.",
   failure: "“propose” reports success if a majority answers and no other proposal competes.",
 };
 

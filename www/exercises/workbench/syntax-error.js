@@ -1,0 +1,29 @@
+// Draws a syntax error once, in place of the checks. They all fail with it, and none has a run to watch.
+
+import { html, nothing } from "../../lib/dom.js";
+import { capital } from "../../lib/format.js";
+import { syntaxErrorOf } from "../judge/faults.js";
+import { withPlaces } from "../runtime/bundle.js";
+import { drawHelp } from "./help.js";
+import { drawMark } from "./results.js";
+
+/**
+ * @param {Failure} failure
+ * @param {Exercise} exercise
+ * @param {import("./page.js").ExercisesPage} page
+ */
+export function drawSyntaxError(failure, exercise, page) {
+  const { line } = failure;
+  return html`<h2 class="hidden">Checks</h2>
+    <ol class="first-failure">
+      <li>
+        ${drawMark(false)}
+        <h3>No check can run</h3>
+        <div class="exercise-acts">
+          ${line ? html`<button class="link" @click=${() => page.goTo(line)}>${page.lineWords(line)}</button>` : nothing}
+        </div>
+        <p class="failure bad">${capital(withPlaces(syntaxErrorOf(failure), page.code))}</p>
+      </li>
+    </ol>
+    ${drawHelp(exercise, page)}`;
+}
