@@ -168,6 +168,12 @@ export class CodeEditor {
     forceParsing(this.view, code.length, PARSE_MS);
   }
 
+  /** Replaces all code with an edit that Undo takes back. @param {string} code */
+  replace(code) {
+    const { view } = this;
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: code } });
+  }
+
   /** Shows a failure on its line. @param {Failure} [failure] */
   mark(failure) {
     const { state } = this.view;

@@ -3,7 +3,7 @@
 import { CircleCheck } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { routeHash } from "../../run/links/route.js";
+import { changeHash, routeHash } from "../../run/links/route.js";
 import { MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
 
 /** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
@@ -29,6 +29,13 @@ function drawFinding(exercise, { grader, panes, host }) {
  */
 export function drawDone(exercise, page) {
   const { id, title } = exercise;
+  if (page.change)
+    return html`<div class="exercise-card">
+      <h3>
+        ${page.change.isMade ? "No run was found in which this change goes wrong" : "The working code passes"}
+      </h3>
+      ${drawFinding(exercise, page)}
+    </div>`;
   const next = page.list[page.list.findIndex((it) => it.id === id) + 1];
   return html`<div class="exercise-done">
     ${icon(CircleCheck)}
@@ -37,6 +44,7 @@ export function drawDone(exercise, page) {
       ${drawFinding(exercise, page)}
       <p class="exercise-onward">
         ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
+        <a href=${changeHash(id)}>Change a rule</a>
       </p>
     </div>
   </div>`;

@@ -57,6 +57,7 @@ function drawButtons(exercise, page) {
 
 /** @param {Exercise} exercise @param {ExercisesPage} page */
 export function drawHelp(exercise, page) {
+  if (page.change) return nothing;
   const { hints, opened } = hintsOf(exercise, page);
   return html`<div class="exercise-acts">${drawButtons(exercise, page)}</div>
     <div class="exercise-help">

@@ -14,7 +14,7 @@ const ONLY_HERE = html`<p class="soft">
 </p>`;
 
 /** @param {string} link */
-const drawLink = (link) =>
+export const drawLink = (link) =>
   html`<p>Send this link.</p>
     <div class="command">
       <input

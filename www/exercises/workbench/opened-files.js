@@ -13,7 +13,7 @@ import { readNotebook } from "../runtime/notebook.js";
 
 /** By the end of a file's name. @type {Record<string, Language>} */
 const LANGUAGES = { py: "python", pyw: "python", ipynb: "python", js: "javascript", mjs: "javascript" };
-const CODE_BYTES_MAX = 2 ** 20;
+export const CODE_BYTES_MAX = 2 ** 20;
 /** A notebook also holds its pictures. */
 const NOTEBOOK_BYTES_MAX = 30 * 2 ** 20;
 

@@ -6,6 +6,8 @@ import { capital } from "../../lib/format.js";
 import { drawSoon, drawWithin } from "../../lib/frames.js";
 import { followPersistence } from "../../lib/persistence.js";
 import { prefer, preference } from "../../lib/preferences.js";
+import { Change } from "./change.js";
+import { drawChange, drawChangeTask, openChange } from "./change-view.js";
 import { unreachedLines } from "./covered.js";
 import { Files } from "./files.js";
 import { syntaxErrorOf } from "../judge/faults.js";
@@ -71,6 +73,8 @@ export class ExercisesPage {
     this.editor = null;
     /** @type {Work} */
     this.work = { code: "", hints: 0, shown: false, passed: [] };
+    /** In "Change a rule", it has the work, and `shelf` is left alone. @type {Change | null} */
+    this.change = null;
     /** The text that runs: the code in the editor, and the learner's Raft if that code imports it. */
     this.code = "";
     /** @type {import("./own-raft.js").OwnRaft | null} */
@@ -125,7 +129,11 @@ export class ExercisesPage {
       const begun = this.list.find(({ id }) => works[id]);
       const id = (exists ? route.lesson : this.exercise?.id) ?? (begun ?? this.list[0]).id;
       this.wanted = id;
-      if (id !== this.exercise?.id) await this.open(id);
+      if (exists && route.change !== null) {
+        await openChange(this, id, route.change);
+        return this.preview();
+      }
+      if (id !== this.exercise?.id || this.change) await this.open(id);
       if (route.part !== null && route.lesson === this.exercise?.id) this.openPart(route.part);
       const isSet = new URLSearchParams(route.query).has("homework") && !this.host.hidden;
       if (isSet && this.exercise?.id === route.lesson) openHomework(this.exercise);
@@ -148,7 +156,17 @@ export class ExercisesPage {
     const exercise = await this.read(id);
     if (id !== this.wanted) return;
     this.whole = exercise;
-    this.turn(language ?? this.language);
+    this.change = null;
+    this.turn(language ?? languageOf(this.preferred));
+  }
+
+  /** @param {Change} change */
+  showChange(change) {
+    this.whole = change.exercise;
+    this.change = change;
+    this.turn(change.language);
+    this.keep();
+    this.editor?.showLine(change.firstLine);
   }
 
   /** Opens the saved work on an exercise, and puts that exercise into the address. @param {string} id @param {Language} language */
@@ -170,7 +188,7 @@ export class ExercisesPage {
     const { whole } = this;
     if (!whole) return;
     this.language = language;
-    if (languageOf(this.preferred) !== language) this.preferred = language;
+    if (!this.change && languageOf(this.preferred) !== language) this.preferred = language;
     this.panel.clear();
     this.misplaced.withdraw();
     this.leaving.abort();
@@ -189,6 +207,7 @@ export class ExercisesPage {
   /** Switches to a language, or between the two styles of Python. @param {Style} style */
   chooseStyle(style) {
     const { whole, shelf } = this;
+    if (this.change) return this.showChange(new Change(this.change.exercise, style));
     const language = languageOf(style);
     const saved = whole && shelf.workOn(whole.id, language);
     if (saved) shelf.keep(whole.id, language, inStyle(whole, saved, style));
@@ -206,7 +225,7 @@ export class ExercisesPage {
     const { code: before, work, whole } = this;
     const isPython = this.language === "python";
     const code = isPython ? driving(work.code, whole?.class) : work.code;
-    this.raft = isPython && whole?.id !== RAFT ? ownRaftFor(code, this.shelf) : null;
+    this.raft = isPython && !this.change && whole?.id !== RAFT ? ownRaftFor(code, this.shelf) : null;
     this.code = this.raft?.code ?? code;
     return this.code !== before;
   }
@@ -225,6 +244,7 @@ export class ExercisesPage {
 
   /** The saved work, or else the starter. @param {Exercise} exercise @returns {Work} */
   savedWork(exercise) {
+    if (this.change) return this.change.work;
     return this.shelf.workOn(exercise.id, this.language) ?? starterWork(exercise, this.preferred);
   }
 
@@ -234,7 +254,7 @@ export class ExercisesPage {
     this.work.code = code;
     this.assemble();
     this.refit();
-    this.misplaced.edited(before);
+    if (!this.change) this.misplaced.edited(before);
     this.guide.edited(isReplaced);
     this.keep();
     this.grade(PAUSE_MS);
@@ -244,7 +264,10 @@ export class ExercisesPage {
   }
 
   keep(exercise = this.exercise, language = this.language, work = this.work) {
-    if (exercise && !this.shelf.keep(exercise.id, language, work))
+    if (work === this.change?.work) {
+      if (!this.change.keep())
+        notice("This change cannot be saved in this browser. Share it before you leave.", { bad: true });
+    } else if (exercise && !this.shelf.keep(exercise.id, language, work))
       notice("Your code cannot be saved in this browser. Export it before you leave.", { bad: true });
   }
 
@@ -347,6 +370,8 @@ export class ExercisesPage {
     if (this.host.hidden || !(ctrlKey || metaKey) || altKey || shiftKey || event.defaultPrevented) return;
     const isReading = target instanceof Element && target.closest(".exercise-pane, .exercise-run, dialog");
     if (key === "f" && !isReading) this.editor?.find();
+    else if (key === "s" && this.change)
+      notice("This tab keeps the change. “Share the change” makes a link of it.");
     else if (key === "s")
       notice("Your code is kept in this browser as you type. “Save” writes it to a file.");
     else return;
@@ -373,7 +398,7 @@ export class ExercisesPage {
 
   reset() {
     const { whole, style } = this;
-    if (!whole || !confirm("Reset this exercise? Your code for it is deleted.")) return;
+    if (!whole || this.change || !confirm("Reset this exercise? Your code for it is deleted.")) return;
     const { set_aside } = this.work;
     this.shelf.keep(whole.id, this.language, set_aside ? { ...starterWork(whole, style), set_aside } : null);
     this.preferred = style;
@@ -423,6 +448,10 @@ export class ExercisesPage {
 
   drawBar() {
     const { files } = this;
+    const drawOwn = () =>
+      html`${files.drawButtons()}
+        <button class="quiet" @click=${() => this.reset()}>Reset</button>
+        ${files.drawStorage()}`;
     return html`<div class="exercise-bar">
       <button
         class="quiet"
@@ -432,20 +461,19 @@ export class ExercisesPage {
       >
         Find
       </button>
-      ${files.drawButtons()}
-      <button class="quiet" @click=${() => this.reset()}>Reset</button>
-      ${files.drawStorage()}
+      ${this.change ? nothing : drawOwn()}
     </div>`;
   }
 
   draw() {
-    const { exercise, panes, panel } = this;
+    const { exercise, change, panes, panel } = this;
     const { syntaxError } = this.grader;
     const looks = [panes.isRunApart && "run-apart", this.files.isDropping && "dropping"].filter(Boolean);
     const drawPanes = (/** @type {Exercise} */ it) => [
-      panes.drawPane("checks", () =>
+      panes.drawPane("checks", () => [
+        change ? drawChange(change, this) : nothing,
         syntaxError ? drawSyntaxError(syntaxError, it, this) : drawResults(it, this),
-      ),
+      ]),
       panes.drawPane("requirements", () => drawRequirements(it, this)),
       panes.drawPane("about", () => drawAbout(it, this.language)),
     ];
@@ -457,7 +485,7 @@ export class ExercisesPage {
           aria-label="The task"
           tabindex=${panes.current === "checks" ? 0 : nothing}
         >
-          ${exercise ? drawTask(exercise, this) : html`<h1>Loading the exercises</h1>`}
+          ${change ? drawChangeTask(change) : exercise ? drawTask(exercise, this) : html`<h1>Loading the exercises</h1>`}
         </section>
         <section class="exercise-code" aria-label="Your code">
           <div class="exercise-editor"></div>

@@ -88,10 +88,12 @@ function drawCheck({ name, demands, deep, extra }, page, above = []) {
 }
 
 /** @param {ExercisesPage} page */
-function drawSearch({ hunter }) {
+function drawSearch({ hunter, change }) {
   const { isBusy, isShrinking, check, runs } = hunter;
   const doing = isShrinking ? "has found a fault, and shortens its run" : "is trying to break your code";
-  const idle = "The exercise is done only after the deep search.";
+  const idle = change
+    ? "Some mistakes show only in the deep search."
+    : "The exercise is done only after the deep search.";
   return html`<div class="exercise-card exercise-search">
     <h3>The deep search ${isBusy ? doing : "has stopped"}</h3>
     <p class="soft">${isBusy ? "You can keep working. After an edit, it begins again." : idle}</p>

@@ -25,13 +25,13 @@ export const titleOf = ({ number, title, isTarget, extra }) =>
   isTarget ? title : `${extra ? "Extra part" : "Part"} ${number}: ${title}`;
 
 /** @param {ExercisesPage} page */
-export function drawExerciseMenu({ list, exercise }) {
+export function drawExerciseMenu({ list, exercise, change }) {
   const items = () => [
     ...list.map(({ id, title }, index) => ({
       label: `${index + 1} ${title}`,
       run: () => void (location.hash = routeHash("exercises", { lesson: id })),
     })),
-    ...(exercise ? [{ label: "Set homework…", run: () => openHomework(exercise) }] : []),
+    ...(exercise && !change ? [{ label: "Set homework…", run: () => openHomework(exercise) }] : []),
   ];
   const title = list.find(({ id }) => id === exercise?.id)?.title ?? "Exercises";
   return menuButton(title, items, { id: "exercise-menu", title: "Exercises" });

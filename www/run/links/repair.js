@@ -6,7 +6,19 @@
 import { announcedRole, tokenLength } from "../../lib/relay/token-layout.js";
 
 /** The fields whose values are in base64url. */
-const CODES = ["key", "run", "failure", "left", "right", "list", "moves", "file", "browser", "room"];
+const CODES = [
+  "key",
+  "run",
+  "failure",
+  "change",
+  "left",
+  "right",
+  "list",
+  "moves",
+  "file",
+  "browser",
+  "room",
+];
 /** The fields whose values are names or numbers: they have no space, and end in a letter or a digit. */
 const NAMES = [
   ...["lesson", "cluster", "counterexample", "protocol", "mutant", "without", "example", "chapter", "puzzle"],

@@ -20,6 +20,7 @@ export function parseRoute(hash) {
     cluster: fields.get("cluster"), // "own" for the user's own cluster
     run: fields.get("run"), // a packed run
     failure: fields.get("failure"), // how that run fails a check of an exercise, packed
+    change: fields.get("change"), // "1" for an exercise's working code, or that code with a change, packed
     counterexample: fields.get("counterexample"), // the mutant whose stored run is played
     file: fields.get("file"), // the id of the file that `synod open` serves
     doc: fields.get("doc"), // the name of a text
@@ -53,6 +54,13 @@ export function routeHash(page, fields = {}) {
 
 /** The route of the user's own cluster. @param {string} protocol */
 export const ownHash = (protocol) => routeHash(protocol, { cluster: "own" });
+
+/**
+ * The route of "Change a rule".
+ * @param {string} exercise
+ * @param {string} [change] packed; by default, the route opens the working code
+ */
+export const changeHash = (exercise, change = "1") => routeHash("exercises", { lesson: exercise, change });
 
 /** The protocols whose positions the board can set up. */
 export const POSITION_PROTOCOLS = ["raft", "paxos", "kv"];

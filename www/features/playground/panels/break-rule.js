@@ -6,7 +6,7 @@ import { capital } from "../../../lib/format.js";
 import { routeHash } from "../../../run/links/route.js";
 import { replay } from "../options.js";
 import { notice } from "../../../lib/notices.js";
-import { compareRule } from "./rules.js";
+import { CHANGE, codeHash, compareRule } from "./rules.js";
 
 /** @param {View} view */
 export const breakableRules = ({ options }) => options.find(({ name }) => name === "mutant")?.choices ?? [];
@@ -15,6 +15,7 @@ export const breakableRules = ({ options }) => options.find(({ name }) => name =
 export function openBreakRule(run) {
   const { player, view, info } = run;
   const { mutant = null } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
+  const code = codeHash(run);
   openDialog("Break a rule", (close) => {
     const choose = (/** @type {string | null} */ name) => {
       close();
@@ -33,6 +34,7 @@ export function openBreakRule(run) {
     return html`<h1>Break a rule</h1>
       <p class="soft">
         Choose a bug. Synod replays your actions with it, and you can try to make the cluster fail.
+        ${code ? html`Or write a bug of your own: <a href=${code}>${CHANGE}</a>.` : nothing}
       </p>
       ${
         mutant

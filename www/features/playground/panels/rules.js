@@ -2,12 +2,20 @@
 
 import { html, nothing } from "../../../lib/dom.js";
 import { compareAddress } from "../../../run/links/address.js";
-import { routeHash } from "../../../run/links/route.js";
+import { changeHash, routeHash } from "../../../run/links/route.js";
 import { playOf } from "../../../run/play/shared.js";
+import { PROTOCOLS } from "../../../run/titles.js";
 
 /** @typedef {import("../../../run/story/rules.js").Rule} Rule */
 
 const COMPARE = "With and without the rule";
+export const CHANGE = "Change a rule in the code";
+
+/** The route to the working code of a run's protocol, if an exercise has it. @param {RunPage} run */
+export function codeHash({ info }) {
+  const exercise = PROTOCOLS[info.name]?.exercise;
+  return exercise && changeHash(exercise);
+}
 
 /** Whether a rule is in force in the run that is shown. @param {RunPage} run @param {Rule} rule @param {number} k */
 const isInForce = ({ current }, { missing = false }, k) => missing === (current.turned === k);
@@ -53,7 +61,9 @@ export function ruleItems(run) {
     label: `${isInForce(run, rule, k) ? "Leave out" : "Put back"}: ${rule.rule}`,
     run: () => run.openLesson(lesson?.name ?? "", turned === k ? -1 : k),
   }));
-  return [...items, ...comparisonItems(run)];
+  const ready = [...items, ...comparisonItems(run)];
+  const hash = ready.length > 0 && codeHash(run);
+  return hash ? [...ready, { label: CHANGE, run: () => void (location.hash = hash) }] : ready;
 }
 
 /** Offers a comparison for the rule that the run is about, and one for each other rule. @param {RunPage} run */

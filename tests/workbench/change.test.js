@@ -1,0 +1,64 @@
+// What "Change a rule" makes of an exercise, and what its links hold.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { readExercise } from "../../www/exercises/judge/read.js";
+import { isExtra } from "../../www/exercises/judge/stages.js";
+import { Change, rankOfFailure } from "../../www/exercises/workbench/change.js";
+import { partsOf } from "../../www/exercises/workbench/parts.js";
+import { styleOf, stylesOf } from "../../www/exercises/workbench/styles.js";
+import { repairLink } from "../../www/run/links/repair.js";
+import { changeHash, parseRoute } from "../../www/run/links/route.js";
+import { LONG_LINK, pack } from "../../www/run/links/share.js";
+
+const read = (id) => readExercise(id, (path) => readFile(`www/content/exercises/${path}`));
+
+test("each protocol has working code in each style, which fits a link and has no parts", async () => {
+  const protocols = JSON.parse(await readFile("www/content/protocols.json", "utf8"));
+  for (const id of Object.values(protocols).flatMap(({ exercise }) => exercise ?? [])) {
+    const exercise = await read(id);
+    for (const [style] of stylesOf(exercise)) {
+      const change = new Change(exercise, style);
+      assert.equal(styleOf(exercise, change.language, change.work.code), style);
+      assert.ok((await change.pack()).length < LONG_LINK, `${id} ${style}`);
+      for (const form of [change.exercise, change.exercise.classes])
+        assert.deepEqual([partsOf(form), form.checks.filter((check) => isExtra(form, check))], [[], []]);
+    }
+  }
+  assert.equal(new Change(await read("echo"), "class").style, "python");
+});
+
+test("a link brings the change, also after a mail program has wrapped it", async () => {
+  const exercise = await read("raft");
+  const sent = new Change(exercise, "class");
+  assert.deepEqual([sent.isMade, sent.firstLine], [false, 0]);
+  sent.work.code = sent.working.replace("\n", "\n# Grüße\n");
+  const hash = changeHash("raft", await sent.pack());
+  const { change } = parseRoute(repairLink(`${hash.slice(0, 70)}%20${hash.slice(70)}).`));
+  const { style, work, firstLine } = await Change.unpack(exercise, change);
+  assert.deepEqual([style, work.code, firstLine], ["class", sent.work.code, 2]);
+});
+
+test("a damaged or oversized change is refused", async () => {
+  const echo = await read("echo");
+  const large = "x".repeat(2 ** 20 + 1);
+  for (const [packed, cause] of [
+    ["abc", /cannot be unpacked/],
+    [await pack(null), /holds no code/],
+    [await pack({ style: "class", code: "" }), /holds no code/],
+    [await pack({ style: "python", code: 1 }), /holds no code/],
+    [await pack({ style: "python", code: large }), /larger than 1.0 MiB/],
+  ])
+    await assert.rejects(Change.unpack(echo, packed), cause);
+  await assert.rejects(new Change(echo, "python", large).pack(), /larger than/);
+});
+
+test("a run that harms a client comes first, and a script with test nodes last", () => {
+  const [cluster, script] = [{ scenario: {} }, { scenario: { parts: { 1: "probe" } } }];
+  const ranks = [
+    rankOfFailure(cluster, { kind: "rule", harm: {} }),
+    rankOfFailure(cluster, { kind: "rule" }),
+    rankOfFailure(script, { kind: "answer" }),
+  ];
+  assert.deepEqual(ranks, [0, 1, 2]);
+});

@@ -1,0 +1,107 @@
+// Opens, draws and shares a change of a rule. change.js holds it.
+
+import { openDialog } from "../../lib/dialog.js";
+import { html, nothing } from "../../lib/dom.js";
+import { formatCount } from "../../lib/format.js";
+import { errorWords, notice } from "../../lib/notices.js";
+import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
+import { changeHash, pageAddress, routeHash } from "../../run/links/route.js";
+import { LONG_LINK } from "../../run/links/share.js";
+import { NOT_STARTED, confirmCode, trustCode } from "../runtime/trust.js";
+import { Change } from "./change.js";
+import { drawLink } from "./homework.js";
+import { diffView } from "./solution.js";
+import { hasSolution } from "./styles.js";
+
+/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
+
+/** Code is trusted as that of a run. @param {Change} change @returns {Scenario} */
+const runOf = ({ language, work }) => ({ protocol: "custom", options: { language, code: work.code } });
+
+/**
+ * Opens the change that an address names. If its link is refused, the page opens the exercise itself.
+ * @param {ExercisesPage} page
+ * @param {string} id of the exercise
+ * @param {string} field "1", or a packed change
+ */
+export async function openChange(page, id, field) {
+  const isLinked = field !== "1";
+  if (!isLinked && page.change?.exercise.id === id) return;
+  const visit = currentVisit();
+  const exercise = await page.read(id);
+  if (visit !== currentVisit()) return;
+  const left = new AbortController();
+  addEventListener("hashchange", () => left.abort(), { once: true });
+  try {
+    if (!hasSolution(exercise, "python")) throw new Error(`“${exercise.title}” has no working code.`);
+    const change = isLinked
+      ? await Change.unpack(exercise, field)
+      : new Change(exercise, Change.latestStyle(exercise) ?? page.preferred);
+    if (isLinked && !left.signal.aborted) await confirmCode(runOf(change), left.signal);
+    if (left.signal.aborted) return;
+    // A reload must not bring the link's code back over later edits.
+    writeRoute(changeHash(id));
+    page.showChange(change);
+  } catch (error) {
+    if (left.signal.aborted) return;
+    // Back returns to the link.
+    writeRoute(routeHash("exercises", { lesson: id }), { addsEntry: true });
+    await page.open(id);
+    const words = errorWords(error);
+    if (words === NOT_STARTED) notice(words);
+    else notice(`The change cannot be opened. ${words}`, { bad: true, stays: true });
+  }
+}
+
+/** @param {Change} change */
+async function share(change) {
+  try {
+    const link = pageAddress() + changeHash(change.exercise.id, await change.pack());
+    trustCode(runOf(change));
+    openDialog(
+      "Share this change",
+      () =>
+        html`<h1>Share this change</h1>
+          <p class="soft">
+            The link holds the whole working code, with your change. Its receiver's page runs the same checks.
+          </p>
+          <section>
+            ${drawLink(link)}
+            ${location.protocol === "file:" ? html`<p class="note">Synod is open as a file, so this link works only on this computer.</p>` : nothing}
+            ${link.length > LONG_LINK ? html`<p class="note">The link has ${formatCount(link.length)} characters, and some programs cut such links off.</p>` : nothing}
+          </section>`,
+    );
+  } catch (error) {
+    notice(`The change cannot be shared. ${errorWords(error)}`, { bad: true });
+  }
+}
+
+/** Stands in the place of the task. @param {Change} change */
+export const drawChangeTask = ({ exercise: { id, title } }) =>
+  html`<h1 tabindex="-1">${title}: change a rule</h1>
+    <div class="exercise-text">
+      <p>
+        Change a line of the working code, and the checks look for a run that goes wrong. This earns no mark,
+        and leaves <a href=${routeHash("exercises", { lesson: id })}>your own work</a> as it is.
+      </p>
+    </div>`;
+
+/**
+ * The lines that differ from the working code.
+ * @param {Change} change
+ * @param {ExercisesPage} page
+ */
+export function drawChange(change, page) {
+  if (!change.isMade) return html`<p class="soft">Nothing is changed yet.</p>`;
+  const putBack = () => {
+    page.editor?.replace(change.working);
+    page.host.querySelector("h1")?.focus();
+  };
+  return html`<section class="exercise-change" aria-label="The change">
+    ${diffView(change.working, change.work.code, "The working code and the change")}
+    <div class="exercise-acts">
+      <button @click=${() => void share(change)}>Share the change</button>
+      <button @click=${putBack}>Put the rule back</button>
+    </div>
+  </section>`;
+}
