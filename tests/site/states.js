@@ -196,6 +196,11 @@ export const STATES = {
       await expectGreen(page);
     },
     (page) => openTab(page, "Requirements").then(() => press("Find")(page)),
+    async (page) => {
+      await at("exercises?lesson=echo&change=1", "h1:text('change a rule')")(page);
+      await type(page, "// gone");
+      await shown(page, ".first-failure");
+    },
   ],
   "the look inside a text": [
     async (page) => {

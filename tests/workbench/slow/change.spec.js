@@ -14,6 +14,7 @@ import {
   headline,
   open,
   searchTo,
+  status,
   type,
 } from "../workbench.js";
 
@@ -37,6 +38,7 @@ test("“Break a rule” leads to the working code, where a change gets its fail
   await type(page, paxos.replace("last ? last.value : proposal.value", "proposal.value"));
   await expect(difference(page).locator(".bad")).toHaveText([/last \? last\.value/]);
   await graded(page);
+  await expect(status(page)).not.toContainText("Next:");
   await page.locator(".first-failure").getByRole("button", { name: "Watch it fail" }).click();
   await expect(headline(page)).toContainText("Broken rule", PLAYED);
   expect(await stored(page)).toEqual({});
@@ -54,7 +56,7 @@ test("a finished exercise offers a change, which is kept apart and can be shared
   await expect(page.getByRole("tabpanel")).toContainText("Nothing is changed yet.");
   await type(page, `// harmless\n${echo}`);
   await expect(page.getByRole("tabpanel")).toContainText(
-    /No run was found .* No mistake was found in \d+ runs/s,
+    /Nothing went wrong .* No mistake was found in \d+ runs/s,
   );
   await page.reload();
   await button(page, "Share the change").click();

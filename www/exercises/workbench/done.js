@@ -31,9 +31,7 @@ export function drawDone(exercise, page) {
   const { id, title } = exercise;
   if (page.change)
     return html`<div class="exercise-card">
-      <h3>
-        ${page.change.isMade ? "No run was found in which this change goes wrong" : "The working code passes"}
-      </h3>
+      <h3>${page.change.isMade ? "Nothing went wrong with this change" : "The working code passes"}</h3>
       ${drawFinding(exercise, page)}
     </div>`;
   const next = page.list[page.list.findIndex((it) => it.id === id) + 1];

@@ -32,8 +32,8 @@ const drawProgress = (share, label) =>
   html`<progress max="100" value=${Math.floor(share * 100)} aria-label=${label}></progress>`;
 
 /** The line below the editor, which stays in view whichever pane is open. @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawStatus(exercise, { grader, hunter, panes }) {
-  const { phase, words } = standingOf(exercise, grader, hunter);
+export function drawStatus(exercise, { grader, hunter, panes, change }) {
+  const { phase, words } = standingOf(exercise, grader, hunter, !change);
   return html`<div class="exercise-status ${phase}">
     ${icon(phase === "done" ? CircleCheck : phase === "fails" ? CircleX : Hourglass)}
     <p role="status">${words}</p>

@@ -10,9 +10,10 @@ import { isExtra } from "../judge/stages.js";
  * @param {Exercise} exercise
  * @param {import("./grader.js").Grader} grader
  * @param {{ isBusy: boolean }} hunter
+ * @param {boolean} [leads] whether the words name the check to work on next
  * @returns {{ phase: Phase, words: string }}
  */
-export function standingOf(exercise, grader, hunter) {
+export function standingOf(exercise, grader, hunter, leads = true) {
   const checks = exercise.checks
     .filter((check) => !isExtra(exercise, check))
     .sort((a, b) => (a.part ?? 0) - (b.part ?? 0));
@@ -30,15 +31,16 @@ export function standingOf(exercise, grader, hunter) {
   );
   const passed = known.filter((verdict) => verdict.passed).length;
   const failed = known.find((verdict) => !verdict.passed);
+  const next = failed && leads ? ` Next: ${failed.name}.` : "";
   const pending = checks.filter(({ name }) => grader.isPending(name));
   // A count of the checks that pass would take those that still run for failing ones.
   if (failed && grader.state !== "done" && pending.some(({ deep }) => !deep))
-    return standing("fails", `The checks are running. Next: ${failed.name}.`);
+    return standing("fails", `The checks are running.${next}`);
   if (failed) {
     const tally = `${passed} of ${counted(count, "check")} ${passed === 1 ? "passes" : "pass"}`;
     const deep = pending.filter((check) => check.deep).length;
     const rest = deep > 0 ? ` ${counted(deep, "deep check")} ${deep === 1 ? "has" : "have"} not run.` : "";
-    return standing("fails", `${tally}. Next: ${failed.name}.${rest}`);
+    return standing("fails", `${tally}.${next}${rest}`);
   }
   if (pending.length === 0) return standing("done", "All checks pass.");
   if (grader.state !== "done")

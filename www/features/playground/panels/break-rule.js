@@ -34,7 +34,7 @@ export function openBreakRule(run) {
     return html`<h1>Break a rule</h1>
       <p class="soft">
         Choose a bug. Synod replays your actions with it, and you can try to make the cluster fail.
-        ${code ? html`Or write a bug of your own: <a href=${code}>${CHANGE}</a>.` : nothing}
+        ${code ? html`Or write a bug of your own: <a class="soft" href=${code}>${CHANGE}</a>.` : nothing}
       </p>
       ${
         mutant
