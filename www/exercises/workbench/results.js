@@ -5,8 +5,8 @@ import { html, nothing } from "../../lib/dom.js";
 import { capital, counted, inMs, lowerFirst } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { withPlaces } from "../runtime/bundle.js";
-import { routeHash } from "../../run/links/route.js";
 import { drawCoverage } from "./covered.js";
+import { drawDone } from "./done.js";
 import { repetitionOf } from "../judge/faults.js";
 import { hasSolution } from "./styles.js";
 import { isHunt } from "./guide.js";
@@ -32,8 +32,8 @@ const drawProgress = (share, label) =>
   html`<progress max="100" value=${Math.floor(share * 100)} aria-label=${label}></progress>`;
 
 /** The line below the editor, which stays in view whichever pane is open. @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawStatus(exercise, { grader, hunter, panes }) {
-  const { phase, words } = standingOf(exercise, grader, hunter);
+export function drawStatus(exercise, { grader, hunter, panes, change }) {
+  const { phase, words } = standingOf(exercise, grader, hunter, !change);
   return html`<div class="exercise-status ${phase}">
     ${icon(phase === "done" ? CircleCheck : phase === "fails" ? CircleX : Hourglass)}
     <p role="status">${words}</p>
@@ -111,10 +111,12 @@ function drawCheck({ name, demands, deep, extra }, page, above = []) {
 }
 
 /** @param {ExercisesPage} page */
-function drawSearch({ hunter }) {
+function drawSearch({ hunter, change }) {
   const { isBusy, isShrinking, check, runs } = hunter;
   const doing = isShrinking ? "has found a fault, and shortens its run" : "is trying to break your code";
-  const idle = "The exercise is done only after the deep search.";
+  const idle = change
+    ? "Some mistakes show only in the deep search."
+    : "The exercise is done only after the deep search.";
   return html`<div class="exercise-card exercise-search">
     <h3>The deep search ${isBusy ? doing : "has stopped"}</h3>
     <p class="soft">${isBusy ? "You can keep working. After an edit, it begins again." : idle}</p>
@@ -130,28 +132,10 @@ function drawSearch({ hunter }) {
   </div>`;
 }
 
-/** @param {Exercise} exercise @param {number} count of the checks that count @param {ExercisesPage} page */
-function drawDone({ id, title, checks }, count, { list }) {
-  const next = list[list.findIndex((it) => it.id === id) + 1];
-  const searched = checks.some(({ deep, extra }) => deep && !extra)
-    ? ", and the deep search found no fault"
-    : "";
-  return html`<div class="exercise-done">
-    ${icon(CircleCheck)}
-    <div>
-      <h2>${title}: done</h2>
-      <p>
-        ${count === 1 ? "The check passes" : `All ${count} checks pass`}${searched}.
-        ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
-      </p>
-    </div>
-  </div>`;
-}
-
 /** What matters most comes first: the first failure, or how far the code has come. @param {Exercise} exercise @param {ExercisesPage} page */
 export function drawResults(exercise, page) {
   const { grader, hunter, guide, meter } = page;
-  const { phase, count } = standingOf(exercise, grader, hunter);
+  const { phase } = standingOf(exercise, grader, hunter);
   const { checks, part } = guide;
   const isUrgent = (/** @type {Check} */ check) => !check.extra || part?.extra || isHunt(check);
   const first = checks.find((check) => isUrgent(check) && grader.verdictOf(check.name)?.failure);
@@ -163,7 +147,7 @@ export function drawResults(exercise, page) {
   const showsCost = target && !part?.extra && (part?.isTarget || phase === "done");
   return html`<h2 class="hidden">Checks</h2>
     ${drawOwnRaft(page.raft, () => page.openRaft())}
-    ${isDone && hasSolution(exercise, page.language) ? drawDone(exercise, count, page) : nothing}
+    ${isDone && hasSolution(exercise, page.language) ? drawDone(exercise, page) : nothing}
     ${isSearching && !(first && part?.extra) ? drawSearch(page) : nothing}
     ${
       first

@@ -5,6 +5,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
+import { MISSES, MISSES_TITLE } from "../judge/misses.js";
 import { CALLS, HANDLERS, PYTHON_NOTES } from "./api.js";
 import { openHomework } from "./homework.js";
 import { partCommentsIn } from "./outline.js";
@@ -24,13 +25,13 @@ export const titleOf = ({ number, title, isTarget, extra }) =>
   isTarget ? title : `${extra ? "Extra part" : "Part"} ${number}: ${title}`;
 
 /** @param {ExercisesPage} page */
-export function drawExerciseMenu({ list, exercise }) {
+export function drawExerciseMenu({ list, exercise, change }) {
   const items = () => [
     ...list.map(({ id, title }, index) => ({
       label: `${index + 1} ${title}`,
       run: () => void (location.hash = routeHash("exercises", { lesson: id })),
     })),
-    ...(exercise ? [{ label: "Set homework…", run: () => openHomework(exercise) }] : []),
+    ...(exercise && !change ? [{ label: "Set homework…", run: () => openHomework(exercise) }] : []),
   ];
   const title = list.find(({ id }) => id === exercise?.id)?.title ?? "Exercises";
   return menuButton(title, items, { id: "exercise-menu", title: "Exercises" });
@@ -98,5 +99,7 @@ export function drawAbout({ goal, text, isClass }, language) {
   const python = html`<h2>How this Python differs</h2>
     ${paragraphs(isClass ? PYTHON_NOTES.slice(0, 1) : PYTHON_NOTES)}`;
   return html`<p><strong>${goal}</strong></p>
-    ${paragraphs(text)} ${isClass ? nothing : calls} ${language === "python" ? python : nothing}`;
+    ${paragraphs(text)} ${isClass ? nothing : calls} ${language === "python" ? python : nothing}
+    <h2 id="exercise-misses" tabindex="-1">${MISSES_TITLE}</h2>
+    ${paragraphs(MISSES)}`;
 }
