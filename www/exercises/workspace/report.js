@@ -1,6 +1,8 @@
 // The lines that tell a learner about checks, failures and success.
+import { syntaxErrorOf } from "../judge/faults.js";
+import { MISSES, MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
 import { isExtra, requirementsOf, summaryOf } from "../judge/stages.js";
-import { counted, listed } from "../../lib/format.js";
+import { counted, inMs, listed } from "../../lib/format.js";
 
 /** @typedef {import("./terminal.js").Line} Line */
 /** @typedef {import("./source.js").Source} Source */
@@ -50,7 +52,11 @@ export const printLine = ({ at_ms, node, text }) =>
   `${at_ms.toFixed(1).padStart(8)} ms  node ${node}  ${text}`;
 
 /** @param {Source} source @param {Check} check @param {Details} details @returns {Line[]} */
-export function failureLines(source, check, { text, line, prints, printsFile, link, replay, problem }) {
+export function failureLines(
+  source,
+  check,
+  { text, line, places = [], prints, printsFile, link, replay, problem },
+) {
   const row = (/** @type {string} */ label, /** @type {string | undefined} */ value) =>
     /** @type {Line[]} */ (value ? [["    ", ["soft", label.padEnd(8)], value]] : []);
   const shown = prints.slice(-PRINTS_MAX);
@@ -59,6 +65,13 @@ export function failureLines(source, check, { text, line, prints, printsFile, li
     [["strong", `${source.place(line)}:`], ` ${text}`],
     ...row("code", line ? source.textAt(line) : undefined),
     ...row("check", check.demands),
+    ...places.flatMap((place, at) => [
+      ...row(`look ${at + 1}`, `${source.place(place.line)} in ${place.method}: ${place.reason}`),
+      ...row(
+        "",
+        `node ${place.node} at ${inMs(place.at_ms)}: ${place.link ?? `add &look=${at + 1} to the link below`}`,
+      ),
+    ]),
     ...row(
       "prints",
       shown.length < prints.length ? `the last ${shown.length} of ${prints.length}${all}` : undefined,
@@ -88,6 +101,7 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
   const tally = `${passed} of ${main.length} ${isChoice ? "chosen " : ""}checks pass`;
   const sentence = (/** @type {unknown} */ isWanted, /** @type {string} */ text) =>
     isWanted ? [[text]] : [];
+  if (syntaxErrorOf(first?.failure)) return [[["bad", `${exercise.title}: ${tally}.`]]];
   if (passed < main.length)
     return [
       [["bad", `${exercise.title}: ${tally}.`]],
@@ -101,6 +115,7 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
     isChoice
       ? [["good", `${exercise.title}: ${tally}.`], " The others have not run."]
       : [["success", ` PASSED  ${exercise.title}: ${tally} `]],
+    ...sentence(!isChoice, `${noMistakeIn(exercise, verdicts)} --list says what the checks can miss.`),
     ...sentence(
       !isChoice && extra.total > 0,
       `Extra parts: ${extra.passed} of ${counted(extra.total, "check")} passed.`,
@@ -126,7 +141,7 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
 const section = (title, items) =>
   items.length > 0 ? [[["strong", title]], ...items.map((item) => [`  ${item}`])] : [];
 
-/** The task, its parts with their checks, and its requirements. @param {Source} source @returns {Line[]} */
+/** The task, its parts with their checks, its requirements, and what can be missed. @param {Source} source @returns {Line[]} */
 export function listLines(source) {
   const { exercise } = source;
   const { tasks = [], checks } = exercise;
@@ -154,5 +169,7 @@ export function listLines(source) {
     ...parts,
     ...(others.length > 0 ? /** @type {Line[]} */ ([[], [["strong", "Checks"]], ...others]) : []),
     ...(requirements.length > 0 ? [[], ...section("Requirements", requirements)] : []),
+    [],
+    ...section(MISSES_TITLE, MISSES),
   ];
 }
