@@ -1,7 +1,8 @@
 // Long runs of Raft, in either style: leaders that fail one after the other, and logs with hundreds of entries.
 
-import { duration } from "../../../lib/format.js";
+import { duration, nodesListed } from "../../../lib/format.js";
 import { range } from "../../judge/generators/script.js";
+import { entryOf } from "../../judge/rules/monitor.js";
 import { SLOW_PPM, TIMER_MS, isReply, within } from "./cluster.js";
 import { inScenes } from "./timers.js";
 
@@ -9,6 +10,8 @@ import { inScenes } from "./timers.js";
 
 /** A leader shows that it lasts by keeping its term for so long, in milliseconds. */
 const REIGN_MS = 700;
+/** While a minority is down, at most so many leaders may take turns within this time. One that lasts ends the wait. */
+const TURNS = { leaders: 20, within_ms: 15_000, lasts_ms: 3000 };
 /** A leader without followers waits so long in real time, and then for a minute on its clock, in milliseconds. */
 const ALONE_MS = 5500;
 /** Clients send so many writes at once. */
@@ -16,6 +19,7 @@ const BURST = 10;
 
 const RULES = {
   lasts: `Without faults, a leader keeps its term for ${duration(REIGN_MS)}, even if one reply is lost.`,
+  endures: `While a minority is down, at most ${TURNS.leaders} leaders take turns within ${duration(TURNS.within_ms)}.`,
   returns: `“replicate_command” returns within ${duration(TIMER_MS)} after another entry is committed at its entry's index.`,
 };
 
@@ -56,6 +60,33 @@ function failLeaders(cluster) {
   }
   for (const node of ids) run.restart(node);
   cluster.serve(ids, { get: "x" });
+}
+
+/**
+ * As many followers crash as the cluster tolerates. Each call to them now takes its whole time limit.
+ * @param {Cluster} cluster
+ */
+function failFollowers(cluster) {
+  const { run, ids } = cluster;
+  cluster.settle(ids);
+  cluster.setDrifts(0);
+  const down = run.random.some(cluster.peersOf(cluster.leaders[0]), ids.length - cluster.majority);
+  for (const node of down) run.crash(node);
+  const group = ids.filter((id) => !down.includes(id));
+  /** When each term has got its leader. @type {Map<number, number>} */
+  const reigns = new Map();
+  const end_ms = run.now + TURNS.within_ms;
+  const hasLasted = () => {
+    const leader = cluster.progress.leaderOf(group);
+    if (leader === undefined) return false;
+    const since_ms = entryOf(reigns, cluster.state(leader).term, () => run.now);
+    return run.now - since_ms >= TURNS.lasts_ms || run.now >= end_ms;
+  };
+  run.demand(hasLasted, TURNS.within_ms + TIMER_MS, {
+    rule: RULES.endures,
+    what: `a leader that lasts without ${nodesListed(down.sort())}`,
+    isHopeless: () => reigns.size > TURNS.leaders,
+  });
 }
 
 /** A leader with a waiting client reaches nobody for a long time. It returns when another node leads. @param {Cluster} cluster */
@@ -138,6 +169,7 @@ export const raftOutages = inScenes({
   "Two leaders of five nodes fail": { nodes: 5, play: failLeaders },
   "A leader is alone for a minute": { nodes: 3, play: strandLeader },
   "The leader of four nodes fails": { nodes: 4, play: failLeaders },
+  "Two followers of five nodes fail": { nodes: 5, play: failFollowers },
 });
 
 export const raftLongLogs = inScenes({
