@@ -20,6 +20,11 @@ export const HARMLESS_IN_PBFT_CLASS = {
     "handle_view_change: «message.view > self.view and len(asks) > self.f → len(asks) > self.f»",
     "handle_view_change: message.view «> → >=» self.view",
   ],
+  "The window of numbers may have another size.": [
+    "handle_pre_prepare: 0 < message.sequence «<= → <» self.executed + 1000",
+    "handle_pre_prepare: self.executed + «1000 → 1001»",
+    "handle_pre_prepare: self.executed + «1000 → (999)»",
+  ],
   "The count passes through the quorum.": ["handle_commit: len(votes) «>= → ==» self.quorum"],
   "The other nodes ignore a new view that is late, lacks a quorum or is not from its primary.": [
     "handle_view_change: «self._has_begun(message.view) → False»",

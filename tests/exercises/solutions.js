@@ -81,7 +81,7 @@ export const SOLUTIONS = [
     harmless: HARMLESS_IN_GROWABLE_ARRAY,
   },
   ...references({ pbft: HARMLESS_IN_PBFT_HANDLERS }, "handlers", "javascript", "solution.js"),
-  ...references({ pbft: HARMLESS_IN_PBFT_CLASS }, "class", "python", "classes.py"),
+  { ...references({ pbft: HARMLESS_IN_PBFT_CLASS }, "class", "python", "classes.py")[0], extras: true },
   {
     id: "pbft",
     name: "paper",

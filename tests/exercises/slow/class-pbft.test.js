@@ -20,8 +20,10 @@ import { standInFor } from "../starters/read.js";
 
 const { exercise, checkOf, solution, starter, verdictOf, failureOf, failuresOf, designFailuresOf } =
   await classExercise("pbft");
+/** Most designs have no window of numbers, which only an extra check demands. */
+const required = exercise.checks.filter(({ extra }) => !extra);
 /** Only the long tests run the deep checks of more than one correct solution. */
-const usualChecks = exercise.checks.filter(({ deep }) => !(deep && LONG.skip));
+const usualChecks = required.filter(({ deep }) => !(deep && LONG.skip));
 
 test("the untouched stand-in has an empty method", () => {
   const code = standInFor("pbft");
@@ -100,7 +102,7 @@ for (const [name, [check, rule, ...pairs]] of Object.entries(WRONG))
 
 for (const [name, reshape] of Object.entries(OTHER_SHAPES))
   test(`another shape passes: ${name}`, LONG, () =>
-    assert.deepEqual(designFailuresOf(reshape(solution)), []),
+    assert.deepEqual(designFailuresOf(reshape(solution), required), []),
   );
 
 test("the nodes of our solution find one view after one has run ahead", () => {
@@ -187,7 +189,7 @@ test("parts are swapped in lists, in dicts by author, and beside bare signatures
 });
 
 const deepFailureOf = (code) =>
-  exercise.checks
+  required
     .filter(({ deep }) => deep)
     .reduce(
       (found, check) =>
@@ -203,7 +205,7 @@ for (const [name, code] of [...mistaken, ["trusts one checkpoint", TRUSTS_ONE_CH
   });
 
 for (const [name, code] of Object.entries(DESIGNS))
-  test(`another design passes: ${name}`, LONG, () => assert.deepEqual(designFailuresOf(code), []));
+  test(`another design passes: ${name}`, LONG, () => assert.deepEqual(designFailuresOf(code, required), []));
 
 for (const language of ["javascript", "python"])
   test(`our handlers pass the deep checks: ${language}`, LONG, async () => {
@@ -220,5 +222,5 @@ for (const name of ["forgets-proofs-in-new-view", "one-view-change-thrice", "pro
 
 for (const name of ["waits-for-quorum-before-next-view", "control"])
   test(`pbft-${name} must pass`, needs(CASES, LONG), () =>
-    assert.deepEqual(failuresOf(caseOf(`pbft-${name}`)), []),
+    assert.deepEqual(failuresOf(caseOf(`pbft-${name}`), required), []),
   );

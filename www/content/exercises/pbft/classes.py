@@ -85,6 +85,9 @@ class PBFTNode:
             return
         if not self._verify_signature(message):
             return
+        # Each later view must fill the gap below a prepared number.
+        if not 0 < message.sequence <= self.executed + 1000:
+            return
         if message.sequence not in self.proposals:
             self._accept(message.sequence, message.digest)
         # ---- starter

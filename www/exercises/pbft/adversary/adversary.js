@@ -4,6 +4,7 @@
 import { range } from "../../judge/generators/script.js";
 import { PHASES, kindOf } from "../monitor/messages.js";
 import { Board, SITUATIONS, requestKey } from "./board.js";
+import { tellExtremes } from "./extremes.js";
 import { FILLERS, Lies } from "./lies.js";
 import { recover } from "./recovery.js";
 
@@ -133,6 +134,7 @@ export class Adversary {
     if (move.kind === "view") this.playView(move);
     else if (move.kind === "ahead") this.runAhead(move.node, move.views);
     else if (move.kind === "coup") this.tryCoup(move.fillers);
+    else if (move.kind === "extremes") tellExtremes(this);
     else this.burst(move.count, move.deaf);
   }
 
@@ -532,21 +534,31 @@ export class Adversary {
       this.tellAll((liar) => this.forge.vote(type, /** @type {Slot} */ (slot), liar), [node]);
   }
 
-  /** Repeats the messages that began the view. Then the primary proposes again. */
+  /** Repeats the messages that began the view. Liars send other ones of the same kinds. Then the primary proposes again. */
   echo() {
     const { board, forge, view, order } = this;
     const primary = board.primaryOf(view);
     const isOfChange = (/** @type {Json} */ it) =>
       it.view === view && (kindOf(it) === "view_change" || (forge.isFree && kindOf(it) === "new_view"));
     const nodes = board.isLiars(view) ? order.slice(0, 1) : [...new Set([primary, order[0]])];
+    if (view > 0 && !board.isLiars(view)) this.tellAll((liar) => forge.ask(liar, view), [primary]);
     this.deliver(nodes, isOfChange, true);
     if (!board.isLiars(view)) return void (view > 0 && this.request(primary));
-    const number = board.slotsIn(view).at(-1)?.number ?? 1;
-    const asks = this.rankedAsks(view, "any").slice(0, board.needed);
-    const start = forge.isFree && asks.length === board.needed ? this.lies.start("true", view, asks) : null;
+    const slots = board.slotsIn(view);
+    const dropped = board.slots.findLast(
+      (it) => it.commit.size > 0 && !slots.some(({ number }) => number === it.number),
+    );
+    const number = (dropped ?? slots.at(-1))?.number ?? 1;
+    const ranked = this.rankedAsks(view, "least");
+    // The quorum that reports least and the one that reports most can give a number to different requests.
+    const quorums = [ranked.slice(0, board.needed), ranked.slice(-board.needed)];
+    const starts = quorums.map((asks) =>
+      forge.isFree && asks.length === board.needed ? this.lies.start("true", view, asks) : null,
+    );
     const model = this.freshModel(primary, number);
     const proposal = { message: model && forge.vote("pre_prepare", { view, number, model }, primary) };
-    this.tell(primary, [start && { ...start, how: "its new view again" }, proposal], nodes);
+    const lies = starts.flatMap((start) => [start && { ...start, how: "its new view again" }, proposal]);
+    this.tell(primary, lies, nodes);
   }
 
   // Runs without faults.

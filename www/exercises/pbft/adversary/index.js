@@ -8,7 +8,16 @@ import { SITUATIONS } from "./board.js";
 import { ClassForge } from "./class-forge.js";
 import { HandlersForge } from "./forge.js";
 import { FILLERS, STARTS } from "./lies.js";
-import { FALSE_PROOFS, FALSE_STARTS, HISTORIES, LARGE, PLAIN, TWO_DIGITS, rivals } from "./stories.js";
+import {
+  EXTREMES,
+  FALSE_PROOFS,
+  FALSE_STARTS,
+  HISTORIES,
+  LARGE,
+  PLAIN,
+  TWO_DIGITS,
+  rivals,
+} from "./stories.js";
 
 /** @typedef {import("../../judge/rules/steps.js").Json} Json */
 /** @typedef {import("../../judge/search/plan.js").Strategy} Strategy */
@@ -215,6 +224,7 @@ export const PBFT_STRATEGIES = {
     played("class"),
     HISTORIES.map((it) => ({ ...it, holdsAll: true })),
   ),
+  "pbft-class-extremes": stories(played("class"), EXTREMES),
   "pbft-class-proofs": stories(played("class", false), FALSE_PROOFS),
   "pbft-class-new-view": stories(played("class", false), FALSE_STARTS),
 };

@@ -152,4 +152,22 @@ export const HISTORIES = [
     recovers: true,
     story: [view("decided"), view("decided", { to: "liar", starts: ["misdated"] })],
   },
+  // Only one node has a proof. The view begins without it, and then the messages of the view change come again.
+  ...[1, 3].flatMap((liar) => [
+    { liars: [liar], story: [view("prepared"), view("accepted", { echoes: true })] },
+    { liars: [liar], story: [view("prepared"), view("decided", { echoes: true })] },
+  ]),
 ];
+
+/** A liar is the first primary, the next one, or neither. It names extreme numbers in each view. */
+export const EXTREMES = [0, 1, 3].map((liar) => ({
+  liars: [liar],
+  recovers: true,
+  story: [
+    view("done"),
+    { kind: "extremes" },
+    view("done", { to: "same", requests: 1, others: "done" }),
+    view("done", { liars: "silent", requests: 1, others: "done" }),
+    { kind: "extremes" },
+  ],
+}));
