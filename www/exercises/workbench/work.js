@@ -20,7 +20,7 @@ import { recall, remember } from "../../lib/session.js";
 
 const KEY = RESULT_KEYS.works;
 /** Raise this when the checks change. Verdicts of other versions are dropped, and the page computes them again. */
-const CHECKS_VERSION = 3;
+const CHECKS_VERSION = 4;
 const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 
 export class WorkStore {

@@ -21,6 +21,8 @@ const LEAD_MS = 8;
 const UNCERTAIN_MAX = 4;
 /** Most designs have put a request into their log after this time. */
 const BATCH_MS = 12;
+/** Most designs have noticed the end of a lease after this time. */
+const SWEEP_MS = 1100;
 
 export class Adversary {
   /** How many requests the replaced leader has got, and the holders that it knows. */
@@ -231,6 +233,31 @@ export class Adversary {
     this.prepareLease(move, lock);
     if (move.failover) this.replace(move.failover);
     if (this.endsSoon(lock)) clients.outlast(lock, move);
+  }
+
+  /**
+   * The leases of all locks end together. One holder gives its lock back, and takes it again for longer. A timer or a
+   * command for its first grant may then still come.
+   * @param {object} move
+   * @param {number} move.lease
+   * @param {number} move.then the second lease
+   * @param {boolean} move.isLate whether the holder waits until the leader has begun to end the leases
+   */
+  regain({ lease, then, isLate }) {
+    const { run, clients } = this;
+    const { locks } = clients.setup;
+    clients.inspect();
+    const ownerOf = (/** @type {string} */ lock) => `guest${locks.indexOf(lock) + 1}`;
+    for (const lock of locks) clients.send("acquire", ownerOf(lock), lock, lease);
+    clients.settle();
+    if (isLate) run.until(() => clients.holders.size < locks.length, 1000 * lease + SWEEP_MS);
+    const lock = locks.findLast((it) => clients.holders.has(it)) ?? locks[0];
+    clients.call("release", ownerOf(lock), lock);
+    // The answer is still on its way to the client.
+    run.wait(1);
+    clients.call("acquire", ownerOf(lock), lock, then);
+    clients.pass(isLate ? locks.length * BATCH_MS : 1000 * lease + SWEEP_MS);
+    this.join(lock);
   }
 
   /** The leader is cut off. It gets requests before and after another node has taken over. @param {Json} move */

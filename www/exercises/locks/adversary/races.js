@@ -125,7 +125,13 @@ const CLOCKS = combined({
   { ...move, kind: "expire", lease: 0.8, then: 0.8 },
 ]);
 
-const KINDS = [EXPIRIES, BURSTS, DEPOSALS, CYCLES, CLOCKS, LATE_NEWS, RINGS, USURPERS];
+/** A holder has a new grant when the end of its last one comes. */
+const REGRANTS = [
+  { isLate: false, rooms: 1 },
+  { isLate: true, rooms: 8 },
+].map((move) => ({ kind: "regain", lease: 0.25, then: LONG, ...move }));
+
+const KINDS = [EXPIRIES, BURSTS, DEPOSALS, CYCLES, CLOCKS, LATE_NEWS, RINGS, USURPERS, REGRANTS];
 /** The kinds take turns, so that a shallow search has some of each. */
 export const RACES = EXPIRIES.flatMap((_, at) => KINDS.flatMap((moves) => moves[at] ?? []));
 
@@ -135,7 +141,8 @@ export const lockRaces = (Style, races = RACES) => ({
   setup(_, index) {
     const { ahead_ms, ...move } = races[index % races.length];
     const { owners, locks } = NAMES[0];
-    const used = move.size ? numbered("room", move.size + 2) : locks.slice(0, move.kind === "cross" ? 3 : 1);
+    const rooms = move.size ? move.size + 2 : move.rooms;
+    const used = rooms ? numbered("room", rooms) : locks.slice(0, move.kind === "cross" ? 3 : 1);
     return { nodes: 3, owners, locks: used, ahead_ms, move };
   },
   cluster: ({ nodes }) => ({ nodes }),

@@ -92,6 +92,9 @@ function successorsOf(table, ended, moment) {
     (call.isLost || call.term < moment.term) &&
     done.some((it) => it.term === call.term && it.id > call.id && Number(it.firstIndex) > Number(call.index));
   const pending = moment.open.filter((it) => !(it.id in table.outcomes) && mayCount(it, isPassed(it)));
+  const next = pending.filter(
+    (it) => !overtakes(it, pending, table, moment) && !pending.some((other) => precedes(other, it)),
+  );
   const waiting = moment.open.filter(({ id }) => table.outcomes[id] === "waits");
   const victims = victimsIn(table, moment);
   // The end of any lease with a queue may have closed a victim's cycle.
@@ -99,10 +102,22 @@ function successorsOf(table, ended, moment) {
   const asked = places.map(({ lock }) => /** @type {const} */ ([lock, moment.now_ms]));
   const leases = [...new Map([...asked, ...ended])];
   return [
-    ...pending.flatMap((it) => (overtakes(it, pending, table, moment) ? [] : afterCall(table, it, moment))),
+    ...next.flatMap((it) => afterCall(table, it, moment)),
     ...leases.flatMap(([lock, by_ms]) => afterLease(table, lock, by_ms, moment)),
     ...victims.flatMap((owner) => afterAbort(table, owner, moment)),
   ];
+}
+
+/**
+ * Whether a client's release is before its next call for that lock in all that shows: at the leader, in the log, and in
+ * the answers. A new grant then cannot pass for a second count of the old one, which may expire at once.
+ * @param {Call} release
+ * @param {Call} next
+ */
+function precedes(release, next) {
+  if (release.kind !== "release" || !release.end || release.isLost || next.end) return false;
+  const isAlike = release.owner === next.owner && release.lock === next.lock && release.term === next.term;
+  return isAlike && release.id < next.id && Number(release.firstIndex) < Number(next.firstIndex);
 }
 
 /** Whether a request would get a lock, or a place, before one that has reached the same leader earlier. @param {Call} call @param {Call[]} pending @param {Table} table @param {Moment} moment */

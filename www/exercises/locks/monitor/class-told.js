@@ -11,16 +11,31 @@ const RULE = "No two clients are told that they hold a lock at the same time.";
 const endOf = ({ result, return_ms }) => (typeof result === "boolean" ? Number(return_ms) : Infinity);
 
 /**
+ * A client's calls for a lock before a grant, if it had given back all that they had got it.
+ * @param {Operation[]} history
+ * @param {Operation} grant
+ */
+function settledBefore(history, { op, call_ms }) {
+  const calls = history.filter(
+    (it) => it.op.by === op.by && (it.op.acquire ?? it.op.release) === op.acquire && it.call_ms < call_ms,
+  );
+  const haveSucceeded = calls.every((it) => it.result === true && endOf(it) <= call_ms);
+  return haveSucceeded && 2 * calls.filter((it) => "release" in it.op).length === calls.length ? calls : [];
+}
+
+/**
  * Until when a client can rely on a grant.
  * @param {Operation[]} history @param {Operation[]} grants those of this lock @param {Operation} grant @param {number} skew_ms
  */
-function reliableUntil(history, grants, { op, call_ms }, skew_ms) {
+function reliableUntil(history, grants, grant, skew_ms) {
+  const { op, call_ms } = grant;
+  const settled = settledBefore(history, grant);
   // The client's lease has begun after the last grant to another client.
   const earlier = grants.filter((it) => it.op.by !== op.by && endOf(it) <= call_ms);
   const begin_ms = Math.max(0, ...earlier.map((it) => it.call_ms));
   const ends = history.map((it) => {
     if (it.op.heartbeat === op.by) return 0;
-    if (it.op.by !== op.by) return Infinity;
+    if (it.op.by !== op.by || settled.includes(it)) return Infinity;
     // A client that waits may become the victim of a deadlock. It may still wait for another lock since before this grant.
     const waits = "acquire" in it.op && it.result !== true;
     const mayEnd =
