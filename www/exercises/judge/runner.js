@@ -6,13 +6,15 @@ import { FLOOD } from "./judge.js";
 import { LiveRun } from "./search/live-run.js";
 import { playPlan } from "./search/plan.js";
 import { RunEnded } from "./search/run-ended.js";
+import { playWithSequel } from "./search/sequels.js";
 import { strategyOf } from "./search/strategies.js";
 import { playScript } from "./search/waits.js";
 
 /** @typedef {import("../runtime/program.js").Program} Program */
 /**
  * How to play a scenario live. Without a plan, it is a script that waits for conditions.
- * @typedef {{ rules?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan }} Play
+ * `sequel` is the seed of a sequel that takes over at a broken rule.
+ * @typedef {{ rules?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number }} Play
  */
 /** What a run has reached of the learner's code, and the lines that could run. @typedef {{ branches: number[], lines: number[], runnable: number[] }} Covered */
 /**
@@ -62,14 +64,14 @@ function withoutVariables(program, act) {
 export const coveredBy = (program) => ({ ...program.covered(), runnable: program.runnableLines() });
 
 /** @param {Program} program @param {CodeScenario} scenario @param {Play} play */
-function playLive(program, scenario, { rules, search, hunt, plan }) {
+function playLive(program, scenario, { rules, search, hunt, plan, sequel = plan?.sequel }) {
   const live = new LiveRun(program, scenario, rules);
   try {
     /** @type {number[]} */
     const ends = [];
-    const trouble = troubleOf(live, () =>
-      plan ? playPlan(live, strategyOf(String(search), hunt), plan, ends) : playScript(live, scenario),
-    );
+    const play = () =>
+      plan ? playPlan(live, strategyOf(String(search), hunt), plan, ends) : playScript(live, scenario);
+    const trouble = troubleOf(live, sequel ? () => playWithSequel(live, play, String(rules), sequel) : play);
     const { report, scenario: plain } = live.end();
     const { symptom, reached, figures } = live;
     return { ...report, played: { scenario: plain, symptom, reached, ends, figures, trouble } };

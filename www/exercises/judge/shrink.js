@@ -6,6 +6,7 @@
 import { programsOf } from "../runtime/options.js";
 import { seedsOf } from "./checks.js";
 import { draftOf, textOf } from "./format.js";
+import { harmAfter } from "./harm.js";
 import { judgeRun } from "./trial.js";
 
 /** @typedef {import("./format.js").Expect} Expect */
@@ -69,7 +70,8 @@ export function shrinkFailure(anyRun, exercise, check, verdict, mayGoOn) {
   });
   const expect = expectOf(check.expect, whole.script, part.places);
   const { failure } = judgeRun(run, part.scenario, { ...check, expect }, { code, showsHarm: true });
-  return { ...verdict, scenario: part.scenario, failure: failure ?? first };
+  const shown = { ...verdict, scenario: part.scenario, failure: failure ?? first };
+  return { ...shown, ...(!failure?.harm && harmAfter(run, [part.scenario, whole], check, first, code)) };
 }
 
 /**

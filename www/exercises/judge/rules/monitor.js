@@ -62,6 +62,21 @@ export function entryOf(map, key, make) {
   return /** @type {V} */ (map.get(key));
 }
 
+/**
+ * Takes all notes of a step, also those after a broken rule, because the adversary goes on. Returns what was thrown.
+ * @param {Step["notes"]} notes
+ * @param {(note: Step["notes"][number]) => void} take
+ */
+export const errorsOf = (notes, take) =>
+  notes.flatMap((note) => {
+    try {
+      take(note);
+      return [];
+    } catch (error) {
+      return [error];
+    }
+  });
+
 /** Gives each step to a watcher of its node. @param {() => { take: (step: Step) => void }} make */
 export function perNode(make) {
   /** @type {Map<number, ReturnType<typeof make>>} */

@@ -4,6 +4,7 @@
 import { duration } from "../../../lib/format.js";
 import { Simulation } from "../../../wasm/nodes.js";
 import { watcherOf } from "../rules/index.js";
+import { BrokenRule } from "../rules/monitor.js";
 import { StepReader } from "../rules/steps.js";
 import { Flights } from "./flights.js";
 import { Random } from "./random.js";
@@ -24,6 +25,8 @@ import { RunEnded } from "./run-ended.js";
 const SLICE_MS = 1;
 /** The delay that holds a message. */
 const HOLD_MS = 1e9;
+/** The longest latency of a scenario that states none. */
+const LATENCY_MS = 15;
 
 export class LiveRun {
   /** Decides the fate of each new message between nodes. @type {((packet: Packet) => Fate) | null} */
@@ -59,6 +62,9 @@ export class LiveRun {
   /** @type {import("../rules/monitor.js").Watcher | undefined} */
   #watcher;
   #watched = 0;
+  /** The first step that has broken a rule, as far as the monitor has seen. @type {Step | undefined} */
+  #breach;
+  #endsAtBreach = false;
   #program;
   #scenario;
   #rules;
@@ -79,6 +85,8 @@ export class LiveRun {
     this.#flights = new Flights(this.#simulation);
     this.#reader = new StepReader(this.#scenario);
     this.nodes = Number(scenario.nodes);
+    /** The longest time that a message takes without a delay. */
+    this.latency_ms = scenario.network?.latency_ms?.[1] ?? LATENCY_MS;
     this.random = new Random(Number(scenario.seed ?? 1));
   }
 
@@ -103,10 +111,12 @@ export class LiveRun {
   get monitor() {
     const watcher = (this.#watcher ??= watcherOf(this.#rules, { nodes: this.nodes }));
     while (this.#watched < this.steps.length) {
+      const step = this.steps[this.#watched++];
       try {
-        watcher.take(this.steps[this.#watched++]);
-      } catch {
+        watcher.take(step);
+      } catch (error) {
         // The run goes on after a broken rule, so that it can show the harm.
+        if (error instanceof BrokenRule) this.#breach ??= step;
       }
     }
     return watcher;
@@ -195,6 +205,7 @@ export class LiveRun {
     const end_us = Math.round((this.now + within_ms) * 1000);
     this.#notice();
     while (!isMet()) {
+      if (this.#endsAtBreach && this.monitor && this.#breach) throw new RunEnded();
       const left_us = end_us - Math.round(this.now * 1000);
       if (left_us <= 0) return false;
       this.#simulation.advance_ms(Math.min(SLICE_MS, left_us / 1000));
@@ -248,6 +259,19 @@ export class LiveRun {
   }
 
   // What the player of a plan calls.
+
+  /** Interrupts a player once a step has broken a rule. Returns that step, if there is one. @param {() => void} play */
+  untilBreach(play) {
+    this.#endsAtBreach = true;
+    try {
+      play();
+    } catch (error) {
+      if (!(error instanceof RunEnded) || !this.#breach || this.#reader.hasFailed) throw error;
+    } finally {
+      this.#endsAtBreach = false;
+    }
+    return this.monitor && this.#breach;
+  }
 
   /** The index of the latest state. */
   get place() {

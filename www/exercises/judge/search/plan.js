@@ -10,6 +10,7 @@ import { Random } from "./random.js";
  * @property {Json} setup the strategy's choices for the whole run
  * @property {Json[]} moves each has a `seed` for the choices that the strategy makes while it plays that move
  * @property {boolean} [endsEarly] whether the run ends after its last move, without the strategy's `finish`
+ * @property {number} [sequel] the seed of a sequel that takes over at a broken rule (sequels.js)
  */
 /**
  * What an adversary knows about a protocol. Any list of its moves must give a run that correct code passes.

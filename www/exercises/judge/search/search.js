@@ -4,6 +4,7 @@
 import { Corpus } from "./corpus.js";
 import { widened } from "./plan.js";
 import { Random } from "./random.js";
+import { SEQUEL_STEPS, sequelSeeds } from "./sequels.js";
 import { strategyOf } from "./strategies.js";
 
 /** @typedef {import("./plan.js").Plan} Plan */
@@ -55,6 +56,8 @@ export function* search({ exercise, check }, seed, tally, { shrinks = true, onPr
   if (shrinks) {
     const share = EXTRA_SHARE * (check.steps ?? tally.work);
     const onRun = () => report("shrinking");
+    const sequels = sequelSeeds(check.expect.rules);
+    find = yield* withSequel(find, sequels, new Allowance(SEQUEL_STEPS, Infinity, onRun));
     find = yield* withHarm(corpus, find, new Allowance(Math.max(share, HARM_STEPS_MIN), Infinity, onRun));
     const allowance = new Allowance(Math.max(share, SHRINK_STEPS_MIN), SHRINK_RUNS_MAX, onRun);
     find = yield* shrunk(strategy, find, allowance);
@@ -92,6 +95,20 @@ class Allowance {
     };
     return wanted;
   }
+}
+
+/**
+ * Lets sequels take over at the broken rule, until one does harm. Returns the first find if none does.
+ * @param {Find} find
+ * @param {number[]} seeds
+ * @param {Allowance} allowance
+ * @returns {Procedure<Find>}
+ */
+function* withSequel(find, seeds, allowance) {
+  const { failure, harm } = find.outcome;
+  if (failure?.kind !== "rule" || harm) return find;
+  const plans = seeds.map((sequel) => ({ ...find.plan, sequel }));
+  return (yield* allowance.first(plans, ({ outcome }) => outcome.harm === "answer")) ?? find;
 }
 
 /**

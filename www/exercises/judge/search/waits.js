@@ -37,7 +37,8 @@ export function withoutWaits(scenario) {
 /** Plays a script. Each wait moves all that follows by the time that it takes. @param {LiveRun} run @param {CodeScenario} scenario */
 export function playScript(run, { script, until_ms }) {
   let late_ms = 0;
-  for (const { at_ms, ...entry } of inOrder(script)) {
+  // A script from a live run also says after which event each action came. The time is exact enough here.
+  for (const { at_ms, after: _, ...entry } of inOrder(script)) {
     if (at_ms > until_ms) break;
     run.wait(at_ms + late_ms - run.now);
     for (const field of namedFields(entry))

@@ -9,7 +9,7 @@ import { Leader } from "./class-leader.js";
 import { OwnRaftWatcher } from "./class-raft.js";
 import { deadlineOf, deadlocked, withLeave, withOldCycles } from "./class-table.js";
 import { twoHolders } from "./class-told.js";
-import { majorityOf } from "../../judge/rules/monitor.js";
+import { errorsOf, majorityOf } from "../../judge/rules/monitor.js";
 
 /** @typedef {import("../../judge/rules/steps.js").Step} Step */
 /** @typedef {import("../../judge/rules/steps.js").Json} Json */
@@ -109,15 +109,7 @@ export class LockWatcher {
       if (kind === "start") call.isLost = true;
     }
     if (kind === "start") this.running = this.running.filter(({ isLost }) => !isLost);
-    // The adversary goes on after a broken rule, so all notes count.
-    const errors = step.notes.flatMap((note) => {
-      try {
-        this.takeNote(step, note);
-        return [];
-      } catch (error) {
-        return [error];
-      }
-    });
+    const errors = errorsOf(step.notes, (note) => this.takeNote(step, note));
     for (const call of this.running) this.follow(call);
     if (errors.length > 0) throw errors[0];
   }

@@ -89,7 +89,8 @@ export class Cluster {
 
   /** @param {import("../../judge/rules/steps.js").Step} step */
   #take({ node, kind, message: input, sent, replies }) {
-    if (sent.length + replies.length > 0) this.#busy_ms = this.run.now + (sent.length > 0 ? LATENCY_MS : 1);
+    const { now, latency_ms } = this.run;
+    if (sent.length + replies.length > 0) this.#busy_ms = now + (sent.length > 0 ? latency_ms : 1);
     const member = this.members[node];
     if (kind === "start") Object.assign(member, { calls: new Set(), owed: 0, hasHeard: true });
     if (input.type === "append") member.hasHeard = true;

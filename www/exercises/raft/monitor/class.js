@@ -1,7 +1,7 @@
 // The rules of Raft for the class `RaftNode`. The learner chooses the messages, so these rules read the fields that the
 // driver notes. This file has the rules of terms. class-votes.js and class-logs.js have the others.
 
-import { BrokenRule } from "../../judge/rules/monitor.js";
+import { BrokenRule, errorsOf } from "../../judge/rules/monitor.js";
 import { Logs } from "./class-logs.js";
 import { Elections } from "./class-votes.js";
 import { Progress } from "./progress.js";
@@ -59,12 +59,13 @@ class Cluster {
     if (message.type === "append_reply") this.takeReply(step);
     const before = this.fields[id];
     const isPreset = notes.some(({ kind }) => kind === "preset");
-    for (const note of notes) {
+    const errors = errorsOf(notes, (note) => {
       if (note.kind === "state") this.takeState(step, note, isPreset);
       else if (note.kind === "call") this.checkSender(id, note);
       else if (note.kind === "success") this.logs.checkSuccess(note);
       else if (note.kind === "answer") this.takeAnswer(step, note);
-    }
+    });
+    if (errors.length > 0) throw errors[0];
     // A new leader may reset `match_index` peer by peer, so only the end of a step counts.
     const last = notes.findLast(({ kind }) => kind === "state");
     if (last?.role === "leader") this.logs.checkMatches(step, before, last.note);
