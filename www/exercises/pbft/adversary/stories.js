@@ -159,15 +159,21 @@ export const HISTORIES = [
   ]),
 ];
 
-/** A liar is the first primary, the next one, or neither. It names extreme numbers in each view. */
-export const EXTREMES = [0, 1, 3].map((liar) => ({
-  liars: [liar],
-  recovers: true,
-  story: [
-    view("done"),
-    { kind: "extremes" },
-    view("done", { to: "same", requests: 1, others: "done" }),
-    view("done", { liars: "silent", requests: 1, others: "done" }),
-    { kind: "extremes" },
-  ],
-}));
+const EXTREME = { kind: "extremes" };
+const SERVED = /** @type {const} */ ({ requests: 1, others: "done" });
+
+/** A liar names extreme numbers: as the first primary, as the next one, and as a backup whose view change counts. */
+export const EXTREMES = [
+  { liars: [0], story: [EXTREME] },
+  { liars: [1], story: [view("done"), EXTREME, view("lost"), EXTREME] },
+  {
+    liars: [3],
+    story: [
+      view("done"),
+      EXTREME,
+      view("done", { ...SERVED, to: "same" }),
+      view("done", { ...SERVED, liars: "silent" }),
+      EXTREME,
+    ],
+  },
+].map((setup) => ({ ...setup, recovers: true }));
