@@ -152,4 +152,28 @@ export const HISTORIES = [
     recovers: true,
     story: [view("decided"), view("decided", { to: "liar", starts: ["misdated"] })],
   },
+  // Only one node has a proof. The view begins without it, and then the messages of the view change come again.
+  ...[1, 3].flatMap((liar) => [
+    { liars: [liar], story: [view("prepared"), view("accepted", { echoes: true })] },
+    { liars: [liar], story: [view("prepared"), view("decided", { echoes: true })] },
+  ]),
 ];
+
+const EXTREME = { kind: "extremes" };
+const SERVED = /** @type {const} */ ({ requests: 1, others: "done" });
+
+/** A liar names extreme numbers: as the first primary, as the next one, and as a backup whose view change counts. */
+export const EXTREMES = [
+  { liars: [0], story: [EXTREME] },
+  { liars: [1], story: [view("done"), EXTREME, view("lost"), EXTREME] },
+  {
+    liars: [3],
+    story: [
+      view("done"),
+      EXTREME,
+      view("done", { ...SERVED, to: "same" }),
+      view("done", { ...SERVED, liars: "silent" }),
+      EXTREME,
+    ],
+  },
+].map((setup) => ({ ...setup, recovers: true }));
