@@ -53,7 +53,7 @@ pub fn options() -> Options<locks::Options> {
         pre_vote: true,
         check_quorum: true,
         // With few messages in flight, the requests of many clients share one.
-        window: std::env::var("WINDOW").map_or(2, |it| it.parse().unwrap()),
+        window: 4,
         batch: 1_000,
         snapshot_every: 10_000,
         // `Service` makes a repeated request harmless.
