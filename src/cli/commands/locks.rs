@@ -24,7 +24,7 @@ mod status;
 use self::client::Client;
 use self::cluster::{Cluster, DEFAULT_NODES, NODES_VARIABLE, SECRET_VARIABLE};
 use self::command::{DEFAULT_TTL_MS, Wish};
-use self::processes::{WATCHDOG, Watchdog};
+use self::processes::{INTERRUPTED, WATCHDOG, Watchdog};
 use super::outcome::Exit;
 use super::text::Text;
 use super::{console, options};
@@ -85,12 +85,7 @@ fn run_command() -> Command {
         .arg(Arg::new("lock").value_name("LOCK").help("The lock's name").required(true))
         .arg(words.required(true))
         .arg(options::flag("shared", "Shares the lock with others that give this option"))
-        .arg(seconds(
-            "wait",
-            "Gives up after this time in the queue [default: never]",
-            0.0,
-            31_536_000.0,
-        ))
+        .arg(seconds("wait", "Gives up after this time [default: never]", 0.0, 31_536_000.0))
         .arg(seconds("ttl", ttl, 1.0, 3_600.0))
 }
 
@@ -135,7 +130,12 @@ fn hold(args: &ArgMatches) -> Result<u8, String> {
     };
     command::Command::Acquire(wish.clone()).check()?;
     let words: Vec<&OsString> = args.get_many("command").into_iter().flatten().collect();
-    runtime()?.block_on(holder::run(Client::new(Cluster::of(args)?), wish, &words))
+    let code = runtime()?.block_on(holder::run(Client::new(Cluster::of(args)?), wish, &words))?;
+    if code == INTERRUPTED {
+        // A shell leaves its loop only if the signal itself has ended the process.
+        let _ = signal_hook::low_level::emulate_default_handler(signal_hook::consts::SIGINT);
+    }
+    Ok(code)
 }
 
 fn show(args: &ArgMatches) -> Result<(), String> {

@@ -60,7 +60,7 @@ fn a_damaged_file_and_a_file_in_use_are_named() {
     let damaged = fs::read_to_string(&file).unwrap().replace("ann", "bob");
     fs::write(&file, &damaged).unwrap();
     let said = cluster.launch(0, "");
-    assert!(said.contains("node-0.journal: line") && said.ends_with("is damaged"), "{said}");
+    assert!(said.contains("node-0.journal: line") && said.contains("is damaged"), "{said}");
     assert_eq!(fs::read_to_string(&file).unwrap(), damaged);
 }
 
@@ -75,6 +75,8 @@ fn one_command_starts_all_nodes_and_ends_them() {
     crate::run(crate::command("sh").args(["-c", &format!("kill -KILL {id}")]), "");
     line_with("synod locks serve --node 1 --nodes", &mut log);
     assert_eq!(cluster.api.acquire("ann", "a")["token"], 1);
+    let (_, shown, _) = crate::run(&mut cluster.locks("", &["status"]), "");
+    assert!(shown.contains(&format!("{} does not respond", cluster.api.addresses[1])), "{shown}");
     drop(parent);
     // The pipe closes when the last node has ended.
     std::io::read_to_string(log).unwrap();

@@ -85,8 +85,9 @@ fn other_damage_is_refused() {
             assert!(is_refused || is_harmless, "{byte} at {point}: {opened:?}");
         }
     }
-    assert_eq!(held_in(b""), Err("line 1 is damaged".to_owned()));
-    assert_eq!(held_in(&bytes[..30]), Err("line 1 is damaged".to_owned()));
+    for length in [0, 30] {
+        assert!(held_in(&bytes[..length]).unwrap_err().starts_with("line 1 is damaged"));
+    }
 }
 
 #[test]
@@ -97,7 +98,10 @@ fn a_file_of_another_version_or_node_is_refused() {
     assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 2"));
     let seat = Seat { nodes: 3, ..ALONE };
     let refusal = Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1).err();
-    assert_eq!(refusal.unwrap().to_string(), "the file belongs to node 0 of a cluster of 1");
+    assert_eq!(
+        refusal.unwrap().to_string(),
+        "the file belongs to node 0 of 1, and this is node 0 of 3"
+    );
 }
 
 #[test]

@@ -5,6 +5,7 @@ use super::command::{Command, Refusal, Response};
 use axum::body::Body;
 use axum::http::{self, Request, Uri, header};
 use hyper::body::Incoming;
+use std::collections::BTreeMap;
 use std::io;
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -23,13 +24,13 @@ pub struct Client {
     /// The node that gets the next request. After a response it is the leader.
     pub node: SocketAddr,
     turn: usize,
-    /// Why the last attempt has failed.
-    trouble: String,
+    /// Why the last attempt at each node has failed.
+    troubles: BTreeMap<SocketAddr, String>,
 }
 
 impl Client {
     pub fn new(cluster: Cluster) -> Client {
-        Client { node: cluster.nodes[0], cluster, turn: 0, trouble: String::new() }
+        Client { node: cluster.nodes[0], cluster, turn: 0, troubles: BTreeMap::new() }
     }
 
     /// Repeats a command until a leader responds, and waits at most `each` for one node. Also returns when the last
@@ -47,7 +48,7 @@ impl Client {
                 Ok(Err(error)) => error.to_string(),
                 Err(_) => "no response".to_owned(),
             };
-            self.trouble = format!("{}: {trouble}", self.node);
+            self.troubles.insert(self.node, trouble);
             self.turn += usize::from(leader.is_none());
             self.node = leader.unwrap_or(self.cluster.nodes[self.turn % self.cluster.nodes.len()]);
             sleep(if leader.is_some() { RETRY_PAUSE / 10 } else { RETRY_PAUSE }).await;
@@ -62,11 +63,20 @@ impl Client {
 
     /// Says that [`Client::call`] has found no leader.
     pub fn no_leader(&self) -> String {
-        format!(
-            "found no leader among {} ({}). More than half of the nodes must run: see `synod locks serve --help`.",
-            self.cluster.list(),
-            self.trouble
-        )
+        let troubles = self.troubles.iter().map(|(node, trouble)| format!(" {node}: {trouble}."));
+        let advice = "More than half of the nodes must run: see `synod locks serve --help`.";
+        format!("found no leader.{} {advice}", troubles.collect::<String>())
+    }
+
+    /// Asks each node once. Returns those that do not respond.
+    pub async fn silent_nodes(mut self) -> Vec<SocketAddr> {
+        let mut silent = Vec::new();
+        for node in self.cluster.nodes.clone() {
+            self.node = node;
+            let attempt = timeout(ATTEMPT_MAX, self.attempt(&Command::Status, &mut None)).await;
+            silent.extend((!matches!(attempt, Ok(Ok(_)))).then_some(node));
+        }
+        silent
     }
 
     async fn attempt(

@@ -4,9 +4,9 @@ use super::super::console;
 use super::super::text::Text;
 use super::client::{ATTEMPT_MAX, Client, PATIENCE};
 use super::command::{Command, Grant, Refusal, Response, Wish};
-use super::processes::{CLIENT_VARIABLE, Signals, Tree, Watchdog};
+use super::processes::{CLIENT_VARIABLE, INTERRUPTED, Signals, Tree, Watchdog};
 use std::ffi::OsString;
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind, IsTerminal};
 use std::process::ExitStatus;
 use std::time::Duration;
 use tokio::process::Child;
@@ -51,13 +51,15 @@ pub async fn run(client: Client, wish: Wish, words: &[&OsString]) -> Result<u8, 
 impl Holder {
     /// Returns the token, and the time from which the lease counts.
     async fn acquire(&mut self) -> Result<(u64, Instant), Failure> {
-        let start = Instant::now();
+        let (start, mut tells) = (Instant::now(), console::stderr_is_terminal());
         loop {
             let waited = start.elapsed().as_millis() as u64;
             let wait_ms = self.wish.wait_ms.map(|limit| limit.saturating_sub(waited));
             let command = Command::Acquire(Wish { wait_ms, ..self.wish.clone() });
             let each = ATTEMPT_MAX.min(self.ttl * 2 / 3);
-            let Ok((response, sent)) = timeout(PATIENCE, self.client.call(&command, each)).await
+            let limit = wait_ms.map_or(PATIENCE, |ms| Duration::from_millis(ms) + ATTEMPT_MAX);
+            let Ok((response, sent)) =
+                timeout(limit.min(PATIENCE), self.client.call(&command, each)).await
             else {
                 return Err(Failure(NOT_GRANTED, self.client.no_leader()));
             };
@@ -66,6 +68,9 @@ impl Holder {
                 Response::Held { .. } if sent.elapsed() > self.ttl / 2 => continue,
                 Response::Held { token, .. } => return Ok((token, sent)),
                 Response::Waiting { .. } | Response::Refused { error: Refusal::Lost, .. } => {
+                    if std::mem::take(&mut tells) {
+                        console::eprint_line(&format!("Waiting for the lock {}.", self.wish.lock));
+                    }
                     continue;
                 }
                 Response::Refused {
@@ -160,7 +165,7 @@ impl Holder {
 }
 
 fn start(words: &[&OsString], client: &str, token: u64) -> Result<(Child, Watchdog), Failure> {
-    let failure = |error: std::io::Error| {
+    let failure = |error: io::Error| {
         let code = if error.kind() == ErrorKind::NotFound { NOT_FOUND } else { CANNOT_START };
         Failure(code, format!("cannot start {}: {error}", words[0].display()))
     };
@@ -175,15 +180,24 @@ fn start(words: &[&OsString], client: &str, token: u64) -> Result<(Child, Watchd
     Ok((child, watchdog))
 }
 
-/// Waits for the command. A signal asks it to end, and a second one ends the wait. Returns whether a signal came.
+/// Waits for the command. A signal asks it to end, and a second one ends the wait. Returns whether such a signal came.
 async fn await_end(child: &mut Child, tree: &mut Tree, signals: &mut Signals) -> bool {
-    for is_asked in [false, true] {
+    // A terminal sends Ctrl+C to the command too, which then decides whether it ends.
+    let has_terminal = io::stdin().is_terminal() || console::stderr_is_terminal();
+    let mut is_asked = false;
+    loop {
         tokio::select! {
             _ = child.wait() => return is_asked,
-            _ = signals.next() => tree.terminate(),
+            code = signals.next() => match code {
+                INTERRUPTED if has_terminal => {}
+                _ if is_asked => return true,
+                _ => {
+                    is_asked = true;
+                    tree.terminate();
+                }
+            },
         }
     }
-    true
 }
 
 /// The exit code as a shell reports it.

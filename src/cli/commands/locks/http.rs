@@ -147,8 +147,9 @@ async fn read<T: DeserializeOwned>(request: Request) -> Result<T, Response> {
         Response::refused(Refusal::TooLarge, format!("a body can have {BODY_MAX} bytes"))
     })?;
     let json = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&body);
-    serde_json::from_slice(json)
-        .map_err(|error| bad(&format!("the body must be a JSON object in UTF-8: {error}")))
+    serde_json::from_slice(json).map_err(|error| {
+        bad(&format!("the body is not the expected JSON object in UTF-8: {error}"))
+    })
 }
 
 fn encode(response: &Response) -> response::Response {

@@ -18,6 +18,7 @@ use synod::protocol::raft::Disk;
 pub const VERSION: u32 = 1;
 /// The bytes before a record's JSON.
 const HEAD: usize = 18;
+const REPAIR: &str = "You may delete the file while all other nodes run and have a leader.";
 
 /// What a journal needs of the file system.
 pub trait Storage {
@@ -122,7 +123,7 @@ fn replay(bytes: &[u8], seat: Seat) -> Result<Disk<Service>, String> {
     }
     // The first record was synced before the file got its name.
     let Some((first, later)) = records.split_first().filter(|_| is_torn(rest)) else {
-        return Err(format!("line {} is damaged", records.len() + 1));
+        return Err(format!("line {} is damaged. {REPAIR}", records.len() + 1));
     };
     let Versioned { version } = parse(first)?;
     if version != VERSION {
@@ -133,7 +134,10 @@ fn replay(bytes: &[u8], seat: Seat) -> Result<Disk<Service>, String> {
     let start: Start = parse(first)?;
     if start.seat != seat {
         let Seat { node, nodes } = start.seat;
-        return Err(format!("the file belongs to node {node} of a cluster of {nodes}"));
+        return Err(format!(
+            "the file belongs to node {node} of {nodes}, and this is node {} of {}",
+            seat.node, seat.nodes
+        ));
     }
     let changes = [Ok(start.state)].into_iter().chain(later.iter().map(|json| parse(json)));
     let snapshot = start.snapshot.map(StoredSnapshot::into_snapshot);

@@ -1,5 +1,6 @@
 //! Starts all nodes of a cluster on this machine, each as a process that the user can kill.
 
+use super::super::outcome::Exit;
 use super::super::text::Text;
 use super::super::{console, worker};
 use super::cluster::{Cluster, DEFAULT_NODES};
@@ -20,6 +21,10 @@ pub fn serve(cluster: &Cluster, folder: &Path) -> Result<(), String> {
         let mut command = Command::new(env::current_exe()?);
         command.arg("locks").args(&words).arg("--data").arg(folder).stdin(Stdio::null());
         let status = command.envs([worker::parent_variable()]).status()?;
+        // The node has said why it cannot run.
+        if status.code() == Some(Exit::Unreadable as i32) {
+            return Ok(());
+        }
         words.extend(["--data".to_owned(), folder.display().to_string()]);
         let purpose = format!("Node {id} has ended ({status}). To start it again");
         console::eprint(&Text::new().command(&purpose, &shell::command("locks", &words)));

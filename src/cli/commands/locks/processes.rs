@@ -17,6 +17,8 @@ use sysinfo::{
 pub const WATCHDOG: &str = "watchdog";
 /// The command gets the name of its client in this variable.
 pub const CLIENT_VARIABLE: &str = "SYNOD_LOCK_CLIENT";
+/// The exit code that a shell reports after Ctrl+C.
+pub const INTERRUPTED: u8 = 130;
 const CHECK_PAUSE: Duration = Duration::from_millis(10);
 
 /// A process and its descendants.
@@ -116,7 +118,7 @@ impl Signals {
     /// Returns the exit code that a shell reports for the next signal.
     pub async fn next(&mut self) -> u8 {
         let [interrupt, terminate] = &mut self.0;
-        tokio::select! { _ = interrupt.recv() => 130, _ = terminate.recv() => 143 }
+        tokio::select! { _ = interrupt.recv() => INTERRUPTED, _ = terminate.recv() => 143 }
     }
 }
 
@@ -131,6 +133,6 @@ impl Signals {
 
     pub async fn next(&mut self) -> u8 {
         self.0.recv().await;
-        130
+        INTERRUPTED
     }
 }

@@ -15,12 +15,18 @@ pub async fn show(mut client: Client, as_json: bool) -> Result<(), String> {
         _ => return Err(client.no_leader()),
     };
     let (leader, node) = (client.node.to_string(), client.number());
+    let silent = client.silent_nodes().await;
     if as_json {
-        return console::print_json_line(&json!({ "leader": leader, "locks": locks }));
+        return console::print_json_line(
+            &json!({ "leader": leader, "silent": silent, "locks": locks }),
+        );
     }
     let node = node.map(|node| format!("node {node}, ")).unwrap_or_default();
     let text =
         Text::new().plain(&format!("The leader is {node}at ")).styled(LITERAL, &leader).line(".");
+    let text = silent
+        .iter()
+        .fold(text, |text, node| text.line(&format!("The node at {node} does not respond.")));
     let text = if locks.is_empty() { text.line("No lock is held.") } else { text };
     console::print(&locks.iter().fold(text, add_lock))
 }
