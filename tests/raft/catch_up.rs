@@ -23,7 +23,7 @@ fn play(document: &Value, version: u32, seed: u64) -> (Report, Vec<String>) {
 
 /// Checks that the expectations hold with each seed, and fail with some seed in version 3. Returns the last report.
 fn is_mended(document: &Value) -> Report {
-    assert!(SEEDS.into_iter().any(|seed| !play(document, 3, seed).1.is_empty()), "in version 3");
+    assert!(SEEDS.map(|seed| play(document, 3, seed).1).any(|it| !it.is_empty()), "in version 3");
     let check = |seed| {
         let (report, unmet) = play(document, FORMAT_VERSION, seed);
         assert_eq!(unmet, [""; 0], "seed {seed}");
@@ -159,7 +159,7 @@ fn a_refusal_names_a_node_that_leaves() {
 
 #[test]
 fn a_permanent_learner_that_gets_no_vote_stays_a_learner() {
-    let add = json!({ "at_ms": 300, "do": "join_learner" });
+    let add = json!({ "at_ms": 300, "do": "join", "learner": true });
     let script = [add, act(600, "crash", 3), ask(700, json!({ "add": 3 }))];
     is_mended(&json!({
         "script": script, "until_ms": 5_000,

@@ -1,6 +1,6 @@
 //! Snapshots (section 7).
 
-use super::desk::{Desk, Envelope, Message, append, at, entries, put};
+use super::desk::{Desk, Message, append, at, entries, put};
 use synod::base::{Core, Micros};
 use synod::protocol::machine::KvOutput;
 use synod::protocol::raft::{Options, Reply, Timer};
@@ -15,19 +15,17 @@ fn a_snapshot_brings_a_follower_up_to_date() {
         desk.deliver(|(from, to, _)| from.index() == 2 || to.index() == 2);
     }
     assert!(desk.cores[0].log().base().index > 4, "its log is compacted");
-    let mut old = None;
+    let snapshot = desk.cores[0].clone().into_disk().snapshot.expect("it has taken one");
     for _ in 0..20 {
         desk.fire(0, Timer::Heartbeat);
-        let snapshot = |envelope: &&Envelope| matches!(envelope.2, Message::InstallSnapshot { .. });
-        old = old.or_else(|| desk.in_flight.iter().find(snapshot).cloned());
         desk.deliver_all();
         desk.pass_time(Micros::from_ms(400));
     }
     assert_eq!(desk.cores[2].commit(), desk.cores[0].commit());
     assert_eq!(desk.cores[2].machine(), desk.cores[0].machine());
     let before = desk.cores[2].clone();
-    let (from, to, message) = old.expect("a snapshot was sent");
-    desk.hand(from.index(), to.index(), message);
+    assert!(snapshot.last.index < before.commit(), "the snapshot is old by now");
+    desk.hand(0, 2, Message::InstallSnapshot { term: before.term(), snapshot });
     assert_eq!(desk.cores[2].commit(), before.commit(), "it goes no step back");
     assert_eq!(desk.cores[2].machine(), before.machine());
 }
