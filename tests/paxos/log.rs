@@ -194,10 +194,12 @@ fn snapshots_replace_old_slots() {
     }
     assert_eq!((desk.chosen(0, 6), desk.accepted(0, 6)), (None, None));
     assert_eq!(desk.chosen(0, 7).as_deref(), Some("put x 7"));
-    // A learner that has missed all of it asks, and asks again for what comes after the snapshot.
-    desk.fire(0, Timer::Heartbeat);
-    desk.deliver_all();
-    assert_eq!(desk.cores[2].executed(), 7);
+    // A learner that has missed all of it asks, and at the next heartbeat asks for what comes after the snapshot.
+    for executed in [6, 7] {
+        desk.fire(0, Timer::Heartbeat);
+        desk.deliver_all();
+        assert_eq!(desk.cores[2].executed(), executed);
+    }
     assert_eq!(desk.cores[2].machine().value("x"), Some(7));
     assert_eq!(desk.cores[2].chain(), desk.cores[0].chain());
     // After a crash, the node gets its state from the snapshot and the slots after it.
