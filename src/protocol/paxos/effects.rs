@@ -1,5 +1,7 @@
 //! What a node does with an input. Its roles and `rules.rs` decide; this file turns their results
 //! into messages, timers, replies and milestones. The roles themselves send nothing.
+//!
+//! Long because: it follows each input through both phases, in the order of the paper.
 
 use super::handle::Handler;
 use super::ledger::Ledger;
