@@ -57,7 +57,7 @@ impl Uplink {
         while let Some(shortest) = self.queues.iter().map(|(_, needs)| *needs).min() {
             let busy = self.queues.len() as u64;
             let share = shortest.min(now.since(self.at).0 / busy);
-            self.at = self.at + Micros(share * busy);
+            self.at += Micros(share * busy);
             self.queues.iter_mut().for_each(|(_, needs)| *needs -= share);
             if share < shortest {
                 return;

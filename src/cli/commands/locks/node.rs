@@ -46,7 +46,9 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
 
     let emit = |output: Output<oneshot::Sender<Outcome>>| match output {
         Output::Send(to, message) => {
-            drop(links[to.index()].as_ref().map(|it| it.try_send(message)))
+            if let Some(link) = &links[to.index()] {
+                let _ = link.try_send(message);
+            }
         }
         Output::Respond(caller, response) => drop(caller.send(Ok(response))),
         Output::Redirect(caller, leader) => drop(caller.send(Err(leader))),
