@@ -36,15 +36,9 @@ const RETRY_MS = 4000;
  */
 const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000 : 60_000;
 
-/**
- * Callbacks to the page.
- * @typedef {object} Hooks
- * @property {(patches: TextPatch[]) => void} onPatches changes from other tabs or from storage
- * @property {() => void} onStatus called when the peers, the storage state or the sync state have changed
- * @property {(person: Person) => void} onRevert called when another tab has restored a version
- * @property {(error: unknown) => void} onFailure called when the replica has crashed and cannot be used any more
- */
-
+/** @typedef {import("./text-events").Hooks} Hooks */
+/** @typedef {import("./text-events").Origin} Origin */
+/** @typedef {import("./text-events").Change} Change */
 /** @typedef {ReturnType<typeof setTimeout> | undefined} Timer */
 
 /** @typedef {Pick<import("./tab-room.js").Peer, "person" | "cursors">} Presence */
@@ -52,14 +46,6 @@ const COMPOSING_MAX_MS = /Android/.test(globalThis.navigator?.userAgent) ? 5_000
  * The text's connection to a relay.
  * @typedef {{ peers: Map<string, Presence>, status: string, confirmed: string, sentCount: number,
  *   checkSize(edits: { text: string }[]): void, update(): void, close(): void }} Sync
- */
-/** Where operations came from. @typedef {"own" | "tab" | "storage" | "file" | "relay"} Origin */
-/**
- * What a subscriber receives. `before` is the version before others' operations were applied.
- * @typedef {{ kind: "text", origin: "own" }
- *   | { kind: "text", origin: Exclude<Origin, "own">, before: Uint8Array, patches: TextPatch[] }
- *   | { kind: "annotations", origin: "own" | "others" }
- *   | { kind: "cursors" | "person" | "state", origin: "own" }} Change
  */
 
 export class SharedText {
