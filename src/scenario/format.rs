@@ -32,7 +32,7 @@ pub const SCRIPT_MAX: usize = 100_000;
 #[cfg_attr(not(target_arch = "wasm32"), schemars(deny_unknown_fields, transform = fill_in))]
 pub struct Scenario {
     /// The format's version: 4. Earlier versions keep their rules. Version 1 is assumed when this is left out.
-    #[cfg_attr(not(target_arch = "wasm32"), schemars(range(min = 1, max = 3)))]
+    #[cfg_attr(not(target_arch = "wasm32"), schemars(range(min = 1, max = 4)))]
     pub version: u32,
     /// The protocol's name.
     pub protocol: String,

@@ -11,7 +11,7 @@ import { storeIn } from "../exercises/workspace/store.js";
 import { built } from "./built.js";
 import { setRelay } from "./set-relay.js";
 
-const NATIVE = "check test run hunt merge node list open relay rooms completions notices".split(" ");
+const NATIVE = "check test run hunt merge node locks list open relay rooms completions notices".split(" ");
 const GET_NATIVE = `To get the native program, run "cargo install --path ." in a checkout of Synod, or unpack it from a release.`;
 
 const USAGE = `Usage: synod [serve] [--port PORT]
