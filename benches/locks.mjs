@@ -8,4 +8,6 @@ const program = process.env.SYNOD_PROGRAM ?? (await buildProgram(["build", "--re
 // The temporary folder may be in memory, where a sync costs nothing.
 const folder = resolve(program, `../lock-bench-${process.pid}`);
 const manifest = ["--manifest-path", "benches/lock-service/Cargo.toml"];
-execFileSync("cargo", ["run", "--quiet", "--release", ...manifest, "--", program, folder], { stdio: "inherit" });
+execFileSync("cargo", ["run", "--quiet", "--release", ...manifest, "--", program, folder], {
+  stdio: "inherit",
+});

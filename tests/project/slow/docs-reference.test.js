@@ -136,7 +136,9 @@ const PARTS = new Map([
       ),
   ],
   ...commands
-    .flatMap(([name]) => (name === "locks" ? entriesOf(nativeHelp(name)).map(([it]) => [name, it]) : [[name]]))
+    .flatMap(([name]) =>
+      name === "locks" ? entriesOf(nativeHelp(name)).map(([it]) => [name, it]) : [[name]],
+    )
     .filter((words) => entriesOf(nativeHelp(...words)).length > 0)
     .map((words) => [`synod ${words.join(" ")}`, () => optionsIn(nativeHelp(...words))]),
   ...["init", "grade"].map((name) => [
