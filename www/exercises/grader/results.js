@@ -29,7 +29,12 @@ export function takeVerdicts(row, verdicts) {
   if (problem) row.problem = problem;
 }
 
-/** Why a failure says nothing about the protocol, if so. @param {string} text @param {boolean} isSyntax @param {Row} row */
+/**
+ * Why a failure says nothing about the protocol, if so.
+ * @param {string} text
+ * @param {boolean} isSyntax
+ * @param {Row} row
+ */
 function causeOf(text, isSyntax, { isPasted }) {
   if (text.includes("a node has no module named"))
     return "The code needs a module that was not handed in, and that Synod lacks";

@@ -12,7 +12,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
 /// How long a client looks for a leader before it gives up.
-pub const PATIENCE: Duration = Duration::from_secs(10);
+pub const LEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// A node responds within a second, even while the client waits in a queue.
 pub const ATTEMPT_MAX: Duration = Duration::from_secs(2);
 const RETRY_PAUSE: Duration = Duration::from_millis(20);

@@ -2,7 +2,7 @@
 
 use super::super::console;
 use super::super::text::Text;
-use super::client::{ATTEMPT_MAX, Client, PATIENCE};
+use super::client::{ATTEMPT_MAX, Client, LEADER_TIMEOUT};
 use super::command::{Command, Grant, Refusal, Response, Wish};
 use super::processes::{CLIENT_VARIABLE, INTERRUPTED, Signals, Tree, Watchdog};
 use std::ffi::OsString;
@@ -57,9 +57,10 @@ impl Holder {
             let wait_ms = self.wish.wait_ms.map(|limit| limit.saturating_sub(waited));
             let command = Command::Acquire(Wish { wait_ms, ..self.wish.clone() });
             let each = ATTEMPT_MAX.min(self.ttl * 2 / 3);
-            let limit = wait_ms.map_or(PATIENCE, |ms| Duration::from_millis(ms) + ATTEMPT_MAX);
+            let limit =
+                wait_ms.map_or(LEADER_TIMEOUT, |ms| Duration::from_millis(ms) + ATTEMPT_MAX);
             let Ok((response, sent)) =
-                timeout(limit.min(PATIENCE), self.client.call(&command, each)).await
+                timeout(limit.min(LEADER_TIMEOUT), self.client.call(&command, each)).await
             else {
                 return Err(Failure(NOT_GRANTED, self.client.no_leader()));
             };
@@ -152,7 +153,10 @@ impl Holder {
 
     async fn release(&mut self, token: u64) {
         let command = Command::Release(self.grant(token));
-        if timeout(PATIENCE.min(self.ttl), self.client.call(&command, ATTEMPT_MAX)).await.is_err() {
+        if timeout(LEADER_TIMEOUT.min(self.ttl), self.client.call(&command, ATTEMPT_MAX))
+            .await
+            .is_err()
+        {
             console::eprint_line(
                 "No leader has confirmed the release. The lock is free when its lease ends.",
             );

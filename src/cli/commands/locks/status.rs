@@ -2,13 +2,13 @@
 
 use super::super::console;
 use super::super::text::{HEADING, LITERAL, Text};
-use super::client::{ATTEMPT_MAX, Client, PATIENCE};
+use super::client::{ATTEMPT_MAX, Client, LEADER_TIMEOUT};
 use super::command::{Command, LockStatus, Party, Response};
 use serde_json::json;
 use synod::protocol::locks::Mode;
 
 pub async fn show(mut client: Client, as_json: bool) -> Result<(), String> {
-    let call = tokio::time::timeout(PATIENCE, client.call(&Command::Status, ATTEMPT_MAX));
+    let call = tokio::time::timeout(LEADER_TIMEOUT, client.call(&Command::Status, ATTEMPT_MAX));
     let locks = match call.await {
         Ok((Response::Status { locks }, _)) => locks,
         Ok((Response::Refused { message, .. }, _)) => return Err(message),

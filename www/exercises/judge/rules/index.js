@@ -102,8 +102,14 @@ export function explainBroken({ broken, last }, states, code) {
   const earlier =
     clue.earlier ?? (clue.since_ms === undefined ? undefined : [{ node, at_ms: clue.since_ms }]);
   return {
-    ...{ kind: "rule", rule, detail, text: `Broken rule: ${rule} ${action}` },
-    ...{ at_ms, ...where, node, ...(earlier && { earlier }) },
+    kind: "rule",
+    rule,
+    detail,
+    text: `Broken rule: ${rule} ${action}`,
+    at_ms,
+    ...where,
+    node,
+    ...(earlier && { earlier }),
     step: { node, action, input: { kind, who, text }, output: wrongOutput(step, broken) },
   };
 }
@@ -123,7 +129,10 @@ function judgeStep(judge, step) {
   }
 }
 
-/** @param {BrokenRule} broken @param {Step} step */
+/**
+ * @param {BrokenRule} broken
+ * @param {Step} step
+ */
 function describe({ action, clue }, { node, started_ms }) {
   const hasRestarted = started_ms > (clue.since_ms ?? Infinity);
   return [
