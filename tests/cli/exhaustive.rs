@@ -62,3 +62,18 @@ fn wrong_options_are_refused_before_the_search() {
     }
     assert_eq!(synod(&["hunt", "raft", "--terms", "2"], "").0, 2);
 }
+
+#[test]
+fn a_random_hunt_names_the_options_that_it_ignores() {
+    let words = ["hunt", "raft", "--seeds", "1", "--events", "1", "--nodes", "7", "--json"];
+    let (code, _, wrong) = synod(&words, "");
+    assert_eq!(code, 0, "{wrong}");
+    let warnings = Vec::from_iter(wrong.lines().filter(|line| line.contains("no effect")));
+    assert_eq!(
+        warnings,
+        [
+            "--nodes has no effect without --exhaustive.",
+            "--json has no effect without --exhaustive."
+        ]
+    );
+}

@@ -63,6 +63,13 @@ pub fn options() -> impl Iterator<Item = Arg> {
     all.map(|option| option.help_heading("Every run within bounds"))
 }
 
+/// The given options that need `--exhaustive`.
+pub fn given_options(args: &ArgMatches) -> impl Iterator<Item = Arg> {
+    options().skip(1).filter(|option| {
+        args.value_source(option.get_id().as_str()) == Some(ValueSource::CommandLine)
+    })
+}
+
 fn list(name: &'static str, value_name: &'static str, help: &'static str) -> Arg {
     options::text(name, value_name, help).value_delimiter(',')
 }
@@ -77,10 +84,7 @@ pub fn run(args: &ArgMatches, order: &Order) -> Result<Exit, String> {
     let is_stdout_taken = options::is_stdout_taken(args, &["out", "witness"])?;
     let to = output_path(args)?;
     let witness_to = path_of(args, "witness").map(writable).transpose()?;
-    let is_given = |option: &Arg| {
-        args.value_source(option.get_id().as_str()) == Some(ValueSource::CommandLine)
-    };
-    if presets(&order.protocol).is_empty() && !options().skip(1).any(|option| is_given(&option)) {
+    if presets(&order.protocol).is_empty() && given_options(args).next().is_none() {
         return try_orders(order, to);
     }
     let mut search = Search::new(&bounds(args, order)?).map_err(|error| error.to_string())?;

@@ -69,6 +69,11 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if args.get_flag("exhaustive") {
         return exhaustive::run(args, &order);
     }
+    // clap does not require an option that conflicts with a given one, such as `--seeds`. A refusal here would break released scripts.
+    for option in exhaustive::given_options(args) {
+        let warning = format!("--{} has no effect without --exhaustive.", option.get_id());
+        eprint(&Text::new().styled(text::WARNING, &warning).line(""));
+    }
     let to = output_path(args)?;
     let (part, parts) = args.get_one("shard").copied().unwrap_or((1, 1));
     let shard = Shard {
