@@ -98,7 +98,7 @@ test("two offline texts merge, and the stops say why in this order", async () =>
   assert.match(waitingWords(run.view, momentOf(player), 0), /lacks “pear ”. Only node 2 .* is offline/);
   assert.equal(toggle(2).headline, "You brought node 2 online");
   const [found, ordered] = run.stops();
-  assert.equal(found.headline, "Node 0 finds that node 2 lacks “apple ”");
+  assert.equal(found.headline, "Node 0 compares, and sends “apple ” to node 2");
   assert.equal(ordered.headline, "Node 2 puts “apple ” before “pear ”");
   assert.match(ordered.why, /by name: node 0 comes before node 2/);
   assert.deepEqual(texts(), Array(3).fill("apple pear "));

@@ -260,7 +260,8 @@ export const mergeStops = [
       const isRelayed = lacked.every((edit) => authorOf(edit.id) !== node);
       return {
         name: `Nodes ${Math.min(Number(node), to)} and ${Math.max(Number(node), to)} compare`,
-        headline: `Node ${node} finds that node ${to} lacks ${editsWords(moment, lacked)}`,
+        // The edits can arrive while this is on screen, so it does not say that they are missing.
+        headline: `Node ${node} compares, and sends ${editsWords(moment, lacked)} to node ${to}`,
         why: `Node ${to} has told it how many edits it has from each replica. Node ${node} sends the rest${isRelayed ? ", although they were typed elsewhere" : ""}.`,
         mark: { messages: [{ id: message.id }], focus: focusOn(lacked) },
         repeats: `sends ${node} ${to}`,
