@@ -69,8 +69,12 @@ function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
     if (moment.now === before.moment.now && fate === "flying")
       assert.ok(distance(at, old.at) <= 2, `${name} moves although time stands still`);
   }
-  for (const { id, flags } of cardsOf(before.drawing).length <= cardsOf(drawing).length ? moment.flights : [])
-    assert.ok(!known.has(id) || flags & FLAG.held, `Message ${id} disappears in mid-air`);
+  if (cardsOf(before.drawing).length > cardsOf(drawing).length) return;
+  for (const { id, to, due, flags } of moment.flights) {
+    // A message that is due has reached its receiver. If that is paused, the message waits there.
+    const waits = flags & FLAG.held || (due <= moment.now && moment.nodes[to]?.status === "paused");
+    assert.ok(!known.has(id) || waits, `Message ${id} disappears in mid-air`);
+  }
 }
 
 export class Film {
