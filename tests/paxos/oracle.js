@@ -203,7 +203,11 @@ const SINGLE = [
     (t, words) => t.isChosen(words),
   ],
   // With a rule left out, a node may believe that wrongly.
-  [/\b([A-Z]\d*) is chosen/, (t, words) => t.isChosen(words) || (t.said.id !== undefined && !t.isSafe)],
+  [
+    /(?<!wrongly told that )\b([A-Z]\d*) is chosen/,
+    (t, words) => t.isChosen(words) || (t.said.id !== undefined && !t.isSafe),
+  ],
+  [`wrongly told that ${VALUE} is chosen`, (t, words) => !t.isSafe && !t.isChosen(words)],
   [`${VALUE} is not chosen`, (t, words) => !t.isChosen(words)],
   [/No value is chosen|too few votes to be chosen/, (t) => t.ledger.chosen.length === 0],
   [
@@ -251,11 +255,18 @@ const MULTI = [
   ],
   [/^Node (\d+) learns that .* is chosen for slot (\d+)/, (t, id, slot) => t.slotAt(id, slot).chosen],
   [
-    `slot (\\d+)\\n(\\d+) of \\d+ acceptors? ha\\w+ accepted it in ${BALLOT}(, so it is chosen)?`,
-    (t, slot, count, name, isChosen) => {
+    `slot (\\d+)\\n(\\d+) of \\d+ acceptors? ha\\w+ accepted it in ${BALLOT}`,
+    (t, slot, count, name) => {
       const { nodes } = t.talliesOf(name).find((it) => it.slot === slot);
       // The leader's own vote is in no message.
-      return [0, 1].includes(count - nodes.length) && Boolean(isChosen) === count >= t.ledger.quorums[1];
+      return [0, 1].includes(count - nodes.length) && count < t.ledger.quorums[1];
+    },
+  ],
+  [
+    `slot (\\d+)\\nA quorum of (\\d+) acceptors? has accepted it in ${BALLOT}, so it is chosen`,
+    (t, slot, quorum, name) => {
+      const { nodes } = t.talliesOf(name).find((it) => it.slot === slot);
+      return quorum === t.ledger.quorums[1] && nodes.length + 1 >= quorum;
     },
   ],
   [/Node (\d+) stops leading$/, (t, id) => t.view(id).role !== "leader"],

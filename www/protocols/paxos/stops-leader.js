@@ -168,13 +168,16 @@ function accepted({ moment, id, from, view, body, message, context }) {
   const { request, slot } = found;
   const { voters, needed, is_chosen: isChosen } = ballotFacts(moment, body.ballot, slot);
   if (voters.length > needed) return null;
-  const count = `${voters.length} of ${counted(view.acceptors, "acceptor")} ${voters.length === 1 ? "has" : "have"} accepted it in ${ballotName(body.ballot, moment.options)}`;
+  const ballot = ballotName(body.ballot, moment.options);
+  const count = `${voters.length} of ${counted(view.acceptors, "acceptor")} ${voters.length === 1 ? "has" : "have"}`;
+  // Votes beyond the quorum are no stops. This sentence stays true while they come.
+  const chosen = `A quorum of ${counted(needed, "acceptor")} has accepted it in ${ballot}, so it is chosen.`;
   return {
     name: isChosen ? `Slot ${slot} is chosen` : `Node ${id} accepts it`,
     headline: `Node ${id} accepts ${ownedWords(moment, request)} for slot ${slot}`,
     why: isChosen
-      ? `${count}, so it is chosen. ${obstacleWords(moment, id, from) || "The leader knows that when the votes arrive."}`
-      : `${count}. It takes ${needed} to choose it.`,
+      ? `${chosen} ${obstacleWords(moment, id, from) || "The leader knows that when the votes arrive."}`
+      : `${count} accepted it in ${ballot}. It takes ${needed} to choose it.`,
     request,
     mark: focusOn(slot, body.ballot),
     claims: { slot },
