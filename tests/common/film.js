@@ -62,8 +62,9 @@ function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
     assert.ok(share >= old.share, `${name} goes back from ${old.share} to ${share}`);
     assert.equal(look, old.look, `${name} changes its look`);
     if (isGliding || hasActed) continue;
+    // In the frame after a glide, a card takes its last step.
     assert.ok(
-      route.every((point, k) => distance(point, old.route[k]) <= 4),
+      before.isGliding || route.every((point, k) => distance(point, old.route[k]) <= 4),
       `${name} changes its path`,
     );
     if (moment.now === before.moment.now && fate === "flying")

@@ -211,3 +211,12 @@ for (const protocol of ["commit", "crdt"])
     for (const { name, headline } of stops)
       [name, headline].forEach((text) => assertWellFormed(text, "A stop"));
   });
+
+test("the sentence of an action counts the votes that arrive while it is read", async () => {
+  const run = await freePlay("raft", { seed: 82, nodes: 5, network: { latency_ms: [5, 40], loss: 0.1 } });
+  const { headline, watch } = run.act([{ do: "drop", message: 27 }]);
+  assert.match(watch, /It has 1 of the 3 votes/);
+  run.player.seek(162);
+  assert.equal(run.story().headline, headline);
+  assert.match(run.story().watch, /It has 2 of the 3 votes/);
+});

@@ -8,7 +8,7 @@ import { numbersIn, textsIn } from "../common/reading.js";
 
 const sorted = (ids) => ids.toSorted((a, b) => a - b);
 const NODES = String.raw`[Nn]odes? (\d+(?:(?:, | and )\d+)*)`;
-const WRITE = String.raw`(\w+) = (-?\d+)(?![\d…])`;
+const WRITE = String.raw`(?:[Yy]our|[Cc]lient \d+’s) ([^\n=…]+) = (-?\d+)(?![\d…])`;
 /** How a headline begins that says how a leader or a candidate stands. */
 const STANDING = /^Node \d+ (?:leads|copies|asks|hands|changes|has entry)\b/;
 
@@ -203,11 +203,11 @@ const sentences = [
     ),
   ],
   [
-    new RegExp(`Node (\\d+) has (?:added|stored) (?:your|client \\d+’s) ${WRITE}`),
+    new RegExp(`Node (\\d+) has (?:added|stored) ${WRITE}`),
     (t, id, key, value) => t.has(id, key, value),
   ],
   [
-    new RegExp(`Node (\\d+) commits (?:your|client \\d+’s) ${WRITE}`),
+    new RegExp(`Node (\\d+) commits ${WRITE}`),
     (t, id, key, value) =>
       t.view(id).log.snapshot || t.writes(id, key, value).some(({ index }) => index <= t.view(id).commit),
   ],

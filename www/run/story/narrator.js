@@ -48,9 +48,10 @@ export class Narrator {
     const told = stop && stop.kind !== "action" && !isOutcome(stop) ? stop : undefined;
     const focus = { ...focusOf(player, this.view), ...latest?.mark.focus, ...told?.mark.focus };
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
-    const { headline, why, broken, event, mark } = stop;
+    const { headline, broken, event, mark } = stop;
     const isAtStop = !player.playing && tour.isAtStop;
     const hasWhy = isAtStop || isOutcome(stop) || (stop === latest && this.keepsSentence(stop));
+    const why = hasWhy && !isAtStop ? this.updatedSentence(stop) : stop.why;
     // After a pause the user has time to read how things stand by now.
     const since = hasWhy || player.playing ? undefined : this.standing(focus, hasStops);
     const story = {
@@ -69,6 +70,16 @@ export class Narrator {
     const { player, tour } = this;
     const isAlone = () => tour.isQuietUntil(stop.place.now + (KEPT_MS / 2) * player.speed);
     return !hasChangedSince(player, stop.place.position) && (stop === tour.seen || isAlone());
+  }
+
+  /**
+   * A sentence that quotes how things stand may count what no node reports, such as votes. So the quotation follows the run.
+   * @param {import("./types").FreeStop} stop
+   */
+  updatedSentence({ why, standing }) {
+    if (!standing?.watch || !why.includes(standing.watch)) return why;
+    const { headline, watch } = headlineOf(this.player, this.view, focusOf(this.player, this.view));
+    return headline === standing.headline ? why.replace(standing.watch, () => watch).trim() : why;
   }
 
   /** How things stand. @param {Mark["focus"]} focus @param {boolean} hasStops @returns {Story} */

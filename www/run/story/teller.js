@@ -21,7 +21,7 @@ import { whyStuck, whyTargetFails, whyUnheard } from "./waiting.js";
 
 /** @import { RequestId } from "../../types.js" */
 /** @import { FreeStop, OpenRequest, StepContext, Telling } from "./types" */
-/** @typedef {Telling & Pick<FreeStop, "kind" | "event" | "reason">} Found */
+/** @typedef {Telling & Pick<FreeStop, "kind" | "event" | "reason" | "standing">} Found */
 
 /** @param {RequestId} a @param {RequestId} [b] */
 const isSameRequest = (a, b) => a.client === b?.client && a.serial === b.serial;
@@ -237,7 +237,7 @@ export class Teller {
     const outline =
       "client" in action && action.client != null ? [`client ${action.client}`] : partsOf(event);
     const mark = { focus: standing.mark?.focus, outline, ...(id != null && { messages: [{ id }] }) };
-    return { ...words, why, mark, kind: "action", event };
+    return { ...words, why, standing, mark, kind: "action", event };
   }
 
   /** @param {MessageDetail} message */

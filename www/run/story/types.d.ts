@@ -98,6 +98,8 @@ export interface FreeStop extends Telling {
   from: number;
   /** Why its request cannot finish, if the stop says so. */
   reason?: string;
+  /** How things stood after an action. Its sentence may quote that. */
+  standing?: Pick<Headline, "headline" | "watch">;
   /** The roles of the nodes after its step, and which of them run. */
   roles: string;
   /** The position at which a decision that is passed over outdates the headline. */
