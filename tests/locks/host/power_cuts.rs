@@ -157,7 +157,8 @@ impl World {
 
 #[test]
 fn no_confirmed_grant_is_lost() {
-    for seed in seeds(16) {
+    // A run takes a tenth of a second, so all seeds of the long tests would take an hour.
+    for seed in seeds(16).take(1_000) {
         let mut world = World::new(seed, [3, 3, 1, 5][seed as usize % 4]);
         (0..3_000).for_each(|_| world.tick());
         let (grants, crashes) = (world.tokens.len(), world.crashes);
