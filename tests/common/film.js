@@ -44,6 +44,10 @@ function checkCards(before, { drawing, isGliding, hasActed }) {
   }
 }
 
+/** A message that is due has reached its receiver. If that is paused, the message waits there. */
+const isInStack = ({ now, nodes }, { to, due, flags }) =>
+  flags & FLAG.held || (due <= now && nodes[to]?.status === "paused");
+
 function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
   const known = new Map(before.drawing.discs.map((disc) => [disc.id, disc]));
   for (const { id, at, share, look, route } of drawing.discs) {
@@ -52,7 +56,9 @@ function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
     const name = `Message ${id} (${text})`;
     known.delete(id);
     if (!old) {
-      const wasInStack = before.moment.flights.some((each) => each.id === id && each.flags & FLAG.held);
+      const wasInStack = before.moment.flights.some(
+        (each) => each.id === id && isInStack(before.moment, each),
+      );
       const isSent = sent_ms >= before.moment.now || copy || fate === "waiting" || wasInStack;
       // A picture may have had no card for one of its ends.
       const hadRoute = cardsOf(before.drawing).length >= cardsOf(drawing).length;
@@ -71,11 +77,11 @@ function checkMessages(before, { drawing, moment, isGliding, hasActed }) {
       assert.ok(distance(at, old.at) <= 2, `${name} moves although time stands still`);
   }
   if (cardsOf(before.drawing).length > cardsOf(drawing).length) return;
-  for (const { id, to, due, flags } of moment.flights) {
-    // A message that is due has reached its receiver. If that is paused, the message waits there.
-    const waits = flags & FLAG.held || (due <= moment.now && moment.nodes[to]?.status === "paused");
-    assert.ok(!known.has(id) || waits, `Message ${id} disappears in mid-air`);
-  }
+  for (const flight of moment.flights)
+    assert.ok(
+      !known.has(flight.id) || isInStack(moment, flight),
+      `Message ${flight.id} disappears in mid-air`,
+    );
 }
 
 export class Film {

@@ -329,7 +329,9 @@ function checkCertificates(t, drawing) {
   const [seq, view] = numbersIn(
     drawing.texts.find(({ text }) => /^Number \d+ in view \d+/.test(text))?.text ?? "",
   );
-  if (seq === undefined || t.views.some(({ faulty }) => faulty)) return;
+  // A replica that loses its disk forgets that it has lied.
+  const hasLiar = t.views.some(({ faulty }) => faulty) || t.events.some(({ name }) => name === "conduct");
+  if (seq === undefined || hasLiar) return;
   const requests = t.events.flatMap(({ kind, request }) => (kind === "request" ? request : []));
   const letterOf = ({ client, serial }) =>
     LETTERS[requests.findIndex((it) => it.client === client && it.serial === serial)];

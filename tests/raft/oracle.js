@@ -202,10 +202,7 @@ const sentences = [
         (size === t.view(id).config.voters.length && count >= t.needed(size)),
     ),
   ],
-  [
-    new RegExp(`Node (\\d+) has (?:added|stored) ${WRITE}`),
-    (t, id, key, value) => t.has(id, key, value),
-  ],
+  [new RegExp(`Node (\\d+) has (?:added|stored) ${WRITE}`), (t, id, key, value) => t.has(id, key, value)],
   [
     new RegExp(`Node (\\d+) commits ${WRITE}`),
     (t, id, key, value) =>
