@@ -207,7 +207,7 @@ function idleText({ moment, options, key, replicas }, usual) {
   );
   const running = asked.filter(({ status }) => status === "up").length;
   if (running < asked.length && running < Math.max(options.w, options.r))
-    return `Only ${running} of ${asked.length} replicas ${running === 1 ? "is" : "are"} running. A put needs W = ${options.w}, and a get needs R = ${options.r}.`;
+    return `Only ${running} of ${counted(asked.length, "replica")} ${running === 1 ? "is" : "are"} running. A put needs W = ${options.w}, and a get needs R = ${options.r}.`;
   if (moment.cuts.length > 0) return "Links are cut, so a write may not reach all nodes that store its key.";
   if (usual) return usual;
   if (options.resolver === "lww")

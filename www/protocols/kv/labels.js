@@ -108,7 +108,7 @@ function carrierLabel(scene, kind, { item, items = item ? [item] : [], hint }) {
     return { text: kind === "Fetched" ? "I have nothing" : text, colour, routine: true };
   if (!shown) {
     const cargo = items.map(({ key }) => ({ text: key, colour: hasKeys ? "t1" : "soft" }));
-    return { text, colour: "soft", cargo, routine: !hasKeys || kind === "Store" };
+    return { text, colour, cargo, routine: !hasKeys || kind === "Store" };
   }
   const cargo = shown.versions.map(({ id, value }) => ({
     text: cardText(value),

@@ -1,6 +1,6 @@
 // Describes how a replica misbehaves.
 
-import { listed, spaced } from "../../lib/format.js";
+import { counted, listed, spaced } from "../../lib/format.js";
 import { clusterOf, guaranteesOf } from "./cluster.js";
 
 /** A replica that waits for longer than this waits without end, as far as somebody who watches is concerned; in virtual milliseconds. */
@@ -38,7 +38,7 @@ export const replicasOf = (nodes) => new Set(nodes.map((node) => node.glance.rep
 /** How many replicas are faulty, against how many PBFT tolerates. @param {Moment} moment */
 export function toleranceWords(moment) {
   const { faulty, replicas, tolerated, too_many_faults: hasTooMany } = clusterOf(moment);
-  const have = `${faulty} of ${replicas} replicas ${faulty === 1 ? "is" : "are"} faulty.`;
+  const have = `${faulty} of ${counted(replicas, "replica")} ${faulty === 1 ? "is" : "are"} faulty.`;
   if (hasTooMany)
     return `${have} PBFT tolerates ${tolerated ? `only ${tolerated}` : "none"} here, so its properties may be violated.`;
   if (moment.options.mutant)
