@@ -207,7 +207,7 @@ class Cards {
     const shown = ids.length <= rows * columns ? ids : ids.slice(0, Math.max(0, rows - 1) * columns);
     shown.forEach((id, k) => {
       const place = { x: room.x + (k % columns) * across, y: room.y + Math.floor(k / columns) * down };
-      this.drawChip(id, { ...place, ...CHIP });
+      this.drawChip(id, this.drawing.motion.ease(`chip ${id}`, { ...place, ...CHIP }));
     });
     const y = room.y + Math.ceil(shown.length / columns) * down;
     const rest = ids.slice(shown.length);
