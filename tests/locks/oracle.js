@@ -34,7 +34,7 @@ function modelOf(t) {
     }
   }
   const leads = (id) => t.nodes[id].status !== "crashed" && t.view(id).role === "leader";
-  return { lockOf, values, expired, leads, isSound: isSound && !t.options.mutant };
+  return { locks, lockOf, values, expired, leads, isSound: isSound && !t.options.mutant };
 }
 
 class Service extends Truth {
@@ -45,10 +45,13 @@ class Service extends Truth {
     return text.replaceAll("two words", "two_words");
   }
 
-  /** The locks in the table of a leader. The model says nothing where a rule is left out. */
+  /**
+   * The locks in the newest table of a node. A leader can be replaced already, or not have caught up yet.
+   * The model says nothing where a rule is left out.
+   */
   get locks() {
-    const leader = this.nodes.find(({ status, role }) => status === "up" && role === "leader");
-    return leader ? this.view(leader.id).machine.locks : [];
+    const service = this.views.filter(({ role }) => role !== "storage");
+    return service.toSorted((a, b) => b.applied - a.applied)[0].machine.locks;
   }
 }
 
@@ -96,9 +99,11 @@ function valueOf({ player }, word) {
 
 /** Whether a client is first in a queue, and gets that lock before all others unless it stops waiting. */
 function comesNext(t, client) {
-  const queues = t.locks.filter(({ queue }) => queue[0]?.client === client);
+  const queues = t.model.isSound
+    ? [...t.model.locks].flatMap(([name, { queue }]) => (queue[0] === client ? name : []))
+    : t.locks.flatMap(({ name, queue }) => (queue[0]?.client === client ? name : []));
   const next = (kind, words) => t.milestones(kind, t.now).find(({ text }) => text.includes(words));
-  const isServed = ({ name }) => {
+  const isServed = (name) => {
     const grant = next("granted", `Lock ${name} `);
     const ends = [
       next("wait_ended", `Client ${client} no longer waits for lock ${name}:`),
