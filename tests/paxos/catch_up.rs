@@ -9,15 +9,22 @@ fn play(version: u32, seed: u64, rest: &[Value]) -> Report {
         json!({ "at_ms": 10, "do": "timeout", "node": 0, "timer": "election" }),
         json!({ "at_ms": 90, "do": "crash", "node": 2 }),
     ];
-    script.extend((0..60).map(|n| {
-        json!({ "at_ms": 100 + 20 * n, "do": "request", "op": { "put": [format!("{n:01000}"), n] } })
-    }));
+    script.extend(large_writes(100));
     script.push(json!({ "at_ms": 2_000, "do": "restart", "node": 2 }));
     script.extend_from_slice(rest);
-    let document = json!({
+    report_of(json!({
         "version": version, "protocol": "paxos", "nodes": 3, "seed": seed, "script": script, "until_ms": 6_000,
         "options": { "snapshot_every": 10 }, "network": { "bandwidth_mbps": 1 },
-    });
+    }))
+}
+
+fn large_writes(first_ms: u64) -> impl Iterator<Item = Value> {
+    (0..60).map(move |n| {
+        json!({ "at_ms": first_ms + 20 * n, "do": "request", "op": { "put": [format!("{n:01000}"), n] } })
+    })
+}
+
+fn report_of(document: Value) -> Report {
     run(&Scenario::read(document).expect("it is valid"), BUDGET).expect("it is within the budget")
 }
 
@@ -46,4 +53,27 @@ fn a_node_that_lacks_a_large_snapshot_lets_another_one_lead() {
         assert!(report.counts.ignored.contains_key("a proposer that lacks a large snapshot"));
         assert_eq!([report.availability.answered, count(&report, "snapshot_installed")], [61, 1]);
     }
+}
+
+/// The hunt found this run. The leader sends three snapshots at once, so its heartbeats come long after the first.
+#[test]
+fn a_node_that_has_got_a_large_snapshot_still_waits_for_the_leader() {
+    let mut script = vec![
+        json!({ "at_ms": 0, "do": "link", "from": 0, "latency_ms": [40, 40] }),
+        json!({ "at_ms": 0, "do": "link", "to": 0, "latency_ms": [40, 40] }),
+        json!({ "at_ms": 500, "do": "isolate", "node": 3 }),
+    ];
+    script.extend(large_writes(500));
+    script.push(json!({ "at_ms": 1_800, "do": "heal" }));
+    let report = report_of(json!({
+        "version": FORMAT_VERSION, "protocol": "paxos", "nodes": 4, "seed": 1_798_565_961, "until_ms": 7_800,
+        "options": { "snapshot_every": 3 }, "network": { "latency_ms": [1, 25], "bandwidth_mbps": 1 },
+        "clients": {
+            "count": 10, "think_ms": [20, 60], "timeout_ms": 500, "attempts": 0, "latency_ms": [2, 6],
+            "workload": "register",
+        },
+        "script": script,
+    }));
+    // The ballot of node 3 causes one election when its partition heals.
+    assert_eq!(count(&report, "elected"), 2);
 }

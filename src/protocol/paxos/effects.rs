@@ -6,7 +6,7 @@
 use super::handle::Handler;
 use super::ledger::Ledger;
 use super::proposer::Reported;
-use super::rules::PROPOSED_AT_ONCE;
+use super::rules::{PROPOSED_AT_ONCE, is_large};
 use super::{
     Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
     Reply, Rule, Snapshot, Timer, Value, Values,
@@ -401,7 +401,8 @@ impl Handler<'_, '_> {
     /// Another node sends its snapshot.
     fn on_install(&mut self, from: NodeId, snapshot: &Arc<Snapshot>) {
         let before = self.node.executed();
-        self.node.question.take_if(|(asked, _)| *asked <= snapshot.slot);
+        // After a large snapshot the link may stay busy: with a second one, or with those for other nodes.
+        self.node.question.take_if(|(asked, _)| *asked <= snapshot.slot && !is_large(snapshot));
         self.install(snapshot);
         // The node may have accepted the later slots meanwhile, as the next heartbeat shows. A question
         // before that would bring another snapshot.

@@ -1,13 +1,13 @@
 //! The rules that need several roles of a node. They change only its state, and return a result.
 //!
 //! In Multi-Paxos, heartbeats may wait behind a slow snapshot, and there is no pre-vote. So from format version 4 on, a
-//! node that has asked for chosen values waits up to ten more election timeouts for them. This has two limits. A snapshot
-//! that takes longer can still depose the leader. And if the leader fails while all other nodes wait like this, the
-//! election comes that much later.
+//! node that has asked for chosen values waits up to ten more election timeouts for them. A large snapshot does not end
+//! that wait. This has two limits. A snapshot that takes longer can still depose the leader. And if the leader fails
+//! while all other nodes wait like this, the election comes that much later.
 
 use super::lease::{Grant, Lease};
 use super::proposer::{Choice, Leading, Phase, Reported};
-use super::{Accept, Ballot, Message, Mutant, Paxos, Value, Values, Voters};
+use super::{Accept, Ballot, Message, Mutant, Paxos, Snapshot, Value, Values, Voters};
 use crate::base::{Cost, Micros, NodeId, explain};
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
 use std::sync::Arc;
@@ -18,8 +18,10 @@ pub(super) const PROPOSED_AT_ONCE: u64 = 256;
 /// A snapshot has this many election timeouts to arrive.
 const SNAPSHOT_TIMEOUTS: u64 = 10;
 
-/// The size of the largest snapshot that a promise carries.
-const PROMISED_BYTES_MAX: u32 = 4_096;
+/// Whether a snapshot may hold up its link for long.
+pub(super) fn is_large(snapshot: &Arc<Snapshot>) -> bool {
+    Cost::of(snapshot).bytes > 4_096
+}
 
 impl Paxos {
     /// Single-decree: begins phase 2, and returns the ballot with what the node proposes in it.
@@ -83,7 +85,7 @@ impl Paxos {
     /// too late for each ballot. The node with the latest snapshot needs none, so it can lead instead.
     pub(super) fn is_too_far_behind(&self, first: u64) -> bool {
         let snapshot = self.learner.ledger.snapshot_of(first).filter(|_| self.expects_snapshots);
-        snapshot.is_some_and(|snapshot| Cost::of(snapshot).bytes > PROMISED_BYTES_MAX)
+        snapshot.is_some_and(is_large)
     }
 
     /// Single-decree: a node that does not know the chosen value asks the others, one after
