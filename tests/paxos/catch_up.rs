@@ -55,25 +55,32 @@ fn a_node_that_lacks_a_large_snapshot_lets_another_one_lead() {
     }
 }
 
-/// The hunt found this run. The leader sends three snapshots at once, so its heartbeats come long after the first.
-#[test]
-fn a_node_that_has_got_a_large_snapshot_still_waits_for_the_leader() {
+/// One node misses the writes, and its ballot causes one election when it is back. Then several nodes need a snapshot.
+fn elections_under_load(nodes: u16, isolated: u16, snapshot_every: u32, seed: u64) -> usize {
     let mut script = vec![
         json!({ "at_ms": 0, "do": "link", "from": 0, "latency_ms": [40, 40] }),
         json!({ "at_ms": 0, "do": "link", "to": 0, "latency_ms": [40, 40] }),
-        json!({ "at_ms": 500, "do": "isolate", "node": 3 }),
+        json!({ "at_ms": 500, "do": "isolate", "node": isolated }),
     ];
     script.extend(large_writes(500));
     script.push(json!({ "at_ms": 1_800, "do": "heal" }));
     let report = report_of(json!({
-        "version": FORMAT_VERSION, "protocol": "paxos", "nodes": 4, "seed": 1_798_565_961, "until_ms": 7_800,
-        "options": { "snapshot_every": 3 }, "network": { "latency_ms": [1, 25], "bandwidth_mbps": 1 },
+        "version": FORMAT_VERSION, "protocol": "paxos", "nodes": nodes, "seed": seed, "until_ms": 7_800,
+        "options": { "snapshot_every": snapshot_every }, "network": { "latency_ms": [1, 25], "bandwidth_mbps": 1 },
         "clients": {
             "count": 10, "think_ms": [20, 60], "timeout_ms": 500, "attempts": 0, "latency_ms": [2, 6],
             "workload": "register",
         },
         "script": script,
     }));
-    // The ballot of node 3 causes one election when its partition heals.
-    assert_eq!(count(&report, "elected"), 2);
+    count(&report, "elected")
+}
+
+/// The hunt found both runs.
+#[test]
+fn a_node_with_a_large_snapshot_waits_for_the_leader_even_after_an_answer() {
+    // The leader sends three snapshots at once, so its heartbeats come long after the first.
+    assert_eq!(elections_under_load(4, 3, 3, 1_798_565_961), 2);
+    // A node asks twice. The first answer is small, and the second is a snapshot.
+    assert_eq!(elections_under_load(5, 2, 10, 2_650_396_640), 2);
 }

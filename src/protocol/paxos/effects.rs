@@ -6,7 +6,7 @@
 use super::handle::Handler;
 use super::ledger::Ledger;
 use super::proposer::Reported;
-use super::rules::{PROPOSED_AT_ONCE, is_large};
+use super::rules::PROPOSED_AT_ONCE;
 use super::{
     Accept, Ballot, Command, Learning, Message, Milestone, Mutant, Op, Paxos, Promise, Reads,
     Reply, Rule, Snapshot, Timer, Value, Values,
@@ -390,20 +390,19 @@ impl Handler<'_, '_> {
     /// Another node says what is chosen.
     fn on_chosen(&mut self, from: NodeId, slot: u64, values: &Values) {
         let before = self.node.executed();
-        self.node.question.take_if(|(asked, _)| *asked == slot);
         for (slot, value) in values.slots_from(slot) {
             self.learn(slot, value);
             self.execute();
         }
+        self.node.take_answer(slot..=slot);
         self.ask_for_more(from, before);
     }
 
     /// Another node sends its snapshot.
     fn on_install(&mut self, from: NodeId, snapshot: &Arc<Snapshot>) {
         let before = self.node.executed();
-        // After a large snapshot the link may stay busy: with a second one, or with those for other nodes.
-        self.node.question.take_if(|(asked, _)| *asked <= snapshot.slot && !is_large(snapshot));
         self.install(snapshot);
+        self.node.take_answer(0..=snapshot.slot);
         // The node may have accepted the later slots meanwhile, as the next heartbeat shows. A question
         // before that would bring another snapshot.
         if !self.node.expects_snapshots {

@@ -1,15 +1,16 @@
 //! The rules that need several roles of a node. They change only its state, and return a result.
 //!
 //! In Multi-Paxos, heartbeats may wait behind a slow snapshot, and there is no pre-vote. So from format version 4 on, a
-//! node that has asked for chosen values waits up to ten more election timeouts for them. A large snapshot does not end
-//! that wait. This has two limits. A snapshot that takes longer can still depose the leader. And if the leader fails
-//! while all other nodes wait like this, the election comes that much later.
+//! node that has asked for chosen values waits up to ten more election timeouts for them. If snapshots are large, it
+//! waits that long even after an answer. This has two limits. A snapshot that takes longer can still depose the leader.
+//! And if the leader fails while all other nodes wait like this, the election comes that much later.
 
 use super::lease::{Grant, Lease};
 use super::proposer::{Choice, Leading, Phase, Reported};
 use super::{Accept, Ballot, Message, Mutant, Paxos, Snapshot, Value, Values, Voters};
 use crate::base::{Cost, Micros, NodeId, explain};
 use crate::protocol::machine::{KvMachine, KvOp, StateMachine};
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// The most values that one message proposes.
@@ -19,7 +20,7 @@ pub(super) const PROPOSED_AT_ONCE: u64 = 256;
 const SNAPSHOT_TIMEOUTS: u64 = 10;
 
 /// Whether a snapshot may hold up its link for long.
-pub(super) fn is_large(snapshot: &Arc<Snapshot>) -> bool {
+fn is_large(snapshot: &Arc<Snapshot>) -> bool {
     Cost::of(snapshot).bytes > 4_096
 }
 
@@ -61,14 +62,31 @@ impl Paxos {
     }
 
     /// Multi-Paxos: asks for the chosen values that the node lacks. Each answer may be a whole snapshot,
-    /// so the node does not repeat a question within an election timeout.
+    /// so the node does not repeat a question within an election timeout. If snapshots are large, it repeats it only when
+    /// its wait has ended.
     pub(super) fn ask_for_next(&mut self) -> Option<Message> {
-        let (from, timeout) = (self.learner.next(), self.options.election_timeout[1]);
+        let from = self.learner.next();
+        let timeout = match self.has_large_snapshot() {
+            true => self.snapshot_wait(),
+            false => self.options.election_timeout[1],
+        };
         if self.question.is_some_and(|(slot, at)| slot == from && self.now.since(at) < timeout) {
             return None;
         }
         self.question = self.expects_snapshots.then_some((from, self.now));
         Some(Message::Ask { from })
+    }
+
+    /// Multi-Paxos: an answer for `slots` ends the wait, unless snapshots are large. Then the link may stay
+    /// busy, with the answer to a repeated question or with snapshots for other nodes.
+    pub(super) fn take_answer(&mut self, slots: RangeInclusive<u64>) {
+        if !self.has_large_snapshot() {
+            self.question.take_if(|(asked, _)| slots.contains(asked));
+        }
+    }
+
+    fn has_large_snapshot(&self) -> bool {
+        self.expects_snapshots && self.learner.ledger.snapshot.as_ref().is_some_and(is_large)
     }
 
     /// Multi-Paxos: how long after a question the node does not try to lead. Its heartbeats may wait behind

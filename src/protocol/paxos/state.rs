@@ -88,7 +88,7 @@ pub struct Paxos {
     /// Multi-Paxos: whether the node may have to wait for a snapshot that is slower than an election timeout.
     /// Before format version 4, it does not allow for that.
     pub(super) expects_snapshots: bool,
-    /// If so: the slot that it has asked for, and when. An answer clears it, unless that is a large snapshot.
+    /// If so: the slot that it has asked for, and when. `take_answer` clears it.
     pub(super) question: Option<(u64, Micros)>,
     pub(super) mutant: Arrivals,
 }
