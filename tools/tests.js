@@ -45,7 +45,7 @@ const CONDITIONAL = [
 export const RANDOM_PARTS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "commit"];
 
 /** The kinds with tests that start the program (tests/relay/program.js). */
-const WITH_PROGRAM = ["js", "page", "nginx"];
+const WITH_PROGRAM = ["js", "page", "postgres", "nginx"];
 
 const API_TEST = "tests/library/api.test.js";
 

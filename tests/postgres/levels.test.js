@@ -6,7 +6,9 @@ import { chownSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { findProgram } from "../relay/program.js";
 
+const program = await findProgram();
 const folder = mkdtempSync(join(tmpdir(), "synod-postgres-"));
 const idOfNobody = (flag) => Number(execFileSync("id", [flag, "nobody"]));
 // PostgreSQL refuses to run as root.
@@ -38,8 +40,8 @@ const record = (level) =>
 
 /** Asserts the exit code of `synod check`, and returns what it printed. */
 function check(history, level, code) {
-  const args = ["run", "--quiet", "--bin", "synod", "--", "check", "--consistency", level];
-  const { status, stdout, stderr } = spawnSync("cargo", args, { input: history, ...OUTPUT });
+  const args = ["check", "--consistency", level];
+  const { status, stdout, stderr } = spawnSync(program, args, { input: history, ...OUTPUT });
   assert.equal(status, code, stdout + stderr);
   return stdout;
 }
