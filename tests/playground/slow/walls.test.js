@@ -7,11 +7,14 @@ import {
   centreOf,
   crossingsOf,
   distanceToLine,
+  grown,
   straight,
+  stretchIn,
 } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../../www/run/picture/paint.js";
 import { groupsOf } from "../../../www/run/picture/sides.js";
+import { FREE_SIZES, freePlay } from "../../common/free-play.js";
 import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "../../common/lessons.js";
 import { LONG } from "../../common/sample.js";
 
@@ -117,6 +120,23 @@ for (const [protocol, options] of [
         }
     }
   });
+
+test("a wall leaves a gap for each button in its way", async () => {
+  const run = await freePlay("raft", { nodes: 5 });
+  const rest = [1, 2, 3, 4];
+  run.act([
+    { do: "partition", groups: [[0], rest] },
+    { do: "cut_client", client: 0, nodes: rest },
+  ]);
+  const { markup, controls, walls } = run.paint(undefined, FREE_SIZES.laptop);
+  const button = grown(controls.find(({ name }) => name === "add Client").box, -1);
+  assert.ok(walls.some(([from, , to]) => stretchIn(button, from, to)));
+  const [, dashed] = /<path d="([^"]+)"[^>]*"11 7"/.exec(markup.lines);
+  for (const piece of dashed.split("M").slice(1)) {
+    const [x, y, endX, endY] = piece.split(/[ L]/).map(Number);
+    assert.ok(!stretchIn(button, { x, y }, { x: endX, y: endY }), piece);
+  }
+});
 
 test("an isolated node keeps its place in a row, and interleaved groups swap only two seats", async () => {
   const run = await cluster();

@@ -61,7 +61,10 @@ export function drawWalls(drawing, moment) {
   for (const { part, side } of members) drawing.sides.set(part, side);
   for (const id of newcomers) drawing.sides.delete(`node ${id}`);
   drawing.walls.push(...lines.map(([from, to]) => straight(from, to)));
-  const obstacles = [...drawing.texts.map(({ box }) => grown(box, 2)), ...cardsOf(drawing)];
+  const controls = drawing.controls
+    .flatMap(({ items }) => items)
+    .filter((item) => "field" in item || item.button.look !== "area");
+  const obstacles = [...[...drawing.texts, ...controls].map(({ box }) => grown(box, 2)), ...cardsOf(drawing)];
   const pieces = lines
     .flatMap((line) => piecesOutside(obstacles, line))
     .filter(([from, to]) => distance(from, to) >= PIECE_MIN);
