@@ -77,6 +77,11 @@ test("two liars work together, and the second request breaks agreement", async (
   assert.ok(headlinesOf(run).includes("Nodes 1 and 2 have executed different requests as number 2"));
 });
 
+test("a single replica is counted in the singular", async () => {
+  const run = await freePlay("pbft", { nodes: 1 });
+  assert.match(makeLiar(run, 0).watch, /1 of 1 replica is faulty/);
+});
+
 test("a crashed primary is replaced once a request waits", async () => {
   const run = await freePlay("pbft");
   assert.match(run.act({ do: "crash", node: 0 }).watch, /once a request waits too long/);
