@@ -30,7 +30,7 @@ const VERSIONS_MIN = 44;
 const ARRIVAL_MS = 120;
 
 /** @type {Picture<KvView>} */
-export const replicas = { title: "Replicas", draw };
+export const replicas = { title: "Replicas", phoneHeight: 400, draw };
 
 /** @param {Drawing} drawing @param {Moment<KvView>} moment */
 function draw(drawing, moment) {

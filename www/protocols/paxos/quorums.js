@@ -23,6 +23,7 @@ const CARD_WITH_FIELD = 111;
 /** @type {Picture<PaxosView>} */
 export const quorums = {
   title: "Quorums",
+  phoneHeight: 410,
   when: ({ mode }) => mode === "single",
   draw(drawing, moment) {
     const history = historyOf(moment);

@@ -18,6 +18,8 @@ export interface Picture<V = any> {
   draw(drawing: Drawing, moment: Moment<V>): void;
   /** Whether a run with these options offers the picture. By default, all do. */
   when?: (options: ProtocolOptions) => boolean;
+  /** The height in pixels that it needs on a phone while it has controls. If the screen has less room, the page scrolls. */
+  phoneHeight?: number;
 }
 
 /** How a message is drawn. */

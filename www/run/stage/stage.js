@@ -7,7 +7,7 @@ import { Desk } from "../controls/desk.js";
 import { LAYERS, TEXT_MIN } from "../picture/drawing.js";
 import { momentOf } from "../picture/moment.js";
 import { Motion } from "../picture/motion.js";
-import { paint } from "../picture/paint.js";
+import { paint, pictureName } from "../picture/paint.js";
 import { Controls } from "./controls.js";
 import { Gestures } from "./gestures.js";
 import { Layer } from "./layer.js";
@@ -149,6 +149,8 @@ export class Stage {
     for (const { name, layer } of this.layers) layer.show(this.drawing.markup[name]);
     this.targets.draw(this.drawing, moment, view, { node, message });
     this.controls.draw(this.drawing, this.scale);
+    const { phoneHeight = 0 } = view.pictures[pictureName(view, moment.options, picture)];
+    this.host.style.setProperty("--phone-height", `${this.drawing.desk ? phoneHeight : 0}px`);
     const { spoken } = this.drawing;
     if (spoken !== this.description.textContent) this.description.textContent = spoken;
   }
