@@ -73,9 +73,12 @@ class Cluster extends Truth {
     return members.filter((other) => this.nodes[other]?.status === "up" && !this.isCut(id, other));
   }
 
-  /** The entries of a node's log that hold a write. */
-  writes(id, key, value) {
-    return this.view(id).log.entries.filter(({ text }) => text === `put ${key} ${value}`);
+  /** The entries of a node's log that hold a write. `target` is as a sentence names it: "x" or "conditional x". */
+  writes(id, target, value) {
+    const key = /^conditional (.+)/.exec(target)?.[1];
+    const isMeant = (text) =>
+      key ? text.startsWith(`cas ${key} `) && text.endsWith(` ${value}`) : text === `put ${target} ${value}`;
+    return this.view(id).log.entries.filter(({ text }) => isMeant(text));
   }
 
   /** A snapshot hides what a node has stored. */
