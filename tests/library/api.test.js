@@ -1,6 +1,6 @@
 // Code that was written against the crates of a release still compiles and runs.
 //
-// The compiler gets the libraries that the native tests have built, so this file builds no dependency again.
+// The compiler gets the libraries that the default suite has built, so this file builds no dependency again.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
@@ -8,7 +8,6 @@ import { dirname, join } from "node:path";
 import test from "node:test";
 import { gunzipSync } from "node:zlib";
 import { CRATES as PUBLISHED } from "../../tools/crates.js";
-import { CRATES as TESTED } from "../../tools/test-plan.js";
 import { METADATA, cargo } from "./cargo.js";
 
 const RELEASES = "tests/data/released";
@@ -21,18 +20,11 @@ const FEATURES = {
   synod: "default runs parts paxos raft pbft kv locks sequence custom text check hunt position cli".split(
     " ",
   ),
-  "synod-check": ["schemas"],
+  "synod-check": ["gzip", "schemas"],
   "synod-types": ["schemas"],
 };
 
-const artifacts = cargo(
-  "test",
-  ...TESTED,
-  "--test",
-  "cli",
-  "--no-run",
-  "--message-format=json-render-diagnostics",
-)
+const artifacts = cargo("test", "--test", "cli", "--no-run", "--message-format=json-render-diagnostics")
   .trim()
   .split("\n")
   .map((line) => JSON.parse(line))

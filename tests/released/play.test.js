@@ -1,4 +1,4 @@
-// The playground opens the clusters and lessons that debd4afc stored.
+// The playground opens the clusters and lessons that debd4afc and 4fefe6d5 stored.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loadView, viewOf } from "../../www/app/views.js";
@@ -23,8 +23,8 @@ const STEPS = expected.steps.map((name) => name.replaceAll("\u00a0", " "));
 setViews({ loadView, viewOf });
 
 /** Opens a stored cluster. No frame is played, so its time stands still. */
-async function openCluster(protocol) {
-  useStorage({ ...stored });
+async function openCluster(protocol, items = stored) {
+  useStorage({ ...items });
   const director = await directorOf({ protocol });
   assert.equal(new OwnCluster(director.player, director.view).open(), "");
   director.begin(null);
@@ -41,6 +41,14 @@ for (const { protocol, now_ms, script } of clusters)
     const [now, then] = [player.scenario, scenario].map((it) => run({ ...it, until_ms: now_ms + 1000 }));
     assert.equal(now.trace_hash, then.trace_hash);
   });
+
+test("a cluster of 4fefe6d5 opens at its moment, with its two waiting requests", async () => {
+  const { protocol, now_ms, scenario } = readJson("4fefe6d5", "expected.json").own;
+  const { localStorage: items } = readJson("4fefe6d5", "storage.json");
+  const { player } = await openCluster(protocol, items);
+  assert.deepEqual([player.now, player.scenario.script], [now_ms, readJson("4fefe6d5", scenario).script]);
+  assert.deepEqual(player.snapshot().queued, JSON.parse(items[`synod-own-${protocol}`]).queued);
+});
 
 test("the stored draft of a lesson keeps its author's words", async () => {
   const draft = new Draft(await openCluster("raft"), "cluster");

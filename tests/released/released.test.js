@@ -1,6 +1,7 @@
 // The wasm modules of today keep the exports of each release, and open what each release stored.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { test } from "node:test";
 import { readAddress } from "../../www/features/position/quiz/address.js";
 import * as npmPackage from "../../www/package/node.js";
@@ -15,7 +16,7 @@ import { setViews } from "../../www/run/views.js";
 import { guided, lessonsOf } from "../common/lessons.js";
 import { started, viewFor } from "../common/modules.js";
 import { testEngine } from "../positions/engine.js";
-import { read, readJson } from "./samples.js";
+import { read, readJson, withKeysOf } from "./samples.js";
 
 setViews({ loadView, viewOf });
 
@@ -151,15 +152,6 @@ test("each preset, ready scenario and ready position of debd4afc keeps its name"
     assertOffers(lessonsOf(protocol), [name]);
 });
 
-/** Returns a value without the keys that a released one lacks. Later versions may add keys. */
-function withKeysOf(released, value) {
-  if (typeof released !== "object" || !released || !value) return value;
-  if (Array.isArray(value)) return value.map((item, k) => withKeysOf(released[k], item));
-  return Object.fromEntries(
-    Object.entries(released).map(([key, part]) => [key, withKeysOf(part, value[key])]),
-  );
-}
-
 const { positions, quizzes } = readJson("debd4afc", "expected.json");
 
 for (const { protocol, file, answers, runs } of positions)
@@ -184,3 +176,27 @@ for (const { order, tasks } of quizzes)
       tasks,
     );
   });
+
+test("`synod/text` has the exports, members and types of 4fefe6d5, also with `require`", () => {
+  const { exports, members, types } = readJson("4fefe6d5", "expected.json").text;
+  const require = createRequire(import.meta.url);
+  const text = require("synod/text");
+  for (const name of exports) assert.equal(typeof text[name], "function", name);
+  for (const name of members) assert.ok(name in text.TextReplica.prototype, name);
+  const declared = readFileSync("www/package/text.d.ts", "utf8");
+  for (const name of types) assert.match(declared, new RegExp(`^export type \\{[^}]*\\b${name}\\b`, "m"));
+  assert.ok(WebAssembly.validate(readFileSync(require.resolve("synod/text.wasm"))));
+});
+
+test("with the journals of 4fefe6d5, `mendLines` mends the lines that a merge has joined", async () => {
+  const { document, pages, joined, mended } = readJson("4fefe6d5", "journals.json");
+  const replica = (await started("text")).TextReplica.decode(bytesOf(document), "ffffffffffff0001");
+  replica.mendLines();
+  assert.equal(replica.text(), joined);
+  for (const [key, bytes] of Object.entries(pages)) {
+    const [writer, page] = key.split("/");
+    replica.readJournal(writer, Number(page), bytesOf(bytes));
+  }
+  replica.mendLines();
+  assert.equal(replica.text(), mended);
+});

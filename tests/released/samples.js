@@ -29,3 +29,12 @@ export async function restoreRelay(relay, folder) {
   cpSync(folder, relay.folder, { recursive: true });
   await relay.restart();
 }
+
+/** Returns a value without the keys that a released one lacks. Later versions may add keys. */
+export function withKeysOf(released, value) {
+  if (typeof released !== "object" || !released || !value) return value;
+  if (Array.isArray(value)) return value.map((item, k) => withKeysOf(released[k], item));
+  return Object.fromEntries(
+    Object.entries(released).map(([key, part]) => [key, withKeysOf(part, value[key])]),
+  );
+}

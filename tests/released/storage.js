@@ -17,6 +17,22 @@ export async function storeReleased(page, release) {
   return texts ? Object.entries(texts) : (expected?.texts ?? []).map(({ doc, text }) => [doc, text]);
 }
 
+/** Stores the draft of 4fefe6d5. Its file lists what the earlier files have by name. */
+export async function storeDraft(page) {
+  const { indexedDB } = JSON.parse(readFileSync("tests/data/released/4fefe6d5/draft.json", "utf8"));
+  const byName = (list, convert) => Object.fromEntries(list.map((item) => [item.name, convert(item)]));
+  const storeOf = ({ indexes, records, ...options }) => ({
+    ...options,
+    indexes: indexes.map(([name, keyPath]) => ({ name, keyPath })),
+    rows: records.map((value) => ({ value })),
+  });
+  await page.goto("./icon.svg");
+  await page.evaluate(
+    store,
+    byName(indexedDB, ({ version, stores }) => ({ version, stores: byName(stores, storeOf) })),
+  );
+}
+
 /**
  * Makes the databases as the released version left them. Runs in the page.
  * @param {Record<string, { version: number, stores: Record<string, any> }>} databases

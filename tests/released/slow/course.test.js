@@ -2,26 +2,26 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { chapterShape } from "../../www/features/course/article/format.js";
-import { answersOf } from "../../www/features/course/progress.js";
-import { puzzleShape } from "../../www/features/course/puzzle/format.js";
-import { played } from "../../www/features/course/puzzle/game.js";
-import { unpackSolution } from "../../www/features/course/puzzle/solution.js";
-import { standingOf } from "../../www/features/course/puzzle/solved.js";
-import { verifyPuzzle } from "../../www/features/course/puzzle/verify.js";
-import { takeResults } from "../../www/features/course/results.js";
-import { partsOf } from "../../www/exercises/workbench/parts.js";
-import { WorkStore, readWorks } from "../../www/exercises/workbench/work.js";
-import { TRANSACTION_EXAMPLES } from "../../www/features/histories/transaction-examples.js";
-import { readRecording } from "../../www/features/recording/file.js";
-import { Playback } from "../../www/features/recording/playback.js";
-import { loadExercise } from "../../www/exercises/grader/exercises.js";
-import { DataFile } from "../../www/lib/data/file.js";
-import { parseRoute } from "../../www/run/links/route.js";
-import { startRuns } from "../../www/wasm/simulator.js";
-import { playChapter } from "../course/chapter-player.js";
-import { viewFor } from "../common/modules.js";
-import { linkOf, pathOf, read, readJson, useStorage } from "./samples.js";
+import { chapterShape } from "../../../www/features/course/article/format.js";
+import { answersOf } from "../../../www/features/course/progress.js";
+import { puzzleShape } from "../../../www/features/course/puzzle/format.js";
+import { played } from "../../../www/features/course/puzzle/game.js";
+import { unpackSolution } from "../../../www/features/course/puzzle/solution.js";
+import { standingOf } from "../../../www/features/course/puzzle/solved.js";
+import { verifyPuzzle } from "../../../www/features/course/puzzle/verify.js";
+import { takeResults } from "../../../www/features/course/results.js";
+import { partsOf } from "../../../www/exercises/workbench/parts.js";
+import { WorkStore, readWorks } from "../../../www/exercises/workbench/work.js";
+import { TRANSACTION_EXAMPLES } from "../../../www/features/histories/transaction-examples.js";
+import { readRecording } from "../../../www/features/recording/file.js";
+import { Playback } from "../../../www/features/recording/playback.js";
+import { loadExercise } from "../../../www/exercises/grader/exercises.js";
+import { DataFile } from "../../../www/lib/data/file.js";
+import { parseRoute } from "../../../www/run/links/route.js";
+import { startRuns } from "../../../www/wasm/simulator.js";
+import { playChapter } from "../../course/chapter-player.js";
+import { viewFor } from "../../common/modules.js";
+import { linkOf, pathOf, read, readJson, useStorage } from "../samples.js";
 
 const RELEASE = "d60f3611";
 const expected = readJson(RELEASE, "expected.json");
@@ -110,4 +110,12 @@ test("each released part of an exercise and each example of transactions exists"
       TRANSACTION_EXAMPLES.some((each) => each.name === name),
       name,
     );
+});
+
+test("the storage and the export of 4fefe6d5 keep the code of an exercise", () => {
+  const exported = read("4fefe6d5", "exercises.json");
+  const { code } = JSON.parse(exported).works.echo.javascript;
+  assert.equal(readWorks(exported, ["echo"]).works.echo.javascript.code, code);
+  useStorage(readJson("4fefe6d5", "storage.json").localStorage);
+  assert.equal(new WorkStore().workOn("echo", "javascript").code, code);
 });

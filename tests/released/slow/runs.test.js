@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { started } from "../common/modules.js";
+import { started } from "../../common/modules.js";
 
 const outcomeOf = ({ violations, linearizable, history }) => ({
   violated: [...new Set(violations.map(({ invariant }) => invariant))].sort(),

@@ -5,8 +5,8 @@ import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
-import { findProgram } from "../relay/program.js";
-import { copyOf, pathOf, read, readJson } from "./samples.js";
+import { findProgram } from "../../relay/program.js";
+import { copyOf, pathOf, read, readJson, withKeysOf } from "../samples.js";
 
 const PROGRAM = await findProgram();
 const RELEASE = "d60f3611";
@@ -127,6 +127,41 @@ for (const release of [RELEASE, "debd4afc"])
       );
     }
   });
+
+const fifth = readJson("4fefe6d5", "expected.json");
+
+/** Runs a command with `--json`, and checks its exit code and the released part of its output. Returns the output. */
+function assertJson(args, exit, released, cwd = pathOf("4fefe6d5", "")) {
+  const { status, stdout, all } = synod([...args, "--json"], cwd);
+  assert.equal(status, exit, all);
+  assert.deepEqual(withKeysOf(released, JSON.parse(stdout)), released);
+  return JSON.parse(stdout);
+}
+
+test("scenarios of 4fefe6d5 meet their expectations, and keep their results", () => {
+  for (const { file, results } of fifth.scenarios)
+    assertJson(["run", file], 0, results ? { history: results.map((result) => ({ result })) } : {});
+});
+
+test("positions of 4fefe6d5 keep their answers", () => {
+  for (const { protocol, file, exit, answers } of fifth.positions)
+    assertJson(["analyse", protocol, file], exit, answers);
+});
+
+test("a packed history of 4fefe6d5 keeps its evidence and faults, and its excerpt the verdict", () => {
+  const { file, excerpt, judgement, keys } = fifth.history;
+  const { evidence, faults } = assertJson(["check", file], 1, { judgement }).judgement;
+  for (const [name, [first]] of Object.entries({ evidence, faults, excerpt: evidence[0].excerpt }))
+    for (const key of keys[name]) assert.ok(key in first, `${name}: ${key}`);
+  assertJson(["check", excerpt], 1, { judgement: { verdict: judgement.verdict } });
+});
+
+test("`synod test --json` has the result and the keys of 4fefe6d5", (t) => {
+  const { result, keys } = fifth.test;
+  const args = ["test", "--replay", "hunt/shrunk", "--bin", "hunt/impatient.py"];
+  const printed = assertJson(args, result.exit, result, copyOf(t, "debd4afc"));
+  for (const key of keys) assert.ok(key in printed, key);
+});
 
 test("a node reads its released journal", async (t) => {
   const { folder, key, value } = expected.node;

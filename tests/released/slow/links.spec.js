@@ -1,21 +1,11 @@
-// The page opens the texts and links of each release.
+// The page opens the links of each release.
 import { expect, test } from "@playwright/test";
-import { parseRoute } from "../../www/run/links/route.js";
-import { unpackRun } from "../../www/run/links/share.js";
-import { pathOf, readJson as read, restoreRelay } from "./samples.js";
-import { saved, test as withRelay, visit } from "../relay/devices.js";
-import { RELEASES, storeReleased } from "./storage.js";
-import { drawn, openIn, textOf, watchErrors } from "../editor/tabs.js";
+import { parseRoute } from "../../../www/run/links/route.js";
+import { unpackRun } from "../../../www/run/links/share.js";
+import { readJson as read } from "../samples.js";
+import { drawn, watchErrors } from "../../editor/tabs.js";
 
 watchErrors();
-
-for (const release of RELEASES)
-  test(`texts that ${release} stored open whole`, async ({ page }) => {
-    for (const [name, text] of await storeReleased(page, release)) {
-      await openIn(page, encodeURIComponent(name));
-      await expect.poll(() => textOf(page)).toBe(text);
-    }
-  });
 
 test("links of the released version open at their moment", async ({ page }) => {
   for (const { hash, protocol, now_ms, title } of read("cb12141", "links.json")) {
@@ -88,6 +78,28 @@ test("links of debd4afc open their runs, lessons, positions, sheets and failures
     });
 });
 
+test("links of 4fefe6d5 open a cluster, a built run, a changed rule and the working code", async ({
+  page,
+}) => {
+  const [links, { own, change }] = ["links.json", "expected.json"].map((file) => read("4fefe6d5", file));
+  const open = async (hash) => {
+    await page.goto("about:blank");
+    await page.goto(`./${hash}`);
+  };
+  await open(links.own);
+  await page.waitForFunction((ms) => window.synod?.player?.sim && window.synod.player.now === ms, own.now_ms);
+  await open(links.built);
+  const { names } = (await unpackRun(parseRoute(links.built).run)).lesson.built;
+  for (const name of names) await expect(page.locator("#stage")).toContainText(name);
+  const code = () => page.evaluate(() => window.synod?.exercises?.editor?.code);
+  await open(links.change);
+  await page.getByRole("button", { name: "Run the code" }).click();
+  await expect.poll(code).toBe(change.code);
+  await open(links.working);
+  await expect.poll(code).toContain("on_request");
+  await expect(page.getByText("Echo: change a rule").first()).toBeVisible();
+});
+
 test("scripts of d60f3611 find their members of window.synod.exercises", async ({ page }) => {
   await page.goto("./#/exercises");
   await page.waitForFunction(() => window.synod?.exercises?.exercise);
@@ -110,23 +122,4 @@ test("scripts of d60f3611 find their members of window.synod.exercises", async (
     calls: ["function", "function"],
     draws: [true, true],
   });
-});
-
-withRelay("a browser of d60f3611 keeps its texts, keys, name and panel", async ({ device, relay }) => {
-  const { text, storage, relay: links } = read("d60f3611", "expected.json");
-  await restoreRelay(relay, pathOf("d60f3611", links.folder));
-  const owner = await device();
-  await storeReleased(owner, "d60f3611");
-  await visit(owner, `./#/editor?doc=${storage.doc}`);
-  await saved(owner);
-  expect(await owner.evaluate(() => window.synod.editor.text.person.name)).toBe(storage.name);
-  for (const comment of text.comments) await expect(owner.locator("#editor")).toContainText(comment);
-  // The relay's data lacks one sentence, which only this browser has.
-  const reader = await device(`./${links.read}`);
-  await expect.poll(() => textOf(reader)).toContain(storage.unsent);
-  expect((await textOf(reader)).replace(storage.unsent, "").trim()).toBe(text.text.trim());
-  await visit(owner, `./#/editor?doc=${storage.unshared.doc}`);
-  expect(await textOf(owner)).toBe(storage.unshared.text);
-  await owner.goto("./#/raft");
-  await expect(owner.locator(`[data-panel=${storage.panel}]`)).toBeVisible();
 });

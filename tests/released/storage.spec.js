@@ -1,0 +1,46 @@
+// The page opens the texts that each release left in a browser.
+import { expect, test } from "@playwright/test";
+import { openIn, textOf, watchErrors } from "../editor/tabs.js";
+import { pathOf, readJson as read, restoreRelay } from "./samples.js";
+import { saved, test as withRelay, visit } from "../relay/devices.js";
+import { RELEASES, storeDraft, storeReleased } from "./storage.js";
+
+watchErrors();
+
+for (const release of RELEASES)
+  test(`texts that ${release} stored open whole`, async ({ page }) => {
+    for (const [name, text] of await storeReleased(page, release)) {
+      await openIn(page, encodeURIComponent(name));
+      await expect.poll(() => textOf(page)).toBe(text);
+    }
+  });
+
+test("the draft of an offline tab of 4fefe6d5 opens with its conflict and its comment", async ({ page }) => {
+  const { doc, text, conflict, commented, comment } = read("4fefe6d5", "expected.json").draft;
+  await storeDraft(page);
+  await openIn(page, doc);
+  await expect.poll(() => textOf(page)).toBe(text);
+  await expect(page.locator(".comments")).toContainText(comment);
+  const marked = async (kind) => (await page.locator(`.cm-content ${kind}`).allTextContents()).join("");
+  await expect.poll(() => marked(".in-conflict")).toBe(conflict);
+  await expect.poll(() => marked(".commented")).toBe(commented);
+});
+
+withRelay("a browser of d60f3611 keeps its texts, keys, name and panel", async ({ device, relay }) => {
+  const { text, storage, relay: links } = read("d60f3611", "expected.json");
+  await restoreRelay(relay, pathOf("d60f3611", links.folder));
+  const owner = await device();
+  await storeReleased(owner, "d60f3611");
+  await visit(owner, `./#/editor?doc=${storage.doc}`);
+  await saved(owner);
+  expect(await owner.evaluate(() => window.synod.editor.text.person.name)).toBe(storage.name);
+  for (const comment of text.comments) await expect(owner.locator("#editor")).toContainText(comment);
+  // The relay's data lacks one sentence, which only this browser has.
+  const reader = await device(`./${links.read}`);
+  await expect.poll(() => textOf(reader)).toContain(storage.unsent);
+  expect((await textOf(reader)).replace(storage.unsent, "").trim()).toBe(text.text.trim());
+  await visit(owner, `./#/editor?doc=${storage.unshared.doc}`);
+  expect(await textOf(owner)).toBe(storage.unshared.text);
+  await owner.goto("./#/raft");
+  await expect(owner.locator(`[data-panel=${storage.panel}]`)).toBeVisible();
+});
