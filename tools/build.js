@@ -6,8 +6,8 @@ import { writeCrateNotices } from "./notices.js";
 import { hashSources, isPageCurrent, stampPage } from "./page-stamp.js";
 import { Steps } from "./run.js";
 
-/** @param {"module" | "tested" | "quick"} [profile] */
-export async function build(profile = "module") {
+/** @param {import("./modules.js").Profile} [profile] */
+export async function build(profile = "published") {
   await needRust({ wasm: true });
   const sources = hashSources();
   const packages = hasPackages();
@@ -17,7 +17,7 @@ export async function build(profile = "module") {
     packages || steps.take("Installing the npm packages", installPackages),
     bindgen || steps.take("Compiling wasm-bindgen (once)", compileBindgen),
     steps.take(
-      profile === "quick" ? "Compiling the wasm modules" : "Compiling and optimising the wasm modules",
+      profile === "draft" ? "Compiling the wasm modules" : "Compiling and optimising the wasm modules",
       (step) => compileModules(step, profile),
     ),
   ]);

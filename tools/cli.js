@@ -27,15 +27,16 @@ const BENCHES = [
 ];
 const BENCHES_IN_BROWSER = ["exercises", "experiments", "frames", "relay"];
 
-/** @type {Record<string, { help: string, run: (args: string[]) => Promise<void> }>} */
+/** `word` is the one argument that a verb may get. @type {Record<string, { help: string, word?: string, run: (args: string[]) => Promise<void> }>} */
 const verbs = {
   serve: {
     help: "builds the page quickly and serves it on 127.0.0.1 ($PORT, or 8080, or the next free one); rebuilds as you save",
     run: async () => (await import("./dev-server.js")).serve(),
   },
   build: {
-    help: "the optimised wasm modules into www/pkg, and the page with them into dist",
-    run: async () => (await import("./build.js")).build(),
+    help: "the optimised wasm modules into www/pkg, and the page with them into dist; with local, sooner and a little larger, as cargo install does",
+    word: "local",
+    run: async ([local]) => (await import("./build.js")).build(local ? "release" : "published"),
   },
   single: {
     help: "the page as one file that opens by a double click: dist/synod.html",
@@ -46,11 +47,12 @@ const verbs = {
     },
   },
   release: {
-    help: "writes the crates, the npm package, the site, the single file and this machine's program into release/",
-    run: async () => (await import("./release.js")).release(),
+    help: "writes the crates, the npm package, the site, the single file and this machine's program into release/; with npm, only that package",
+    word: "npm",
+    run: async ([npm]) => (await import("./release.js")).release({ isNpmOnly: Boolean(npm) }),
   },
   test: {
-    help: "the default suite; or: a part in full (a folder of tests, such as raft or editor), all (every part in full), rest (only what all adds), long (the slow tests), lint, or the kinds native js page wasm api packages library postgres nginx (docs/internals/testing.md)",
+    help: "the default suite; or: a part in full (a folder of tests, such as raft or editor), all (every part in full), rest (only what all adds), ci (what CI adds), long (every case, which takes hours), lint, or the kinds native js page wasm api packages library postgres nginx (docs/internals/testing.md)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
@@ -112,7 +114,7 @@ async function bench(kinds) {
 async function lint() {
   await needRust({ wasm: true });
   const { lint, lintFailure } = await import("./lint.js");
-  const failed = await lint((await import("./build.js")).build("quick"));
+  const failed = await lint((await import("./build.js")).build("draft"));
   if (failed.length > 0) throw new Failure(lintFailure(failed));
 }
 
@@ -128,8 +130,10 @@ const verb = verbs[name.replace(/^-+(h|help)$/, "help")];
 try {
   needNode();
   if (!verb) throw new Failure(`There is no verb “${name}”.\n${usage()}`);
-  if (args.length > 0 && !["test", "bench"].includes(name))
-    throw new Failure(`The verb “${name}” takes no arguments, but got “${args.join(" ")}”.`);
+  if (args.length > 0 && !["test", "bench"].includes(name) && args.join(" ") !== verb.word) {
+    const allowed = verb.word ? `only the argument “${verb.word}”` : "no arguments";
+    throw new Failure(`The verb “${name}” takes ${allowed}, but got “${args.join(" ")}”.`);
+  }
   await verb.run(args);
 } catch (error) {
   endCommands();

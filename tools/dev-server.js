@@ -58,7 +58,7 @@ export async function serve() {
   modules.on("optimised", () =>
     say(`The optimised build is ready. Reload ${address} to run simulations faster.`),
   );
-  modules.optimise();
+  modules.update();
 }
 
 /** @param {string} address */

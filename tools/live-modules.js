@@ -1,12 +1,21 @@
 // The wasm modules of `./build.sh serve`. Rust is compiled twice: first without optimisation (the profile `draft`), so that a
 // change shows soon, and then with optimisation (`quick`) in the background. The optimised modules replace the draft.
+// The first draft comes in two parts, so that the first page waits only for its own modules.
 import { createHash } from "node:crypto";
-import { EventEmitter } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { changedModules, compileModules, packageOf, wrapModules } from "./modules.js";
+import {
+  FIRST_MODULES,
+  changedModules,
+  compileModules,
+  moduleNames,
+  packageOf,
+  wrapModules,
+} from "./modules.js";
 import { target } from "./needs.js";
 import { Steps, causeOf, say, seconds } from "./run.js";
+import { betweenTests } from "./tests-first.js";
 
 const RUST_FOLDERS = ["src", "crates"];
 const MANIFESTS = ["Cargo.toml", "Cargo.lock"];
@@ -21,9 +30,10 @@ export const isRustSource = (path) =>
   RUST_SOURCES.includes(path.split(sep)[0]) && /(^|[\\/])(\w[^\\/]*\.rs|Cargo\.(toml|lock))$/.test(path);
 
 /**
- * Events: `compiled` when changed modules are served, `optimised` when the optimised ones replace them, and `status` when
- * `error` has changed.
- * @extends {EventEmitter<{ compiled: [], optimised: [], status: [] }>}
+ * Events: `complete` when no module is missing any more,
+ * `compiled` when changed modules are served, `optimised` when the optimised ones replace them, and `status` when
+ * `status` has changed.
+ * @extends {EventEmitter<{ complete: [], compiled: [], optimised: [], status: [] }>}
  */
 export class LiveModules extends EventEmitter {
   /** Why the latest sources do not compile, or empty. */
@@ -32,6 +42,10 @@ export class LiveModules extends EventEmitter {
   #served = { profile: "draft", sources: "" };
   /** The hash of the sources that have caused `error`. */
   #failed = "";
+  /** The modules that have not been compiled yet. @type {string[]} */
+  #missing = [];
+  /** Whether a page has requested one of them. */
+  #isAwaited = false;
   /** Each kind of job waits for the one before it. */
   #compiling = Promise.resolve();
   #optimising = Promise.resolve();
@@ -39,6 +53,11 @@ export class LiveModules extends EventEmitter {
   #wrapping = new Map();
   /** @type {NodeJS.Timeout | undefined} */
   #settling;
+
+  /** What the open pages show. */
+  get status() {
+    return { error: this.error, isAwaited: this.#isAwaited };
+  }
 
   get isOptimised() {
     return this.#served.profile === "quick";
@@ -48,22 +67,19 @@ export class LiveModules extends EventEmitter {
   async compileFirst(step) {
     const sources = hashSources();
     const profile = existsSync(OPTIMISED) && readFileSync(OPTIMISED, "utf8") === sources ? "quick" : "draft";
-    await compileModules(step, profile);
+    const names = profile === "draft" ? FIRST_MODULES : moduleNames;
+    await compileModules(step, profile, names);
+    this.#missing = moduleNames.filter((name) => !names.includes(name));
     this.#served = { profile, sources };
   }
 
-  /** Compiles again if the sources have changed. */
+  /** Compiles again if the sources have changed, or if modules are missing. */
   update() {
     clearTimeout(this.#settling);
     this.#settling = setTimeout(
       () => (this.#compiling = this.#compiling.then(() => this.#compile())),
       SETTLE_MS,
     );
-  }
-
-  /** Optimises the draft that is served. */
-  optimise() {
-    this.#optimising = this.#optimising.then(() => this.#optimise());
   }
 
   /**
@@ -73,6 +89,11 @@ export class LiveModules extends EventEmitter {
    */
   folderOf(name) {
     const wrap = async () => {
+      if (this.#missing.includes(name)) {
+        this.#isAwaited = true;
+        this.emit("status");
+        await once(this, "complete");
+      }
       const { profile } = this.#served;
       if (changedModules(profile, [name]).length > 0)
         await new Steps(1).take(`Preparing the module “${name}”`, (step) =>
@@ -87,10 +108,12 @@ export class LiveModules extends EventEmitter {
 
   async #compile() {
     const sources = hashSources();
-    if (sources === (this.error ? this.#failed : this.#served.sources)) return;
+    const hasChanged = sources !== (this.error ? this.#failed : this.#served.sources);
+    if (!hasChanged && (this.error || this.#missing.length === 0)) return;
+    const what = hasChanged ? "Compiling the protocols" : "Compiling the modules of the other pages";
     const started = performance.now();
     try {
-      await new Steps(1).take("Compiling the protocols", (step) => compileModules(step, "draft"));
+      await new Steps(1).take(what, (step) => compileModules(step, "draft"));
     } catch (error) {
       this.#failed = sources;
       this.#setError(causeOf(error));
@@ -101,10 +124,15 @@ export class LiveModules extends EventEmitter {
     if (!isCurrent && !this.isOptimised) this.#served = { profile: "draft", sources: "" };
     if (!isCurrent) return this.update();
     this.#served = { profile: "draft", sources };
+    this.#missing = [];
+    this.#isAwaited = false;
     this.#setError("");
-    this.emit("compiled");
-    say(`Rust: built in ${seconds(performance.now() - started)}`);
-    this.optimise();
+    this.emit("complete");
+    if (hasChanged) {
+      this.emit("compiled");
+      say(`Rust: built in ${seconds(performance.now() - started)}`);
+    }
+    this.#optimising = this.#optimising.then(() => this.#optimise());
   }
 
   /** @param {string} error */
@@ -120,8 +148,8 @@ export class LiveModules extends EventEmitter {
     if (this.isOptimised || !isCurrent()) return;
     rmSync(OPTIMISED, { force: true });
     try {
-      await new Steps(1, { isBackground: true }).take("Optimising in the background", async (step) => {
-        await compileModules(step, "quick");
+      await betweenTests("Optimising in the background", async (step) => {
+        if (isCurrent()) await compileModules(step, "quick");
         if (isCurrent()) await wrapModules(step, "quick");
       });
     } catch (error) {

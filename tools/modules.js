@@ -6,8 +6,10 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readFileSync,
   readdirSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
@@ -17,15 +19,14 @@ import { bindgenPath, target } from "./needs.js";
 /** @typedef {import("./run.js").Step} Step */
 
 /**
- * The ways to build: `draft` and `quick` for `./build.sh serve`. `./build.sh test` reuses `quick`. `tested` is for
- * `./build.sh test all`, whose slow tests repay optimising, and `module` for what is published.
+ * The Cargo profiles that compile the modules. docs/internals/build.md says what each is for.
  * With SIMD, which every supported browser has, a message is copied in half as many steps.
  */
 const PROFILES = {
   draft: { out: join(target, "serve", "draft"), flags: "" },
   quick: { out: join(target, "serve", "pkg"), flags: "" },
-  tested: { out: join(target, "tested-pkg"), flags: "-C target-feature=+simd128" },
-  module: { out: "www/pkg", flags: "-C target-feature=+simd128" },
+  release: { out: join(target, "release-pkg"), flags: "-C target-feature=+simd128" },
+  published: { out: "www/pkg", flags: "-C target-feature=+simd128" },
 };
 
 /** Leaves the bindings out of the library. Otherwise each module would export all of them beside its own. */
@@ -36,6 +37,9 @@ const WITHOUT_BINDINGS = "--cfg synod_module";
 export const moduleNames = readdirSync("crates/wasm", { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map((entry) => entry.name);
+
+/** The modules of the start page, the six clusters and the editor. */
+export const FIRST_MODULES = ["raft", "paxos", "pbft", "kv", "locks", "sequence", "text"];
 
 /** Where a profile's modules are written. @param {Profile} profile */
 export const packageOf = (profile) => PROFILES[profile].out;
@@ -48,18 +52,39 @@ const LAST_DRAFT = join(target, "serve", "last-draft");
  * Compiles the modules.
  * @param {Step} step
  * @param {Profile} profile
+ * @param {string[]} [names] by default all
  */
-export async function compileModules(step, profile) {
-  const packages = moduleNames.flatMap((name) => ["--package", `synod-wasm-${name}`]);
-  const args = ["build", "--profile", profile, "--target", "wasm32-unknown-unknown", ...packages];
+export async function compileModules(step, profile, names = moduleNames) {
+  const args = ["build", "--profile", profile, "--target", "wasm32-unknown-unknown"];
   if (process.env.CI) args.push("--locked");
   const flags = [process.env.RUSTFLAGS, WITHOUT_BINDINGS, PROFILES[profile].flags].filter(Boolean).join(" ");
-  await step.run("cargo", args, { env: { RUSTFLAGS: flags } });
+  // One run of Cargo joins the features of its packages. The library would then get the whole checker, and be compiled again.
+  const isApart = profile === "draft" && names.includes("check");
+  for (const group of isApart ? [names.filter((name) => name !== "check"), ["check"]] : [names]) {
+    const packages = group.map((name) => `--package=synod-wasm-${name}`);
+    await step.run("cargo", [...args, ...packages], { env: { RUSTFLAGS: flags } });
+  }
   if (profile !== "draft") return;
-  rmSync(LAST_DRAFT, { recursive: true, force: true });
-  mkdirSync(LAST_DRAFT, { recursive: true });
-  for (const name of moduleNames)
-    copyFileSync(join(outputOf(profile), `${name}.wasm`), join(LAST_DRAFT, `${name}.wasm`));
+  await writeInto(LAST_DRAFT, (aside) => {
+    for (const name of names)
+      copyFileSync(join(outputOf(profile), `${name}.wasm`), join(aside, `${name}.wasm`));
+  });
+}
+
+/**
+ * Has files written beside a folder, and then moves them into it. `serve` and `test` share the folders, and neither may read half a file.
+ * @param {string} folder
+ * @param {(aside: string) => unknown} write
+ */
+async function writeInto(folder, write) {
+  mkdirSync(folder, { recursive: true });
+  const aside = mkdtempSync(`${folder}.`);
+  try {
+    await write(aside);
+    for (const file of readdirSync(aside)) renameSync(join(aside, file), join(folder, file));
+  } finally {
+    rmSync(aside, { recursive: true });
+  }
 }
 
 /** Those of the named modules that have changed since their JavaScript was written. @param {Profile} profile @param {string[]} names */
@@ -90,7 +115,7 @@ export async function wrapModules(step, profile, names = moduleNames) {
   let done = 0;
   const wrap = async (/** @type {(typeof changed)[number]} */ { wasm, made, stamp }) => {
     rmSync(stamp, { force: true });
-    await step.run(bindgen, bindgenArgs(bindgen, out, wasm));
+    await writeInto(out, (aside) => step.run(bindgen, bindgenArgs(bindgen, aside, wasm)));
     writeFileSync(stamp, made);
     step.progress = `JavaScript written for ${++done} of ${changed.length} modules`;
   };
@@ -103,7 +128,7 @@ export async function wrapModules(step, profile, names = moduleNames) {
 
 /** Puts a profile's modules into www/pkg, where the page's build and the tests read them. @param {Profile} profile */
 export function useModules(profile) {
-  if (profile !== "module") cpSync(packageOf(profile), packageOf("module"), { recursive: true });
+  if (profile !== "published") cpSync(packageOf(profile), packageOf("published"), { recursive: true });
 }
 
 /** The small program of tools/bindgen has these options built in. */

@@ -33,6 +33,10 @@ process.env.PATH = [
   join(process.env.CARGO_HOME ?? join(homedir(), ".cargo"), "bin"),
 ].join(delimiter);
 
+// The compiler is faster if its allocator, jemalloc, uses huge pages.
+if (existsSync("/sys/kernel/mm/transparent_hugepage"))
+  process.env.MALLOC_CONF ??= "thp:always,metadata_thp:always";
+
 /** Whether version `a` is at least `b`. @param {string} a @param {string} b */
 export function reaches(a, b) {
   const [left, right] = [a, b].map((version) => version.split(".").map((part) => parseInt(part, 10) || 0));
@@ -138,7 +142,7 @@ export async function compileBindgen(step) {
     "build",
     "--locked",
     "--profile",
-    "tool",
+    "draft",
     "--package",
     "synod-bindgen",
     "--target-dir",
@@ -148,7 +152,7 @@ export async function compileBindgen(step) {
   // The library compiles mostly on one core, and last. So its dependencies go first, and this build uses the other core later.
   await step.run("cargo", args, { env, isLowPriority: true });
   mkdirSync(cache, { recursive: true });
-  copyFileSync(join(aside, "tool", "synod-bindgen"), bindgenPath());
+  copyFileSync(join(aside, "draft", "synod-bindgen"), bindgenPath());
   rmSync(aside, { recursive: true, force: true });
 }
 

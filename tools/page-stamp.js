@@ -42,4 +42,4 @@ export const isPageCurrent = (profile, sources) =>
 /** @param {string} profile @param {string} sources their hash before the build, so that a save during it makes the page outdated */
 export const stampPage = (profile, sources) => writeFileSync(STAMP, stampOf(profile, sources));
 
-if (isMain(import.meta.url)) console.log(isPageCurrent("module", hashSources()) ? "current" : "outdated");
+if (isMain(import.meta.url)) console.log(isPageCurrent("published", hashSources()) ? "current" : "outdated");

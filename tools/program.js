@@ -2,10 +2,9 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { Failure } from "../www/system/script.js";
-import { CRATES } from "./test-plan.js";
 
-/** With these arguments cargo reuses the build of the native tests. */
-const FOR_TESTS = ["test", ...CRATES, "--test", "cli", "--no-run"];
+/** With these arguments cargo reuses the build of the default suite. */
+export const FOR_TESTS = ["test", "--test", "cli", "--no-run"];
 
 /**
  * Returns the path of the program. Waits while another cargo uses the target folder.

@@ -43,7 +43,8 @@ const WORKSPACE = [
 ];
 const LICENCES = ["LICENSE-MIT", "LICENSE-APACHE"];
 
-export async function release() {
+/** @param {{ isNpmOnly?: boolean }} [what] */
+export async function release({ isNpmOnly = false } = {}) {
   const { version } = JSON.parse(readFileSync("package.json", "utf8"));
   if (!readFileSync("Cargo.toml", "utf8").includes(`\nversion = "${version}"`))
     throw new Failure(`package.json has the version ${version}, but Cargo.toml has another.`);
@@ -52,18 +53,9 @@ export async function release() {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
   }
-  const name = `synod-${version}`;
-  const steps = new Steps(5);
-  await steps.take("Packing the static site", (step) => packSite(step, `${name}-site`));
-  await steps.take("Making the single file", async () => {
-    const { makeSingle } = await import("./single.js");
-    await makeSingle("dist", join(OUT, `${name}.html`));
-  });
+  const steps = new Steps(isNpmOnly ? 1 : 5);
   await steps.take("Packing the npm package", packForNpm);
-  await steps.take("Packing the crates", (step) => packCrates(step, version));
-  await steps.take("Compiling the program", async (step) =>
-    packProgram(step, `${name}-${await hostTarget()}`),
-  );
+  if (!isNpmOnly) await packOthers(steps, version);
   const files = readdirSync(OUT).sort();
   const sum = (/** @type {string} */ file) =>
     createHash("sha256")
@@ -72,6 +64,20 @@ export async function release() {
   writeFileSync(join(OUT, "SHA256SUMS"), files.map((file) => `${sum(file)}  ${file}\n`).join(""));
   for (const file of files)
     say(`${join(OUT, file)}  ${(statSync(join(OUT, file)).size / 1e6).toFixed(2)} MB`);
+}
+
+/** @param {Steps} steps @param {string} version */
+async function packOthers(steps, version) {
+  const name = `synod-${version}`;
+  await steps.take("Packing the static site", (step) => packSite(step, `${name}-site`));
+  await steps.take("Making the single file", async () => {
+    const { makeSingle } = await import("./single.js");
+    await makeSingle("dist", join(OUT, `${name}.html`));
+  });
+  await steps.take("Packing the crates", (step) => packCrates(step, version));
+  await steps.take("Compiling the program", async (step) =>
+    packProgram(step, `${name}-${await hostTarget()}`),
+  );
 }
 
 /** @param {Step} step @param {string} name */
@@ -122,8 +128,8 @@ async function packCrates(step, version) {
 /** @param {Step} step @param {string} name */
 async function packProgram(step, name) {
   const env = { SYNOD_PAGE: resolve("dist") };
-  await step.run("cargo", ["build", "--locked", "--release", "--bin", "synod"], { env });
-  const program = join(target, "release", "synod");
+  await step.run("cargo", ["build", "--locked", "--profile=published", "--bin", "synod"], { env });
+  const program = join(target, "published", "synod");
   const glibc = process.platform === "linux" && (await neededGlibc(program, process.env.SYNOD_GLIBC_MAX));
   if (glibc) say(`The program needs glibc ${glibc} or later.`);
   for (const path of [program, "dist/NOTICES.txt", "README.md"])

@@ -1,5 +1,5 @@
 // Runs commands and prints progress. Each step has a number, and a long step reports every few seconds.
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { constants, setPriority } from "node:os";
 import { normalize } from "node:path";
@@ -76,6 +76,10 @@ const LONGEST = { synod: "synod itself, which takes longest" };
 
 /** One step, which prints its progress while it runs. */
 export class Step {
+  /** Its commands that run. @type {Set<import("node:child_process").ChildProcess>} */
+  #commands = new Set();
+  #isInterrupted = false;
+
   /**
    * @param {string} place
    * @param {string} what
@@ -103,7 +107,17 @@ export class Step {
   end(outcome) {
     clearInterval(this.beat);
     if (performance.now() - this.started > 2000)
-      say(`${this.place} ${this.what}: ${outcome} ${this.elapsed()}`);
+      say(`${this.place} ${this.what}: ${this.#isInterrupted ? "stopped after" : outcome} ${this.elapsed()}`);
+  }
+
+  /** Ends its commands and their children: Cargo's compilers would outlive it. Without `pkill`, they finish their crates. */
+  interrupt() {
+    this.#isInterrupted = true;
+    for (const command of this.#commands) {
+      // A stopped command starts no further child.
+      if (command.kill("SIGSTOP")) spawnSync("pkill", ["-P", `${command.pid}`]);
+      command.kill("SIGKILL");
+    }
   }
 
   /**
@@ -133,6 +147,8 @@ export class Step {
       stdio: ["ignore", "pipe", "pipe"],
     });
     watch(child);
+    this.#commands.add(child);
+    child.on("exit", () => this.#commands.delete(child));
     if (isLowPriority && child.pid) lowerPriority(child.pid);
     let output = "";
     const collect = (/** @type {Buffer} */ chunk) => {

@@ -1,7 +1,8 @@
 // Which tests each suite of `./build.sh test` runs. Folders decide: each part has one in `tests`, and the default suite
-// leaves out what is below a folder `slow`.
+// leaves out what is below a folder `slow`. It also leaves out the Rust tests that are marked `#[ignore]`, as `cargo test` does.
 import { existsSync, readdirSync } from "node:fs";
 import { filesBelow } from "../www/system/files.js";
+import { isInCi } from "./ci-tests.js";
 
 /**
  * What belongs to a part beside its folder.
@@ -41,10 +42,13 @@ export const PARTS = {
 };
 
 /** The crates with native tests: all but the wasm modules and the build's own tool. */
-export const CRATES = ["--workspace", "--exclude", "synod-wasm-*", "--exclude", "synod-bindgen"];
+const CRATES = ["--workspace", "--exclude=synod-wasm-*", "--exclude=synod-bindgen"];
 
-/** Unit tests need their own compilation of the library. Optimising it takes longer than they run without. */
-const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
+/**
+ * Unit tests need their own compilation of each library. Optimising it takes longer than they run without.
+ * The oracles have none, and would turn on features of shared crates, which Cargo would then compile again.
+ */
+const WITH_UNIT_TESTS = [...CRATES, "--exclude=synod-oracles"];
 
 /**
  * With this flag V8 optimises a wasm function a hundred times later than usual. Most tests end before optimising pays, and it takes
@@ -53,7 +57,7 @@ const UNOPTIMISED = ["--config", "profile.dev.package.synod.opt-level=0"];
 export const LATE_OPTIMISER = "--wasm-tiering-budget=200000000";
 
 /** The words that choose a suite, and not a kind of test. `long` is both. */
-export const SUITES = ["all", "rest"];
+export const SUITES = ["all", "rest", "ci"];
 
 /** The kinds of tests that the parts' folders hold. */
 const OF_PARTS = ["native", "js", "page"];
@@ -64,6 +68,7 @@ const OF_PARTS = ["native", "js", "page"];
  * @typedef {object} Plan
  * @property {string[]} kinds the kinds of tests to run
  * @property {Record<string, string | undefined>} env for the native tests and those in Node
+ * @property {string[]} rustBuild cargo's arguments that choose the build of the test programs and of the program
  * @property {RustRun[]} rustRuns
  * @property {string[][]} unitRuns cargo's arguments for each run of unit tests, doc tests or examples
  * @property {string[]} nodeFiles the files of the kind `js`
@@ -71,7 +76,7 @@ const OF_PARTS = ["native", "js", "page"];
  * @property {string[]} pageFilter Playwright's arguments that choose among their tests
  * @property {boolean} hasOtherBrowsers whether some of those tests need Firefox or WebKit
  * @property {boolean} hasProgram
- * @property {"quick" | "tested" | "module"} profile how the wasm modules are compiled
+ * @property {import("./modules.js").Profile} profile how the wasm modules are compiled
  */
 
 /**
@@ -110,12 +115,12 @@ function rustRunsOf(parts, share) {
     ...cratesOf(parts).flatMap(programsOf),
   ];
   const runs = {
-    quick: [{ names: mixed, filter: ["--skip", "slow::"] }],
+    quick: [{ names: mixed, filter: [] }],
     slow: [
-      { names: mixed, filter: ["slow::"] },
-      { names: slow, filter: [] },
+      { names: mixed, filter: ["--ignored"] },
+      { names: slow, filter: ["--include-ignored"] },
     ],
-    both: [{ names: [...mixed, ...slow], filter: [] }],
+    both: [{ names: [...mixed, ...slow], filter: ["--include-ignored"] }],
   };
   return runs[share].filter(({ names }) => names.length > 0);
 }
@@ -127,19 +132,19 @@ function unitRunsOf(parts) {
     .filter((name) => existsSync(`crates/${name}/src/lib.rs`))
     .map((name) => `--package=synod-${name}`);
   return [
-    ...(modules.length > 0 ? [["--lib", ...UNOPTIMISED, "--", ...modules]] : []),
+    ...(modules.length > 0 ? [["--lib", "--", "--include-ignored", ...modules]] : []),
     ...(crates.length > 0 ? [[...crates, "--lib"]] : []),
   ];
 }
 
-const ALL_UNIT_RUNS = [["--lib", ...UNOPTIMISED], ["--doc"], ["--examples"]].map((args) => [
-  ...CRATES,
+const ALL_UNIT_RUNS = [["--lib", "--examples", "--", "--include-ignored"], ["--doc"]].map((args) => [
+  ...WITH_UNIT_TESTS,
   ...args,
 ]);
 
 /**
  * Returns what to run for the words that the user has given. No word means the default suite, and `rest` means what `all` adds
- * to it. The names of parts and of kinds narrow `all`.
+ * to it. `ci` is a part of `rest`. The names of parts and of kinds narrow `all`.
  * @param {string[]} words
  * @returns {Plan}
  */
@@ -149,16 +154,18 @@ export function planFor(words) {
   const namedKinds = words.filter((word) => !SUITES.includes(word) && !namedParts.includes(word));
   const isWhole = namedParts.length === 0;
   const parts = isWhole ? Object.keys(PARTS) : namedParts;
-  const isRest = has("rest") && !has("all") && !has("long");
+  const isRest = (has("rest") || has("ci")) && !has("all") && !has("long");
+  const isCi = isRest && !has("rest");
   const share = words.length === 0 ? "quick" : isRest ? "slow" : "both";
   const filesOf = (/** @type {string} */ ending) =>
     parts
       .flatMap((part) => filesIn(`tests/${part}`, ending))
-      .filter((file) => share === "both" || isSlow(file) === (share === "slow"));
+      .filter((file) => share === "both" || isSlow(file) === (share === "slow"))
+      .filter((file) => !isCi || isInCi(file));
   const [nodeFiles, pageFiles] = [".test.js", ".spec.js"].map(filesOf);
   const rustRuns = rustRunsOf(parts, share);
   const unitRuns = share === "quick" ? [] : isWhole ? ALL_UNIT_RUNS : unitRunsOf(parts);
-  const isSuite = has("all") || has("rest");
+  const isSuite = SUITES.some(has);
   const kinds = new Set([
     ...namedKinds,
     ...(isSuite || has("long") || namedKinds.length === 0 ? OF_PARTS : []),
@@ -173,6 +180,7 @@ export function planFor(words) {
     kinds: [...kinds],
     // SYNOD_RUNS is meant for the optimised random runs only.
     env: has("long") ? { SYNOD_LONG: "1", SYNOD_RUNS: undefined } : {},
+    rustBuild: share === "quick" ? [] : ["--profile=slow", ...CRATES],
     rustRuns,
     unitRuns,
     nodeFiles,
@@ -180,6 +188,6 @@ export function planFor(words) {
     pageFilter: has("long") ? longPages : ["--grep-invert", "@long"],
     hasOtherBrowsers: pageFiles.some((file) => /firefox|webkit/.test(file)),
     hasProgram: parts.some((part) => PARTS[part].hasProgram),
-    profile: has("long") ? "module" : isWhole && share !== "quick" ? "tested" : "quick",
+    profile: share === "quick" ? "draft" : has("long") ? "published" : isWhole && !isCi ? "release" : "quick",
   };
 }

@@ -19,11 +19,12 @@ import {
   needWasmPack,
   needWebKit,
 } from "./needs.js";
-import { buildProgram } from "./program.js";
+import { FOR_TESTS, buildProgram } from "./program.js";
 import { missingPublicData } from "./public-data.js";
 import { Steps, say, seconds } from "./run.js";
 import { countTests, fileTimes } from "./test-output.js";
-import { CRATES, LATE_OPTIMISER, PARTS, SUITES, filesIn, planFor } from "./test-plan.js";
+import { LATE_OPTIMISER, PARTS, SUITES, filesIn, planFor } from "./test-plan.js";
+import { announceTests } from "./tests-first.js";
 
 /** @typedef {import("./run.js").Step} Step */
 /** @typedef {import("./test-plan.js").Plan} Plan */
@@ -39,6 +40,10 @@ const LONG_RUNS = "32000";
 const CONDITIONAL = [
   { names: ["runtimes::long_", "hunts::long_"], holds: (env) => Boolean(env.SYNOD_LONG) },
   { names: ["_in_shared_"], holds: () => existsSync("../shared") },
+  {
+    names: ["public::", "traces::", "the_histories_of_elle"],
+    holds: () => usesPublicData(missingPublicData(), Boolean(process.env.CI)),
+  },
 ];
 
 /** The parts whose random runs take their number from `SYNOD_RUNS` (tests/common/seeds.rs). */
@@ -67,26 +72,25 @@ const inNode = (step, files, env) =>
   );
 
 /**
- * The native tests that need public data are marked `#[ignore]` too.
- * Returns cargo's arguments that include them if the data is there. In CI they always run, and fail without the data.
+ * Whether to run the native tests that need public data. In CI they always run, and fail without the data.
  * @param {string[]} missing the paths of the missing files
  * @param {boolean} isCi
  */
-export function publicDataArguments(missing, isCi) {
+export function usesPublicData(missing, isCi) {
   if (missing.length > 0) {
     const files = missing.length > 1 ? `${missing[0]} and ${missing.length - 1} more files` : missing[0];
     const effect = isCi ? "fail, because CI is set" : "are skipped";
     say(`Public test data is missing: ${files}. The tests that need it ${effect}.`);
     say("To download it, run: node tools/public-data.js");
   }
-  return missing.length === 0 || isCi ? ["--", "--include-ignored"] : [];
+  return missing.length === 0 || isCi;
 }
 
 /** @param {string[]} names of test programs */
 const programsNamed = (names) => names.map((name) => `--test=${name}`);
 
 /** @type {Kind["run"]} */
-async function runNative(step, { env, rustRuns, unitRuns }, onCompiled) {
+async function runNative(step, { env, rustBuild, rustRuns, unitRuns }, onCompiled) {
   /** @param {string[][]} runs cargo's arguments for each */
   const testEach = async (runs) => {
     const ended = [];
@@ -95,26 +99,20 @@ async function runNative(step, { env, rustRuns, unitRuns }, onCompiled) {
     return ended;
   };
   const all = rustRuns.flatMap(({ names }) => names);
-  const ignored = publicDataArguments(missingPublicData(), Boolean(process.env.CI)).slice(1);
-  const skipped = CONDITIONAL.flatMap(({ names }) => names).flatMap((name) => ["--skip", name]);
+  // The default suite runs no ignored test.
+  const conditional = rustRuns.some(({ filter }) => filter.length > 0) ? CONDITIONAL : [];
+  const skipped = conditional.flatMap(({ names }) => names).flatMap((name) => ["--skip", name]);
   // An error here shows again in the next command.
-  if (all.length > 0) await testEach([[...CRATES, ...programsNamed(all), "--no-run"]]);
+  if (all.length > 0) await testEach([[...rustBuild, ...programsNamed(all), "--no-run"]]);
   // Many tests use one core only, so the unit tests and the other kinds compile while they run.
   const programs = testEach(
-    rustRuns.map(({ names, filter }) => [
-      ...CRATES,
-      ...programsNamed(names),
-      "--",
-      ...ignored,
-      ...skipped,
-      ...filter,
-    ]),
+    rustRuns.map(({ names, filter }) => [...rustBuild, ...programsNamed(names), "--", ...skipped, ...filter]),
   );
   const others = await testEach(unitRuns);
   onCompiled();
-  for (const { names, holds } of all.length > 0 ? CONDITIONAL : []) {
+  for (const { names, holds } of conditional) {
     const filter = [...names, ...(holds(env) ? ["--include-ignored"] : [])];
-    others.push(...(await testEach([[...CRATES, ...programsNamed(all), "--", ...filter]])));
+    others.push(...(await testEach([[...rustBuild, ...programsNamed(all), "--", ...filter]])));
   }
   const ended = [...(await programs), ...others];
   const failed = ended.some(({ code }) => code !== 0);
@@ -193,8 +191,12 @@ const KINDS = {
       const names = rustRuns.flatMap((each) => each.names).filter((name) => RANDOM_PARTS.includes(name));
       if (names.length === 0) return { code: 0, output: "" };
       const tests = programsNamed(names);
-      const env = { SYNOD_RUNS: process.env.SYNOD_RUNS ?? LONG_RUNS };
-      return step.output("cargo", ["test", "--profile", "long", "--no-fail-fast", ...tests], { env });
+      const env = { SYNOD_RUNS: process.env.SYNOD_RUNS ?? LONG_RUNS, SYNOD_PAGE: "none" };
+      return step.output(
+        "cargo",
+        ["test", "--release", "--no-fail-fast", ...tests, "--", "--include-ignored"],
+        { env },
+      );
     },
   },
 };
@@ -216,6 +218,7 @@ export async function test(words) {
   const plan = planFor(words.filter((word) => word !== "lint"));
   const wants = (/** @type {string[]} */ ...kinds) => kinds.some((kind) => plan.kinds.includes(kind));
   const needsBuild = lints || wants("js", "page", "nginx");
+  announceTests();
   await needRust({ wasm: needsBuild || wants("wasm", "library", "api") });
   // The search for Chromium asks Playwright, and some kinds import packages without a build.
   if (wants("page", "nginx", "packages", "postgres")) await needPackages();
@@ -236,7 +239,7 @@ async function runKinds(plan, built, linted) {
   const steps = new Steps(plan.kinds.length);
   /** @type {Result[]} */
   const results = [];
-  const needProgram = once(provideProgram);
+  const needProgram = once(() => provideProgram(plan));
   const take = async (/** @type {string} */ kind, onCompiled = () => {}) => {
     if (!plan.kinds.includes(kind)) return;
     const { what, run } = KINDS[kind];
@@ -255,7 +258,7 @@ async function runKinds(plan, built, linted) {
   const quiet = Promise.all([Promise.race([compiled, native]), inChrome, take("api"), linted]);
   const inJs = built.then(() => take("js"));
   // The slow tests in Node use both cores for a quarter of an hour.
-  const calm = plan.profile === "quick" ? quiet : Promise.all([quiet, inJs]);
+  const calm = ["draft", "quick"].includes(plan.profile) ? quiet : Promise.all([quiet, inJs]);
   await Promise.all([native, inJs, calm.then(() => take("page"))]);
   const withServers = take("postgres").then(() => take("nginx"));
   await Promise.all([take("packages"), take("library"), withServers, take("long")]);
@@ -282,10 +285,10 @@ function summarise(results) {
   return total;
 }
 
-/** Builds the program before the tests start, so that no test waits for cargo. */
-async function provideProgram() {
+/** Builds the program before the tests start, so that no test waits for cargo. @param {Plan} plan */
+async function provideProgram({ rustBuild }) {
   if (process.env.SYNOD_PROGRAM) return;
-  const built = await buildProgram();
+  const built = await buildProgram([...FOR_TESTS, ...rustBuild]);
   // Another run of cargo may replace its own file while a test starts it.
   const copy = join(dirname(built), "for-tests", basename(built));
   rmSync(copy, { force: true });

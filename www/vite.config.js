@@ -19,7 +19,7 @@ import { moduleImports, wasmModules } from "../tools/vite/wasm.js";
  */
 export function pageConfig(mode, folderOf) {
   const isOfflineCopy = mode === OFFLINE_COPY.mode;
-  const folder = packageOf(isOfflineCopy ? "quick" : "module");
+  const folder = packageOf(isOfflineCopy ? "quick" : "published");
   const cacheDir = resolve(target, "serve", "vite");
   const notices = new Notices();
   return {

@@ -28,7 +28,7 @@ jobs:
           cache: test
       - name: Download the public test data
         run: node tools/public-data.js
-      - run: bash .ci/run
+      - run: bash .ci/run all
 
   # No other job waits for this one.
   macos:

@@ -7,8 +7,12 @@ use synod::hunt;
 use synod::position;
 #[cfg(feature = "text")]
 use synod::text;
+#[cfg(not(feature = "check"))]
 #[allow(unused_imports)] // Each module uses only some of them, in src/web.
 use synod::{base, check, protocol, scenario, sim};
+// The checker's module does without the library, which then need not wait for the whole checker.
+#[cfg(feature = "check")]
+use {synod_check as check, synod_types as base};
 
 #[path = "../../src/web/mod.rs"]
 pub mod web;

@@ -90,7 +90,7 @@ fn has_current_page(root: &Path) -> bool {
 
 fn build_command(checkout: &Path, out: &Path) -> Command {
     let mut command = Command::new("node");
-    command.args(["tools/cli.js", "build"]).current_dir(checkout);
+    command.args(["tools/cli.js", "build", "local"]).current_dir(checkout);
     for (name, _) in env::vars_os() {
         let text = name.to_string_lossy();
         if OUTER_VARIABLES.iter().any(|prefix| text.starts_with(prefix)) || text == "TARGET" {

@@ -453,6 +453,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn around_a_run_the_shortest_order_is_found() {
         let order = r#"{ "protocol": "paxos", "mutant": "half_quorum", "strategy": "exhaustive" }"#;
         let order: Order = serde_json::from_str(order).expect("an order");

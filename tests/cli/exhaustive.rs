@@ -9,6 +9,7 @@ fn hunt(words: &str, more: &[&str]) -> Ended {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_verdict_has_its_exit_code_and_its_run() {
     let file = folder("exhaustive").join("run.json");
     let file = file.to_str().expect("a plain path");
@@ -40,6 +41,7 @@ fn the_json_does_not_depend_on_the_number_of_threads() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn another_protocol_gets_the_search_of_orders() {
     let (code, scenario, wrong) = hunt("commit --mutant aborts-in-doubt --out -", &[]);
     assert_eq!(code, 1, "{wrong}");

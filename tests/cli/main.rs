@@ -259,6 +259,7 @@ fn a_scenario_is_run_and_held_against_what_it_expects() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_hunt_is_shared_and_its_finds_are_merged() {
     let folder = folder("hunt");
     let out = |name: &str| folder.join(name).to_str().expect("a plain path").to_owned();
@@ -327,6 +328,7 @@ fn options_that_ask_for_nothing_are_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_says_whether_it_is_as_expected() {
     let folder = folder("expected");
     let find = folder.join("find.json");

@@ -146,6 +146,7 @@ fn a_wrong_start_is_refused_with_its_cause() {
 /// Only virtual time repeats a run, so only there does the mutant always fail.
 #[cfg(all(target_os = "linux", target_arch = "x86_64"))]
 #[test]
+#[ignore = "slow"]
 fn raft_passes_synod_test_under_faults_and_a_mutant_fails() {
     let flags = "test -w lin-kv --node-count 3 --nemesis-interval 2 --time-limit 30 --rate 20 --shrink-limit 0";
     for (rest, expected, sentence) in [

@@ -20,6 +20,7 @@ fn what_a_node_prints_stays_text() {
 
 #[cfg(unix)]
 #[test]
+#[ignore = "slow"]
 fn a_junit_report_has_the_verdict() {
     let folder = folder("test-junit");
     let echo = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/harness/tests/nodes/echo.py");

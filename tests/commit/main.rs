@@ -184,6 +184,7 @@ fn scenario(seed: u64) -> Value {
 
 /// AC1 to AC3 hold under faults, and AC5: once all are up again, nobody stays in doubt about a trip of the bad times.
 #[test]
+#[ignore = "slow"]
 fn all_decide_the_same_whatever_happens() {
     let (mut committed, mut aborted, mut doubts) = (0, 0, 0);
     let seeds = seeds::seeds(SEEDS);

@@ -60,6 +60,7 @@ fn assert_equal(a: &mut Replica, b: &mut Replica, rng: &mut Rng) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn documents_are_read_back_as_they_were() {
     for seed in 0..300 {
         let mut rng = Rng::new(seed);
@@ -85,6 +86,7 @@ fn documents_are_read_back_as_they_were() {
 
 /// Incremental saving writes the same document as a fresh encoding.
 #[test]
+#[ignore = "slow"]
 fn repeated_saves_give_the_same_document() {
     for seed in 0..100 {
         let mut rng = Rng::new(seed);
@@ -117,6 +119,7 @@ fn repeated_saves_give_the_same_document() {
 
 /// What was opened goes on like what was saved, whoever else there is.
 #[test]
+#[ignore = "slow"]
 fn an_opened_document_keeps_merging_with_other_replicas() {
     for seed in 0..100 {
         let mut rng = Rng::new(seed);
@@ -151,6 +154,7 @@ fn an_opened_document_keeps_merging_with_other_replicas() {
 
 /// Three who type, delete and undo at the same places, one keystroke apart from each other.
 #[test]
+#[ignore = "slow"]
 fn keystrokes_at_the_same_places_are_read_back() {
     for seed in 0..60 {
         let mut rng = Rng::new(seed);

@@ -176,6 +176,7 @@ impl Tally {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_bytes_are_survived() {
     let seconds = std::env::var("FUZZ_SECONDS").ok();
     let seconds = seconds.and_then(|seconds| seconds.parse().ok()).unwrap_or(3);

@@ -50,6 +50,7 @@ fn people(n: usize) -> Vec<Person> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_hostile_network_is_survived() {
     for seed in 0..150 {
         let mut rng = Rng::new(seed);

@@ -49,6 +49,7 @@ fn random_text(seed: u64) -> Replica {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_window_has_the_elements_and_the_nearest_tie_of_the_whole_tree() {
     let mut rules = [0, 0];
     for seed in 0..100 {

@@ -84,6 +84,7 @@ fn a_restore_keeps_unseen_edits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_version_can_be_restored() {
     for seed in 0..300 {
         let mut rng = Rng::new(seed);

@@ -174,6 +174,7 @@ fn announcement(kind: Kind, from: u64, version: Version) -> Message {
 }
 
 #[test]
+#[ignore = "slow"]
 fn tabs_converge_under_loss_duplication_and_reordering() {
     for seed in sample::of(0..800) {
         let editors = 2 + seed as usize / 4 % 4;

@@ -129,6 +129,7 @@ fn undo_skips_a_step_without_visible_effect() {
 /// Several people edit, undo, redo and hear of each other at random; an editor follows each one's
 /// patches, and all end with the same text.
 #[test]
+#[ignore = "slow"]
 fn random_sessions_with_undo_converge() {
     for seed in 0..300 {
         let mut rng = Rng::new(seed);

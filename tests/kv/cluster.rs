@@ -149,6 +149,7 @@ fn a_coordinator_widens_its_circle() {
 
 /// Section 4.7: two nodes find what differs without telling each other what does not.
 #[test]
+#[ignore = "slow"]
 fn comparing_costs_what_differs() {
     let mut desk = Desk::new(2, strict(2, 1, 2));
     for n in 0..3_000 {

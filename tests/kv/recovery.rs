@@ -225,6 +225,7 @@ fn check(document: &Value) -> Checked<()> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_store_recovers_from_all_faults() {
     check_all(seeds(sample::count(300)), recovery, check);
 }

@@ -156,6 +156,7 @@ fn bad_requests_are_refused_and_change_nothing() {
 
 /// A key that nobody resolves takes so many versions and no more.
 #[test]
+#[ignore = "slow"]
 fn versions_that_nobody_resolves_come_to_an_end() {
     let mut desk = Desk::new(1, strict(1, 1, 1));
     for n in 0..SIBLINGS_MAX as i64 {
@@ -185,6 +186,7 @@ fn garbage_is_dropped_with_a_reason() {
 
 /// Whatever arrives, and in whatever order, nothing panics.
 #[test]
+#[ignore = "slow"]
 fn nothing_that_arrives_makes_a_node_panic() {
     let options = Options { grace: synod::base::Micros::from_ms(300), ..Options::default() };
     let mut desk = Desk::new(4, options);

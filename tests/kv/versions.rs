@@ -99,6 +99,7 @@ fn a_context_can_be_handed_on() {
 /// than two versions; under one vector of the replica's counters there is one more with every write
 /// ("sibling explosion": Preguiça et al. 2010, Almeida et al. 2014).
 #[test]
+#[ignore = "slow"]
 fn siblings_stay_at_two_with_dots_and_grow_without() {
     let by_turns = |clocks: Clocks, writes: usize| {
         let mut desk = Desk::new(1, Options { clocks, ..strict(1, 1, 1) });

@@ -229,6 +229,7 @@ fn walk(seed: u64, mutant: Option<Mutant>, mode: Mode) -> (Option<String>, u64) 
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_is_violated_whatever_the_network_does() {
     let walks = sample::count(WALKS);
     for mode in [Mode::Single, Mode::Multi] {
@@ -244,6 +245,7 @@ fn nothing_is_violated_whatever_the_network_does() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_missing_rule_is_found() {
     for mutant in Mutant::ALL {
         if matches!(

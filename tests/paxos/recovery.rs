@@ -118,6 +118,7 @@ fn check(document: &Value) -> Checked<()> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn paxos_recovers_from_all_faults() {
     let make = |seed| recovery(seed, [single, multi, multi, lease][(seed % 4) as usize]);
     check_all(seeds(300), make, check);

@@ -70,6 +70,7 @@ fn anything(rng: &mut Draws, single: bool) -> Message {
 
 /// No message makes a node panic, in no order.
 #[test]
+#[ignore = "slow"]
 fn nothing_that_arrives_makes_a_node_panic() {
     for options in [
         single(),
@@ -184,6 +185,7 @@ fn single_decree_survives_a_crash_at_every_step() {
 
 /// The same for Multi-Paxos: the log continues, and the crashed node recovers its state.
 #[test]
+#[ignore = "slow"]
 fn multi_paxos_survives_a_crash_at_every_step() {
     let document = json!({
         "protocol": "paxos", "nodes": 3, "seed": 3, "options": { "snapshot_every": 4 },
@@ -213,6 +215,7 @@ fn multi_paxos_survives_a_crash_at_every_step() {
 
 /// Seeking back and forth in a run, or running it in steps, gives the same run.
 #[test]
+#[ignore = "slow"]
 fn seeking_does_not_change_a_run() {
     for seed in 0..40 {
         for document in [super::made_up::single(seed), super::made_up::multi(seed)] {

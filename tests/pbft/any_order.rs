@@ -7,6 +7,7 @@ use synod::protocol::pbft::{Misbehaviour, Options, Pbft, Timer};
 /// Some messages are late or repeated, and one replica misbehaves in changing ways. No replica
 /// panics, and no two correct ones differ.
 #[test]
+#[ignore = "slow"]
 fn replicas_agree_whatever_the_order_of_messages() {
     for seed in 0..150u64 {
         let mut rng = Draws::new(Chance::from_seed(seed).of(0x6465_736b));

@@ -3,6 +3,7 @@
 use crate::sources::{assert_none, files_under, numbered};
 
 #[test]
+#[ignore = "slow"]
 fn nothing_is_left_unfinished() {
     // Spelt in two halves, so that this file does not find itself.
     let marks = [
@@ -16,6 +17,7 @@ fn nothing_is_left_unfinished() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_machine_is_named() {
     let mut wrong = lines_with(&[
         concat!("registry.", "npmjs"),

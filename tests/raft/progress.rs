@@ -294,11 +294,13 @@ fn every_cluster_answers(protocol: &str, op: &Value) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn raft_answers_after_changes_of_its_members() {
     every_cluster_answers("raft", &json!({ "put": ["last", 1] }));
 }
 
 #[test]
+#[ignore = "slow"]
 fn locks_are_granted_after_changes_of_the_members() {
     every_cluster_answers("locks", &json!({ "acquire": ["last"] }));
 }

@@ -29,6 +29,7 @@ fn a_long_text_violates_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_missing_rule_shows_in_a_long_text() {
     assert_ne!(play("one_place", Some("ties_by_arrival"), 1_200).violations, []);
 }

@@ -57,6 +57,7 @@ fn check(document: &Value) -> Checked<()> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_text_recovers_from_all_faults() {
     // The built-in clients have been quiet for long enough by then.
     const { assert!(QUIET_MS < LAST_MS) };

@@ -103,6 +103,7 @@ fn one(object: &Map<String, Value>) -> Option<(&str, &Value)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_described_limits_are_enforced() {
     for info in everybody() {
         for option in &info.details.options {

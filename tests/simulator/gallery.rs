@@ -58,6 +58,7 @@ fn runs_have_the_hashes_that_were_written_down() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn walking_back_and_forth_changes_nothing() {
     for (name, scenario) in protocols().flat_map(gallery) {
         let mut straight = build(&scenario, BUDGET).expect("it fits");

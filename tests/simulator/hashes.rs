@@ -45,6 +45,7 @@ fn fifty_scenarios_have_the_hashes_that_were_written_down() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn walking_back_and_forth_changes_nothing() {
     for document in fifty() {
         let scenario = Scenario::read(document).expect("it is sound");

@@ -59,6 +59,7 @@ fn spare(document: &Value) -> (Value, Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_entry_of_a_stored_counterexample_can_be_left_out() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("www/content/counterexamples");
     let (mut wrong, mut count) = (Vec::new(), 0);

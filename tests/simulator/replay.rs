@@ -59,6 +59,7 @@ fn by_hand(seed: u64, rng: &mut Draws, run: &mut dyn Simulation) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_made_by_hand_is_its_script() {
     let mut acts = 0;
     for seed in 0..300 {

@@ -116,6 +116,7 @@ fn code(event: &TraceEvent) -> u8 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_window_holds_each_message_under_way_in_it() {
     for protocol in ["raft", "paxos", "pbft", "kv", "locks"] {
         let run = troubled(protocol);
@@ -264,6 +265,7 @@ fn a_shown_event_is_shown_with_its_cause() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn parts_without_heartbeats_count_what_a_window_shows() {
     let mut run = run_of(json!({
         "protocol": "raft",
@@ -410,6 +412,7 @@ fn lifelines_show_starts_crashes_and_pauses() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_run_of_a_million_events_gives_no_more_than_is_asked_for() {
     let mut run = run_of(json!({
         "protocol": "raft",

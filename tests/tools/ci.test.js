@@ -23,13 +23,17 @@ function machine(t) {
   t.after(() => rmSync(root, { recursive: true }));
   const env = { PATH: process.env.PATH, HOME: root, SYNOD_CACHE: join(root, "the cache") };
   /** Makes a checkout in a new folder and runs CI there. @param {string} folder @param {Record<string, string>} files */
-  const run = (folder, files) => {
+  const run = (folder, files, ...args) => {
     const checkout = join(root, folder, "synod");
     for (const [name, text] of Object.entries({ ".ci/run": readFileSync(".ci/run"), ...files })) {
       mkdirSync(dirname(join(checkout, name)), { recursive: true });
       writeFileSync(join(checkout, name), text, { mode: 0o755 });
     }
-    const { status, stdout } = spawnSync("bash", [".ci/run"], { cwd: checkout, env, encoding: "utf8" });
+    const { status, stdout } = spawnSync("bash", [".ci/run", ...args], {
+      cwd: checkout,
+      env,
+      encoding: "utf8",
+    });
     return { status, lines: stdout.trim().split("\n").slice(1) };
   };
   return { run, copy: join(env.SYNOD_CACHE, "ci", "synod") };
@@ -63,12 +67,14 @@ test("CI restores a file that an earlier run has changed", onLinux, (t) => {
   assert.deepEqual(run("second", files).lines, ["right"]);
 });
 
-test("CI runs the default suite and then the rest, and fails if either fails", onLinux, (t) => {
+test("CI runs the default suite and then its further tests, and fails if either fails", onLinux, (t) => {
   const { run } = machine(t);
-  for (const failing of ["test", "test rest lint"]) {
+  for (const failing of ["test", "test ci lint"]) {
     const result = run("first", { "build.sh": `echo "$@"; [ "$*" != "${failing}" ] || exit 3` });
-    assert.deepEqual(result, { status: 3, lines: ["test", "test rest lint"] });
+    assert.deepEqual(result, { status: 3, lines: ["test", "test ci lint"] });
   }
+  assert.deepEqual(run("first", {}, "all").lines, ["test", "test rest lint"]);
+  assert.match(readFileSync(".github/workflows/ci.yml", "utf8"), /run: bash \.ci\/run all$/m);
 });
 
 test("the workflow names exact versions, and one version of Rust", () => {

@@ -17,7 +17,7 @@ import { join } from "node:path";
 import test from "node:test";
 import { download } from "../../tools/public-data.js";
 import { countTests } from "../../tools/test-output.js";
-import { publicDataArguments } from "../../tools/tests.js";
+import { usesPublicData } from "../../tools/tests.js";
 
 const sha256 = createHash("sha256").update("right").digest("hex");
 const sources = [{ repository: "a/b", commit: "c", files: [{ file: "x/y.log", path: "d/e.log", sha256 }] }];
@@ -68,10 +68,10 @@ test("a failed download stores nothing and names its cause", async (t) => {
 
 test("without the data its tests count as skipped, but CI runs them", (t) => {
   const log = t.mock.method(console, "log", () => {});
-  assert.deepEqual(publicDataArguments([], false), ["--", "--include-ignored"]);
+  assert.equal(usesPublicData([], false), true);
   assert.equal(log.mock.callCount(), 0);
-  assert.deepEqual(publicDataArguments(["a.log", "b.log"], false), []);
+  assert.equal(usesPublicData(["a.log", "b.log"], false), false);
   assert.match(log.mock.calls[0].arguments[0], /missing: a\.log .* skipped/);
-  assert.deepEqual(publicDataArguments(["a.log"], true), ["--", "--include-ignored"]);
+  assert.equal(usesPublicData(["a.log"], true), true);
   assert.equal(countTests("test result: ok. 5 passed; 0 failed; 2 ignored; 0 measured").skipped, 2);
 });

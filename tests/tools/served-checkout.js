@@ -10,16 +10,19 @@ import { compiledLibrary } from "../../www/exercises/grader/python-library.js";
 import { copyCheckout } from "./checkout-copy.js";
 
 /** A module holds the profile and the text of src/lib.rs. Before it ends, the mock asks the test for its exit status.
- * It writes the modules also if it fails, as Cargo does when only one of them has an error. */
+ * It writes the modules also if it fails, as Cargo does when only one of them has an error.
+ * The run for the first page's modules calls itself "first". That for the checker alone does not ask. */
 const CARGO = `#!/usr/bin/env node
 const fs = require("fs");
 if (process.argv[2] !== "build") process.exit(console.log("cargo 1.99.0"));
 const profile = process.argv[process.argv.indexOf("--profile") + 1];
 const [source, folder] = [fs.readFileSync("src/lib.rs", "utf8"), "target/wasm32-unknown-unknown/" + profile];
-fetch(process.env.CONTROL + "/" + [profile, source, process.pid].join("/")).then(async (response) => {
+const names = process.argv.flatMap((word) => word.split("synod-wasm-").slice(1));
+const what = [names.includes("hunt") ? profile : "first", source, process.pid];
+(names.length === 1 ? Promise.resolve({ ok: true }) : fetch(process.env.CONTROL + "/" + what.join("/"))).then(async (response) => {
   if (!response.ok) process.exitCode = 101;
   fs.mkdirSync(folder, { recursive: true });
-  for (const name of fs.readdirSync("crates/wasm")) fs.writeFileSync(folder + "/" + name + ".wasm", profile + " " + source);
+  for (const name of names) fs.writeFileSync(folder + "/" + name + ".wasm", profile + " " + source);
 });`;
 /** Its last two arguments are the output folder and the module. */
 const BINDGEN = `#!/bin/sh
@@ -105,12 +108,13 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
     assert.equal(first.what, what);
     return { ended, first };
   }
-  /** @param {string} what */
+  /** Returns the address. With "first …" the other modules are still missing then. @param {string} what */
   async function start(what) {
-    const { ended, first } = await launch(what);
+    const { ended, first } = await launch(what.replace("draft", "first"));
     first.end();
     const line = await Promise.race([printed("Synod is at "), ended.then(() => "")]);
     assert.ok(line, `The server has ended.\n${errors}`);
+    if (what.startsWith("draft")) (await compiler(what)).end();
     return (address = line.split(" ")[3]);
   }
   async function remove() {

@@ -16,10 +16,10 @@ test("the default suite and the rest together run everything of `all`", () => {
   for (const field of ["nodeFiles", "pageFiles", "unitRuns"])
     assert.deepEqual([...usual[field], ...rest[field]].sort(), all[field].toSorted(), field);
   assert.deepEqual(programsOf(rest), programsOf(all));
-  assert.deepEqual(rest.rustRuns[0], { names: programsOf(usual), filter: ["slow::"] });
-  assert.deepEqual(usual.rustRuns[0].filter, ["--skip", "slow::"]);
+  assert.deepEqual(rest.rustRuns[0], { names: programsOf(usual), filter: ["--ignored"] });
+  assert.deepEqual([usual.rustBuild, usual.rustRuns[0].filter], [[], []], "as plain `cargo test`");
   assert.deepEqual([usual.hasOtherBrowsers, rest.hasOtherBrowsers], [false, true]);
-  assert.equal(usual.profile, "quick", "it reuses the modules of `serve`");
+  assert.equal(usual.profile, "draft", "it reuses the modules of `serve`");
 });
 
 test("no file of tests is left out", () => {
@@ -51,7 +51,7 @@ test("the default suite checks each system in Rust, in Node and in a browser", (
 test("a part runs its own tests in full, and needs only the kinds that it has", () => {
   const editor = planFor(["editor"]);
   assert.deepEqual(editor.pageFiles, filesIn("tests/editor", ".spec.js"));
-  assert.deepEqual(editor.rustRuns, [{ names: ["editor"], filter: [] }]);
+  assert.deepEqual(editor.rustRuns, [{ names: ["editor"], filter: ["--include-ignored"] }]);
   assert.deepEqual(planFor(["exercises"]).kinds, ["js"]);
   assert.deepEqual(planFor(["raft", "native"]).kinds, ["native"]);
   assert.deepEqual(programsOf(planFor(["harness"])), ["harness", "supervisor"]);
@@ -65,7 +65,7 @@ test("a kind that is named runs as in `all`", () => {
 test("the long tests run every case that the others leave out, with the published modules", () => {
   const long = planFor(["long"]);
   assert.deepEqual(long.kinds, ["long", "native", "js", "page", "packages", "library", "postgres", "nginx"]);
-  assert.deepEqual([long.env.SYNOD_LONG, long.profile], ["1", "module"]);
+  assert.deepEqual([long.env.SYNOD_LONG, long.profile], ["1", "published"]);
   const titles = ["kv/journey.spec.js one", "kv/slow/kv.spec.js two", "kv/slow/kv.spec.js three @long"];
   assert.deepEqual(
     titles.map((title) => new RegExp(long.pageFilter[1]).test(title)),

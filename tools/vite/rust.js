@@ -15,7 +15,7 @@ export const rust = (modules) => ({
     watcher.on("ready", () => modules.update());
     modules.on("compiled", () => ws.send({ type: "full-reload" }));
     modules.on("optimised", () => ws.send("synod:optimised"));
-    modules.on("status", () => ws.send("synod:status", { error: modules.error }));
-    ws.on("synod:ask", (_, page) => page.send("synod:status", { error: modules.error }));
+    modules.on("status", () => ws.send("synod:status", modules.status));
+    ws.on("synod:ask", (_, page) => page.send("synod:status", modules.status));
   },
 });

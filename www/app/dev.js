@@ -32,7 +32,7 @@ const isServerRunning = () =>
     () => false,
   );
 
-let errorShown = new AbortController();
+let statusShown = new AbortController();
 
 // Vite waits for its listeners before it reloads, and ignores their errors.
 hot.on("vite:beforeFullReload", keepRun);
@@ -50,10 +50,13 @@ hot.on("vite:ws:disconnect", async () => {
   await keepRun();
 });
 
-hot.on("synod:status", ({ error }) => {
-  errorShown.abort();
-  errorShown = new AbortController();
-  if (error) notice(`The build has failed. ${error}`, { bad: true, stays: true, signal: errorShown.signal });
+hot.on("synod:status", ({ error, isAwaited }) => {
+  statusShown.abort();
+  statusShown = new AbortController();
+  const how = { stays: true, signal: statusShown.signal };
+  if (error) notice(`The build has failed. ${error}`, { ...how, bad: true });
+  else if (isAwaited)
+    notice("A part of Synod is still being built. The page that needs it will open by itself.", how);
 });
 hot.send("synod:ask");
 

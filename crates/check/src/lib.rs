@@ -1,35 +1,48 @@
 #![doc = include_str!("../README.md")]
+// The simulator needs only the models and the search, which compile in a tenth of the time. So the page's wasm modules leave out
+// the checking of files, unless they ask for `gzip`. Only tools/modules.js sets `synod_module`: users always get every item.
+#![cfg_attr(all(synod_module, not(feature = "gzip")), allow(unused))]
 
 mod model;
+#[cfg(any(not(synod_module), feature = "gzip"))]
 mod read;
+#[cfg(all(synod_module, not(feature = "gzip")))]
+mod read {
+    pub(crate) mod encoding;
+    pub(crate) mod reported;
+}
+#[cfg(any(not(synod_module), feature = "gzip"))]
 mod report;
 mod search;
+#[cfg(any(not(synod_module), feature = "gzip"))]
 pub mod transactions;
+#[cfg(any(not(synod_module), feature = "gzip"))]
 pub mod workloads;
 
-// Checking a file.
+// Checking a file, and the result.
 pub use model::kind::Kind;
-pub use read::document::{Document, DocumentOf, HISTORY_VERSION, OPERATIONS_MAX};
-pub use read::entry::{Ending, Entry};
-pub use read::formats::TEXT_MAX;
-pub use report::judge::{Budget, CheckOptions, Extras};
 pub use synod_types::{ClientId, InvalidValue, Micros};
-pub use workloads::file::{
-    examine_file, judge_file, judge_file_with, judge_file_with_progress, judge_text,
-};
-
-// The result.
-pub use read::notes::{Note, NoteKind};
-pub use read::record::{Fault, Form, Moment, Shown, Status};
-pub use report::examination::{Evidence, Examination, Exhibit};
-pub use report::judgement::{
-    Answer, BlameRecord, BreachRecord, GuaranteeJudgement, Judgement, KeyJudgement,
-    SequentialJudgement, WorkRecord,
+#[cfg(any(not(synod_module), feature = "gzip"))]
+pub use {
+    read::bad_line::BadLine,
+    read::document::{Document, DocumentOf, HISTORY_VERSION, OPERATIONS_MAX},
+    read::entry::{Ending, Entry},
+    read::formats::TEXT_MAX,
+    read::notes::{Note, NoteKind},
+    read::porcupine::{read_register_log, read_text_store},
+    read::record::{Fault, Form, Moment, Shown, Status},
+    report::examination::{Evidence, Examination, Exhibit},
+    report::judge::{Budget, CheckOptions, Extras},
+    report::judgement::{
+        Answer, BlameRecord, BreachRecord, GuaranteeJudgement, Judgement, KeyJudgement,
+        SequentialJudgement, WorkRecord,
+    },
+    workloads::file::{
+        examine_file, judge_file, judge_file_with, judge_file_with_progress, judge_text,
+    },
 };
 
 // Checking calls against a model.
-pub use read::bad_line::BadLine;
-pub use read::porcupine::{read_register_log, read_text_store};
 pub use search::history::{Call, History};
 pub use search::limits::{Limits, OnProgress, Work};
 pub use search::linear::{
@@ -56,11 +69,12 @@ pub use model::unique_ids::{Issued, UniqueIds};
 #[doc(hidden)]
 pub use {
     read::encoding::text_of,
-    read::formats::FORMS,
     read::reported::{ReportedCall, key_value, proposal},
-    report::judge::EXCERPT_TITLE,
     search::guided::Guided,
 };
+#[cfg(any(not(synod_module), feature = "gzip"))]
+#[doc(hidden)]
+pub use {read::formats::FORMS, report::judge::EXCERPT_TITLE};
 
 // Former names. Some enums are re-exported, because a type alias would break `use Brief::*`.
 #[doc(hidden)]
@@ -72,6 +86,7 @@ pub use Summary as Brief;
 #[doc(hidden)]
 pub use model::grow_only::AppendList;
 
+#[cfg(any(not(synod_module), feature = "gzip"))]
 #[doc(hidden)]
 #[deprecated(note = "use `CheckOptions`")]
 pub type Terms<'a> = CheckOptions<'a>;

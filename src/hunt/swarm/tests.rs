@@ -40,6 +40,7 @@ fn learners_join_where_the_protocol_has_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_allowed_faults_occur() {
     let none = Budget {
         faults: 16,
@@ -69,6 +70,7 @@ fn only_allowed_faults_occur() {
 
 /// Version 3 lacks the rules for catching up, so the same runs show that the search finds what they mend.
 #[test]
+#[ignore = "slow"]
 fn uneven_runs_recover_only_from_version_4_on() {
     for (protocol, properties) in [
         (

@@ -6,6 +6,7 @@ use synod::check::Answer::{No, Unknown, Yes};
 use synod::check::Kind;
 
 #[test]
+#[ignore = "slow"]
 fn a_final_read_has_one_of_the_possible_sums() {
     let mut rng = Draws::new(Chance::from_seed(42));
     for _ in 0..100 {

@@ -414,6 +414,7 @@ fn moments_may_be_nanoseconds_of_an_era() {
 
 /// Whatever comes, it is judged or refused.
 #[test]
+#[ignore = "slow"]
 fn no_text_does_harm() {
     let sound = [
         document("register", json!([

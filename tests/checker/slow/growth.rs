@@ -20,6 +20,7 @@ fn judge(shape: Shape, limits: Limits) -> Judgement {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_model_is_decided_within_linear_limits() {
     const OPERATIONS: u64 = 3_000;
     for (model, repeats) in models::cases() {
@@ -39,6 +40,7 @@ fn every_model_is_decided_within_linear_limits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_late_violation_needs_no_cache_of_the_whole_history() {
     for (model, bytes) in [(Kind::Semaphore, 3 << 20), (Kind::FifoQueue, 400 << 10)] {
         let shape = Shape { model, operations: 12_000, keys: 1, repeats: true, violated: true };

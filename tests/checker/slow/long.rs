@@ -130,27 +130,32 @@ fn spoil<M: Made>(model: &M, calls: &mut Calls<M>, rng: &mut Draws) -> u32 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn registers_stay_in_order() {
     stays_in_order(&KeyValue::default(), 8, 3_000, 0);
     stays_in_order(&KeyValue::default(), 4, 600, 40);
 }
 
 #[test]
+#[ignore = "slow"]
 fn lists_stay_in_order() {
     stays_in_order(&AppendList, 6, 600, 0);
 }
 
 #[test]
+#[ignore = "slow"]
 fn texts_stay_in_order() {
     stays_in_order(&TextStore, 6, 2_000, 0);
 }
 
 #[test]
+#[ignore = "slow"]
 fn locks_stay_in_order() {
     stays_in_order(&FifoLock, 5, 3_000, 0);
 }
 
 #[test]
+#[ignore = "slow"]
 fn fenced_locks_stay_in_order() {
     stays_in_order(&Fenced, 6, 3_000, 0);
 }

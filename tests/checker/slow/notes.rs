@@ -236,6 +236,7 @@ fn a_test_may_have_set_an_initial_value() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_after_a_violation_is_brief() {
     // Ten clients take turns on few values, and the last read is of an order that no search finds.
     let mut operations: Vec<String> =

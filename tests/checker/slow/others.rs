@@ -242,6 +242,7 @@ fn the_caller_can_end_a_search() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn our_sample_files_get_their_verdicts() {
     let folder = Path::new("tests/data/histories");
     let expected = std::fs::read(folder.join("expected.json")).expect("the list of verdicts");

@@ -28,6 +28,7 @@ fn history(
 }
 
 #[test]
+#[ignore = "slow"]
 fn unique_values_agree_with_trying_every_order() {
     let mut rng = Draws::new(Chance::from_seed(25));
     for model in [Queue::InOrder, Queue::Unordered] {

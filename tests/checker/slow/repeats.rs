@@ -70,6 +70,7 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64, ask: fn(&mut Draws) -> M::Op
 }
 
 #[test]
+#[ignore = "slow"]
 fn queues_agree_with_trying_every_order() {
     let ask = |rng: &mut Draws| match rng.between(0, 5) {
         value @ 0..=2 => QueueCall::Enqueue("q".into(), value as i64 % 2),
@@ -80,6 +81,7 @@ fn queues_agree_with_trying_every_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lists_and_sets_agree_with_trying_every_order() {
     let ask = |rng: &mut Draws| match rng.between(0, 4) {
         value @ 0..=2 => ListCall::Append("s".into(), value as i64),
@@ -90,6 +92,7 @@ fn lists_and_sets_agree_with_trying_every_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn texts_agree_with_trying_every_order() {
     agrees(&TextStore, 5, |rng| {
         let text = ["x", "x", "y", "xy", ""][rng.between(0, 4) as usize].to_owned();

@@ -127,6 +127,7 @@ fn tokens_of_locks_grow_whatever_happens() {
 
 /// A store whose versions have no dots, and one that keeps the last writer alone.
 #[test]
+#[ignore = "slow"]
 fn session_guarantees_are_judged_whatever_a_store_keeps() {
     let broken = |options: Value, workload: &str| {
         let report = report(json!({
@@ -184,6 +185,7 @@ fn an_answer_that_is_none_is_refused_with_its_place() {
 
 /// The judge reads version vectors; the run counts by an oracle that knows nothing of them.
 #[test]
+#[ignore = "slow"]
 fn session_guarantees_are_counted_alike_by_clocks_and_by_the_oracle() {
     let pairs = [
         ("read your writes", ("own writes seen", "own writes missed")),

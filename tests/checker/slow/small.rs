@@ -164,23 +164,27 @@ fn assert_blame<M: Made<Op: Clone>>(
     }
 }
 #[test]
+#[ignore = "slow"]
 fn registers_agree_with_trying_every_order() {
     agrees(&KeyValue::default(), 1);
     agrees(&KeyValue { initial: Some(1) }, 2);
 }
 
 #[test]
+#[ignore = "slow"]
 fn lists_and_sets_agree_with_trying_every_order() {
     agrees(&GrowOnly::List, 3);
     agrees(&GrowOnly::Set, 8);
 }
 
 #[test]
+#[ignore = "slow"]
 fn texts_agree_with_trying_every_order() {
     agrees(&TextStore, 4);
 }
 
 #[test]
+#[ignore = "slow"]
 fn locks_agree_with_trying_every_order() {
     agrees(&FifoLock, 5);
     agrees(&Permits::Shared(1), 9);
@@ -189,17 +193,20 @@ fn locks_agree_with_trying_every_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counters_agree_with_trying_every_order() {
     agrees(&Counter, 12);
 }
 
 #[test]
+#[ignore = "slow"]
 fn queues_agree_with_trying_every_order() {
     agrees(&Queue::InOrder, 13);
     agrees(&Queue::Unordered, 14);
 }
 
 #[test]
+#[ignore = "slow"]
 fn consensus_agrees_with_trying_every_order() {
     agrees(&Consensus, 6);
 }
@@ -221,6 +228,7 @@ fn consensus_needs_no_search() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn fenced_locks_agree_with_trying_every_order() {
     agrees(&Fenced, 7);
 }

@@ -54,6 +54,7 @@ fn the_command_gets_the_token_and_gives_the_exit_code() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_command_is_stopped_when_the_lock_is_lost() {
     for is_paused in [true, false] {
         let mut cluster = Cluster::running(1, "");
@@ -76,6 +77,7 @@ fn the_command_is_stopped_when_the_lock_is_lost() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_command_ends_with_its_holder() {
     let cluster = Cluster::running(1, "");
     let (holder, mut output) = hold(&cluster, "2", STUBBORN);

@@ -42,6 +42,7 @@ fn verdict_on(history: &[Value]) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_history_is_linearizable_while_nodes_fail() {
     let mut cluster = Cluster::running(3, SECRET);
     let (history, (sender, grants)) = (Arc::new(Mutex::new(Vec::new())), mpsc::channel());
@@ -84,6 +85,7 @@ fn the_history_is_linearizable_while_nodes_fail() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_lock_outlasts_its_lease_and_the_leader() {
     let mut cluster = Cluster::running(3, "");
     let (mut holder, mut output) = hold(&cluster, "10", "echo running; cat");

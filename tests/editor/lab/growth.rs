@@ -29,6 +29,7 @@ fn typed(algorithm: Algorithm, typing: Typing, letters: usize) -> Totals {
 }
 
 #[test]
+#[ignore = "slow"]
 fn identifiers_grow_as_the_table_in_the_docs_says() {
     use Typing::{Anywhere, AtTheEnd, AtTheStart, InTheMiddle};
     // Mean bytes an element, rounded, of Logoot, LSEQ, RGA, FugueMax; most levels of the first two.

@@ -116,6 +116,7 @@ fn edit(replica: &mut dyn Sequence, rng: &mut Rng) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn replicas_converge_on_a_network_that_reorders_and_duplicates() {
     for algorithm in Algorithm::ALL {
         for seed in 0..300 {

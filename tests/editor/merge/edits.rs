@@ -210,6 +210,7 @@ fn a_deletion_that_is_no_choice_is_not_overruled() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_open_conflict_moves_with_its_line() {
     let digits: Case = ("Pay 100 now", &["[100|150]"], &["1[0|2]0"]);
     let gap: Case = ("On MonFri we meet", &["[Mon|]"], &["[Fri|]"]);
@@ -254,6 +255,7 @@ fn edits_in_turn_are_no_conflict() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn concurrent_choices_leave_exactly_one_wording() {
     for (case, swapped) in both_ways(CONFLICTS) {
         for choices in [[Some(1), Some(1)], [Some(1), Some(2)], [Some(2), Some(1)], [None, Some(1)]]
@@ -281,6 +283,7 @@ fn three_numbers() -> [Writer; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_concurrent_choices_leave_one_wording_in_any_order_of_arrival() {
     for code in 0..27 * 3 {
         let mut all = three_numbers();
@@ -439,6 +442,7 @@ fn undoing_text_that_another_has_replaced_proves_nothing() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn journals_stay_small_over_many_visits_and_while_people_type_far_apart() {
     let size = |writer: &Writer| writer.pages.values().map(Vec::len).sum::<usize>();
     let [mut visitor] = writers("");

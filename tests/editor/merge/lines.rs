@@ -230,11 +230,13 @@ fn play_all(may_share: bool) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_line_that_one_writer_has_touched_arrives_whole_and_unmarked() {
     play_all(false);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_conflict_and_its_choices_never_touch_another_line() {
     play_all(true);
 }
@@ -362,6 +364,7 @@ fn choosing_the_deletion_of_a_moved_line_takes_the_movers_additions_too() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_edit_by_lines_gives_the_same_text_as_a_plain_one_and_is_one_undo_step() {
     const TYPED: [&str; 7] = ["", "", "\n", "\n😀", "a\n", "b", "\n\nc\n"];
     for seed in 0..200 {

@@ -82,6 +82,7 @@ fn play(seed: u64) -> [Writer; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_replicas_end_with_the_same_text_authors_and_marks() {
     let mut marks = 0;
     for seed in 0..sample::count(400) {
@@ -95,6 +96,7 @@ fn all_replicas_end_with_the_same_text_authors_and_marks() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn choices_settle_all_conflicts() {
     for seed in 0..sample::count(160) {
         let (mut all, mut rng) = (play(seed), Rng::new(seed));
@@ -113,6 +115,7 @@ fn choices_settle_all_conflicts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_conflict_survives_moves_and_any_ways_to_settle_it_at_once_leave_one_wording() {
     const EDITS: [[&str; 3]; 2] =
         [["[400|657]", "[400|512]", "[400|839]"], ["[400|657]", "4[0|2]0", "40[0|9]"]];
@@ -156,6 +159,7 @@ fn a_conflict_survives_moves_and_any_ways_to_settle_it_at_once_leave_one_wording
 }
 
 #[test]
+#[ignore = "slow"]
 fn damaged_pages_cause_no_panic() {
     for seed in 0..sample::count(80) {
         let ([writer, ..], mut rng) = (play(seed), Rng::new(seed));

@@ -23,6 +23,7 @@ fn two() -> (Replica, Replica) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn forged_documents_are_refused_or_whole() {
     let (ann, bob) = two();
     let sound = [ann.encode(), bob.encode()];
@@ -46,6 +47,7 @@ fn forged_documents_are_refused_or_whole() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_forged_text_that_differs_from_its_history_is_refused() {
     let valid = two().1.encode();
     let mut rng = Rng::new(3);
@@ -66,6 +68,7 @@ fn a_forged_text_that_differs_from_its_history_is_refused() {
 
 /// Long enough that its columns are in Huffman's code, which damage then meets as well.
 #[test]
+#[ignore = "slow"]
 fn long_forged_documents_are_refused_or_whole() {
     let mut ann = Replica::new(ReplicaId(1));
     let mut rng = Rng::new(5);
@@ -95,6 +98,7 @@ fn long_forged_documents_are_refused_or_whole() {
 
 /// What claims to hold more than its bytes can is refused before any room is made for it.
 #[test]
+#[ignore = "slow"]
 fn no_document_claims_more_than_it_holds() {
     let name = [1, 1, 0, 0, 0, 0, 0, 0, 0];
     // An insertion of 2^32 letters, in the earlier form; then a column of so many bytes, as they are and in
@@ -115,6 +119,7 @@ fn no_document_claims_more_than_it_holds() {
 /// A document tells no order: who opens it and who plays its changes have the same one, whatever
 /// origins it makes up.
 #[test]
+#[ignore = "slow"]
 fn a_document_cannot_impose_another_order() {
     let mut rng = Rng::new(2);
     let (mut accepted, mut refused) = (0, 0);
@@ -146,6 +151,7 @@ fn a_document_cannot_impose_another_order() {
 /// Two who know the same, though it came in another order, read the same in any bytes; so does who
 /// hears of it later, and who opens what they saved.
 #[test]
+#[ignore = "slow"]
 fn forged_updates_change_all_replicas_alike() {
     let (mut ann, mut bob) = two();
     let sound = [
@@ -184,6 +190,7 @@ fn forged_updates_change_all_replicas_alike() {
 
 /// Whoever hears of made-up operations in whatever order has the same in the end, and can save it.
 #[test]
+#[ignore = "slow"]
 fn random_operations_change_all_replicas_alike() {
     let mut rng = Rng::new(4);
     let (mut same, mut held) = (0, 0);

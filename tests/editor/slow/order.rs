@@ -24,6 +24,7 @@ fn run(seed: u64, replicas: usize, steps: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_sessions_agree_with_the_oracle() {
     for seed in 0..300 {
         run(seed, 2 + seed as usize % 4, 40);
@@ -35,6 +36,7 @@ fn random_sessions_agree_with_the_oracle() {
 
 /// Plain edits do what the bytes do. And a replica that leaves right origins out is Fugue.
 #[test]
+#[ignore = "slow"]
 fn edits_in_the_open_agree_with_both_oracles() {
     for seed in 0..400 {
         let mut rng = Rng::new(seed);
@@ -110,6 +112,7 @@ fn explore(pairs: &[Pair], depth: usize, deletes: bool) -> u64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_sessions_of_two_agree_with_the_oracle() {
     let two = [Pair::new(2), Pair::new(1)];
     let endings = explore(&two, 6, true);
@@ -117,6 +120,7 @@ fn all_sessions_of_two_agree_with_the_oracle() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_sessions_of_three_agree_with_the_oracle() {
     let three = [Pair::new(2), Pair::new(1), Pair::new(3)];
     let (steps, least) = if crate::sample::is_whole() { (6, 150_000) } else { (5, 10_000) };

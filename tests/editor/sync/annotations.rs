@@ -151,6 +151,7 @@ impl World {
 }
 
 #[test]
+#[ignore = "slow"]
 fn ten_tabs_that_type_at_once_send_few_messages() {
     for seed in 0..20 {
         let mut world = World::annotated(seed, 10, seed % 2 == 1);
@@ -161,6 +162,7 @@ fn ten_tabs_that_type_at_once_send_few_messages() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn ten_tabs_agree_under_loss_and_become_quiet() {
     for has_released in [false, true] {
         let mut counts = Vec::new();

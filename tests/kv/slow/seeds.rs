@@ -57,6 +57,7 @@ fn apart(report: &Report) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
     // A storm of the store takes far longer than that of another protocol.
     let runs = if sample::is_whole() { SEEDS } else { 200 };
@@ -89,6 +90,7 @@ fn no_invariant_is_violated_under_faults_and_replicas_converge() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_storm_finds_every_rule_that_is_left_out() {
     for (mutant, invariant) in [
         ("overwrite_on_merge", "exactness of siblings"),
@@ -113,6 +115,7 @@ fn the_storm_finds_every_rule_that_is_left_out() {
 
 /// Two busy clients delete and write concurrently, so nodes drop more tombstones than the checker remembers.
 #[test]
+#[ignore = "slow"]
 fn a_long_run_with_many_dropped_tombstones_violates_nothing() {
     let clients = serde_json::json!({ "count": 2, "think_ms": [0, 2] });
     let report =

@@ -156,6 +156,7 @@ impl World {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_confirmed_grant_is_lost() {
     // A run takes a tenth of a second, so all seeds of the long tests would take an hour.
     for seed in seeds(16).take(1_000) {

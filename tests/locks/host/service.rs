@@ -152,6 +152,7 @@ fn each_limit_is_exact() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_node_that_starts_from_a_snapshot_gives_the_same_responses() {
     let mut rng = Context::rng_of(1, NodeId(0));
     let (mut table, mut copy) = (Table::default(), Table::default());

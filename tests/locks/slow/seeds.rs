@@ -120,6 +120,7 @@ fn scenario(seed: u64) -> Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_invariant_is_violated_under_faults() {
     let seeds = seeds(sample::count(SEEDS));
     let runs = seeds.end - seeds.start;
@@ -185,6 +186,7 @@ fn found(mutant: &str) -> BTreeSet<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_mutant_is_found() {
     let names = describe("locks").expect("it is registered").mutants;
     assert_eq!(names.len(), 13);
@@ -193,6 +195,7 @@ fn every_mutant_is_found() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_wait_with_an_end_ends() {
     let mut waits = 0;
     for seed in 0..200 {

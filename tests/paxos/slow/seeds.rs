@@ -32,6 +32,7 @@ fn came_back(report: &Report) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_value_is_chosen_whatever_happens() {
     let runs = sample::count(SEEDS);
     let (mut chosen, mut ballots, mut adopted, mut refused) = (0, 0, 0, 0);
@@ -57,6 +58,7 @@ fn one_value_is_chosen_whatever_happens() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_invariant_of_the_log_is_violated() {
     let runs = sample::count(SEEDS);
     let (mut elected, mut answered, mut gaps, mut snapshots) = (0, 0, 0, 0);
@@ -79,6 +81,7 @@ fn no_invariant_of_the_log_is_violated() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_lease_never_lets_an_old_leader_answer_late() {
     let runs = sample::count(SEEDS);
     let mut served = 0;
@@ -91,6 +94,7 @@ fn a_lease_never_lets_an_old_leader_answer_late() {
 /// The same kinds of runs find each rule that is left out. The two mutants that are missing here
 /// need long schedules; they have scenario files.
 #[test]
+#[ignore = "slow"]
 fn every_missing_rule_is_found() {
     type MadeUp = fn(u64) -> Value;
     let cases: &[(&str, MadeUp)] = &[

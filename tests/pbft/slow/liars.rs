@@ -25,6 +25,7 @@ fn cluster(nodes: u64, liars: &[u64], ways: &[&str], auth: &str, seed: u64) -> V
 
 /// Each way to misbehave alone, at the primary and at a backup, with signatures and with MACs.
 #[test]
+#[ignore = "slow"]
 fn one_faulty_replica_of_four_does_no_harm() {
     for way in describe("pbft").expect("it is registered").conducts {
         for liar in [0, 2] {
@@ -44,6 +45,7 @@ fn one_faulty_replica_of_four_does_no_harm() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lies_are_dropped_with_a_reason() {
     for (way, liar, reason) in [
         ("forge", 2, "an invalid signature"),
@@ -61,6 +63,7 @@ fn lies_are_dropped_with_a_reason() {
 
 /// A replica that has misbehaved for a while works again, but still counts as faulty.
 #[test]
+#[ignore = "slow"]
 fn conduct_changes_while_it_runs() {
     let mut document = cluster(4, &[], &[], "macs", 5);
     document["script"] = json!([
@@ -79,6 +82,7 @@ fn conduct_changes_while_it_runs() {
 
 /// f + 1 replicas that collude, the primary among them, break agreement. f never do.
 #[test]
+#[ignore = "slow"]
 fn f_plus_one_liars_break_agreement() {
     let ways = ["equivocate", "collude"];
     for (nodes, liars) in [(4, vec![0, 3]), (6, vec![0, 5]), (7, vec![0, 5, 6])] {
@@ -99,6 +103,7 @@ fn f_plus_one_liars_break_agreement() {
 
 /// f + 1 replicas that send wrong replies deceive a client. f do not.
 #[test]
+#[ignore = "slow"]
 fn f_plus_one_liars_deceive_a_client() {
     let deceived = |liars: &[u64]| {
         let report = report(cluster(4, liars, &["wrong_reply"], "macs", 1));
@@ -112,6 +117,7 @@ fn f_plus_one_liars_deceive_a_client() {
 /// Twins (Bano et al. 2021): two correct nodes that share a key, with a partition between them,
 /// count as one faulty replica. One pair in four replicas does no harm, and two pairs do.
 #[test]
+#[ignore = "slow"]
 fn twins_are_one_faulty_replica() {
     let with = |twins: Value, seed: u64| {
         let nodes = 4 + twins.as_array().expect("a list").len() as u64;

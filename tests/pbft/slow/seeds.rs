@@ -19,6 +19,7 @@ use synod::scenario::{BUDGET, Scenario, Verdict, describe, run};
 const RUNS: u64 = 300;
 
 #[test]
+#[ignore = "slow"]
 fn clusters_recover_from_up_to_f_faulty_replicas() {
     let ways = describe("pbft").expect("it is registered").conducts;
     let seeds = seeds(sample::count(RUNS));
@@ -64,6 +65,7 @@ fn clusters_recover_from_up_to_f_faulty_replicas() {
 /// With f + 1 faulty replicas there are violations, but not in every run: the primary has to be one
 /// of them, and their ways to misbehave have to fit together.
 #[test]
+#[ignore = "slow"]
 fn one_more_faulty_replica_leads_to_violations() {
     let ways = describe("pbft").expect("it is registered").conducts;
     let most = 100;
@@ -94,6 +96,7 @@ fn one_more_faulty_replica_leads_to_violations() {
 /// A view starts from a checkpoint that only node 3 and the faulty node 1 have, and no other replica
 /// enters that view. Later node 1 is cut off. The correct replicas must still agree on a next view.
 #[test]
+#[ignore = "slow"]
 fn a_checkpoint_at_one_correct_replica_does_not_block_view_changes() {
     let document = json!({
         "protocol": "pbft",

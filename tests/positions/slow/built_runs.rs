@@ -133,12 +133,14 @@ fn possible_positions(nodes: usize, terms: u32, entries: usize) -> Vec<Position>
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_tiny_position_has_all_its_runs() {
     let positions = [possible_positions(3, 3, 2), possible_positions(4, 3, 1)].concat();
     assert!(sample::of(&positions).map(check_all_runs).sum::<usize>() > 150);
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_small_position_has_a_history() {
     let positions = [possible_positions(3, 5, 3), possible_positions(5, 4, 2)].concat();
     assert_eq!(positions.len(), 5_578 + 3_558);
@@ -179,6 +181,7 @@ fn random_position(seed: u64) -> Position {
 }
 
 #[test]
+#[ignore = "slow"]
 fn large_positions_have_all_their_runs() {
     for seed in 0..if sample::is_whole() { 150 } else { 6 } {
         assert!(check_all_runs(&random_position(seed)) > 0, "seed {seed}");
@@ -186,6 +189,7 @@ fn large_positions_have_all_their_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn unusual_positions_have_all_their_runs() {
     let texts = [
         "- / 1 2 4 / 1 5 / 3 / 1 5",

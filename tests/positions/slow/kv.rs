@@ -22,6 +22,7 @@ fn random_version(draws: &mut Draws) -> (String, Writes) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_answers_agree_with_sets_of_writes() {
     let mut draws = Draws::new(Chance::from_seed(1));
     for _ in 0..2_000 {

@@ -108,6 +108,7 @@ fn samples(draws: &mut Draws) -> Vec<Sample> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_notation_reads_back_as_its_position() {
     let mut draws = Draws::new(Chance::from_seed(83));
     for Sample { protocol, text, plain } in (0..60).flat_map(|_| samples(&mut draws)) {
@@ -155,6 +156,7 @@ fn is_documented(before: &str, sign: char, after: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stray_character_is_named_or_has_a_meaning() {
     let signs: Vec<char> = "07xTé!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~—←→′§\u{0}".chars().collect();
     let mut draws = Draws::new(Chance::from_seed(83));

@@ -85,6 +85,7 @@ fn the_published_counts_match() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn all_small_positions_agree_with_brute_force() {
     // The acceptors, the most ballots of a position, and the most that a history shows on its way there.
     let quick = [(3, 6, 6), (4, 3, 5), (5, 3, 4)];

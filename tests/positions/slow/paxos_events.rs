@@ -64,6 +64,7 @@ fn random_events(draws: &mut Draws) -> [Vec<Event>; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn events_are_possible_if_they_have_an_order_and_their_runs_play_them() {
     let mut draws = Draws::new(Chance::from_seed(83));
     let (mut possible, mut runs) = (0, 0);

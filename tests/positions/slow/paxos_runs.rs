@@ -106,6 +106,7 @@ fn the_positions_in_shared_have_their_answers_and_their_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_offered_run_of_three_acceptors_shows_its_answer() {
     let all = brute::reachable(3, 6, Rules::Paxos);
     for state in all.keys().step_by(if sample::is_whole() { 1 } else { 11 }) {
@@ -114,6 +115,7 @@ fn each_offered_run_of_three_acceptors_shows_its_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_offered_run_shows_its_answer_with_any_kind_of_labels() {
     let labels: [fn(u8) -> String; 5] = [
         |ballot| (ballot - 1).to_string(),
@@ -136,6 +138,7 @@ fn each_offered_run_shows_its_answer_with_any_kind_of_labels() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn seven_acceptors_may_need_eight_hidden_ballots() {
     let position = parsed("8 A@1 / ? A@3 / ? A@5 / ? D@7 / ? A@9 / ? B@11 / ? C@13");
     let built = position.run(&Question::Possible).expect("a history");

@@ -118,6 +118,7 @@ fn read(task: &Task) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_solution_is_the_answer_of_the_analysis() {
     let mut topics = BTreeSet::new();
     for protocol in PROTOCOLS {
@@ -140,6 +141,7 @@ fn each_solution_is_the_answer_of_the_analysis() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn half_of_the_answers_are_yes() {
     for quiz in PROTOCOLS.into_iter().flat_map(quizzes) {
         let count = |word: &str| {
@@ -150,6 +152,7 @@ fn half_of_the_answers_are_yes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_mistake_is_refuted_and_no_other_choice() {
     for task in PROTOCOLS.into_iter().flat_map(quizzes).flatten() {
         for picked in answers(&task) {
@@ -176,6 +179,7 @@ fn each_mistake_is_refuted_and_no_other_choice() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_entry_that_is_wrongly_called_safe_gets_the_run_that_loses_it() {
     let mut runs = 0;
     for task in quizzes("raft").flatten().filter(|task| task.topic == "last_safe") {
@@ -195,6 +199,7 @@ fn an_entry_that_is_wrongly_called_safe_gets_the_run_that_loses_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_offered_run_can_be_built() {
     for protocol in ["raft", "paxos"] {
         let mut runs = 0;
@@ -213,6 +218,7 @@ fn each_offered_run_can_be_built() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn above_the_easy_level_a_wrong_rule_leads_to_a_wrong_answer() {
     for task in
         PROTOCOLS.into_iter().flat_map(quizzes).flatten().filter(|task| task.level > Level::Easy)
@@ -234,6 +240,7 @@ fn above_the_easy_level_a_wrong_rule_leads_to_a_wrong_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_sheets_of_a_class_are_different_and_equally_hard() {
     for protocol in PROTOCOLS {
         let sheets = Vec::from_iter((1..=12).map(|sheet| tasks(protocol, 5, None, sheet)));
@@ -253,8 +260,9 @@ fn the_sheets_of_a_class_are_different_and_equally_hard() {
     }
 }
 
-/// A teacher may print the key long after the sheets. tests/positions/quiz.test.js checks the same file against wasm.
+/// A teacher may print the key long after the sheets. tests/positions/slow/quiz.test.js checks the same file against wasm.
 #[test]
+#[ignore = "slow"]
 fn a_seed_keeps_its_quiz() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/quizzes.json");
     let line = |task: &Task| format!("{}: {}", task.topic, task.text.trim().replace('\n', " / "));

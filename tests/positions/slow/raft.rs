@@ -24,6 +24,7 @@ fn below(draws: &mut Draws, count: usize) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_published_counts_match() {
     for (nodes, terms, entries, count) in [(3, 5, 3, 5578), (5, 4, 2, 3558)] {
         assert_eq!(brute::reachable(nodes, terms, entries).len(), count);
@@ -36,6 +37,7 @@ fn the_published_counts_match() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_past_of_all_small_positions_agrees_with_brute_force() {
     let long = [(3, 6, 3), (4, 5, 3), (5, 6, 2), (6, 5, 2)];
     let sizes = [(3, 5, 3), (4, 5, 2), (5, 4, 2), (6, 3, 2), (7, 5, 1)];
@@ -106,6 +108,7 @@ fn check_future(logs: &[Log], down: &[usize], appends: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_future_of_random_positions_agrees_with_brute_force() {
     let mut draws = Draws::new(Chance::from_seed(1));
     let (times, appends) = if is_whole() { (5, 2) } else { (1, 1) };
@@ -119,6 +122,7 @@ fn the_future_of_random_positions_agrees_with_brute_force() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nodes_that_can_win_only_later_are_found() {
     for (logs, down) in [
         // One leader cuts a log back.
@@ -167,6 +171,7 @@ fn random_history(draws: &mut Draws, nodes: usize, terms: u32) -> (Vec<Vec<u32>>
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_histories_are_possible_and_their_commits_are_safe() {
     let mut draws = Draws::new(Chance::from_seed(2));
     for round in 0..if is_whole() { 200_000 } else { 3_000 } {
@@ -257,6 +262,7 @@ fn the_headline_is_the_least_expected_fact() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_marked_cells_of_a_contradiction_are_few_and_suffice() {
     for (nodes, terms, entries) in [(3, 5, 3), (4, 4, 2), (5, 4, 2)] {
         for logs in brute::all_positions(nodes, terms, entries) {

@@ -350,6 +350,7 @@ fn versions_and_their_vectors() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_text_is_refused_or_read_back_from_its_plain_form() {
     let seeds = [
         "Logs\nS1: 1 1 2\nS2: [1, 3] down\n(c) -",

@@ -94,6 +94,7 @@ fn assert_stay_safe(run: &mut dyn Simulation, position: &raft::Position) -> usiz
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_logs_of_real_runs_are_possible_and_their_safe_entries_stay() {
     let (mut checks, mut unwarned, mut diverged) = (0, 0, 0);
     for seed in seeds() {
@@ -124,6 +125,7 @@ fn the_logs_of_real_runs_are_possible_and_their_safe_entries_stay() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_votes_of_real_runs_are_possible_and_their_choices_are_foreseen() {
     let mut choices = 0;
     for seed in seeds() {

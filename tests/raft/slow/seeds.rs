@@ -11,6 +11,7 @@ use synod::scenario::Verdict;
 const SEEDS: u64 = 2_000;
 
 #[test]
+#[ignore = "slow"]
 fn no_invariant_is_violated_under_faults() {
     let (mut elected, mut answered, mut recovered) = (0, 0, 0);
     let runs = sample::count(SEEDS);
@@ -35,6 +36,7 @@ fn no_invariant_is_violated_under_faults() {
 /// Raft does not survive that most nodes lose their disks. What it then violates has to name the right
 /// nodes; one that lost its disk may contradict itself.
 #[test]
+#[ignore = "slow"]
 fn violations_name_their_nodes() {
     let mut violations = 0;
     for seed in 0..200 {
@@ -54,6 +56,7 @@ fn violations_name_their_nodes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_cluster_with_its_members_answers_once_it_is_mended() {
     // Without a no-op, reads wait for the first write of the term (thesis, section 6.4).
     for seed in (0..sample::count(SEEDS)).filter(|seed| {

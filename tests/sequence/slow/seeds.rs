@@ -13,6 +13,7 @@ use synod::scenario::describe;
 const SEEDS: u64 = 2_000;
 
 #[test]
+#[ignore = "slow"]
 fn no_invariant_is_violated_under_faults_and_replicas_converge() {
     let runs = sample::count(SEEDS);
     let mut sums: BTreeMap<String, u64> = BTreeMap::new();
@@ -42,6 +43,7 @@ fn no_invariant_is_violated_under_faults_and_replicas_converge() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_storm_finds_every_rule_that_is_left_out() {
     for (mutant, invariant) in [
         ("ties_by_arrival", "strong eventual consistency"),
@@ -70,6 +72,7 @@ fn hunted(mutant: Option<&str>, most: u64) -> Option<(u64, String)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_hunt_finds_every_rule_that_is_left_out_and_nothing_else() {
     for mutant in describe("sequence").expect("it is registered").mutants {
         let found = hunted(Some(&mutant), 40_000);

@@ -1,4 +1,4 @@
-//! Format versions. `tests/released/runs.test.js` plays all scenario files of the releases.
+//! Format versions. `tests/released/slow/runs.test.js` plays all scenario files of the releases.
 
 use super::play::{played, refusal, unmet};
 use serde_json::{Value, json};

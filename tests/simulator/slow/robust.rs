@@ -10,6 +10,7 @@ use synod::scenario::{Scenario, protocols, run};
 const BUDGET: u32 = 15_000;
 
 #[test]
+#[ignore = "slow"]
 fn mutated_scenarios_neither_panic_nor_hang() {
     let mut all_stopped = 0;
     for protocol in protocols() {
@@ -48,6 +49,7 @@ fn mutated_scenarios_neither_panic_nor_hang() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn garbage_is_dropped_with_a_reason_wherever_it_arrives() {
     let mut script = Vec::new();
     for n in 0..2_000u64 {
@@ -65,6 +67,7 @@ fn garbage_is_dropped_with_a_reason_wherever_it_arrives() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn text_that_is_no_scenario_is_refused() {
     for text in
         ["", "null", "[]", "5", "{", "{\"protocol\":", "{\"protocol\":7}", "{\"protocol\":\"x\"}"]

@@ -45,11 +45,11 @@ test("a protocol whose code could not be fetched comes at the next try, without 
 
 const PROFILE = process.env.SYNOD_PROFILE;
 /** The budget is for the published modules. Without their link-time optimisation, Raft's is larger by these bytes. */
-const UNOPTIMISED_BYTES = PROFILE === "module" ? 0 : 35_000;
+const UNOPTIMISED_BYTES = PROFILE === "published" ? 0 : 35_000;
 
 test(
   "one's own cluster plays a write after few requests, and at most 750 KB gzipped",
-  longUnless(PROFILE !== "module"),
+  longUnless(PROFILE !== "published"),
   async ({ page }) => {
     /** @type {string[]} */
     const paths = [];

@@ -13,10 +13,11 @@ let address = "";
 test.beforeEach(async () => {
   test.slow();
   served = await servedCheckout({ hasRealModules: true });
-  address = await served.start("draft one");
+  address = await served.start("first one");
 });
 test.afterEach(() => served.remove());
 
+const finishDraft = async () => (await served.compiler("draft one")).end();
 const file = (/** @type {string} */ path) => join(served.root, path);
 
 /** Opens a ready scenario and pauses it. Returns the number of its events so far. @param {Page} page */
@@ -91,16 +92,37 @@ async function expectErrorsToShow(page, position) {
 }
 
 test("errors show until they are fixed, edits show, and the run stays on screen", async ({ page }) => {
+  await finishDraft();
   const position = await openRun(page);
   await expectErrorsToShow(page, position);
   await expectEditsToShow(page, position);
 });
 
-test("workers, the sandbox and a teacher's new exercise work without a reload by Vite", async ({ page }) => {
+test("the start page, the six clusters and the editor need only the first modules", async ({ page }) => {
+  await page.goto(address);
+  await expect(page.locator("#home svg text").first()).toBeVisible();
+  for (const name of ["raft", "paxos", "pbft", "kv", "locks", "sequence"]) {
+    await page.goto(`${address}#/${name}`);
+    await page.waitForFunction(
+      (name) => window.synod.page?.info.name === name && window.synod.player.sim,
+      name,
+    );
+  }
+  await page.goto(`${address}#/editor`);
+  await page.waitForFunction(() => window.synod.editor?.view);
+  await expect(page.locator("#notices")).toBeEmpty();
+});
+
+test("a late module, workers, the sandbox and a teacher's new exercise work without a reload by Vite", async ({
+  page,
+}) => {
   let loads = 0;
   page.on("load", () => loads++);
-  await page.goto(`${address}#/histories`);
+  await page.goto(`${address}#/histories`, { waitUntil: "commit" });
+  await expect(page.locator("#notices")).toContainText("still being built");
+  await finishDraft();
   await expect(page.locator("#histories h1")).toHaveText("Not linearizable", { timeout: 120_000 });
+  await expect(page.locator("#notices")).toBeEmpty();
   await page.evaluate(() => (location.hash = "#/experiments?question=rules"));
   await expect(page.locator("#experiment-chart svg a").first()).toBeVisible({ timeout: 120_000 });
   await page.evaluate(() => (location.hash = "#/exercises"));
@@ -119,6 +141,7 @@ test.describe(() => {
   test.use({ serviceWorkers: "allow" });
 
   test("after the optimised build the page opens without the server @long", async ({ page }) => {
+    await finishDraft();
     await openRun(page);
     (await served.compiler("quick one")).end();
     await served.printed("The optimised build is ready.");

@@ -1,5 +1,6 @@
 // Which wasm modules `./build.sh serve` serves after a change of Rust. tests/tools/slow/builds.spec.js tests the open page.
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { constants, getPriority } from "node:os";
 import { join } from "node:path";
@@ -31,6 +32,36 @@ test("the draft is served first, and the optimised modules replace it", LIMIT, a
   await printed("The optimised build is ready");
   assert.equal(await module(), "quick one");
   await start("quick one");
+  assert.equal(await module(), "quick one");
+});
+
+test("the first modules are served at once, and a request for another one waits for it", LIMIT, async (t) => {
+  const { save, compiler, printed, start, get, module } = await checkout(t);
+  await start("first one");
+  const waiting = get("pkg/check_bg.wasm");
+  assert.equal(await module(), "draft one");
+  (await compiler("draft one")).end(false);
+  await printed("The server keeps serving the last good modules");
+  save("two");
+  (await compiler("draft two")).end();
+  assert.equal(await waiting, "draft two");
+});
+
+test("the optimiser ends when tests begin, and starts again even if they are killed", LIMIT, async (t) => {
+  const { root, compiler, printed, start, module } = await checkout(t);
+  await start("draft one");
+  const optimiser = await compiler("quick one");
+  const script = `import("./tools/tests-first.js").then((it) => it.announceTests()); process.stdin.resume()`;
+  const tests = spawn("node", ["-e", script], {
+    cwd: root,
+    env: { ...process.env, CARGO_TARGET_DIR: "target" },
+  });
+  t.after(() => tests.kill());
+  await optimiser.gone;
+  await printed("waits until the tests have ended");
+  tests.kill("SIGKILL");
+  (await compiler("quick one")).end();
+  await printed("The optimised build is ready");
   assert.equal(await module(), "quick one");
 });
 
@@ -81,7 +112,7 @@ test(
 
 test("a file that is saved during a compilation is compiled again", LIMIT, async (t) => {
   const { root, save, compiler, lines, printed, launch } = await checkout(t);
-  const { first } = await launch("draft one");
+  const { first } = await launch("first one");
   const port = readFileSync(join(root, "target/serve/port"), "utf8");
   assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /Synod is being built/);
   save("two");
@@ -98,7 +129,7 @@ test("a file that is saved during a compilation is compiled again", LIMIT, async
 });
 
 test("a first compilation that fails ends the server", LIMIT, async (t) => {
-  const { ended, first } = await (await checkout(t)).launch("draft one");
+  const { ended, first } = await (await checkout(t)).launch("first one");
   first.end(false);
   assert.deepEqual(await ended, [1, null]);
 });

@@ -22,6 +22,7 @@ fn assert_holds(outcome: &Outcome) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_mutant_is_found_within_its_suggested_bounds_or_refused() {
     let mut refused = Vec::new();
     for protocol in ["paxos", "raft"] {
@@ -50,6 +51,7 @@ fn each_mutant_is_found_within_its_suggested_bounds_or_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_shortest_runs_are_as_short_as_those_of_the_simulator() {
     // The lengths that `Strategy::Exhaustive` finds. There a crash and its restart are two steps.
     for (mutant, steps) in [
@@ -67,6 +69,7 @@ fn the_shortest_runs_are_as_short_as_those_of_the_simulator() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_design_but_the_first_chooses_two_values() {
     let verdict = |design: &str, ballots: Value| {
         let (options, properties) = (json!({ "design": design }), ["at most one value chosen"]);
@@ -88,6 +91,7 @@ fn each_design_but_the_first_chooses_two_values() {
 
 /// Only the long tests search the presets that take more than a second.
 #[test]
+#[ignore = "slow"]
 fn the_correct_protocols_hold_within_their_presets() {
     let quick = ["two-proposers", "one-proposer", "separate-proposers", "one-term", "four-nodes"];
     for preset in [presets("paxos"), presets("raft")].concat() {
@@ -100,6 +104,7 @@ fn the_correct_protocols_hold_within_their_presets() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_combination_of_reductions_reaches_the_same_facts() {
     let mut all = vec![
         json!({ "protocol": "paxos", "nodes": 2, "ballots": [1, 1], "options": { "learners": "everybody" } }),
@@ -132,6 +137,7 @@ fn every_combination_of_reductions_reaches_the_same_facts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn neither_threads_nor_pauses_change_the_outcome() {
     for (bounds, memory_mb) in [
         (json!({ "protocol": "paxos", "options": { "acceptors": 3 }, "nodes": 5 }), 100),
@@ -147,6 +153,7 @@ fn neither_threads_nor_pauses_change_the_outcome() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_search_that_ends_early_is_unfinished() {
     let bounds = json!({ "protocol": "raft", "terms": 3 });
     let full = search(bounds.clone()).with_memory_mb(5).finish();
@@ -173,6 +180,7 @@ fn bounds_that_are_too_small_say_so() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counter_of_raft_that_never_ends_is_named() {
     let outcome = outcome(json!({ "protocol": "raft", "mutant": "votes_not_voters", "terms": 1 }));
     assert_eq!(outcome.cause, Some(Cause::Endless));
@@ -180,6 +188,7 @@ fn a_counter_of_raft_that_never_ends_is_named() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn rules_that_need_a_clock_are_off() {
     let options =
         json!({ "protect_leader": true, "pre_vote": true, "check_quorum": true, "reads": "lease" });

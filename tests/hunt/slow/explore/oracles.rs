@@ -87,6 +87,7 @@ fn two_phase_commit_has_the_published_counts() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn abstract_paxos_has_the_published_counts() {
     assert_eq!(counts::<TinyPaxos>(1), (3_921, 17));
 }

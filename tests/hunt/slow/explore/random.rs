@@ -43,6 +43,7 @@ impl Behaviour for Random {
 }
 
 #[test]
+#[ignore = "slow"]
 fn reductions_change_neither_the_verdict_nor_the_facts_nor_the_shortest_run() {
     let (mut violated, mut held, mut repeated) = (0, 0, 0);
     for variant in 0..sample::count(1_200) {

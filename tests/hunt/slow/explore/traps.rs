@@ -185,6 +185,7 @@ fn a_counter_that_never_ends_is_named() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn replies_that_never_end_do_not_hang_the_search() {
     behaviour!(Echoes, |_, node, event| match event {
         Event::Request(_) => node.broadcast(Message::Number(0)),

@@ -83,6 +83,7 @@ const SAMPLE: &[(&str, &str)] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn the_hunt_finds_mutants() {
     each(SAMPLE, |(protocol, mutant)| {
         for seed in sample::of(100..103) {
@@ -100,6 +101,7 @@ fn the_hunt_finds_mutants() {
 
 /// Each seed is another hunt of every protocol.
 #[test]
+#[ignore = "slow"]
 fn a_protocol_with_all_its_rules_has_no_violation() {
     each(protocols(), |protocol| {
         for seed in hunts() {
@@ -114,6 +116,7 @@ fn a_protocol_with_all_its_rules_has_no_violation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_repeated_hunt_finds_the_same_run() {
     for strategy in
         [Strategy::Mixed, Strategy::Swarm, Strategy::Pct, Strategy::Rounds, Strategy::Guided]
@@ -161,6 +164,7 @@ fn client_requests_become_script_entries_with_client_and_node() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_violation_grows_likelier_along_its_run() {
     let order = order("raft", Some("half_quorum"), Strategy::Mixed, 1);
     let found = first(&order, 20_000_000).expect("it is found");
@@ -204,6 +208,7 @@ fn invalid_settings_are_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_empty_budget_allows_no_faults() {
     let mut quiet = order("raft", None, Strategy::Swarm, 9);
     let text = r#"{ "faults": 0, "crashes": false, "cuts": false, "network": false, "pauses": false,
@@ -232,6 +237,7 @@ fn timers_still_fire_if_early_timers_are_off() {
 
 /// Neither the hunt nor shrinking adds a fault if none is allowed.
 #[test]
+#[ignore = "slow"]
 fn a_fault_limit_of_zero_adds_no_faults() {
     use Action::{Deliver, Manual, Request};
     let mut tried = 0;
@@ -266,6 +272,7 @@ fn a_fault_limit_of_zero_adds_no_faults() {
 
 /// Faults that last for the whole run are not counted, but a limit of 0 also excludes them.
 #[test]
+#[ignore = "slow"]
 fn a_fault_limit_of_zero_allows_no_loss_and_no_liars() {
     let mut tried = 0;
     let others = [
@@ -300,6 +307,7 @@ fn liars(scenario: &Scenario) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_hunt_without_liars_has_no_twins() {
     let (mut with, mut without) = (0, 0);
     for strategy in [Strategy::Swarm, Strategy::Rounds, Strategy::Pct] {

@@ -10,6 +10,7 @@ use synod::scenario::{BUDGET, Scenario, build};
 const SYSTEMS: [&str; 6] = ["paxos", "raft", "pbft", "kv", "locks", "sequence"];
 
 #[test]
+#[ignore = "slow"]
 fn each_system_comes_to_rest() {
     let runs = if sample::is_whole() { 10_000 } else { 100 };
     each(SYSTEMS, |protocol| {

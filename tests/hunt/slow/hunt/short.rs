@@ -16,6 +16,7 @@ fn can_spare(scenario: &Scenario, what: &Breach, timeout: Micros) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn shrinking_keeps_the_violation_and_gives_a_minimal_script() {
     let finds = [
         ("paxos", "keeps_own_value", 1),
@@ -62,6 +63,7 @@ fn shrinking_keeps_the_violation_and_gives_a_minimal_script() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn shrinking_removes_unneeded_arguments() {
     let small = small("locks", "release_unchecked", 0, 0);
     let mut ops = small.script.iter().filter_map(|entry| match &entry.0.action {
@@ -110,6 +112,7 @@ fn small(protocol: &str, mutant: &str, seed: u64, enough: usize) -> Scenario {
 
 /// Each seed gives another counterexample to every mutant.
 #[test]
+#[ignore = "slow"]
 fn shrinking_matches_the_exhaustive_search() {
     // Each mutant with its shortest counterexample.
     let mutants = [
@@ -134,6 +137,7 @@ fn shrinking_matches_the_exhaustive_search() {
 
 /// Each seed gives another counterexample to every mutant.
 #[test]
+#[ignore = "slow"]
 fn shrinking_comes_close_to_the_stored_counterexamples() {
     let mutants = [
         ("pbft", "single_checkpoint"),
@@ -172,6 +176,7 @@ const LONG: [(&str, &str, usize); 2] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn shrinking_escapes_a_local_minimum() {
     for (text, property, most) in sample::of(LONG) {
         let found = Scenario::parse(text).expect("it is sound");
@@ -197,6 +202,7 @@ fn shrinking_escapes_a_local_minimum() {
 
 /// The random walk must leave enough of the budget for the final check of minimality.
 #[test]
+#[ignore = "slow"]
 fn the_random_walk_leaves_the_result_minimal() {
     let order = order("paxos", Some("acceptor_forgets"), Strategy::Mixed, 0);
     let found = first(&order, 20_000_000).expect("it is found");
@@ -223,6 +229,7 @@ fn the_random_walk_leaves_the_result_minimal() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stopped_shrink_returns_its_best_result() {
     let order = order("raft", Some("vote_not_persisted"), Strategy::Swarm, 5);
     let found = first(&order, 50_000_000).expect("it is found");

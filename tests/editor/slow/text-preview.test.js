@@ -1,0 +1,73 @@
+// The parts of the editor's preview that need no browser: its blocks, and the positions of its letters.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ChangeSet } from "@codemirror/state";
+import { BlockReader } from "../../../www/features/editor/preview/blocks.js";
+import { findRuns, narrowChanges } from "../../../www/features/editor/preview/positions.js";
+import { seeded } from "../../common/truth.js";
+
+const blocksOf = (text) => new BlockReader().read(text);
+const sourcesOf = (text) => blocksOf(text).map(({ from, to }) => text.slice(from, to));
+const htmlOf = (text) => blocksOf(text).reduce((all, { html }) => all + html, "");
+
+test("an element is one block up to its end tag, and without one it hides nothing", () => {
+  const fold = "<details><summary>A</summary>\n\n- `</details>`\n\nlast</details>\n\n";
+  assert.deepEqual(sourcesOf(`# One\n${fold}Two`), ["# One\n", fold, "Two"]);
+  assert.deepEqual(sourcesOf(`<DETAILS>\n\nOne\n\n${fold}`), ["<DETAILS>\n\n", "One\n\n", fold]);
+  assert.deepEqual(sourcesOf("\nOne\r\n\r\nTwo\r\n"), ["\n", "One\r\n\r\n", "Two\r\n"]);
+  assert.deepEqual(sourcesOf(""), []);
+});
+
+test("a link takes its first definition from anywhere in the text", () => {
+  assert.match(htmlOf("[a]\n\n> [a]: /first\n\n[a]: /second"), /href="\/first"/);
+  assert.equal(htmlOf("[constructor]"), "<p>[constructor]</p>\n");
+});
+
+test("nesting that is too deep for the parser is shown as text", () => {
+  assert.match(
+    htmlOf(`# Title\n\n${"- ".repeat(3000)}<b>`),
+    /^<h1>Title<\/h1>\n<pre>- - [^<]*&lt;b><\/pre>$/,
+  );
+});
+
+test("after any edits, the blocks are those of a fresh reading", () => {
+  const parts = ["word", " ", "\n", "\n", "\n\n", "\n\n", "# ", "- ", "1. ", "> ", "    ", "```", "---", "===", "**", "[a]",
+    "\n[a]: /x\n", "\n[a]: /y\n", "|a|b|\n", "|-|-|\n", "<details>", "</details>", "<!--", "-->", "<pre>", "\r\n"]; // prettier-ignore
+  for (let seed = 1; seed <= (process.env.SYNOD_LONG ? 200 : 15); seed++) {
+    const random = seeded(seed);
+    const below = (count) => Math.floor(random() * count);
+    const reader = new BlockReader();
+    let text = "";
+    for (let step = 0; step < 50; step++) {
+      const edits = Array.from({ length: 1 + below(2) }, () => {
+        const from = below(text.length + 1);
+        return { from, to: Math.min(text.length, from + below(3)), insert: parts[below(parts.length)] };
+      });
+      const changes = ChangeSet.of(edits, text.length, "\n");
+      const before = text;
+      let shift = 0;
+      changes.iterChanges((from, to, _, __, inserted) => {
+        text = text.slice(0, from + shift) + inserted + text.slice(to + shift);
+        shift += inserted.length - (to - from);
+      });
+      assert.deepEqual(reader.read(text, changes), blocksOf(text), JSON.stringify({ seed, before, text }));
+    }
+  }
+});
+
+test("rendered letters are found in their Markdown", () => {
+  const found = (strings, source) => {
+    const marks = [...source].fill(".");
+    for (const { from, to } of findRuns(strings, source)) marks.fill("^", from, to);
+    return marks.join("");
+  };
+  assert.equal(found(["un", "fair", "!"], "# un**fair**!"), "..^^..^^^^..^");
+  assert.equal(found(["Bär ä"], "B&auml;r ä"), "^......^^^");
+  assert.equal(found(["\n", "☐ да", "\n", "нет"], "- [ ] да\n- нет"), ".^....^^...^^^");
+});
+
+test("a replacement keeps the positions of what stays the same", () => {
+  const [before, after] = ["The door code is 4711.", "Note: the door code is 4711!"];
+  const whole = ChangeSet.of({ from: 0, to: before.length, insert: after }, before.length);
+  assert.equal(narrowChanges(before, after, whole).mapPos(before.indexOf("4711")), after.indexOf("4711"));
+});

@@ -1,0 +1,103 @@
+// The gallery's search finds a run that answers a question among its first three results.
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { test } from "node:test";
+import { readLessons } from "../../../tools/lessons.js";
+import { searchIndex } from "../../../tools/search-entries.js";
+import { Finder } from "../../../www/features/playground/panels/finder.js";
+
+const index = searchIndex(assert.ifError);
+const finder = new Finder(index);
+const nameOf = ({ protocol, fields }) => `${protocol}/${fields.lesson ?? fields.counterexample}`;
+
+/** Each question, and the runs that answer it. */
+const QUESTIONS = {
+  "two leaders": /raft\/minority-leader/,
+  "lost write": /kv\/(cart-last-writer|forgotten-write|clock-skew)|raft\/minority-leader/,
+  "split brain": /raft\/minority-leader|kv\/both-sides-write/,
+  "what if the primary lies?": /pbft\/(two-stories|one-story-wins)/,
+  "stale read": /raft\/stale-read/,
+  deadlock: /locks\/deadlock$/,
+  "no commit phase": /pbft\/.*(no|without).commit/,
+  "holder loses the lock service": /locks\/.*(cut-off|service)/,
+  "What happens when the leader dies?": /raft\/leader-crash/,
+  "network partition": /raft\/minority-leader|kv\/both-sides-write|paxos\/minority/,
+  "can a committed entry be overwritten?": /raft\/figure-8/,
+  "why do we need 3f+1 replicas": /pbft\/three-replicas/,
+  "GC pause while holding a lock": /locks\/sleeper/,
+  "fencing tokens": /locks\/sleeper/,
+  "clocks out of sync": /clock-skew|lease-and-clock/,
+  livelock: /paxos\/duel/,
+  "two candidates tie": /raft\/split-vote/,
+  "deleted data comes back": /kv\/(tombstone|early_reap|take_old_messages)/,
+  "how are conflicts resolved?": /kv\/(resolved-by-a-reader|cart-|two-themes|highest-score)/,
+  "adding a server to a raft cluster": /raft\/membership-change/,
+  "exactly once": /raft\/(sessions|duplicate-request)/,
+  "power outage, all nodes go down": /raft\/total-restart/,
+  "thundering herd": /locks\/herd/,
+  "editing offline": /sequence\/offline/,
+  "2PC coordinator fails": /commit\/coordinator-crashes/,
+  "byzantine generals": /pbft\//,
+  "what if messages get dropped?": /bad-network|lost-messages/,
+  "read your own writes": /kv\/fast-and-stale/,
+  "a follower falls far behind": /raft\/slow-follower-snapshot|paxos\/slept|pbft\/left-behind/,
+  "can paxos choose two values?": /paxos\/(shared-ballots|quorums-that-miss|shared-acceptor)/,
+  "last write wins": /kv\/cart-last-writer/,
+  "two clients hold the same lock": /locks\/(clock-skew|sleeper)/,
+  "what if a node loses its disk": /kv\/new-name|sequence\/disk-loss/,
+  "sloppy quorum": /kv\/(stand-in|both-sides-write)/,
+  "more traitors than f": /pbft\/two-liars/,
+  "what if the master is hacked": /pbft\/(two-stories|one-story-wins|lying-new-primary)/,
+  "can I read old data from a raft leader": /raft\/(stale-read|read-index|lease-and-clock)/,
+  "what if 3 of 5 servers are down": /paxos\/minority|raft\/minority-leader/,
+  "client crashes with the lock": /locks\/client-failure/,
+  "two users edit the same word": /sequence\/(one-place|deletion-meets)/,
+  "votes are not saved to disk": /raft\/vote_not_persisted|paxos\/(crash-between|promise_not)/,
+  "why random election timeouts": /raft\/(quiet-election|split-vote|leader-crash)/,
+  "the request is executed twice": /raft\/(duplicate-request|sessions)|executes_twice/,
+  "what if R + W <= N": /kv\/(fast-and-stale|quorums-overlap)/,
+  "a message arrives out of order": /sequence\/overtaken|bad-network/,
+  "the old leader comes back": /raft\/(minority-leader|disruptive-returner|leader-crash|stale-read)/,
+  "replicas never agree": /sequence\/two-orders|paxos\/duel|pbft\/two-liars/,
+  "why do we need a majority?": /paxos\/(shared-acceptor|quorums-that-miss)/,
+  zombie: /locks\/sleeper|raft\/minority-leader/,
+  "zombie leader": /raft\/minority-leader/,
+  dedlock: /locks\/deadlock/,
+};
+
+test("a question finds its answer among the first three results", () => {
+  const missed = Object.entries(QUESTIONS).flatMap(([question, wanted]) => {
+    const first = finder.find(question).found.slice(0, 3).map(nameOf);
+    return first.some((name) => wanted.test(name)) ? [] : [`${question}: ${first.join(", ")}`];
+  });
+  assert.deepEqual(missed, []);
+});
+
+test("a question that names a system gets that system's runs first", () => {
+  for (const [name, protocol] of Object.entries({
+    Raft: "raft",
+    Paxos: "paxos",
+    "the lock manager": "locks",
+  }))
+    for (const question of [name, `a crash of the leader in ${name}`])
+      assert.equal(finder.find(question, "kv").found[0].protocol, protocol, question);
+});
+
+test("a question about something else finds nothing, and its unknown words are named", () => {
+  assert.deepEqual(finder.find("What is a banana smoothie?"), { found: [], unknown: ["banana", "smoothie"] });
+  for (const question of ["", "what if?", "?!", "日本語", "<b>".repeat(100_000).replaceAll("b", "zq")])
+    assert.deepEqual(finder.find(question).found, []);
+  assert.deepEqual(finder.find("deadlock in Kubernetes").unknown, ["kubernetes"]);
+});
+
+test("each title finds its scenario, and each result names a run that exists", () => {
+  const lessons = new Map();
+  for (const entry of index.entries) {
+    const { protocol, fields, title, change } = entry;
+    if (!lessons.has(protocol)) lessons.set(protocol, readLessons(protocol, assert.ifError));
+    const lesson = lessons.get(protocol).find(({ name }) => name === fields.lesson);
+    const stored = `www/content/counterexamples/${protocol}/mutant-${fields.counterexample?.replaceAll("_", "-")}.json`;
+    assert.ok(lesson ? !fields.rule || lesson.rules[fields.rule - 1] : existsSync(stored), nameOf(entry));
+    if (!change) assert.ok(finder.find(title, protocol).found.includes(entry), title);
+  }
+});

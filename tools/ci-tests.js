@@ -1,0 +1,2 @@
+/** @param {string} file */
+export const isInCi = (file) => file.includes("released");
