@@ -22,6 +22,8 @@ export async function build(profile = "published") {
     ),
   ]);
   await steps.take("Making the page", async (step) => {
+    // The default suite compiles the native library meanwhile, mostly on one core. This work can wait for the other core.
+    step.isLowPriority = profile === "draft";
     await wrapModules(step, profile);
     useModules(profile);
     await writeTypes(step);

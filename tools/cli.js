@@ -105,7 +105,9 @@ async function bench(kinds) {
     await new Steps(1).take("Looking for Chromium", needChromium);
   for (const kind of wanted) {
     if (["benches", "crates/oracles/benches"].some((folder) => existsSync(`${folder}/${kind}.rs`)))
-      await must("cargo", ["bench", "--quiet", "--bench", kind], { SYNOD_PAGE: "none" });
+      await must("cargo", ["bench", "--quiet", "-p", "synod", "-p", "synod-oracles", "--bench", kind], {
+        SYNOD_PAGE: "none",
+      });
     if (existsSync(`benches/${kind}.mjs`)) await must("node", [`benches/${kind}.mjs`]);
   }
   if (wanted.includes("text")) await must("npm", ["run", "--silent", "--prefix", "benches/peers", "bench"]);

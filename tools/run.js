@@ -87,6 +87,8 @@ export class Step {
    */
   constructor(place, what, isBackground = false) {
     this.isBackground = isBackground;
+    /** Whether its commands use only the time that others leave. */
+    this.isLowPriority = isBackground;
     this.place = place;
     this.what = what;
     this.started = performance.now();
@@ -140,7 +142,7 @@ export class Step {
    * @param {Options} [options]
    * @returns {Promise<{ code: number | null, output: string }>}
    */
-  output(command, args, { env = {}, isLowPriority = this.isBackground } = {}) {
+  output(command, args, { env = {}, isLowPriority = this.isLowPriority } = {}) {
     const bar = { CARGO_TERM_PROGRESS_WHEN: "always", CARGO_TERM_PROGRESS_WIDTH: "100" };
     const child = spawn(command, args, {
       env: { ...process.env, ...bar, ...env },

@@ -35,14 +35,13 @@ const env = {
   // The compiled dependencies serve the next run too. Cargo compiles our own crates again, because the checkout is new.
   CARGO_TARGET_DIR: join(cache, "packages-target"),
   SYNOD_CACHE: cache,
-  CARGO_PROFILE_DEV_OPT_LEVEL: "0",
   CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
   CARGO_PROFILE_RELEASE_LTO: "off",
   CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16",
   // Without any optimisation, the crate with the page would exceed the size limit.
-  CARGO_PROFILE_MODULE_OPT_LEVEL: "1",
-  CARGO_PROFILE_MODULE_LTO: "off",
-  CARGO_PROFILE_MODULE_CODEGEN_UNITS: "16",
+  CARGO_PROFILE_PUBLISHED_OPT_LEVEL: "1",
+  CARGO_PROFILE_PUBLISHED_LTO: "off",
+  CARGO_PROFILE_PUBLISHED_CODEGEN_UNITS: "16",
 };
 
 /** @param {string} command @param {string[]} args @param {string} cwd */
@@ -142,6 +141,20 @@ test(
     assert.equal(run("git", ["status", "--porcelain", "--ignored"], checkout), "");
   }),
 );
+
+test(
+  "with SYNOD_PAGE=none, cargo installs synod without building the page",
+  inEmptyFolder((folder) => {
+    const install = `SYNOD_PAGE=none cargo install --locked --root . --path '${checkout}'`;
+    run("sh", ["-c", install], folder, pathWith(folder, NO_WASM_TARGET));
+    judges(join(folder, "bin", "synod"), folder);
+  }),
+);
+
+test("`release npm` makes only the npm package", () => {
+  run("./build.sh", ["release", "npm"], checkout);
+  assert.match(readdirSync(join(checkout, "release")).sort().join(" "), /^SHA256SUMS synod-[\d.]+\.tgz$/);
+});
 
 for (const [what, stubs] of [
   ["without Node", NO_NODE],

@@ -1,5 +1,5 @@
 //! The stored counterexamples are minimal: leave out any one entry of a script, and what it shows of its
-//! mutant is not shown any more. With UPDATE=1, what can be left out is.
+//! mutant is not shown any more. With UPDATE=1 and `--ignored`, what can be left out is.
 
 use serde_json::Value;
 use std::fs;

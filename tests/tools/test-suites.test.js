@@ -22,6 +22,30 @@ test("the default suite and the rest together run everything of `all`", () => {
   assert.equal(usual.profile, "draft", "it reuses the modules of `serve`");
 });
 
+test("CI runs all of Rust, wasm-pack, the released API and samples, and a part of the other slow tests", () => {
+  const [ci, rest] = [["ci"], ["rest"]].map(planFor);
+  for (const field of ["kinds", "rustRuns", "unitRuns"]) assert.deepEqual(ci[field], rest[field], field);
+  const files = [...ci.nodeFiles, ...ci.pageFiles];
+  for (const file of filesIn("tests/released/slow", ".js")) assert.ok(files.includes(file), file);
+  assert.ok(ci.pageFiles.length < rest.pageFiles.length);
+  assert.deepEqual(planFor(["ci", "all"]), planFor(["all"]));
+});
+
+test("each Rust test in a module `slow` is ignored, so that the default suite leaves it out", () => {
+  const files = programsOf(planFor([])).flatMap((part) => filesIn(`tests/${part}`, ".rs"));
+  for (const file of files.filter((file) => /\bslow\b/.test(file)))
+    assert.ok(!/#\[test\]\s+fn/.test(readFileSync(file, "utf8")), file);
+});
+
+test("the manual says what each Cargo profile is for", () => {
+  const namesIn = (file, pattern) =>
+    readFileSync(file, "utf8").split("## Cargo profiles").at(-1).match(pattern);
+  assert.deepEqual(
+    namesIn("docs/internals/build.md", /(?<=^\| `)\w+/gm),
+    namesIn("Cargo.toml", /(?<=^\[profile\.)\w+(?=\])/gm),
+  );
+});
+
 test("no file of tests is left out", () => {
   const all = planFor(["all"]);
   const ofOtherKinds = /^tests\/(library|packages|postgres|nginx|data)\//;

@@ -3,7 +3,7 @@
 //!
 //! - `./build.sh bench explore`: the same model in Stateright and here, without reductions, on one thread each. Then the
 //!   bounds that the page offers.
-//! - `cargo bench --bench explore -- large`: the bounds that take up to minutes.
+//! - `cargo bench -p synod-oracles --bench explore -- large`: the bounds that take up to minutes.
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
 #[path = "../../../benches/peers/src/heap.rs"]
