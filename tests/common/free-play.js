@@ -56,6 +56,17 @@ export class FreeRun {
     return this.story();
   }
 
+  /** Fills in the dialog of a node's verb. Fields that `values` does not name keep what they propose. */
+  fillDialog(node, verb, values = {}) {
+    this.player.frame();
+    const moment = momentOf(this.player);
+    const { dialog } = this.view.play
+      .nodeVerbs(moment.nodes[node], moment)
+      .find(({ id }) => id === verb).intent;
+    const proposed = Object.fromEntries(dialog.fields.map(({ name, value }) => [name, value]));
+    return this.act(dialog.buttons[0].press({ ...proposed, ...values }));
+  }
+
   next() {
     this.director.move(1);
     return this.story();

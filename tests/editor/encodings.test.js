@@ -55,3 +55,10 @@ test("the sample begins near the first letter outside ASCII", () => {
   const sample = sampleOf(`${"plain ".repeat(200)}é${"x".repeat(2000)}`);
   assert.ok(sample.startsWith("…") && sample.includes("é") && sample.length < 700);
 });
+
+test("a file keeps the line end that it uses most", async () => {
+  for (const lineEnd of ["\n", "\r\n", "\r"]) {
+    const read = await readFile(new File([`a\nb${lineEnd}c${lineEnd}`], "list.txt"));
+    assert.deepEqual(read, { kind: "text", text: "a\nb\nc\n", lineEnd });
+  }
+});

@@ -9,6 +9,7 @@ mod common;
 mod claims;
 mod cluster;
 mod desk;
+mod handoff;
 mod members;
 mod recovery;
 mod rules;

@@ -97,7 +97,6 @@ fn finds_a_circle_where_there_is_one_and_nowhere_else() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn no_circle_outlives_a_request_and_every_victim_is_on_one() {
     let mut victims = 0;
     for seed in 0..300 {

@@ -1,4 +1,4 @@
-//! With MACs: the checkpoint that a new view starts from.
+//! With MACs: the checkpoint and the requests that a new view starts from.
 
 use super::desk::{Desk, Envelope, is, macs, node, put};
 use super::windows::{checkpoint, small};
@@ -19,13 +19,24 @@ fn sends(sent: &[Envelope], kind: &str) -> bool {
 /// number 5, which is beyond node 3's window. The first `holders` nodes report that checkpoint, and
 /// the first `stable` nodes call it stable. Returns what node 3 sends.
 fn enter(holders: usize, stable: usize) -> (Desk, Vec<Envelope>) {
+    let (desk, sent) = offer(holders, stable, holders);
+    assert!(has_entered(&desk));
+    (desk, sent)
+}
+
+fn has_entered(desk: &Desk) -> bool {
+    desk.cores[3].view_number() == 1 && desk.cores[3].is_active()
+}
+
+/// Offers that view to node 3. The first `witnesses` nodes report number 5.
+fn offer(holders: usize, stable: usize, witnesses: usize) -> (Desk, Vec<Envelope>) {
     let mut desk = Desk::new(4, small(macs()));
     let request = desk.request(0, 3, put("x", 3));
     let (seq, digest, request) = (5, request.digest(), Some(request));
     let claim = Claim { seq, view: 0, digest, request: request.clone(), proof: None };
     let change = |sender: usize| {
         let has = sender < holders;
-        let claims = Vec::from_iter(has.then(|| claim.clone()));
+        let claims = Vec::from_iter((sender < witnesses).then(|| claim.clone()));
         let earlier = Checkpoint { seq: 2, digest: Digest::of(&"an earlier state") };
         let change = ViewChange {
             view: 1,
@@ -42,7 +53,6 @@ fn enter(holders: usize, stable: usize) -> (Desk, Vec<Envelope>) {
     let new_view = NewView { view: 1, changes, pre_prepares: vec![Arc::new(kept)] };
     let sealed = Sealed::to_all(&desk.keys(), node(1), new_view);
     let sent = desk.hand(1, 3, Message::NewView(Arc::new(sealed)));
-    assert_eq!((desk.cores[3].view_number(), desk.cores[3].is_active()), (1, true));
     (desk, sent)
 }
 
@@ -81,4 +91,13 @@ fn a_restarted_replica_fetches_the_checkpoint_again() {
     desk.in_flight.clear();
     desk.fire(3, Timer::Status);
     assert!(desk.in_flight.iter().any(|envelope| is(envelope, &["Fetch"])));
+}
+
+/// Condition A2 of Castro and Liskov 2002: f liars alone cannot make up a request.
+#[test]
+fn a_new_view_keeps_a_request_only_if_f_plus_one_replicas_have_pre_prepared_it() {
+    for witnesses in [1, 2] {
+        let (desk, _) = offer(3, 3, witnesses);
+        assert_eq!(has_entered(&desk), witnesses == 2, "{witnesses}");
+    }
 }

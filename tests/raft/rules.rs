@@ -265,6 +265,24 @@ fn reads_wait_until_the_leader_knows_that_it_leads() {
     assert_eq!(desk.replies.len(), 1);
 }
 
+/// Thesis, section 6.4, step 3: only heartbeats that were sent after a read can confirm it.
+#[test]
+fn a_read_does_not_join_a_round_that_has_begun() {
+    let mut desk = Desk::new(3, Options::default());
+    desk.elect(0);
+    desk.ask(0, 4, 1, get("x"));
+    let earlier = desk.hold(|_| true);
+    desk.ask(0, 5, 1, get("x"));
+    for (_, follower, message) in earlier {
+        for (_, _, reply) in desk.hand(0, follower.index(), message) {
+            desk.give(follower.index(), 0, reply);
+        }
+    }
+    assert_eq!([4, 5].map(|client| desk.answers(client).len()), [1, 0]);
+    desk.deliver_all();
+    assert_eq!(desk.answers(5).len(), 1);
+}
+
 /// Clusters of one and of a hundred and one.
 #[test]
 fn a_cluster_can_be_small_or_large() {

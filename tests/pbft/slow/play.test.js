@@ -12,14 +12,7 @@ const viewsOf = ({ player }) => [0, 1, 2, 3].map((id) => player.simulation.node(
 const textsOf = (run, picture = "cluster") =>
   run.paint(picture, FREE_SIZES.laptop).texts.map(({ text }) => text);
 
-/** Fills in the liar's dialog. Fields that `values` does not name keep what they propose. */
-function makeLiar(run, id, values = {}) {
-  run.player.frame();
-  const moment = momentOf(run.player);
-  const { dialog } = run.view.play.nodeVerbs(moment.nodes[id], moment)[0].intent;
-  const proposed = Object.fromEntries(dialog.fields.map(({ name, value }) => [name, value]));
-  return run.act(dialog.buttons[0].press({ ...proposed, ...values }));
-}
+const makeLiar = (run, id, values) => run.fillDialog(id, "conduct", values);
 
 test("a request takes six stops, and its value lands on every card", async () => {
   const run = await freePlay("pbft");
