@@ -75,7 +75,12 @@ async function prepare(modules) {
   const steps = new Steps(1 + (packages ? 0 : 1) + (bindgen ? 0 : 1));
   await Promise.all([
     packages || steps.take("Installing the npm packages", installPackages),
-    bindgen || steps.take("Compiling wasm-bindgen (once)", compileBindgen),
+    bindgen ||
+      steps.take("Compiling wasm-bindgen (once)", (step) => {
+        // The library compiles mostly on one core, and last. So its dependencies go first, and this build uses the other core later.
+        step.isLowPriority = true;
+        return compileBindgen(step);
+      }),
     steps.take("Compiling the protocols", (step) => modules.compileFirst(step)),
   ]);
 }

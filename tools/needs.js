@@ -149,8 +149,7 @@ export async function compileBindgen(step) {
     aside,
   ];
   const env = { CARGO_BUILD_TARGET: undefined, RUSTFLAGS: undefined };
-  // The library compiles mostly on one core, and last. So its dependencies go first, and this build uses the other core later.
-  await step.run("cargo", args, { env, isLowPriority: true });
+  await step.run("cargo", args, { env });
   mkdirSync(cache, { recursive: true });
   copyFileSync(join(aside, "draft", "synod-bindgen"), bindgenPath());
   rmSync(aside, { recursive: true, force: true });

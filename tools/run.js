@@ -41,7 +41,7 @@ export function causeOf(error) {
   return place ? `${normalize(place)}: ${message}` : error.message;
 }
 
-/** @typedef {{ env?: Record<string, string | undefined>, isLowPriority?: boolean }} Options */
+/** @typedef {{ env?: Record<string, string | undefined> }} Options */
 
 /** The steps of one call, numbered as they begin. */
 export class Steps {
@@ -142,7 +142,7 @@ export class Step {
    * @param {Options} [options]
    * @returns {Promise<{ code: number | null, output: string }>}
    */
-  output(command, args, { env = {}, isLowPriority = this.isLowPriority } = {}) {
+  output(command, args, { env = {} } = {}) {
     const bar = { CARGO_TERM_PROGRESS_WHEN: "always", CARGO_TERM_PROGRESS_WIDTH: "100" };
     const child = spawn(command, args, {
       env: { ...process.env, ...bar, ...env },
@@ -151,7 +151,7 @@ export class Step {
     watch(child);
     this.#commands.add(child);
     child.on("exit", () => this.#commands.delete(child));
-    if (isLowPriority && child.pid) lowerPriority(child.pid);
+    if (this.isLowPriority && child.pid) lowerPriority(child.pid);
     let output = "";
     const collect = (/** @type {Buffer} */ chunk) => {
       const text = chunk.toString();
