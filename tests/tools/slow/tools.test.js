@@ -77,7 +77,7 @@ test("a wasm-bindgen from PATH is used only if it has the version of the modules
   const program = join(folder, "wasm-bindgen");
   const isUsed = (version) => {
     writeFileSync(program, `#!/bin/sh\necho wasm-bindgen ${version}\n`, { mode: 0o755 });
-    const code = 'import("../tools/needs.js").then((needs) => console.log(needs.bindgenPath()))';
+    const code = 'import("./tools/needs.js").then((needs) => console.log(needs.bindgenPath()))';
     const env = { PATH: folder, SYNOD_CACHE: folder };
     return `${spawnSync(process.execPath, ["-e", code], { env }).stdout}`.trim() === program;
   };
