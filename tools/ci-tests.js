@@ -16,7 +16,9 @@ const IN_CI = [
   /^hunt\/(hunt|explore-module)\.test/,
   // The first steps of a new user
   /^course\/(door\.|lecture.*\.test)/,
-  /^(playground|project|tools)\/.*\.test\.js$/,
+  // These four files would add a quarter of an hour on one core.
+  /^playground\/(?!(living|lesson|steps|placeholders)\.).*\.test\.js$/,
+  /^(project|tools)\/.*\.test\.js$/,
   /^grader\/archives\./,
   /^runtime\/python-(asyncio|classes|files)\./,
 ];
