@@ -66,7 +66,11 @@ export async function release({ isNpmOnly = false } = {}) {
     say(`${join(OUT, file)}  ${(statSync(join(OUT, file)).size / 1e6).toFixed(2)} MB`);
 }
 
-/** @param {Steps} steps @param {string} version */
+/**
+ * Packs everything but the npm package.
+ * @param {Steps} steps
+ * @param {string} version
+ */
 async function packOthers(steps, version) {
   const name = `synod-${version}`;
   await steps.take("Packing the static site", (step) => packSite(step, `${name}-site`));
