@@ -14,6 +14,8 @@ const DELETED_MAX: usize = 8;
 const CLIMB_MAX: usize = 64;
 /// A quotation has at most so many scalars.
 const QUOTE_MAX: u32 = 24;
+/// The search for its start passes at most so many elements.
+const LINE_MAX: usize = 2000;
 
 /// Where an element hangs in the tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +31,7 @@ pub struct Hook {
 pub struct Letter {
     /// Its identity.
     pub id: ElementId,
-    /// `None` if it stands for the rest of a long deleted passage.
+    /// `None` if it stands for elements that are left out, such as the rest of a long deleted passage.
     pub scalar: Option<char>,
     /// False if it is deleted.
     pub visible: bool,
@@ -81,13 +83,63 @@ impl Replica {
         let mut nearest_first: Vec<usize> = (0..places.len()).collect();
         nearest_first.sort_by_key(|k| k.abs_diff(cursor));
         let tie = nearest_first.into_iter().find_map(|k| self.tie_before(places[k].0));
+        Some(Inside { letters: self.letters(places), cursor, tie })
+    }
+
+    fn letters(&self, places: &[(Place, bool)]) -> Vec<Letter> {
         let letters = places.iter().map(|&(place, is_rest)| Letter {
             id: self.element_id(self.tree.id(place)),
             scalar: (!is_rest).then(|| self.scalar(place)),
             visible: self.is_visible(place),
             hook: self.hook(self.tree.id(place)).0,
         });
-        Some(Inside { letters: letters.collect(), cursor, tie })
+        letters.collect()
+    }
+
+    /// Adds the siblings of the tie and their parent to `inside`. The letters furthest from the cursor make room for them.
+    #[doc(hidden)]
+    pub fn with_roots(&mut self, inside: Inside, count: usize) -> Inside {
+        let Some(Tie { siblings: [(first, _), (second, _)], .. }) = inside.tie else {
+            return inside;
+        };
+        let mut locate =
+            |id: ElementId| self.tree.locate(Id { agent: self.log.find(id.replica)?, seq: id.seq });
+        let places =
+            inside.letters.iter().filter_map(|it| Some((locate(it.id)?, it.scalar.is_none())));
+        let mut places = Vec::from_iter(places);
+        let mut roots = Vec::from_iter([first, second].into_iter().filter_map(locate));
+        let parent = self.hook(self.tree.id(roots[0])).1;
+        roots.extend(self.tree.locate(parent));
+        let left = inside.cursor.checked_sub(1).map(|k| places[k].0);
+        let precedes = |a: Place, b: Place| a != b && self.tree.precedes(a, b);
+        let cursor_in = |all: &[(Place, bool)]| {
+            all.iter().position(|it| Some(it.0) == left).map_or(0, |k| k + 1)
+        };
+        places.retain(|it| !roots.contains(&it.0));
+        for &root in &roots {
+            places.insert(places.partition_point(|it| precedes(it.0, root)), (root, false));
+        }
+        loop {
+            let mut shown = vec![places[0]];
+            for pair in places.windows(2) {
+                let skipped =
+                    self.tree.after(pair[0].0).filter(|&next| next != pair[1].0 && !pair[0].1);
+                shown.extend(skipped.map(|place| (place, true)).into_iter().chain([pair[1]]));
+            }
+            let spare = (0..places.len())
+                .filter(|&k| !roots.contains(&places[k].0) && Some(places[k].0) != left);
+            let cursor = cursor_in(&places);
+            match spare.max_by_key(|k| k.abs_diff(cursor)) {
+                Some(k) if shown.len() > count => places.remove(k),
+                _ => {
+                    return Inside {
+                        letters: self.letters(&shown),
+                        cursor: cursor_in(&shown),
+                        ..inside
+                    };
+                }
+            };
+        }
     }
 
     /// The last `count` edits of each replica that `version` lacks. Of a long insertion, the text is only the start.
@@ -153,6 +205,9 @@ impl Replica {
     fn quote(&mut self, first: Id) -> String {
         let start = self.tree.locate(first);
         let is_later = |id: Id| id.agent == first.agent && id.seq >= first.seq;
+        // A new line begins with its line break, and its words are typed before that.
+        let earlier = successors(start, |&place| self.tree.previous(place)).take(LINE_MAX);
+        let start = earlier.take_while(|&place| is_later(self.tree.id(place))).last();
         let own = self.places_from(start).take_while(|&place| is_later(self.tree.id(place)));
         let mut places: Vec<Place> = own.take(QUOTE_MAX as usize).collect();
         if places.iter().any(|&place| self.is_visible(place)) {

@@ -35,6 +35,8 @@ pub(super) struct Steps {
     joined: bool,
     /// The choices that were undone or redone, until the journal records that.
     pub toggled: Vec<u32>,
+    /// The starts and ends of the undos, until the journal records them.
+    pub undo_bounds: Vec<u32>,
     /// Our operations that undo and redo pass over, in order. The journal finds them.
     pub void: Vec<Range<u32>>,
 }
@@ -90,6 +92,9 @@ impl Replica {
         {
             let inverse = self.invert(step, &mut patches);
             self.steps.redo.push(inverse);
+            if inverse.start < inverse.end {
+                self.steps.undo_bounds.extend([inverse.start, inverse.end]);
+            }
             if step.reverts || step.choice.is_some() {
                 break;
             }

@@ -9,7 +9,7 @@ use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"/** The identity of a letter or an operation. */
 export type TextId = [replica: string, seq: number];
-/** `letter` is null for the rest of a long deleted passage. `parent` is null for the root of the tree. */
+/** `letter` is null for letters that are left out. `parent` is null for the root of the tree. */
 export interface TextLetter { id: TextId; letter: string | null; visible: boolean; parent: TextId | null; isLeft: boolean }
 /** Two insertions at one place whose writers had not seen each other's. They meet at `at`. Identities order them, or else right origins. */
 export interface TextTie { at: number; siblings: [id: TextId, words: string][]; isById: boolean }
@@ -66,6 +66,7 @@ impl WebTextReplica {
         let Some(inside) = self.replica_mut().inside(&anchor, count) else {
             return Ok(JsValue::NULL);
         };
+        let inside = self.replica_mut().with_roots(inside, count);
         let letters = inside.letters.iter().map(|letter| WebLetter {
             id: web_id(letter.id),
             letter: letter.scalar,

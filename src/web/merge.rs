@@ -2,7 +2,7 @@
 
 use super::shown;
 use super::text::{JsPatches, WebTextReplica, read_name, show_name, show_patches, wrong};
-use crate::text::merge::{Conflict, ConflictKind, Cut};
+use crate::text::merge::{Conflict, ConflictKind, Cut, Journal};
 use crate::text::{Anchor, ElementId, Extent};
 use js_sys::Uint8Array;
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,9 @@ export interface TextConflict {
   places: TextRange[];
   before: string;
   sides: TextWording[];
-}"#;
+}
+/** A conflict, or lines that a merge has spoiled. The only side of those mends them, and has no writers. */
+export interface TextMark extends Omit<TextConflict, "kind"> { kind: TextConflict["kind"] | "lines" }"#;
 
 #[derive(Serialize)]
 struct WebRange {
@@ -75,20 +77,44 @@ impl WebTextReplica {
             .map_err(wrong)
     }
 
+    /// The index behind the last letter that this replica has inserted. For typing that goes on there, use `replace` and
+    /// not `replaceByLines`. Then it stays in one piece.
+    #[wasm_bindgen(js_name = typedUntil)]
+    pub fn typed_until(&mut self) -> Option<usize> {
+        self.replica_mut().typed_until().map(|at| at.utf16)
+    }
+
     /// Mends the lines that a merge has joined although no writer did. Call it before `conflicts`, `undo` and `redo`.
-    /// Returns how the text changed.
+    /// Returns how the text changed. It types misplaced letters again, so their writer's undo misses them.
     #[wasm_bindgen(js_name = mendLines)]
     pub fn mend_lines(&mut self) -> JsPatches {
         show_patches(&self.with_journal(|journal, replica| journal.mend_lines(replica)))
+    }
+
+    /// Makes `undo` and `redo` pass over our edits in lines that others have deleted. Returns whether there are any.
+    #[wasm_bindgen(js_name = findVoidEdits)]
+    pub fn find_void_edits(&mut self) -> bool {
+        self.with_journal(|journal, replica| journal.find_void_edits(replica))
     }
 
     /// Records what this replica had seen when it made its latest edits. Returns the changed pages of its journal, to be
     /// sent and stored with the edits. Call it after each edit, before others' changes are applied.
     #[wasm_bindgen(js_name = takeJournal, unchecked_return_type = "[page: number, bytes: number[]][]")]
     pub fn take_journal(&mut self) -> JsValue {
+        self.take_pages(false)
+    }
+
+    /// The same pages for the package's `TabSync`, which must leave `takeJournal` to the program.
+    #[doc(hidden)]
+    #[wasm_bindgen(js_name = takeJournalForSync, unchecked_return_type = "[page: number, bytes: number[]][]")]
+    pub fn take_journal_for_sync(&mut self) -> JsValue {
+        self.take_pages(true)
+    }
+
+    fn take_pages(&mut self, is_sync: bool) -> JsValue {
         shown(&self.with_journal(|journal, replica| {
             journal.record(replica);
-            journal.take_pages(replica.name())
+            journal.take_pages_for(replica.name(), is_sync)
         }))
     }
 
@@ -163,6 +189,12 @@ impl WebTextReplica {
         shown(&Vec::from_iter(self.journal.conflicts(&self.replica()).iter().map(web_conflict)))
     }
 
+    /// Like `conflicts`, with the lines that a merge has spoiled. `settle` takes those too.
+    #[wasm_bindgen(unchecked_return_type = "TextMark[]")]
+    pub fn marks(&self) -> JsValue {
+        shown(&Vec::from_iter(self.journal.marks(&self.replica()).iter().map(web_conflict)))
+    }
+
     /// Gives the text the wording of one side of a conflict, as one step of undo. Without `side`, it keeps the text as it
     /// is. Returns how the text changed.
     ///
@@ -171,9 +203,9 @@ impl WebTextReplica {
     pub fn settle(&mut self, id: &str, side: Option<usize>) -> Result<JsPatches, JsError> {
         self.with_journal(|journal, replica| {
             let has_side = |each: &Conflict| side.is_none_or(|side| side < each.wordings.len());
-            let conflict = journal
-                .conflicts(replica)
+            let conflict = [Journal::conflicts, Journal::marks]
                 .into_iter()
+                .flat_map(|search| search(journal, replica))
                 .find(|each| id_of(each) == id)
                 .filter(has_side);
             let conflict =
@@ -237,6 +269,7 @@ fn kind_of(conflict: &Conflict) -> &'static str {
     match conflict.kind {
         ConflictKind::MoveAndEdit => "move-and-edit",
         ConflictKind::Moves => "moves",
+        ConflictKind::Lines => "lines",
         _ => "edits",
     }
 }

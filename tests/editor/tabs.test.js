@@ -195,6 +195,19 @@ test("the package's sync carries the journal, so each tab finds the conflict", (
   assert.equal(world.posted.findLast(({ from }) => from === bob.name).entriesDigest, annotations.digest);
 });
 
+test("a program and the package's sync each get all pages of the journal, whoever asks first", (t) => {
+  const world = new World(t);
+  const ann = new TextReplica();
+  const sync = new PackagedSync(ann, CHANNEL);
+  ann.insert(0, "a");
+  sync.share(ann.takeChanges());
+  assert.equal(ann.takeJournal().length, 1);
+  ann.undo();
+  const [[, bytes]] = ann.takeJournal();
+  sync.share(ann.takeChanges());
+  assert.equal(world.posted.findLast(({ entries }) => entries).entries[0].rev, bytes.length);
+});
+
 test("two tabs with one name each get one error", (t) => {
   const world = new World(t);
   const errors = [];

@@ -8,15 +8,16 @@ import { initSync } from "../../www/pkg/text.js";
 initSync({ module: readFileSync("www/pkg/text_bg.wasm") });
 Object.defineProperty(globalThis, "navigator", { value: {} });
 
-const opened = [];
-afterEach(() => Promise.all(opened.splice(0).map((text) => text.close(false))));
+const opened = new Set();
+export const closeEditor = (text) => opened.delete(text) && text.close(false);
+afterEach(() => Promise.all([...opened].map(closeEditor)));
 
 export function editor(name) {
   const text = new SharedText("notes", false, { onPatches() {}, onStatus() {} });
   text.identity.users = new Users();
   text.enter = () => {};
   if (name) text.rename(name);
-  opened.push(text);
+  opened.add(text);
   return text;
 }
 

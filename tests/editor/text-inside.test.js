@@ -38,7 +38,25 @@ test("the headline quotes no further line", () => {
   ann.insert(0, "apples\ntea");
   bob.insert(0, "\njuice");
   ann.merge(bob);
-  assert.match(explain(ann, 10), /^Why “apples” comes before “¶juice”\./);
+  assert.match(explain(ann, 10), /^Why “apples” comes before “juice”\./);
+});
+
+test("two new lines are quoted, and the picture has the letter that both hang from", () => {
+  const [ann, bob] = replicas();
+  ann.insert(0, "Plan\nEnd");
+  bob.merge(ann);
+  for (const [replica, line] of [
+    [ann, "Book the hall"],
+    [bob, "Order the food"],
+  ]) {
+    replica.replaceByLines(4, 0, Buffer.from("\n"));
+    replica.insert(5, line);
+  }
+  ann.merge(bob);
+  assert.match(explain(ann, 19), /^Why “Book.the.hall” comes before “Order.the.food”\. .* both lines hang/);
+  const { letters, cursor } = ann.inside(ann.anchor(19, false), 12);
+  const shown = letters.map(({ letter }) => letter ?? "…").toSpliced(cursor, 0, "|");
+  assert.equal(shown.join(""), "all\n|Order…\nE");
 });
 
 test("an order that the IDs do not decide is not explained by them", () => {

@@ -314,7 +314,7 @@ test("deleting a comment keeps the replies and edits that the user had not seen"
   }
 });
 
-test("a paste over a selection changes only the lines and words that differ", () => {
+test("a paste over a selection changes only the lines that differ, or the words of a single line", () => {
   const changed = (old, insert) => {
     const state = EditorState.create({ doc: old });
     const changes = narrowed(state.changes({ from: 0, to: old.length, insert }), state.doc);
@@ -323,7 +323,11 @@ test("a paste over a selection changes only the lines and words that differ", ()
     changes.iterChanges((from, to, _from, _to, text) => parts.push(`${old.slice(from, to)}|${text}`));
     return parts;
   };
-  assert.deepEqual(changed("Pay 100 now.\nAt noon 😀.", "Pay 150 now.\nAt noon 😁."), ["100|150", "😀|😁"]);
+  assert.deepEqual(changed("Pay 100 now.\nAt noon 😀.", "Pay 100 now.\nAt noon 😁."), ["😀|😁"]);
+  assert.deepEqual(changed("Row 1 is\n-\nRow 2 is", "Row 3 is\n-\nRow 4 is"), [
+    "Row 1 is|Row 3 is",
+    "Row 2 is|Row 4 is",
+  ]);
   assert.deepEqual(changed("- milk\n- rice\n", "- milk\n- jam\n- rice\n"), ["|- jam\n"]);
   assert.deepEqual(changed("Book the hall", "Order the food"), ["Book the hall|Order the food"]);
   const edited = changed("- milk\n- eggs\n- rice\n- tea", "- oat milk\n- rice\n- tea\n- salt");

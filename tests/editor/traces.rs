@@ -145,6 +145,7 @@ fn two_people_who_type_at_once_get_few_marks() {
     let mut seen = std::collections::BTreeSet::new();
     let mut watch = |index: usize, writer: &Writer| {
         for conflict in writer.conflicts().into_iter().filter(|each| seen.insert(each.id)) {
+            assert_ne!(conflict.kind, synod::text::merge::ConflictKind::Lines);
             let place = &conflict.places[0];
             let start = place.start.chars.saturating_sub(30);
             let context =

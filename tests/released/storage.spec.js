@@ -19,6 +19,8 @@ test("the draft of an offline tab of 4fefe6d5 opens with its conflict and its co
   const { doc, text, conflict, commented, comment } = read("4fefe6d5", "expected.json").draft;
   await storeDraft(page);
   await openIn(page, doc);
+  await page.locator(".in-conflict", { hasText: "Staff" }).click();
+  await page.getByRole("button", { name: "Mend to" }).click();
   await expect.poll(() => textOf(page)).toBe(text);
   await expect(page.locator(".comments")).toContainText(comment);
   const marked = async (kind) => (await page.locator(`.cm-content ${kind}`).allTextContents()).join("");

@@ -33,7 +33,7 @@ class Journal {
   /** Records the replica's latest edits, and returns the changed entries. */
   record() {
     const by = this.replica.name;
-    return this.replica.takeJournal().map(([page, bytes]) => {
+    return this.replica.takeJournalForSync().map(([page, bytes]) => {
       const key = `journal/${by}/${page}`;
       // A page only grows, so its length orders its revisions.
       const entry = { key, rev: bytes.length, by, value: toBase64(Uint8Array.from(bytes)) };

@@ -6,6 +6,7 @@ export type { TabAnnotations, TabHooks, TabMessage, TabPeer } from "../pkg/text.
 export type {
   TextAuthor,
   TextConflict,
+  TextMark,
   TextPatch,
   TextRange,
   TextSnapshot,

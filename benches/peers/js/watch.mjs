@@ -4,6 +4,7 @@
 const LIMIT = 20;
 /** Seconds after which it is guessed how long the whole will take. */
 const ESTIMATE_AFTER = 2;
+const SWEEP_MS = 200;
 
 /** Thrown where the whole would take `seconds`, about. */
 export class TooSlow extends Error {
@@ -20,6 +21,8 @@ export class Wrong extends Error {}
 /** @param {() => void} run @returns {number} milliseconds */
 export function timed(run) {
   globalThis.gc?.(); // what others left behind is not this one's to sweep
+  // V8 goes on sweeping after `gc()` has returned. That would add up to 30 ms to the figure.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, SWEEP_MS);
   const start = performance.now();
   run();
   return performance.now() - start;

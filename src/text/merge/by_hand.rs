@@ -65,7 +65,7 @@ fn settles(layout: &Layout<'_>, conflict: &Conflict, deleted: &Range<u32>) -> bo
         let is_settled = match conflict.kind {
             ConflictKind::Edits => conflict.wordings.iter().any(|it| it.text.trim() == rest.trim()),
             ConflictKind::Moves => rest.trim().is_empty(),
-            ConflictKind::MoveAndEdit => false,
+            ConflictKind::MoveAndEdit | ConflictKind::Lines => false,
         };
         is_settled && outside(&[place], deleted.clone()).all(|part| is_blank(layout, part))
     })

@@ -25,7 +25,9 @@ impl Journal {
     ) -> Result<Vec<Patch>, Error> {
         let keep = Plan::default();
         let plan = wording.and_then(|k| conflict.wordings.get(k)).map_or(&keep, |each| &each.plan);
-        let (kind, places) = (Some(conflict.kind), bounds(&Layout::new(replica), conflict));
+        // Earlier releases know the mend of a line as a repair.
+        let kind = Some(conflict.kind).filter(|&kind| kind != ConflictKind::Lines);
+        let places = bounds(&Layout::new(replica), conflict);
         let start = replica.log.next(ME);
         let mut patches = self.carry_out(replica, kind, places.clone(), plan)?;
         if conflict.kind == ConflictKind::Moves && wording.is_some() {
@@ -95,7 +97,7 @@ impl Journal {
         let text = String::from_iter(&new[start..new.len() - end]);
         let insert = (!text.is_empty()).then(|| Insertion { index, text, ..Default::default() });
         let hide = vec![layout.around(index..place.end - end as u32)];
-        let plan = Plan { hide, show: Vec::new(), insert: Vec::from_iter(insert) };
+        let plan = Plan { hide, insert: Vec::from_iter(insert), ..Plan::default() };
         let (places, first) =
             (vec![bounds_of(&layout, layout.around(place))], replica.log.next(ME));
         let patches = self.carry_out(replica, Some(ConflictKind::Edits), places, &plan)?;
@@ -224,7 +226,8 @@ fn steps(layout: &Layout<'_>, plan: &Plan) -> Vec<Step> {
         shown[agent as usize].push((seq, seq + stretch.place.len() as u32));
     }
     shown.iter_mut().for_each(|own| sort_by(own, |range: &(u32, u32)| range.0));
-    let deletions = replica.deletions_of(&shown).into_iter();
+    let revoked = plan.revoke.iter().map(|&(deletion, len)| (local(deletion), len));
+    let deletions = replica.deletions_of(&shown).into_iter().chain(revoked);
     steps.extend(deletions.map(|(deletion, len)| plain(Op::Restore { deletion }, len)));
     steps
 }

@@ -14,6 +14,9 @@ pub enum ConflictKind {
     MoveAndEdit,
     /// They moved the same passage, which now stands twice.
     Moves,
+    /// Their edits together have joined or mixed lines. The only wording mends them. `Journal::conflicts` lists none.
+    #[doc(hidden)]
+    Lines,
 }
 
 /// A place where the merged text is not what any writer meant. It is valid until the replica changes.
@@ -77,6 +80,8 @@ pub(super) struct Plan {
     pub hide: Vec<Range<u32>>,
     pub show: Vec<Range<u32>>,
     pub insert: Vec<Insertion>,
+    /// Deletions to undo, although others still hide their letters: the first, and their number.
+    pub revoke: Vec<(ElementId, u32)>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

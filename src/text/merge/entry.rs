@@ -25,8 +25,10 @@ pub enum Entry {
     Choice(Choice),
     /// The writer undid or redid its choice with this number, which has no operations.
     Toggle(u32),
-    /// The writer's release mends lines.
+    /// The writer's release looks for spoiled lines.
     MendsLines,
+    /// An undo began with this operation of the writer. The next such entry says where it ended.
+    UndoBound(u32),
 }
 
 /// The writer's `len` insertions from `copy` on repeat the letters that the operations from `cut` on deleted.
@@ -54,7 +56,7 @@ impl Move {
 /// The writer settled a conflict with these operations. Without operations, it kept the text as it was.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// `None` for a repair after concurrent choices.
+    /// `None` for a repair after concurrent choices, and for the mend of a line.
     pub kind: Option<ConflictKind>,
     pub ops: Range<u32>,
     pub places: Vec<Bounds>,
@@ -83,6 +85,8 @@ const BY_HAND: u32 = 4;
 const TOGGLE: u32 = 8;
 /// `MendsLines` is the toggle of a choice with this number. Earlier releases stop at an unknown entry, but skip that one.
 const NO_CHOICE: u32 = u32::MAX;
+/// An `UndoBound` is a toggle too, whose number has this bit.
+const UNDO: u32 = 1 << 31;
 const KINDS: [Option<ConflictKind>; 4] =
     [None, Some(ConflictKind::Edits), Some(ConflictKind::MoveAndEdit), Some(ConflictKind::Moves)];
 
@@ -121,6 +125,7 @@ impl Names {
                 out.numbers([TOGGLE]);
             }
             Entry::MendsLines => return self.write(&Entry::Toggle(NO_CHOICE)),
+            Entry::UndoBound(seq) => return self.write(&Entry::Toggle(UNDO | seq)),
         }
         out.bytes
     }
@@ -205,6 +210,7 @@ impl Input<'_, '_> {
                     Entry::Choice(Choice { is_by_hand: code >= BY_HAND, ..choice })
                 }
                 TOGGLE if count == NO_CHOICE => Entry::MendsLines,
+                TOGGLE if count >= UNDO => Entry::UndoBound(count - UNDO),
                 TOGGLE => Entry::Toggle(count),
                 _ => return Err(INVALID),
             },

@@ -27,14 +27,16 @@ pub struct Journal {
     recorded: u32,
     /// How many operations of each replica we had at our last edit, in the order of the replica's table.
     received: Vec<u32>,
-    /// How many bytes of our own journal the caller has taken.
-    taken: usize,
+    /// How many bytes of our own journal the caller has taken, and how many a sync.
+    taken: [usize; 2],
     /// How many choices the last repair knew.
     pub(super) repaired: usize,
     /// The end of the operations of our latest choice that has lost.
     pub(super) overruled: Option<u32>,
     /// What [`arrived`](Journal::arrived) was when the lines were last mended.
     pub(super) mended: u64,
+    /// The same for the last search for void edits.
+    pub(super) voided: u64,
 }
 
 /// One writer's journal, as far as it has arrived.
@@ -57,6 +59,8 @@ struct Writer {
     /// Each with the last sighting before it.
     choices: Vec<(u32, Choice)>,
     mends_lines: bool,
+    /// The starts and ends of its undos, in order.
+    undo_bounds: Vec<u32>,
 }
 
 /// The operations that a writer had at some moment.
@@ -121,6 +125,9 @@ impl Journal {
         if !self.types_on_undisturbed(replica) {
             self.record_sighting(replica);
         }
+        for seq in std::mem::take(&mut replica.steps.undo_bounds) {
+            self.append(replica.name(), &Entry::UndoBound(seq));
+        }
         self.recorded = ops;
         self.received.clear();
         self.received.extend(replica.log.agents.iter().map(|agent| agent.next));
@@ -128,8 +135,14 @@ impl Journal {
 
     /// The pages of `writer`, our own replica, that have changed since the last call, with their numbers.
     pub fn take_pages(&mut self, writer: ReplicaId) -> Vec<(usize, Vec<u8>)> {
+        self.take_pages_for(writer, false)
+    }
+
+    /// The caller and its sync each get all pages, whoever asks first.
+    #[doc(hidden)]
+    pub fn take_pages_for(&mut self, writer: ReplicaId, is_sync: bool) -> Vec<(usize, Vec<u8>)> {
         let bytes = self.writers.get(&writer).map_or(&[][..], |own| &own.bytes);
-        let taken = std::mem::replace(&mut self.taken, bytes.len());
+        let taken = std::mem::replace(&mut self.taken[usize::from(is_sync)], bytes.len());
         if taken == bytes.len() {
             return Vec::new();
         }
@@ -160,6 +173,12 @@ impl Journal {
     /// Whether the journal says that the writer of `op` lacked `other` then.
     pub(super) fn missed(&self, op: ElementId, other: ElementId) -> bool {
         self.view_at(op).is_some_and(|view| !view.has(other))
+    }
+
+    /// Whether the journal says that an undo made `op`.
+    pub(super) fn is_undo(&self, op: ElementId) -> bool {
+        let writer = self.writers.get(&op.replica);
+        writer.is_some_and(|it| it.undo_bounds.partition_point(|&seq| seq <= op.seq) % 2 == 1)
     }
 
     /// A number that grows whenever operations or pages of others arrive, or we undo a deletion.
@@ -345,6 +364,7 @@ impl Writer {
                     choice.is_undone = choice.ops.is_empty() && !choice.is_undone;
                 }
             }
+            Entry::UndoBound(seq) => self.undo_bounds.push(seq),
             Entry::MendsLines => self.mends_lines = true,
             Entry::Base { .. } | Entry::Choice(_) => {}
         }

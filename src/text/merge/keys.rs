@@ -6,7 +6,7 @@
 use crate::text::id::Id;
 use crate::text::oplog::Op;
 use crate::text::tree::Place;
-use crate::text::{Error, ME, Replica};
+use crate::text::{Anchor, Bias, ElementId, Error, Extent, ME, Replica};
 
 impl Replica {
     /// Gives the same text as [`replace`](Replica::replace). Lines that it adds or deletes merge as whole lines.
@@ -57,6 +57,16 @@ impl Replica {
     ) -> Result<(), Error> {
         let range = super::choose::scalars(self, index..index.saturating_add(len))?;
         self.replace_by_lines(range.start as usize, range.len(), text)
+    }
+
+    /// The index behind the last letter that we have inserted. Typing that goes on there must use the plain
+    /// [`replace`](Replica::replace), also for Enter. Otherwise another writer's words could land inside it.
+    #[doc(hidden)]
+    pub fn typed_until(&mut self) -> Option<Extent> {
+        let own = &self.log.agents[ME as usize];
+        let run = own.runs.iter().rposition(|run| matches!(run.op, Op::Insert { .. }))?;
+        let element = Some(ElementId { replica: own.name, seq: own.run_end(run) - 1 });
+        self.resolve(&Anchor { element, bias: Bias::Before })
     }
 
     /// The end of the deleted lines above the line at `index`. Others may still edit those, so typing goes behind them.

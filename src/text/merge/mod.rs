@@ -28,7 +28,7 @@
 //! | `layout`, `touches`, `survey` | number all letters, and find the operations on each |
 //! | `strokes`, `contacts`, `group` | find the concurrent edits at one place |
 //! | `table`, `blocks`, `clashes`, `spot`, `edits` | read each side's wording there, and decide whether they conflict |
-//! | `keys`, `lines` | record edits of whole lines in one way, and mend the lines that a merge has joined |
+//! | `keys`, `lines`, `mend` | record edits of whole lines in one way, find the lines that a merge has spoiled, and offer a mend |
 //! | `void` | keep undo out of the lines that others have deleted |
 //! | `paste`, `moves` | recognise moves, and follow letters through them |
 //! | `copies`, `vacated`, `stranded` | find passages that were moved twice, or moved and edited |
@@ -46,7 +46,8 @@
 //! - Deleted letters do not move, so a choice in a moved conflict types them again. A copy that a choice drops counts as
 //!   an old place too.
 //! - FugueMax orders a new line and a concurrent prefix of the next line by their replicas' names. Another order would
-//!   diverge from earlier releases, so `lines` mends such a merge with ordinary operations.
+//!   diverge from earlier releases, so such a merge is marked. A mend types letters again, so the editor makes none unasked.
+//! - A hidden letter at each line's start would avoid only a third of those marks, and would show in the look inside.
 //! - Without a journal, as from earlier releases, edits conflict only if both deleted the same letters or typed into the
 //!   same gap.
 //!
@@ -67,6 +68,7 @@ mod journal;
 mod keys;
 mod layout;
 mod lines;
+mod mend;
 mod moves;
 mod paste;
 mod ranges;
@@ -98,6 +100,16 @@ impl Journal {
     /// The open conflicts, in the order of the text. They do not overlap: of two that would, the second appears once the
     /// first is settled. Two moves come first, so an edit is carried to the copy that stays.
     pub fn conflicts(&self, replica: &Replica) -> Vec<Conflict> {
+        self.search(replica, false)
+    }
+
+    /// The conflicts and the spoiled lines, which the editor marks alike.
+    #[doc(hidden)]
+    pub fn marks(&self, replica: &Replica) -> Vec<Conflict> {
+        self.search(replica, true)
+    }
+
+    fn search(&self, replica: &Replica, with_lines: bool) -> Vec<Conflict> {
         let rivals = Rivals::new(self, replica);
         if rivals.is_empty() && self.moves().next().is_none() {
             return Vec::new();
@@ -108,6 +120,9 @@ impl Journal {
         found.extend(stranded::stranded_conflicts(&survey, &vacated));
         if !rivals.is_empty() {
             found.extend(edits::edit_conflicts(&survey, &rivals, &vacated));
+        }
+        if with_lines {
+            found = mend::with_flaws(&survey, found);
         }
         let mut conflicts: Vec<Conflict> = Vec::new();
         for mut each in found {

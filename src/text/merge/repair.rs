@@ -6,11 +6,12 @@
 
 use super::conflict::Plan;
 use super::journal::{Journal, View};
-use super::ranges::{join, overlap, runs};
+use super::moves::Instance;
+use super::ranges::{common, join, overlap, runs};
 use super::sorting::sort_by;
 use super::survey::{Decision, Survey, arrived_choices};
-use super::touches::{Effect, Maker, Touch};
-use crate::text::{Patch, Replica};
+use super::touches::{Effect, Maker, Touch, plus};
+use crate::text::{ElementId, Patch, Replica};
 use std::ops::Range;
 
 impl Journal {
@@ -103,7 +104,34 @@ fn repair_plan(survey: &Survey<'_>, ranked: &[&Decision<'_>]) -> Plan {
     });
     let (show, hide): (Vec<_>, Vec<_>) = wrong.partition(|each| each.1);
     let [hide, show] = [hide, show].map(|letters| runs(letters.into_iter().map(|each| each.0)));
-    Plan { hide, show, insert: Vec::new() }
+    let spare = spare_copies(survey);
+    Plan { hide: [hide, spare.hide].concat(), show, ..spare }
+}
+
+/// Takes back the moves that a later mend of a line has made too. All replicas order the moves alike, so one always stays.
+pub fn spare_copies(survey: &Survey<'_>) -> Plan {
+    let is_by_repair =
+        |each: &&Instance| each.passage.is_some_and(|k| survey.maker_of_move(k) == Maker::Repair);
+    let copies = Vec::from_iter(survey.homes.instances.iter().filter(is_by_repair));
+    let mut plan = Plan::default();
+    for (k, &a) in copies.iter().enumerate() {
+        for &b in copies[k + 1..].iter().take_while(|b| b.originals.start < a.originals.end) {
+            let shared = common(&a.originals, &b.originals);
+            let [spare, kept] = if a.passage < b.passage { [a, b] } else { [b, a] };
+            let position = |id: ElementId| spare.start + (id.seq - spare.originals.start.seq);
+            let place = position(shared.start)..position(shared.end);
+            // Only the move that stays may hide the old letters, or its undo would not bring them back.
+            if let [Some(own), Some(other)] =
+                [spare, kept].map(|it| survey.moves.passages.get(it.passage?))
+                && own.source.first().map(|it| it.0) == other.source.first().map(|it| it.0)
+            {
+                let offset = survey.layout.id(place.start).seq - own.copy.seq;
+                plan.revoke.push((plus(own.cut, offset), place.len() as u32));
+            }
+            plan.hide.push(place);
+        }
+    }
+    plan
 }
 
 /// Whether the winning choice shows the letter at `at`; `None` if a writer has had a later word on that letter. This

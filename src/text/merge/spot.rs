@@ -61,7 +61,7 @@ impl<'a> Spot<'a> {
     }
 
     /// The wording with what all sides wrote, if each has only added words of its own. A line break separates them if
-    /// each has filled the same empty line, and otherwise a blank.
+    /// each has filled the same empty line, and otherwise a blank. Lists that both have begun in one empty item get its bullet too.
     pub fn wording_of_all(&self, sides: &[&Side]) -> Option<Wording> {
         let (table, range) = (self.table, self.range.clone());
         let Table { letters, before, now, .. } = table;
@@ -78,7 +78,8 @@ impl<'a> Spot<'a> {
             return None;
         }
         let is_break = |letter: Option<(usize, char)>| letter.is_none_or(|it| it.1 == '\n');
-        let fills_line = is_break(table.read(before, 0..range.start).last())
+        let bullet = table.text(now, range.clone()).contains('\n').then(|| self.bullet()).flatten();
+        let fills_line = (bullet.is_some() || is_break(table.read(before, 0..range.start).last()))
             && is_break(table.read(before, range.start..all.end).next());
         let writer = |k: usize| sides.iter().position(|side| side.shown[k] && !before[k]);
         let (mut text, mut joints, mut last) = (String::new(), Vec::new(), None);
@@ -89,15 +90,25 @@ impl<'a> Spot<'a> {
                     .iter()
                     .any(|&it| if fills_line { it == '\n' } else { separates(it) })
             {
-                let separator = if fills_line { '\n' } else { ' ' };
-                joints.push((k, separator));
-                text.push(separator);
+                let separator = if fills_line {
+                    format!("\n{}", bullet.as_deref().unwrap_or(""))
+                } else {
+                    " ".into()
+                };
+                joints.extend(separator.chars().map(|letter| (k, letter)));
+                text.push_str(&separator);
             }
             text.push(letter);
         }
         let writers = sides.iter().flat_map(|side| side.writers.clone()).collect();
         let plan = Plan { insert: self.insertions(joints.into_iter()), ..Plan::default() };
         Some(Wording { writers, text, place: 0, keeps_all: true, plan })
+    }
+
+    /// What stands before the spot in its line, if that is no word.
+    fn bullet(&self) -> Option<String> {
+        let before = self.layout.text(0..self.place.start);
+        before.rsplit('\n').next().filter(|it| !it.contains(char::is_alphabetic)).map(String::from)
     }
 
     /// Inserts each new letter before the table's letter with its number.

@@ -71,6 +71,7 @@ impl<'a> Survey<'a> {
                 Some(start..right.map_or(Some(layout.len), |id| layout.position(id))?)
             };
             let places = places.iter().filter_map(between).collect();
+            let kind = kind.or(ops.is_empty().then_some(ConflictKind::Lines));
             decisions.extend(kind.map(|kind| Decision { kind, view, ops: ops.clone(), places }));
         }
         let touches = Touches::new(&layout, &makers);

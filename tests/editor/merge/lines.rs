@@ -6,6 +6,7 @@ use crate::pair::Rng;
 use crate::sample;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+use synod::text::merge::ConflictKind;
 
 const STARTS: [&str; 5] = ["- ", "- [ ] ", "## ", "", "1. "];
 
@@ -189,13 +190,15 @@ impl Typist {
     }
 }
 
-/// With `may_share`, several writers may touch one line. Then each choice must leave the other lines right too.
-fn play(seed: u64, may_share: bool) -> Result<(), String> {
+/// With `may_share`, several writers may touch one line. Then the choices must leave the other lines right too.
+/// Each attempt makes other choices. Returns whether lines were marked.
+fn play(seed: u64, may_share: bool, mends_unasked: bool, attempt: usize) -> Result<bool, String> {
     let (touched, moved, log) = Default::default();
     let mut typist = Typist { rng: Rng::new(seed), words: 0, touched, moved, log };
     let first = typist.text();
     let mut all: [Writer; 3] = writers(&first);
     let all = &mut all[..2 + typist.rng.below(2)];
+    all.iter_mut().for_each(|each| each.mends_unasked = mends_unasked);
     for _ in 0..2 + typist.rng.below(7) {
         let k = typist.rng.below(all.len());
         typist.act(k, &mut all[k], may_share);
@@ -204,26 +207,52 @@ fn play(seed: u64, may_share: bool) -> Result<(), String> {
     if typist.rng.below(3) == 0 {
         all[0] = all[0].reload(7);
     }
+    (0..attempt).for_each(|_| _ = typist.rng.below(2));
+    let mut was_marked = false;
     for round in 0..20 {
         sync(all);
         let (log, text) = (typist.log.join("\n"), all[0].text());
         let story = |why| format!("seed {seed}, round {round}: {why}\n{first:?}\n{log}\n{text:?}");
-        typist.check(&all[0], &texts).map_err(story)?;
-        let Some(conflict) = all[0].conflicts().pop() else { return Ok(()) };
-        all[0].settle(&conflict, Some(typist.rng.below(conflict.wordings.len())));
+        let conflicts = all[0].conflicts();
+        let mend = conflicts.iter().find(|it| it.kind == ConflictKind::Lines);
+        // A disputed line may be joined to the next one until its conflict is settled.
+        if conflicts.is_empty() || mends_unasked || (mend.is_none() && !may_share) {
+            typist.check(&all[0], &texts).map_err(story)?;
+        }
+        was_marked |= mend.is_some();
+        let Some(conflict) = mend.or(conflicts.last()) else { return Ok(was_marked) };
+        all[0].settle(conflict, Some(typist.rng.below(conflict.wordings.len())));
     }
     Err(format!("seed {seed}: the conflicts do not end"))
 }
 
 /// Merges of rare kinds, which a sample would miss.
-const RARE_SEEDS: [u64; 29] = [
+const RARE_SEEDS: [u64; 34] = [
     1184, 1382, 1394, 1413, 1636, 1707, 2321, 2428, 2676, 2825, 2845, 2974, 3274, 3279, 4536, 4809,
-    4939, 5562, 6571, 7555, 9951, 11607, 11668, 14079, 17839, 18155, 18761, 21234, 22058,
+    4939, 5562, 6571, 7555, 9951, 11607, 11668, 14079, 17839, 18155, 18761, 21234, 22058, 879,
+    6737, 6755, 14221, 20688,
 ];
 
-fn play_all(may_share: bool) {
+fn play_all(may_share: bool, mends_unasked: bool) {
     let seeds = BTreeSet::from_iter((0..sample::count(4000)).chain(RARE_SEEDS));
-    let mut faults = Vec::from_iter(seeds.iter().filter_map(|&seed| play(seed, may_share).err()));
+    // Lines that were typed in one go with a disputed word are part of its wording. Only that choice keeps them.
+    let mut retried = BTreeSet::new();
+    let results = Vec::from_iter(seeds.iter().map(|&seed| {
+        let attempts = 1..if may_share && !mends_unasked { 20 } else { 1 };
+        attempts.fold(play(seed, may_share, mends_unasked, 0), |result, attempt| {
+            result.or_else(|_| {
+                retried.insert(seed);
+                play(seed, may_share, mends_unasked, attempt)
+            })
+        })
+    }));
+    assert!(
+        retried.len() * 1000 < seeds.len(),
+        "only certain choices keep the lines of {retried:?}"
+    );
+    let marked = results.iter().filter(|it| **it == Ok(true)).count();
+    println!("{marked} of {} merges have marked lines", seeds.len());
+    let mut faults = Vec::from_iter(results.into_iter().filter_map(Result::err));
     faults.sort_by_key(String::len);
     let shortest = faults[..faults.len().min(6)].join("\n\n");
     assert!(faults.is_empty(), "{} of {} merges are wrong:\n{shortest}", faults.len(), seeds.len());
@@ -231,14 +260,21 @@ fn play_all(may_share: bool) {
 
 #[test]
 #[ignore = "slow"]
-fn a_line_that_one_writer_has_touched_arrives_whole_and_unmarked() {
-    play_all(false);
+fn a_line_that_one_writer_has_touched_arrives_whole_or_with_a_choice_that_makes_it_whole() {
+    play_all(false, false);
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_conflict_and_its_choices_never_touch_another_line() {
-    play_all(true);
+fn the_choices_in_a_conflict_leave_the_other_lines_whole() {
+    play_all(true, false);
+}
+
+#[test]
+#[ignore = "slow"]
+fn mend_lines_makes_lines_whole_and_then_no_conflict_touches_another_line() {
+    play_all(false, true);
+    play_all(true, true);
 }
 
 /// Two writers whose merge has `## Staff⏎Budget` and `milkrice`, unless it is mended. The second edits as earlier releases do.
@@ -256,6 +292,7 @@ fn needing_both_mends() -> [Writer; 2] {
 fn many_replicas_mend_at_once_and_the_letters_keep_their_author() {
     let [ann, bob] = needing_both_mends();
     let mut all = [ann.reload(3), ann.reload(4), bob.reload(5), ann, bob];
+    all.iter_mut().for_each(|each| each.mends_unasked = true);
     sync(&mut all);
     let merged = all[0].journal.at(&all[0].replica, None);
     assert_eq!((merged.text.as_str(), all[0].wordings()), ("Staff\n## Budget\nmilk\nrice", vec![]));
@@ -266,6 +303,7 @@ fn many_replicas_mend_at_once_and_the_letters_keep_their_author() {
 fn a_merge_between_earlier_releases_stays_as_it_was_stored() {
     const MENDS_LINES: [u8; 6] = [0xff, 0xff, 0xff, 0xff, 0x3f, 8];
     let mut reader = Writer::new(3);
+    reader.mends_unasked = true;
     for mut writer in needing_both_mends() {
         for page in writer.pages.values_mut() {
             let at = page.windows(6).position(|bytes| bytes == MENDS_LINES).expect("the flag");
@@ -287,7 +325,13 @@ fn typing_into_a_new_line_stays_there_while_its_page_is_on_the_way() {
     ann.edit("one\n[|new]");
     reader.replica.merge(&ann.replica);
     reader.repair();
-    assert_eq!(reader.text(), ".one\nnew\ntwo");
+    assert!(reader.conflicts().iter().all(|it| it.kind != ConflictKind::Lines));
+}
+
+fn mend(writer: &mut Writer) {
+    let conflict = writer.conflicts().remove(0);
+    assert_eq!(conflict.kind, ConflictKind::Lines);
+    writer.settle(&conflict, Some(0));
 }
 
 const LIST: &str = "one\nbuy red apples\nthree";
@@ -335,6 +379,7 @@ fn an_undo_at_the_same_time_as_the_deletion_of_its_line_is_marked_in_a_line_of_i
     let mut pair = edited_and_deleted("[ red|]");
     pair[0].undo(1);
     sync(&mut pair);
+    mend(&mut pair[0]);
     assert_eq!(pair[0].text(), "1\n red\nthree");
     assert_eq!(pair[0].wordings(), ["|buy red apples\n"]);
 }
@@ -347,7 +392,7 @@ fn undo_brings_a_line_back_whose_empty_rest_another_has_removed() {
     pair[1].edit("\n[\n|]");
     sync(&mut pair);
     pair[0].undo(1);
-    pair[0].repair();
+    mend(&mut pair[0]);
     assert_eq!((pair[0].text().as_str(), pair[0].wordings()), (LIST, vec![]));
 }
 

@@ -14,6 +14,8 @@ pub struct Writer {
     pub pages: Pages,
     /// False for a tab of a release without journals.
     pub keeps_journal: bool,
+    /// True for a program that calls `mend_lines`.
+    pub mends_unasked: bool,
     cuts: Vec<Cut>,
 }
 
@@ -43,12 +45,23 @@ pub fn sync(all: &mut [Writer]) {
 impl Writer {
     pub fn new(name: u64) -> Writer {
         let (replica, journal) = (Replica::new(ReplicaId(name)), Journal::default());
-        Writer { replica, journal, pages: Pages::new(), keeps_journal: true, cuts: Vec::new() }
+        Writer {
+            replica,
+            journal,
+            pages: Pages::new(),
+            keeps_journal: true,
+            mends_unasked: false,
+            cuts: Vec::new(),
+        }
     }
 
     /// The same person after a new page load.
     pub fn reload(&self, name: u64) -> Writer {
-        let mut writer = Writer { cuts: self.cuts.clone(), ..Writer::new(name) };
+        let mut writer = Writer {
+            cuts: self.cuts.clone(),
+            mends_unasked: self.mends_unasked,
+            ..Writer::new(name)
+        };
         writer.receive(self);
         writer
     }
@@ -92,7 +105,15 @@ impl Writer {
     }
 
     pub fn type_keys(&mut self, at: usize, keys: &str) {
-        keys.chars().zip(at..).for_each(|(key, at)| self.splice(at, 0, &key.to_string()));
+        for (key, at) in keys.chars().zip(at..) {
+            if !self.mends_unasked && self.replica.typed_until().is_some_and(|end| end.chars == at)
+            {
+                self.replica.insert(at, &key.to_string()).expect("inside the text");
+                self.record();
+            } else {
+                self.splice(at, 0, &key.to_string());
+            }
+        }
     }
 
     /// Deletes the first `words` from their end, key by key.
@@ -125,6 +146,7 @@ impl Writer {
     }
 
     pub fn undo(&mut self, steps: usize) {
+        self.journal.find_void_edits(&mut self.replica);
         (0..steps).for_each(|_| drop(self.replica.undo()));
         self.record();
     }
@@ -135,7 +157,8 @@ impl Writer {
     }
 
     pub fn conflicts(&self) -> Vec<Conflict> {
-        self.journal.conflicts(&self.replica)
+        let search = if self.mends_unasked { Journal::conflicts } else { Journal::marks };
+        search(&self.journal, &self.replica)
     }
 
     /// Each conflict as the wordings of its sides, sorted and joined by `|`.
@@ -188,7 +211,9 @@ impl Writer {
     pub fn repair(&mut self) {
         if self.keeps_journal {
             self.journal.repair(&mut self.replica);
-            self.journal.mend_lines(&mut self.replica);
+            if self.mends_unasked {
+                self.journal.mend_lines(&mut self.replica);
+            }
             self.record();
         }
     }

@@ -64,8 +64,7 @@ test("no tab gets an offline tab's changes until it has closed", async ({ contex
   }
 
   for (const tab of [bob, duplicate]) await tab.close();
-  await reload(ann);
-  expect(await textOf(ann)).toBe("Secret last Plan. Soon.");
+  await expect.poll(() => textOf(ann)).toBe("Secret last Plan. Soon.");
   await expect(ann.locator(".comments")).toContainText("Secret comment");
   await expect(ann.locator(".editor-title")).toHaveText("Secret title");
   expect(await draftsIn(ann)).toBe(0);

@@ -10,7 +10,7 @@ const PIECE = /[^]{1,5000}\S{0,100}/gu;
 /** Words of scripts that put spaces between them. */
 const SPACED = /[\p{L}\p{N}](?:[\p{L}\p{N}\p{M}\p{Cf}'’_-]|[.,](?=\p{N}))*/gu;
 /** Scripts without spaces. The browser finds their words with a dictionary. */
-const UNSPACED =
+export const UNSPACED =
   /[\p{Script=Thai}\p{Script=Lao}\p{Script=Khmer}\p{Script=Myanmar}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
 /** Code points that combine into one visible character: marks, joiners, flags, skin tones, jamo. */
 const JOINED = /[\p{M}\u200d\u{1f1e6}-\u{1f1ff}\u{1f3fb}-\u{1f3ff}\u1100-\u11ff]/u;

@@ -148,7 +148,7 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
 }
 
 /** @param {SharedText} text @param {Transaction} transaction */
-function applyEdit(text, transaction) {
+export function applyEdit(text, transaction) {
   const hasSelection = !transaction.startState.selection.main.empty;
   const edits = editsOf(narrowed(transaction.changes, transaction.startState.doc));
   noteDeletion(text, edits, touchesConflict(transaction));

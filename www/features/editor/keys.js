@@ -14,7 +14,7 @@ import {
   toLineBoundary,
   toWordEdge,
 } from "./commands.js";
-import { continueList, toggleStyle } from "./markup.js";
+import { continueList, deleteBullet, toggleStyle } from "./markup.js";
 
 /** @typedef {import("@codemirror/view").Command} Command */
 
@@ -50,6 +50,7 @@ export const textKeys = [
   { key: "Escape", run: closeSearchPanel, scope: "editor search-panel" },
   { key: "Escape", run: oneCursor },
   { key: "Enter", run: continueList },
+  { key: "Backspace", run: deleteBullet },
   { key: "Mod-b", run: toggleStyle("**"), preventDefault: true },
   { key: "Mod-i", run: toggleStyle("*"), preventDefault: true },
   { key: "Ctrl-Shift-Backspace", run: commands.deleteLineBoundaryBackward },

@@ -1,7 +1,7 @@
 // Highlights Markdown in the editor: headings, emphasis, code and links. The markup stays visible.
 
 import { markdownLanguage } from "@codemirror/lang-markdown";
-import { syntaxHighlighting } from "@codemirror/language";
+import { Language, syntaxHighlighting } from "@codemirror/language";
 import { Decoration, EditorView, MatchDecorator } from "@codemirror/view";
 import { tagHighlighter, tags } from "@lezer/highlight";
 import { visibleMarks } from "./marks.js";
@@ -47,8 +47,17 @@ const openOnClick = EditorView.domEventHandlers({
   },
 });
 
+/** Each key parses its whole paragraph again. So a longer one than this gets no emphasis, code or links. */
+const PARAGRAPH_MAX = 10_000;
+
+const parser = /** @type {import("@lezer/markdown").MarkdownParser} */ (markdownLanguage.parser).configure({
+  parseInline: [
+    { name: "Long", before: "Escape", parse: ({ text, end }) => (text.length > PARAGRAPH_MAX ? end : -1) },
+  ],
+});
+
 export const markdownHighlighting = [
-  markdownLanguage,
+  new Language(markdownLanguage.data, parser, [], "markdown"),
   syntaxHighlighting(highlighter),
   visibleMarks((view) => addresses.createDeco(view)),
   openOnClick,

@@ -421,7 +421,6 @@ export class EditorPage {
     const start = performance.now();
     // On the user's way back to this text, the app would take a rewritten address for a newer navigation, and not resume it.
     if (!text.suspended) refreshAddress(this.doc);
-    text.mendLines();
     this.counter.count(view.state.doc, (count) => {
       this.count = count;
       drawSoon(this.draw);

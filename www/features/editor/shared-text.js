@@ -5,7 +5,7 @@ import { readJournal } from "../../lib/entries.js";
 import { askForPersistence } from "../../lib/persistence.js";
 import { textReplica } from "../../wasm/text.js";
 import { Annotations } from "./annotations.js";
-import { followSwitch, readDrafts } from "./offline/storage.js";
+import { followSwitch, readDrafts, watchDrafts } from "./offline/storage.js";
 import { OfflineSwitch } from "./offline/switch.js";
 import { writeJournal } from "./merges/journal.js";
 import { noteMoment } from "./moments.js";
@@ -74,8 +74,6 @@ export class SharedText {
   held = null;
   /** Whether an edit was made in the current composition. */
   composed = false;
-  /** Whether others' changes have changed the text since its lines were last repaired. */
-  hasNews = false;
   closed = false;
   steps = new UndoSteps();
   /** The time of this tab's last edit, in milliseconds since 1970. */
@@ -93,6 +91,10 @@ export class SharedText {
   check;
   /** @type {Timer} */
   holdEnd;
+  /** @type {Timer} */
+  draftCheck;
+  /** How many other tabs were offline at the last look. */
+  offlineTabs = 0;
 
   /**
    * @param {string} doc
@@ -130,6 +132,7 @@ export class SharedText {
       person: this.person,
       apply: (changes) => this.takeIn(changes, "tab"),
       onChange: () => this.onRoom(),
+      onLeave: () => watchDrafts(this),
       onPoint: () => this.notify({ kind: "cursors", origin: "own" }),
       onRevert: (person) => this.hooks.onRevert(this.people.shown(person)),
       annotations: this.annotations,
@@ -259,7 +262,8 @@ export class SharedText {
         // The replica sees by itself that typing goes on, except at several cursors or in a new line.
         if (k > 0 || within || (continuesStep && (edits.length > 1 || text[0] === "\n")))
           this.replica.joinStep();
-        this.replica.replaceByLines(at, deleted, encoder.encode(text));
+        const goesOn = typed && deleted === 0 && at === this.replica.typedUntil();
+        this.replica[goesOn ? "replaceWithUtf8" : "replaceByLines"](at, deleted, encoder.encode(text));
       });
     });
     this.spread();
@@ -268,8 +272,8 @@ export class SharedText {
   /** @param {"undo" | "redo"} which @returns {TextPatch[]} */
   goBack(which) {
     if (this.readOnly) return [];
-    if (this.hasNews) this.mendLines();
     this.prepareEdit();
+    this.guard(() => this.replica.findVoidEdits());
     this.noteMoment();
     this.steps.end();
     const patches = this.guard(() => this.restores.goBack(which));
@@ -288,20 +292,14 @@ export class SharedText {
     return patches;
   }
 
-  /** Mends what concurrent edits have left, by default restores and choices in a conflict. @param {() => TextPatch[]} [mend] */
-  repair(mend = () => [...this.restores.repair(), ...this.replica.repairChoices()]) {
+  /** Leaves one of several concurrent restores or choices. No other operation is made without the user. */
+  repair() {
     if (this.closed || this.held || this.readOnly) return;
-    const patches = this.guard(mend);
+    const patches = this.guard(() => [...this.restores.repair(), ...this.replica.repairChoices()]);
     if (patches.length === 0) return;
     this.noteMoment();
     this.hooks.onPatches(patches);
     this.spread();
-  }
-
-  /** Repairs the lines that a merge has joined, and finds the edits that an undo must pass over. */
-  mendLines() {
-    this.hasNews = false;
-    this.repair(() => this.replica.mendLines());
   }
 
   /** Sends our own changes to the other tabs and to storage. */
@@ -368,7 +366,6 @@ export class SharedText {
     }
     const before = this.replica.version();
     const patches = this.guard(() => this.replica.apply(changes));
-    this.hasNews ||= patches.length > 0;
     if (patches.length > 0) this.hooks.onPatches(patches);
     if (this.replica.ahead(before) > 0) this.notify({ kind: "text", origin, before, patches });
     this.repair();
@@ -530,6 +527,7 @@ export class SharedText {
     if (this.wire) this.room.catchUp();
     else this.enter();
     void readStorage(this);
+    watchDrafts(this);
   }
 
   get online() {
@@ -570,6 +568,7 @@ export class SharedText {
     globalThis.removeEventListener?.("storage", this.onStorage);
     clearInterval(this.retry);
     clearTimeout(this.check);
+    clearTimeout(this.draftCheck);
     clearTimeout(this.holdEnd);
     this.room.leave();
     const kept = !keep || (await this.shelf.finish(this.replica));

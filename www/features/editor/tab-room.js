@@ -28,6 +28,8 @@ export class TabRoom {
   wire = null;
   /** @type {Map<string, Peer>} */
   peers = new Map();
+  /** The version at which each tab left, or we left it, the latest last. @type {Map<string, Uint8Array>} */
+  absent = new Map();
   /** @type {Cursors} */
   cursors = [];
   counts = { sent: 0, received: 0, garbage: 0, foreign: 0 };
@@ -49,13 +51,15 @@ export class TabRoom {
    * @param {(person: Person) => void} parts.onRevert called when another tab has restored a version
    * @param {import("./annotations.js").Annotations} parts.annotations
    * @param {() => void} [parts.onPoint] called when our own cursors have moved
+   * @param {() => void} [parts.onLeave] called when a peer has left
    */
-  constructor({ text, person, apply, onChange, onRevert, onPoint, annotations }) {
+  constructor({ text, person, apply, onChange, onRevert, onPoint, onLeave, annotations }) {
     this.text = text;
     this.person = person;
     this.apply = apply;
     this.onChange = onChange;
     this.onPoint = onPoint;
+    this.onLeave = onLeave;
     this.onRevert = onRevert;
     this.annotations = annotations;
   }
@@ -160,6 +164,7 @@ export class TabRoom {
     peer.person = shown;
     if (cursors) peer.cursors = cursors;
     this.peers.set(from, peer);
+    this.absent.delete(from);
     return peer;
   }
 
@@ -184,7 +189,12 @@ export class TabRoom {
   /** Forgets the peers that the sync no longer lists. */
   dropAbsent() {
     const present = new Set(this.sync?.peers.map(({ name }) => name));
-    for (const name of this.peers.keys()) if (!present.has(name)) this.peers.delete(name);
+    for (const name of this.peers.keys()) {
+      if (present.has(name)) continue;
+      this.peers.delete(name);
+      this.absent.set(name, this.text.version());
+      this.onLeave?.();
+    }
     this.onChange();
   }
 }

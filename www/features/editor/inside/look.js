@@ -15,6 +15,8 @@ export class InsideLook {
   wasOpen = false;
   /** The place that is shown until the cursor moves. @type {{ text: SharedText, anchor: Uint8Array } | null} */
   pinned = null;
+  /** The editor whose cursor has moved last. @type {SharedText | null} */
+  active = null;
   /** @type {WeakSet<SharedText>} */
   followed = new WeakSet();
 
@@ -31,7 +33,7 @@ export class InsideLook {
     for (const text of editors.filter((each) => !this.followed.has(each))) {
       this.followed.add(text);
       text.subscribe(({ kind }) => {
-        if (kind === "cursors" && this.pinned?.text === text) this.pinned = null;
+        if (kind === "cursors") [this.pinned, this.active] = [null, text];
         this.update();
       });
     }
@@ -50,7 +52,8 @@ export class InsideLook {
   draw = () => {
     const { page } = this;
     const card = document.getElementById("editor-inside");
-    if (card && page.text && !page.failed) render(drawInside(page, page.text), card);
+    const text = this.follow().find((each) => each === this.active) ?? page.text;
+    if (card && text && !page.failed) render(drawInside(page, text), card);
   };
 
   toggle() {
@@ -76,6 +79,7 @@ export class InsideLook {
     const { replica } = text;
     const tie = replica.inside(replica.anchor(at, false), SEARCHED)?.tie;
     const isInRange = tie && from <= tie.at && tie.at <= to;
+    this.active = text;
     this.pinned = isInRange ? { text, anchor: replica.anchor(tie.at, false) } : null;
     this.update();
   }

@@ -6,6 +6,7 @@ import { counted, formatCount } from "../../../lib/format.js";
 import { table } from "../../../lib/table.js";
 import { routeHash } from "../../../run/links/route.js";
 import { reviewOf } from "../merges/review.js";
+import { resolveAnchor } from "../passages.js";
 import { sharingOf } from "../sharing/sharing.js";
 import { copiesOf, waitingOf, writersToShow } from "./copies.js";
 import { CONFLICT_OF_MEANING, editWords, isSameId, namesFor, orderWords } from "./words.js";
@@ -28,7 +29,7 @@ export function drawInside(page, text) {
   const anchor = page.inside.anchorIn(text);
   if (!anchor) return nothing;
   const editors = page.inside.follow();
-  const copies = copiesOf(editors, sharingOf(text).sync);
+  const copies = copiesOf(editors, sharingOf(editors[0]).sync);
   const step = Math.max(STEP_MIN, DIGIT_WIDTH * String(Math.max(0, ...copies[0].counts.values())).length);
   const width = Math.min(BOX.width, innerWidth - BOX.margins);
   const inside = text.guard(() => text.replica.inside(anchor, Math.floor(width / step)));
@@ -44,10 +45,11 @@ export function drawInside(page, text) {
     html`<span class="inside-writer tone-${text.author(replica).tone}"
       ><bdi>${names.writer(replica)}</bdi> <b>${names.replica(replica)}</b></span
     >`;
-  const [headline, sentences] = orderWords(inside, names);
-  const head = page.view?.state.selection.main.head ?? 0;
+  const head = resolveAnchor(text.replica, anchor) ?? 0;
+  const author = tie ? undefined : authorAt(text, head);
+  const [headline, sentences] = orderWords(inside, names, author);
   const hasConflict =
-    tie !== null || reviewOf(text).conflicts.some(({ from, to }) => from <= head && head <= to);
+    tie !== null || reviewOf(editors[0]).conflicts.some(({ from, to }) => from <= head && head <= to);
   const cursor = page.inside.pinned?.text === text ? undefined : inside.cursor;
   return html`<h2>Inside the CRDT <span>(conflict-free replicated data type)</span></h2>
     <h3 class="inside-headline">${headline}</h3>
@@ -66,6 +68,12 @@ export function drawInside(page, text) {
       <div>${drawWaiting(editors)}</div>
       <a href=${routeHash("lab")}>Other CRDTs in the lab</a>
     </div>`;
+}
+
+/** The replica that first wrote the letter before a position. A move keeps it. @param {SharedText} text @param {number} at */
+function authorAt({ replica }, at) {
+  let end = 0;
+  return replica.attribution().find(({ len }) => at > 0 && (end += len) >= at)?.replica;
 }
 
 /**

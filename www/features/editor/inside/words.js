@@ -39,20 +39,22 @@ export const isSameId = (a, b) => a?.join() === b?.join();
 const quoted = (/** @type {string} */ words) => `“${shortened([...words].map(signOf).join(""), QUOTE_MAX)}”`;
 
 /** What follows in later lines was mostly typed after the merge. @param {string} words */
-const firstLine = (words) => /^\n*[^\n]*/.exec(words)?.[0] ?? words;
+const firstLine = (words) => /[^\n]+/.exec(words)?.[0] ?? words;
 
 /**
  * Explains the nearest tie, or else the place of the letter at the cursor.
  * @param {TextInside} inside
  * @param {Names} names
+ * @param {string} [author] the replica that first wrote the letter at the cursor
  * @returns {[headline: string, sentences: string]}
  */
-export function orderWords({ letters, cursor, tie }, names) {
-  if (tie) return tieWords(tie, names);
+export function orderWords({ letters, cursor, tie }, names, author) {
+  if (tie) return tieWords(tie, letters, names);
   if (letters.length === 0) return ["No letters yet", "Type, and each letter appears here with its ID."];
   const { id, letter, parent, isLeft } = letters[Math.max(0, cursor - 1)];
   const own = quoted(letter ?? "…");
-  const headline = `${names.writer(id[0])} typed this ${own}`;
+  const act = author && author !== id[0] ? `moved ${names.writer(author)}'s` : "typed this";
+  const headline = `${names.writer(id[0])} ${act} ${own}`;
   const start = `Its ID is ${names.id(id)}. It was typed`;
   if (!parent) return [headline, `${start} into the empty text, so the tree starts with it.`];
   const above = letters.find((each) => isSameId(each.id, parent))?.letter;
@@ -63,23 +65,29 @@ export function orderWords({ letters, cursor, tie }, names) {
 
 /**
  * @param {import("../../../pkg/text.js").TextTie} tie
+ * @param {TextInside["letters"]} letters
  * @param {Names} names
  * @returns {[string, string]}
  */
-function tieWords({ siblings, isById }, names) {
-  const [first, second] = siblings.map(([id, words]) => ({
+function tieWords({ siblings, isById }, letters, names) {
+  const roots = siblings.map(([id]) => letters.find((each) => isSameId(each.id, id)));
+  const [first, second] = siblings.map(([id, words], k) => ({
     id: names.id(id),
     writer: names.writer(id[0]),
-    words: quoted(firstLine(words)),
+    words: `${roots[k]?.visible === false ? "the old place of " : ""}${quoted(firstLine(words))}`,
   }));
   const writers =
     first.writer === second.writer ? `Two tabs of ${first.writer}` : `${first.writer} and ${second.writer}`;
+  const unit = siblings.every(([, words], k) => roots[k]?.letter === "\n" || words.endsWith("\n"))
+    ? "line"
+    : "word";
+  const parent = roots[0]?.parent === null ? "the start of the text" : "one letter";
   const rule = isById
     ? `Then every tab puts the lower ID first: ${first.id} before ${second.id} (in the order 0–9, a–f). Tabs get their IDs at random, so it does not matter who typed first.`
-    : `They had seen different letters after that place. Then every tab puts first the word whose next letter was further right: ${first.id} before ${second.id}.`;
+    : `They had seen different letters after that place. Then every tab puts first the ${unit} whose next letter was further right: ${first.id} before ${second.id}.`;
   return [
     `Why ${first.words} comes before ${second.words}`,
-    `${writers} typed at one place without seeing each other's word, so both words hang from one letter. ${rule}`,
+    `${writers} typed at one place without seeing each other's ${unit}, so both ${unit}s hang from ${parent}. ${rule}`,
   ];
 }
 

@@ -2,7 +2,7 @@
 
 import { settleStored, storedConflicts } from "./stored-conflicts.js";
 
-/** @typedef {import("../../../pkg/text.js").TextConflict} TextConflict */
+/** @typedef {import("../../../pkg/text.js").TextMark} TextConflict */
 /** `isCut` is true if only the start of a long wording is known. @typedef {TextConflict["sides"][number] & { isCut?: boolean }} Side */
 /**
  * `from` and `to` are its main place.
@@ -26,7 +26,7 @@ export function conflictsOf(text) {
         sharePlace(each, conflict) && writersOf(conflict).every((name) => writersOf(each).includes(name)),
     );
   const found = text
-    .guard(() => text.replica.conflicts())
+    .guard(() => text.replica.marks())
     .map((each) => ({ ...each, ...each.places[0] }))
     .filter((each) => each.kind !== "edits" || !wasSettled(each));
   const others = stored.filter((each) => each.isOpen && !found.some((other) => sharePlace(each, other)));

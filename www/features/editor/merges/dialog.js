@@ -88,7 +88,11 @@ function drawWordings(text, doc, conflict, buttonOf) {
   const wordsOf = (/** @type {Side} */ side) =>
     kind === "moves" ? drawCopy(doc, places[side.place]) : drawWords(side.words);
   const drawSide = (/** @type {Side} */ side) =>
-    drawRow(namesOf(text, side.writers), wordsOf(side), side.isCut ? tooLong : buttonOf(side));
+    drawRow(
+      kind === "lines" ? "Mended" : namesOf(text, side.writers),
+      wordsOf(side),
+      side.isCut ? tooLong : buttonOf(side),
+    );
   if (kind === "moves")
     return html`<ul class="wordings">
       ${sides.map(drawSide)}
@@ -97,7 +101,7 @@ function drawWordings(text, doc, conflict, buttonOf) {
   const quote = drawPlace(doc, conflict, doc.lineAt(from).from, doc.lineAt(to).to);
   return html`<blockquote class="quote" dir="auto">${quote}</blockquote>
     <ul class="wordings">
-      ${kind === "move-and-edit" ? nothing : drawRow("Before", drawWords(before), nothing)}
+      ${kind === "move-and-edit" || kind === "lines" ? nothing : drawRow("Before", drawWords(before), nothing)}
       ${sides.map(drawSide)}
     </ul>`;
 }

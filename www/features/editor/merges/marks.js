@@ -62,6 +62,10 @@ function offersOf(text, conflict, place) {
   if (text.readOnly || (!isCopy && sides.some(isLong))) return [];
   const labelOf = (/** @type {Side} */ { words, keepsAll }) => {
     if (isCopy) return "Keep it only here";
+    if (conflict.kind === "lines")
+      return words.length > OFFER_LENGTH_MAX
+        ? "Mend the lines"
+        : `Mend to “${words.replaceAll("\n", " ¶ ")}”`;
     if (keepsAll) return sides.length > 3 ? "Keep all" : "Keep both";
     return words.trim() ? `Use “${words}”` : "Delete it";
   };

@@ -7,6 +7,7 @@ export const CONFLICT_TITLES = {
   edits: "Both sides edited the same place",
   stored: "Both sides edited the same place",
   "move-and-edit": "One side moved a passage that the other edited",
+  lines: "Two edits together have mixed up these lines",
   moves: "Both sides moved the same passage",
 };
 

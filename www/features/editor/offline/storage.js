@@ -1,11 +1,14 @@
 // Moves a text between the storage that all tabs read and the draft of an offline tab. A draft is published when its
-// tab goes online, or when the text is opened after its tab has closed.
+// tab goes online, or by any online tab with that text after its own has closed.
 
 import { othersMarks, removeMark } from "../sharing/unsent.js";
 import { readStorage } from "../text-intake.js";
 import { withTimeout } from "../text-store.js";
 import { moveRescued, rescuedKeys } from "../unstored.js";
 import { docOfKey, forgetReload, isDraft, isHeld, reloadMsLeft } from "./drafts.js";
+
+/** An offline tab sends no message when it closes, so the others look this often. */
+const WATCH_MS = 1000;
 
 /** Stores the whole text in the place that its switch now names. @param {SharedText} text */
 export function followSwitch(text) {
@@ -25,10 +28,20 @@ export async function readDrafts(text) {
   await withTimeout(() => (text.online ? takeLeftDrafts(text) : fillDraft(text))).catch(() => {});
 }
 
+/** Looks soon for drafts of other tabs, and again for as long as there are any. @param {SharedText} text */
+export function watchDrafts(text) {
+  clearTimeout(text.draftCheck);
+  if (!text.closed) text.draftCheck = setTimeout(() => text.online && void readDrafts(text), WATCH_MS);
+}
+
 /** @param {SharedText} text */
 async function takeLeftDrafts(text) {
-  const { published, waitMs } = await publishLeftDrafts(text);
-  if (waitMs > 0) setTimeout(() => void readDrafts(text), waitMs);
+  const { published, held } = await publishLeftDrafts(text);
+  if (held > 0) watchDrafts(text);
+  if (held !== text.offlineTabs) {
+    text.offlineTabs = held;
+    text.notify({ kind: "state", origin: "own" });
+  }
   if (published === 0 || !text.online || text.closed) return;
   await readStorage(text);
   text.room.catchUp();
@@ -37,22 +50,20 @@ async function takeLeftDrafts(text) {
 }
 
 /**
- * Publishes the drafts of closed tabs. Returns their number, and how long to wait for tabs that may be reloading.
+ * Publishes the drafts of closed tabs. Returns their number, and that of the drafts whose tabs are open or may be reloading.
  * @param {SharedText} text
  */
 export async function publishLeftDrafts(text) {
-  let [published, waitMs] = [0, 0];
+  let [published, held] = [0, 0];
   for (const draft of await draftsOf(text)) {
     // A tab can begin or end its reload while the question is on its way.
-    const before = reloadMsLeft(draft);
-    if (await isHeld(draft)) continue;
-    const reloadMs = Math.max(before, reloadMsLeft(draft));
-    waitMs = Math.max(waitMs, reloadMs);
-    if (reloadMs > 0) continue;
-    await publish(text, draft);
-    published++;
+    if (reloadMsLeft(draft) > 0 || (await isHeld(draft)) || reloadMsLeft(draft) > 0) held++;
+    else {
+      await publish(text, draft);
+      published++;
+    }
   }
-  return { published, waitMs };
+  return { published, held };
 }
 
 /** An offline tab has no draft if it counted as closed, or ran an earlier release. @param {SharedText} text */

@@ -1,0 +1,207 @@
+// The four laws of the editor, under random edits. Each word is unique, so the words alone show what has happened.
+// SYNOD_SEED is the first seed. The long tests choose it by chance, and a failure names its seed.
+import assert from "node:assert/strict";
+import { randomInt } from "node:crypto";
+import { test } from "node:test";
+import { sync, withTypists } from "./typists.js";
+
+const { SYNOD_LONG, SYNOD_SEED, SYNOD_SEEDS } = process.env;
+const SEEDS = Number(SYNOD_SEEDS ?? (SYNOD_LONG ? 10_000 : 20));
+const FIRST_SEED = Number(SYNOD_SEED ?? (SYNOD_LONG ? randomInt(2 ** 30) : 0));
+const STARTS = ["", "", "- ", "- ", "- [ ] ", "1. ", "## ", "> "];
+
+const wordsIn = (text) => text.match(/w\d+x/g) ?? [];
+
+class Play {
+  count = 0;
+  log = [];
+  /** The words that somebody has moved or pasted again. */
+  moved = new Set();
+
+  constructor(seed) {
+    this.seed = seed;
+    const lines = this.times(2, 5, () => this.line() + this.pick(["", "", "\n"]));
+    this.first = lines.join("\n") + this.pick(["", "\n", "\n- "]);
+  }
+
+  below(end) {
+    this.seed = (Math.imul(this.seed ^ (this.seed >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;
+    return Math.floor((this.seed / 2 ** 32) * end);
+  }
+
+  pick = (all) => all[this.below(all.length)];
+  times = (least, most, make) => Array.from({ length: least + this.below(most - least + 1) }, make);
+  word = () => `w${this.count++}x`;
+  line = () => this.pick(STARTS) + this.times(1, 2, this.word).join(" ");
+  keys = () => this.times(1, 4, () => this.pick([`${this.word()} `, this.word(), "\n"])).join("");
+
+  /** A place between words, most often at an end of a line. */
+  place({ words }, from = 0) {
+    const places = [...words.matchAll(this.below(3) ? /^|$/gm : /$|\b/gm)].map(({ index }) => index);
+    return this.pick(places.filter((at) => at >= from).slice(0, from ? 4 : undefined));
+  }
+
+  edit(typist) {
+    const from = this.place(typist);
+    const to = this.place(typist, from);
+    const { words } = typist.select(from);
+    const noteMoved = (passage) => wordsIn(passage).forEach((word) => this.moved.add(word));
+    const edits = {
+      types: () => typist.type(this.keys()),
+      addsLine: () => typist.type(this.pick([`\n${this.word()}`, `\n\n${this.word()}`, `${this.word()}\n`])),
+      deletes: () => from < to && typist.select(from, to).press("Backspace"),
+      joins: () => words[from - 1] !== "x" && typist.press("Backspace"),
+      replaces: () => typist.select(from, to).type(this.word()),
+      pastes: () => typist.select(from, this.pick([from, to])).paste(this.times(1, 2, this.line).join("\n")),
+      sorts() {
+        noteMoved(words.slice(from, to));
+        typist.select(from, to).paste(words.slice(from, to).split("\n").reverse().join("\n"));
+      },
+      moves: () => {
+        noteMoved(typist.state.doc.lineAt(from).text);
+        typist.press(this.pick(["Alt-ArrowUp", "Alt-ArrowDown"]));
+      },
+    };
+    const name = this.pick(Object.keys(edits));
+    edits[name]();
+    this.note(typist, `${name} at ${from}, ${to}`);
+  }
+
+  act(typist, goBack = (which) => typist.goBack(which)) {
+    if (this.below(4) > 0) return this.edit(typist);
+    const which = this.pick(["undo", "undo", "redo"]);
+    goBack(which);
+    this.note(typist, which);
+  }
+
+  /** Now and then one typist hears of another. */
+  gossip() {
+    const [to, from] = [this.pick(this.all), this.pick(this.all)];
+    if (to === from || this.below(2)) return;
+    to.receive(from);
+    this.note(to, `hears ${this.all.indexOf(from)}`);
+  }
+
+  /** Clicks a choice while all are in sync, so no other choice is concurrent. */
+  choose(typist) {
+    sync(this.all);
+    const mark = this.pick(typist.marks);
+    if (!mark) return;
+    this.note(typist, "syncs");
+    typist.click(mark, this.pick(mark.sides));
+    this.note(typist, `settles ${mark.kind}`);
+  }
+
+  note(typist, what) {
+    this.log.push(`${this.all.indexOf(typist)} ${what}: ${JSON.stringify(typist.words)}`);
+  }
+}
+
+function law(name, counts, check) {
+  test(name, async () => {
+    const faults = [];
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+      const play = new Play(seed);
+      await withTypists(play.pick(counts), play.first, (...all) =>
+        check(Object.assign(play, { all }), all),
+      ).catch(({ message }) =>
+        faults.push([`seed ${seed}`, JSON.stringify(play.first), ...play.log, message].join("\n")),
+      );
+    }
+    const [shortest] = faults.sort((a, b) => a.length - b.length);
+    assert.ok(!shortest, `${faults.length} of ${SEEDS} runs break the law.\n${shortest}`);
+  });
+}
+
+law("receiving edits creates no operation", [2, 3], (play, all) => {
+  const receive = (run) => {
+    const before = all.map(({ ops }) => ops);
+    run();
+    all.forEach(({ ops }, k) => assert.equal(ops, before[k]));
+  };
+  play.times(3, 10, () => {
+    play.act(play.pick(all));
+    receive(() => play.gossip());
+  });
+  play.times(2, 3, () => {
+    receive(() => sync(all));
+    play.choose(play.pick(all));
+  });
+});
+
+law("without concurrency, each edit changes the text as it would a string", [2, 3], (play, all) => {
+  play.times(3, 10, () => {
+    const typist = play.pick(all);
+    play.act(typist);
+    const plain = typist.state.sliceDoc();
+    sync(all);
+    for (const each of all) assert.deepEqual([each.words, each.state.sliceDoc()], [plain, plain]);
+  });
+});
+
+law("a lone writer's undo gives the text before that step, and nothing is marked", [1], (play, [typist]) => {
+  const texts = { undo: [], redo: [] };
+  typist.onEdit = (_, before) => Object.assign(texts, { undo: [...texts.undo, before], redo: [] });
+  play.times(5, 20, () => {
+    play.act(typist, (which) => {
+      const [now, expected] = [typist.words, texts[which].pop()];
+      if (expected !== undefined) texts[which === "undo" ? "redo" : "undo"].push(now);
+      assert.equal(typist.goBack(which).words, expected ?? now);
+    });
+    const plain = typist.state.sliceDoc();
+    typist.receive(typist);
+    assert.deepEqual([typist.words, typist.marks], [plain, []]);
+  });
+});
+
+law("when all undo everything, the first text is back", [2, 3], (play, all) => {
+  /** The typist of each operation that is not undone, the latest last. */
+  const made = [];
+  for (const typist of all) typist.onEdit = (ops) => made.push(...Array(ops).fill(typist));
+  const goBack = (typist, which) => {
+    const before = typist.ops;
+    const ops = typist.goBack(which).ops - before;
+    if (which === "redo") return typist.onEdit(ops);
+    for (let k = 0; k < ops && made.includes(typist); k++) made.splice(made.lastIndexOf(typist), 1);
+  };
+  play.times(2, 8, () => {
+    const typist = play.pick(all);
+    // By the rule of void.rs, this undo could drop an edit in a line that another has deleted.
+    play.act(typist, (which) => typist.text.replica.findVoidEdits() || goBack(typist, which));
+    play.gossip();
+  });
+  play.times(0, 2, () => play.choose(play.pick(all)));
+  const next = () => [...all, ...made].findLast(({ text }) => text.replica.canUndo);
+  for (sync(all); next(); sync(all)) {
+    const typist = next();
+    goBack(typist, "undo");
+    play.note(typist, "undoes in sync");
+  }
+  assert.equal(all[0].words, play.first);
+});
+
+law("runs that are typed at one place never interleave", [2, 3], (play, all) => {
+  play.times(0, 4, () => {
+    play.act(play.pick(all));
+    sync(all);
+  });
+  const shared = play.place(all[0]);
+  const runs = all.map((typist) => {
+    const [at, keys] = [play.below(4) ? shared : play.place(typist), play.keys() + play.keys()];
+    play.note(typist.select(at).type(keys), `types ${JSON.stringify(keys)} at ${at}`);
+    return wordsIn(keys).join();
+  });
+  sync(all);
+  for (const run of runs) assert.ok(wordsIn(all[0].words).join().includes(run), JSON.stringify(all[0].words));
+});
+
+law("words keep their order unless somebody moves them", [2, 3], (play, all) => {
+  const texts = play.times(3, 10, () => {
+    play.act(play.pick(all));
+    play.gossip();
+    return all.map(({ words }) => words);
+  });
+  sync(all);
+  const common = (a, b) => wordsIn(a).filter((word) => b.includes(word) && !play.moved.has(word));
+  for (const text of texts.flat()) assert.deepEqual(common(all[0].words, text), common(text, all[0].words));
+});
