@@ -90,6 +90,19 @@ test("after two clicks at once, an undo neither loses nor doubles the moved word
     });
 });
 
+test("a mark stays while the writer of the new line types on", () =>
+  withTypists(2, "Buy rice", (bob, ann) => {
+    sync([ann.at("rice|").type(" today"), bob.at("rice|").type("\n")]);
+    assert.equal(bob.type("Call").click().words, "Buy rice today\nCall");
+  }));
+
+test("a stray tick is marked also in its writer's own list", () =>
+  withTypists(2, "", (ann, bob) => {
+    sync([ann, bob.paste("- [ ] water")]);
+    sync([ann.at("|water").type("gas\n"), bob.at("[| |]").type("x")]);
+    assert.equal(ann.click().words, "- [ ] gas\n- [x] water");
+  }));
+
 test("marked lines can be kept as they are, or their edit undone", () =>
   withTypists(2, PLAN, (ann, bob) => {
     sync([addHeading(ann), addStaff(bob)]);

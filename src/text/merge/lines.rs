@@ -14,7 +14,7 @@ use super::journal::View;
 use super::layout::Layout;
 use super::ranges::hull;
 use super::survey::Survey;
-use super::touches::{Effect, Maker, Touch, is_undone};
+use super::touches::{Effect, Maker, Touch, is_undone, plus};
 use crate::text::ElementId;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -30,13 +30,6 @@ pub struct Flaw {
     pub bystanders: Option<Vec<u32>>,
 }
 
-/// The places where the letters of two writers meet.
-fn joints(layout: &Layout<'_>) -> Vec<[u32; 2]> {
-    let stretches = Vec::from_iter(layout.visible(0..layout.len));
-    let pairs = stretches.windows(2).filter(|pair| pair[0].first.replica != pair[1].first.replica);
-    pairs.map(|pair| [pair[0].place.end - 1, pair[1].place.start]).collect()
-}
-
 /// Moves the letters with these indexes.
 fn moved(layout: &Layout<'_>, letters: Range<u32>, index: u32) -> Insertion {
     let (is_behind, place) = (index < letters.start, layout.around(letters));
@@ -44,12 +37,20 @@ fn moved(layout: &Layout<'_>, letters: Range<u32>, index: u32) -> Insertion {
     Insertion { index, text: layout.text(place), source, is_behind }
 }
 
-/// Case 1. The letters move back to their line.
-pub fn misplaced(survey: &Survey<'_>) -> Vec<Flaw> {
+/// Case 1, at each place where the letters of two writers meet. The letters move back to their line.
+/// With `lasts`, the flaw stays when the writer of the new lines has seen it, and just types on.
+pub fn misplaced(survey: &Survey<'_>, lasts: bool) -> Vec<Flaw> {
     let layout = &survey.layout;
     let flaw = |joint @ [left, right]: [u32; 2]| {
-        let (letters, last_break) =
-            move_past(survey, left, right).or_else(|| move_past(survey, right, left))?;
+        let types_on = |at: u32| {
+            (at > 0
+                && layout.id(at) == plus(layout.id(at - 1), 1)
+                && layout.letter(at) != Some('\n'))
+                && survey.journal.saw(layout.id(at), layout.id(right))
+        };
+        let blind = (0..=left).rfind(|&at| !(lasts && types_on(at)))?;
+        let (letters, last_break) = move_past(survey, left, right, right)
+            .or_else(|| move_past(survey, right, left, blind))?;
         let is_behind = layout.index(last_break) < letters.start;
         let to = layout.index(last_break) + u32::from(!is_behind && layout.is_visible(last_break));
         let mut plan = Plan::default();
@@ -71,14 +72,17 @@ pub fn misplaced(survey: &Survey<'_>) -> Vec<Flaw> {
             bystanders: is_disputed.then(Vec::new),
         })
     };
-    joints(layout).into_iter().filter_map(flaw).collect()
+    let stretches = Vec::from_iter(layout.visible(0..layout.len));
+    let pairs = stretches.windows(2).filter(|pair| pair[0].first.replica != pair[1].first.replica);
+    pairs.filter_map(|pair| flaw([pair[0].place.end - 1, pair[1].place.start])).collect()
 }
 
 /// The letter at `own` may belong to a line beyond the new lines that begin at `other`. Returns the indexes of the
 /// letters that must move with it, and the position of the last line break that they must pass. That may be a deleted one.
-fn move_past(survey: &Survey<'_>, own: u32, other: u32) -> Option<(Range<u32>, u32)> {
+/// `blind` is the nearest letter of the new lines that may have been typed without sight of `own`.
+fn move_past(survey: &Survey<'_>, own: u32, other: u32, blind: u32) -> Option<(Range<u32>, u32)> {
     let layout = &survey.layout;
-    let ([own_id, other_id], forward) = ([own, other].map(|at| layout.id(at)), own < other);
+    let ([own_id, other_id], forward) = ([own, blind].map(|at| layout.id(at)), own < other);
     let (typist, adder) = (proven_view(survey, own_id)?, proven_view(survey, other_id)?);
     let is_break = |&at: &u32| layout.letter(at) == Some('\n');
     if (typist.has(other_id) || adder.has(own_id))
@@ -276,7 +280,7 @@ pub fn stray_ticks(survey: &Survey<'_>) -> Vec<Flaw> {
         &[b'[', content @ (b' ' | b'x' | b'X'), b']', b' '] => Some(content),
         _ => None,
     };
-    let flaw = |[_, tick]: [u32; 2]| {
+    let flaw = |tick: u32| {
         let (from, id) = (layout.index(tick), layout.id(tick));
         let (ticked, view) = (content(from)?, proven_view(survey, id)?);
         let words = survey.nearest(&view, layout.position_at(from + 2), true)?;
@@ -295,7 +299,11 @@ pub fn stray_ticks(survey: &Survey<'_>) -> Vec<Flaw> {
             bystanders: None,
         })
     };
-    joints(layout).into_iter().filter_map(flaw).collect()
+    layout
+        .visible(0..layout.len)
+        .filter(|it| it.text.len() == 1)
+        .filter_map(|it| flaw(it.place.start))
+        .collect()
 }
 
 /// What the writer of `op` had seen of the others, with all its own edits. It is `None` if the letters around an

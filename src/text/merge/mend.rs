@@ -33,8 +33,11 @@ impl Journal {
         for _ in 0..ROUNDS_MAX {
             let survey = Survey::new(self, replica);
             let spare = Plan { revoke: Vec::new(), ..spare_copies(&survey) };
-            let plans =
-                [spare, all_of(misplaced(&survey)), all_of(lost_breaks(&survey, 0, &|_| true))];
+            let plans = [
+                spare,
+                all_of(misplaced(&survey, false)),
+                all_of(lost_breaks(&survey, 0, &|_| true)),
+            ];
             let Some(plan) = plans.into_iter().find(|plan| *plan != Plan::default()) else { break };
             patches.extend(self.carry_out(replica, None, Vec::new(), &plan).unwrap_or_default());
         }
@@ -70,7 +73,8 @@ pub fn with_flaws(survey: &Survey<'_>, others: Vec<Conflict>) -> Vec<Conflict> {
     };
     let [breaks, blanks] = [0, 1].map(|kept| lost_breaks(survey, kept, &is_meant));
     let (mut first, mut last) = (Vec::new(), Vec::new());
-    for flaw in [misplaced(survey), breaks, blanks, stray_ticks(survey)].into_iter().flatten() {
+    for flaw in [misplaced(survey, true), breaks, blanks, stray_ticks(survey)].into_iter().flatten()
+    {
         let ([left, right], ops) = (flaw.joint, flaw.joint.map(|at| survey.layout.id(at)));
         if !survey.is_chosen(ConflictKind::Lines, &(left..right + 1), &ops) {
             let is_safe =

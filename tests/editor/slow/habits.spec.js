@@ -195,7 +195,7 @@ test("lists continue, Ctrl+B and a task's box write Markdown, and the menu opens
   await expect(page.getByRole("button", { name: "Replace all" })).toBeVisible();
 });
 
-test("after a merge, headings stay on their lines, and one click settles the equal edits", async ({
+test("after a merge, one click settles the equal edits, and one brings a heading back to its line", async ({
   context,
 }) => {
   const tabs = [await openTab(context), await openTab(context)];
@@ -212,9 +212,10 @@ test("after a merge, headings stay on their lines, and one click settles the equ
     for (const at of [4, 0]) await put(tabs[k], at, "blue", 3);
   }
   await toggle(tabs[1], "Offline");
-  await expect(tabs[0].getByText("2 conflicts").first()).toBeVisible();
+  await expect(tabs[0].getByText("3 conflicts").first()).toBeVisible();
   await tabs[0].getByRole("button", { name: "Compare" }).first().click();
   await tabs[0].getByRole("button", { name: "Settle all 2 equal edits" }).click();
+  await tabs[0].getByRole("button", { name: "Use this" }).click();
   for (const tab of tabs)
     await expect.poll(() => textOf(tab)).toBe("blue\nblue\nStaff\n## Budget\nRooms\n## Travel");
 });

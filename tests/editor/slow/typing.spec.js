@@ -251,9 +251,10 @@ test("the line in which one composes is deleted by another, and the letters stay
   await put(bob, 4, "", (await textOf(bob)).indexOf("bottom") - 4);
   await compose(session, "한");
   await session.send("Input.insertText", { text: "한국" });
-  await converge([ann, bob], "top\n한국\nbottom");
+  await converge([ann, bob], "top\n한국bottom");
   await ann.keyboard.type("어");
-  await converge([ann, bob], "top\n한국어\nbottom");
+  await converge([ann, bob], "top\n한국어bottom");
+  await expect(ann.locator(".in-conflict").first()).toContainText("한국어");
 });
 
 test("Down on the last, empty line stays there, beside another's cursor", async ({ context }) => {
