@@ -33,6 +33,12 @@ const CASES = {
     (bob) => bob.at("- |\n").type("d\ne"),
     /^- a\n(- b\n- c\n- d\n- e|- d\n- e\n- b\n- c)\n- z$/,
   ],
+  "two words in one item": [
+    "- ",
+    (ann) => ann.at("- |").type("jam"),
+    (bob) => bob.at("- |").type("rice"),
+    /^- (jam\n- rice|rice\n- jam)$/,
+  ],
   "a tick and a new task": [
     "- [ ] water",
     (ann) => ann.at("|water").type("gas\n"),
@@ -128,6 +134,19 @@ test("an edit in a deleted line is one conflict", () =>
       mark.sides.find(({ writers }) => writers.includes(bob.text.name)),
     );
     assert.deepEqual([ann.words, ann.marks], ["one\nred apples now\nthree", []]);
+  }));
+
+test("a word in an item that another has removed is marked", () =>
+  inBothOrders("- tea\n- ", (ann, bob) => {
+    sync([ann.at("\n- |").type("jam"), bob.at("\n- |").press("Backspace")]);
+    assert.ok(ann.marks[0].sides.some(({ words }) => words === "- jam"));
+  }));
+
+test("a paste that changes one line and adds another merges with an edit of that line", () =>
+  inBothOrders("- [ ] call\n- [ ] pay", (ann, bob) => {
+    ann.select(0, ann.words.length).paste("- [x] call\n- [ ] pay\n- [ ] pack");
+    sync([ann, bob.at("call|").type(" Bob")]);
+    assert.deepEqual([ann.words, ann.marks], ["- [x] call Bob\n- [ ] pay\n- [ ] pack", []]);
   }));
 
 test("a note stays with its row when sorted rows are pasted, or it is marked", async () => {

@@ -110,7 +110,7 @@ impl Judge<'_> {
             true => !ends_line && !writer.inserted.starts_with('\n'),
             false => !starts_line && !writer.inserted.ends_with('\n'),
         };
-        (writer.base.is_empty() && is_in_line && has_word(deleted))
+        (writer.base.is_empty() && is_in_line && !deleted.trim().is_empty())
             && (starts_line || is_break(previous.map(|k| (k, table.letters[k].1))))
             && (ends_line || is_break(next))
     }

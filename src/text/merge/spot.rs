@@ -61,7 +61,7 @@ impl<'a> Spot<'a> {
     }
 
     /// The wording with what all sides wrote, if each has only added words of its own. A line break separates them if
-    /// each has filled the same empty line, and otherwise a blank. Lists that both have begun in one empty item get its bullet too.
+    /// each has filled the same empty line or item, and otherwise a blank.
     pub fn wording_of_all(&self, sides: &[&Side]) -> Option<Wording> {
         let (table, range) = (self.table, self.range.clone());
         let Table { letters, before, now, .. } = table;
@@ -78,9 +78,9 @@ impl<'a> Spot<'a> {
             return None;
         }
         let is_break = |letter: Option<(usize, char)>| letter.is_none_or(|it| it.1 == '\n');
-        let bullet = table.text(now, range.clone()).contains('\n').then(|| self.bullet()).flatten();
-        let fills_line = (bullet.is_some() || is_break(table.read(before, 0..range.start).last()))
-            && is_break(table.read(before, range.start..all.end).next());
+        let bullet = self.bullet();
+        let fills_line =
+            bullet.is_some() && is_break(table.read(before, range.start..all.end).next());
         let writer = |k: usize| sides.iter().position(|side| side.shown[k] && !before[k]);
         let (mut text, mut joints, mut last) = (String::new(), Vec::new(), None);
         for (k, letter) in table.read(now, range) {
@@ -105,10 +105,14 @@ impl<'a> Spot<'a> {
         Some(Wording { writers, text, place: 0, keeps_all: true, plan })
     }
 
-    /// What stands before the spot in its line, if that is no word.
+    /// What stands before the spot in its line, if that is at most the start of an item.
     fn bullet(&self) -> Option<String> {
-        let before = self.layout.text(0..self.place.start);
-        before.rsplit('\n').next().filter(|it| !it.contains(char::is_alphabetic)).map(String::from)
+        let earlier = (0..self.layout.index(self.place.start)).rev();
+        let line = earlier.map_while(|index| self.layout.letter_at(index).filter(|&it| it != '\n'));
+        let signs: Option<Vec<char>> =
+            line.map(|it| "-*+>[] \t.)0123456789".contains(it).then_some(it)).collect();
+        let bullet = String::from_iter(signs?.into_iter().rev());
+        (!bullet.trim_end().ends_with(char::is_numeric)).then_some(bullet)
     }
 
     /// Inserts each new letter before the table's letter with its number.

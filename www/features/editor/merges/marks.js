@@ -45,6 +45,9 @@ export function touchesConflict({ startState, changes }) {
   return false;
 }
 
+/** @param {string} words */
+const inOneLine = (words) => words.replace(/(?!^)\n(?!$)/g, " ¶ ");
+
 /** An empty place cannot be marked, so it gets a neighbour. @param {import("@codemirror/state").Text} doc @param {import("../passages.js").Range} place */
 function markable(doc, { from, to }) {
   if (from < to) return { from, to };
@@ -63,11 +66,9 @@ function offersOf(text, conflict, place) {
   const labelOf = (/** @type {Side} */ { words, keepsAll }) => {
     if (isCopy) return "Keep it only here";
     if (conflict.kind === "lines")
-      return words.length > OFFER_LENGTH_MAX
-        ? "Mend the lines"
-        : `Mend to “${words.replaceAll("\n", " ¶ ")}”`;
+      return words.length > OFFER_LENGTH_MAX ? "Mend the lines" : `Mend to “${inOneLine(words)}”`;
     if (keepsAll) return sides.length > 3 ? "Keep all" : "Keep both";
-    return words.trim() ? `Use “${words}”` : "Delete it";
+    return words.trim() ? `Use “${inOneLine(words)}”` : "Delete it";
   };
   return sides.map((side) => ({
     label: labelOf(side),

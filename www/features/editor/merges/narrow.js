@@ -41,14 +41,26 @@ function narrow(old, pasted) {
     ({ from, to, insert }) => old.slice(from, to) !== insert,
   );
   const places = parts.map((part) => trimmed(old, part, /\n|[^\n]+/g, (unit) => unit === "\n"));
-  if (places.length !== 1) return places;
-  const lines = trimmed(old, places[0], LINE);
+  const replacing = places.filter(({ from, to }) => from < to);
+  // Lines that are only added leave no doubt, unless they come from the changed place.
+  const [place] = replacing;
+  if (replacing.length !== 1) return places;
+  const isMoved = (/** @type {Change} */ other) =>
+    other !== place && other.insert.includes(old.slice(place.from, place.to));
+  return places.some(isMoved)
+    ? places
+    : places.map((each) => (each === place ? narrowPlace(old, place) : each));
+}
+
+/** @param {string} old @param {Change} place */
+function narrowPlace(old, place) {
+  const lines = trimmed(old, place, LINE);
   const words = trimmed(old, lines, WORD);
   // Other words that only share an article or a full stop with the old ones are one replacement.
   const isAlike =
     2 * (lines.insert.length - words.insert.length) > Math.min(lines.to - lines.from, lines.insert.length);
   const isOneLine = [old.slice(lines.from, lines.to), lines.insert].every((text) => !/\n./.test(text));
-  return [isAlike && isOneLine ? words : lines];
+  return isAlike && isOneLine ? words : lines;
 }
 
 /**
