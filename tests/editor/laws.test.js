@@ -8,6 +8,8 @@ import { sync, withTypists } from "./typists.js";
 const { SYNOD_LONG, SYNOD_SEED, SYNOD_SEEDS } = process.env;
 const SEEDS = Number(SYNOD_SEEDS ?? (SYNOD_LONG ? 10_000 : 20));
 const FIRST_SEED = Number(SYNOD_SEED ?? (SYNOD_LONG ? randomInt(2 ** 30) : 0));
+/** Runs of rare kinds, which a sample would miss. */
+const RARE_SEEDS = [397, 61851855, 61852287, 61856609, 1060190878, 1060191281];
 const STARTS = ["", "", "- ", "- ", "- [ ] ", "1. ", "## ", "> "];
 
 const wordsIn = (text) => text.match(/w\d+x/g) ?? [];
@@ -100,7 +102,7 @@ class Play {
 function law(name, counts, check) {
   test(name, async () => {
     const faults = [];
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+    for (const seed of [...RARE_SEEDS, ...Array.from({ length: SEEDS }, (_, k) => FIRST_SEED + k)]) {
       const play = new Play(seed);
       await withTypists(play.pick(counts), play.first, (...all) =>
         check(Object.assign(play, { all }), all),
@@ -171,7 +173,10 @@ law("when all undo everything, the first text is back", [2, 3], (play, all) => {
     play.gossip();
   });
   play.times(0, 2, () => play.choose(play.pick(all)));
-  const next = () => [...all, ...made].findLast(({ text }) => text.replica.canUndo);
+  const next = () => {
+    const able = [...all, ...made].filter(({ text }) => text.replica.canUndo);
+    return able.findLast(({ text }) => !text.replica.findVoidEdits()) ?? able.at(-1);
+  };
   for (sync(all); next(); sync(all)) {
     const typist = next();
     goBack(typist, "undo");

@@ -76,7 +76,10 @@ pub fn with_flaws(survey: &Survey<'_>, others: Vec<Conflict>) -> Vec<Conflict> {
     for flaw in [misplaced(survey, true), breaks, blanks, stray_ticks(survey)].into_iter().flatten()
     {
         let ([left, right], ops) = (flaw.joint, flaw.joint.map(|at| survey.layout.id(at)));
-        if !survey.is_chosen(ConflictKind::Lines, &(left..right + 1), &ops) {
+        // A letter that was typed directly behind the other one belongs there.
+        if survey.layout.origins(ops[1])[0] != Some(left)
+            && !survey.is_chosen(ConflictKind::Lines, &(left..right + 1), &ops)
+        {
             let is_safe =
                 |all: &Vec<u32>| !has_copies && !all.iter().any(|&at| contains(&at_stake, at));
             let list =

@@ -72,8 +72,9 @@ impl Journal {
         let homes = Homes::new(&moves, &layout);
         let source = deleted_by(replica, cut, len).unwrap_or_default();
         let mut places = source.iter().flat_map(|&(first, len)| layout.locate(first, len));
+        let mut originals = source.iter().flat_map(|&(first, len)| moves.originals(first, len));
         places.all(|(_, place)| layout.is_hidden(&place))
-            && !moves.passages.iter().any(|each| each.cut == cut && homes.is_alive(&moves, each))
+            && originals.all(|letters| homes.find(letters).is_none())
     }
 }
 

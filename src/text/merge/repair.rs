@@ -104,7 +104,7 @@ fn repair_plan(survey: &Survey<'_>, ranked: &[&Decision<'_>]) -> Plan {
     });
     let (show, hide): (Vec<_>, Vec<_>) = wrong.partition(|each| each.1);
     let [hide, show] = [hide, show].map(|letters| runs(letters.into_iter().map(|each| each.0)));
-    let spare = spare_copies(survey);
+    let spare = spare_copies(&Survey::new(survey.journal, survey.layout.replica));
     Plan { hide: [hide, spare.hide].concat(), show, ..spare }
 }
 

@@ -65,7 +65,10 @@ impl<'a> Survey<'a> {
             if *is_undone || (*is_by_hand && (!counts_hands || moves.passages.iter().any(is_cut))) {
                 continue;
             }
-            makers.push((view.writer, ops.clone(), kind.map_or(Maker::Repair, Maker::Choice)));
+            // A click that mends a line has places. No repair may take it back.
+            let mender =
+                if counts_hands && !places.is_empty() { Maker::Writer } else { Maker::Repair };
+            makers.push((view.writer, ops.clone(), kind.map_or(mender, Maker::Choice)));
             let between = |[left, right]: &Bounds| {
                 let start = left.map_or(Some(0), |id| Some(layout.position(id)? + 1))?;
                 Some(start..right.map_or(Some(layout.len), |id| layout.position(id))?)

@@ -194,7 +194,7 @@ impl Vacated {
             && (layout.is_visible(at) || view().is_some_and(|view| !is_slip(view)))
     }
 
-    fn has_remover(&self, op: ElementId) -> bool {
+    pub fn has_remover(&self, op: ElementId) -> bool {
         !self.is_dropped && self.removals.iter().any(|removal| removal.replica == op.replica)
     }
 

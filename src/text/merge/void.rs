@@ -47,7 +47,7 @@ fn is_void(survey: &Survey<'_>, Touch { op, place, effect, maker, .. }: &Touch) 
     let is_deleted_since = |place: Range<u32>| {
         touches.within(place).any(|it| {
             (it.effect == Effect::Delete && it.op.replica != op.replica)
-                && (journal.missed(*op, it.op) && !is_undone(layout, it.op))
+                && (journal.saw(it.op, *op) && !is_undone(layout, it.op))
                 && !(survey.is_cut(it.op) || journal.is_undo(it.op))
                 && it.place.clone().any(is_ours)
         })

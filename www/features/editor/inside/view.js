@@ -70,7 +70,11 @@ export function drawInside(page, text) {
     </div>`;
 }
 
-/** The replica that first wrote the letter before a position. A move keeps it. @param {SharedText} text @param {number} at */
+/**
+ * The replica that first wrote the letter before a position. A move keeps it.
+ * @param {SharedText} text
+ * @param {number} at
+ */
 function authorAt({ replica }, at) {
   let end = 0;
   return replica.attribution().find(({ len }) => at > 0 && (end += len) >= at)?.replica;

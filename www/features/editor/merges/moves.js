@@ -34,8 +34,8 @@ function recentCuts() {
  * @param {{ isTyped?: boolean, hasSelection?: boolean }} [how]
  */
 export function editWithMoves(text, edits, { isTyped = false, hasSelection = false } = {}) {
-  // A phone's keyboard pastes by typing several words at once.
-  const isPasted = !isTyped || edits.some((edit) => /\S\s+\S/.test(edit.text));
+  // A phone's keyboard pastes by typing several words at once. Enter in a list of tasks has no letters.
+  const isPasted = !isTyped || edits.some((edit) => /\S\s+\S/.test(edit.text) && /\p{L}/u.test(edit.text));
   if (!isPasted && !hasSelection) return text.edit(edits);
   const before = text.replica.version();
   text.edit(edits, isTyped);

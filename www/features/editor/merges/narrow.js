@@ -52,7 +52,10 @@ function narrow(old, pasted) {
     : places.map((each) => (each === place ? narrowPlace(old, place) : each));
 }
 
-/** @param {string} old @param {Change} place */
+/**
+ * @param {string} old
+ * @param {Change} place
+ */
 function narrowPlace(old, place) {
   const lines = trimmed(old, place, LINE);
   const words = trimmed(old, lines, WORD);
