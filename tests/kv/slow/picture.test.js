@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint } from "../../../www/run/picture/paint.js";
 import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "../../common/lessons.js";
-import { textsIn } from "../../common/reading.js";
+import { quorumAt, textsIn, textsOfNode } from "../../common/reading.js";
 import { sampleOf } from "../../common/sample.js";
 
 const lessons = lessonsOf("kv");
@@ -22,44 +22,39 @@ async function drawn(lesson, ms, { rule = -1, picture = "replicas" } = {}) {
   return painted(director, SIZES.laptop, picture);
 }
 
-const nodesIn = (drawing, part) =>
-  textsIn(drawing, part)
-    .flatMap((text) => /^Node (\d+)$/.exec(text)?.[1] ?? [])
-    .map(Number);
-
-test("the bands hold the nodes that have responded, and the shared one is named", async () => {
+test("the quorums hold the nodes that have responded, and the shared one is named", async () => {
   const drawing = await drawn("quorums-overlap", 280);
-  assert.deepEqual(nodesIn(drawing, "write quorum"), [0, 1, 2]);
-  assert.deepEqual(nodesIn(drawing, "read quorum"), [2, 3, 4]);
+  assert.deepEqual(quorumAt(drawing, "write quorum"), [0, 1, 2]);
+  assert.deepEqual(quorumAt(drawing, "read quorum"), [2, 3, 4]);
   assert.deepEqual(
-    [0, 1, 2, 3, 4].filter((id) => textsIn(drawing, `node ${id}`).includes("In both quorums")),
+    [0, 1, 2, 3, 4].filter((id) => textsOfNode(drawing, id).includes("In both quorums")),
     [2],
   );
-  assert.deepEqual(textsIn(drawing, "client 1"), ["Client 1", "read", "Rome"]);
+  assert.deepEqual(textsIn(drawing, "client 1"), ["Client 1", "read Rome"]);
 });
 
 test("a stale read stands beside the write that it missed", async () => {
   const drawing = await drawn("quorums-overlap", 270, { rule: 0 });
-  assert.deepEqual(nodesIn(drawing, "read quorum"), [3, 4]);
-  assert.deepEqual(textsIn(drawing, "client 1"), ["Client 1", "read", "Paris", "missed", "Rome"]);
+  assert.deepEqual(quorumAt(drawing, "read quorum"), [3, 4]);
+  assert.deepEqual(textsIn(drawing, "client 1"), ["Client 1", "read Paris", "missed Rome"]);
 });
 
 test("a read that misses an unconfirmed write is not stale", async () => {
-  assert.deepEqual(textsIn(await drawn("seen-then-unseen", 600), "client 1"), ["Client 1", "read", "10"]);
+  assert.deepEqual(textsIn(await drawn("seen-then-unseen", 600), "client 1"), ["Client 1", "read 10"]);
 });
 
 test("siblings have their whole vectors, and a dropped one says so", async () => {
   const kept = await drawn("two-themes", 400);
   assert.deepEqual(
-    [1, 2].map((k) => textsIn(kept, `version ${k} at 0`).slice(-2).join()),
-    ["1,0", "0,1"],
+    [1, 2].map((k) => textsIn(kept, `version ${k} at 0`).at(-1)),
+    ["[1, 0]", "[0, 1]"],
   );
   const lost = await drawn("two-themes", 285, { rule: 0 });
   assert.deepEqual(textsIn(lost, "version 1 at 0"), ["theme dark", "Dropped"]);
 });
 
 test("a hint names its node", async () => {
-  assert.ok(textsIn(await drawn("stand-in", 900), "node 2").includes("Hint for node 4"));
+  assert.ok(textsOfNode(await drawn("stand-in", 900), 2).includes("Holds a hint for node 4"));
 });
 
 test("vectors are compared cell by cell, or by their dots where cells would mislead", async () => {

@@ -50,7 +50,7 @@ async function stopsOf(scenario, each = () => {}) {
   return stops;
 }
 
-test("a put lands on every card", async () => {
+test("a put lands in every row", async () => {
   const run = await freePlay("kv");
   run.act(pressed(run, /^Put$/));
   assert.deepEqual(
@@ -65,7 +65,7 @@ test("a put lands on every card", async () => {
   );
   for (const size of Object.values(FREE_SIZES))
     assert.equal(
-      run.paint("replicas", size).texts.filter(({ text }) => /^(drink = )?tea$/.test(text)).length,
+      run.paint("replicas", size).texts.filter(({ text }) => /^(drink = )?tea\b/.test(text)).length,
       3,
     );
 });

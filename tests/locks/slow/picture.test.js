@@ -28,7 +28,7 @@ const SHOWN = [
   ["sleeper-unfenced", "Overwritten", ["Value 11 · old token 1"]],
   ["deadlock", "A cycle", ["Deadlock", "held by", "waits for"]],
   ["deadlock", "The victim", ["Cycle broken", "Victim", "refused"]],
-  ["queue", "Same queue", ["Crashed", "Queue: clients 1, 3, 5, 2, 7, 0, 6"]],
+  ["queue", "Same queue", ["Crashed, log on disk", "clients 1, 3, 5, 2, 7, 0, 6"]],
 ];
 
 test("the edges of a crowded wait-for graph do not cross", async () => {
@@ -86,7 +86,7 @@ test("a renewal lengthens the drawn lease before the leader's next tick", async 
     [],
   );
   // The lease lasts 1,000 ms from that tick.
-  assert.ok(paintFigure(tour, SIZES.laptop).texts.some(({ text }) => text === "Lease: 1000 ms left"));
+  assert.ok(paintFigure(tour, SIZES.laptop).texts.some(({ text }) => text === "Lease: 1.0 s left"));
 });
 
 test("the picture of leases can be drawn in a box without room for its axis", async () => {

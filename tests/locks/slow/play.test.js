@@ -168,8 +168,8 @@ test("at rest, a former holder's way to the storage is named, and so is the harm
   follow(run, 1, "Write a");
   follow(run, 0, "Write a");
   assert.match(run.story().watch, /a = 20 was written late, with the old token 1\./);
-  assert.ok(textsOf(run, FREE_SIZES.laptop).includes("Token 1"));
-  assert.ok(textsOf(run, FREE_SIZES.phone).includes("a = 20 · token 1"));
+  for (const size of [FREE_SIZES.laptop, FREE_SIZES.phone])
+    assert.match(textsOf(run, size).join(), /a = 20, token 1/);
 });
 
 test("a former holder that is paused is not said to reach the storage", async () => {

@@ -2,10 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { centreOf, contains } from "../../../www/run/picture/geometry.js";
 import { picturesOf } from "../../../www/run/picture/paint.js";
 import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "../../common/lessons.js";
-import { textsIn } from "../../common/reading.js";
+import { quorumAt, textsIn, textsOfNode } from "../../common/reading.js";
 import { sampleOf } from "../../common/sample.js";
 
 const lessons = lessonsOf("paxos");
@@ -28,34 +27,22 @@ async function drawingAt(lesson, ms, { rule = -1, picture } = {}) {
 const textsOf = ({ texts }) => texts.map(({ text }) => text);
 const shows = (drawing, text) => assert.ok(textsOf(drawing).includes(text), textsOf(drawing).join(" | "));
 
-/** The nodes that stand above a band's label. */
-const nodesOver = ({ parts }, band) =>
-  [0, 1, 2, 3, 4].filter((id) =>
-    contains(parts.get(band), { x: centreOf(parts.get(`node ${id}`)).x, y: centreOf(parts.get(band)).y }),
-  );
-
-test("two quorums are bands, and their shared acceptor forces the value", async () => {
+test("two quorums are drawn, and their shared acceptor forces the value", async () => {
   const drawing = await drawingAt("shared-acceptor", 125);
   assert.deepEqual(textsIn(drawing, "votes"), ["3 of 5 accepted A in ballot 1.0: A is chosen"]);
   assert.deepEqual(textsIn(drawing, "promises"), ["Quorum that promised ballot 2.4"]);
-  assert.deepEqual(nodesOver(drawing, "votes"), [0, 1, 2]);
-  assert.deepEqual(nodesOver(drawing, "promises"), [2, 3, 4]);
-  assert.deepEqual(textsIn(drawing, "node 2").slice(2), [
-    "promised",
-    "ballot 2.4",
-    "accepted",
-    "A",
-    "in ballot 1.0",
-  ]);
-  assert.deepEqual(textsIn(drawing, "proposer 4").slice(2, 6), ["wanted", "B", "proposes", "A"]);
+  assert.deepEqual(quorumAt(drawing, "votes"), [0, 1, 2]);
+  assert.deepEqual(quorumAt(drawing, "promises"), [2, 3, 4]);
+  assert.deepEqual(textsOfNode(drawing, 2).slice(2), ["ballot 2.4", "A", "in ballot 1.0"]);
+  assert.deepEqual(textsIn(drawing, "proposer 4"), ["B", "wanted", "A", "proposes"]);
   shows(drawing, "Its report forces A");
   shows(await drawingAt("shared-acceptor", 125, { picture: "ballots" }), "forces A");
 });
 
 test("two ballots of one round have different names", async () => {
   const drawing = await drawingAt("two-proposers", 38);
-  assert.ok(textsIn(drawing, "node 1").includes("ballot 1.0"));
-  assert.ok(textsIn(drawing, "node 4").includes("ballot 1.4"));
+  assert.ok(textsIn(drawing, "promise 1").includes("ballot 1.0"));
+  assert.ok(textsIn(drawing, "promise 4").includes("ballot 1.4"));
 });
 
 test("a duel shows one overtaken ballot after another", async () => {
@@ -67,7 +54,7 @@ test("a duel shows one overtaken ballot after another", async () => {
 test("a forgotten promise and two chosen values are drawn without a step", async () => {
   shows(await drawingAt("crash-between", 57, { rule: 0 }), "Breaks its promise of ballot 2.2");
   const drawing = await drawingAt("second-adopts", 400, { rule: 0 });
-  shows(drawing, "Both chosen");
+  shows(drawing, "Both chosen: A and B");
   assert.match(textsIn(drawing, "votes")[0], /A is chosen$/);
   assert.match(textsIn(drawing, "other votes")[0], /B is chosen$/);
 });
@@ -75,19 +62,19 @@ test("a forgotten promise and two chosen values are drawn without a step", async
 test("the slots show a gap, its no-op and the votes that it lacks", async () => {
   const drawing = await drawingAt("leader-gap", 225);
   const column = [0, 1, 2].flatMap((id) => textsIn(drawing, `slot 3 of node ${id}`));
-  assert.deepEqual(column, ["y = 3", "gap", "no-op"]);
+  assert.deepEqual(column, ["y = 3", "1.0", "gap", "no-op", "2.2"]);
   shows(drawing, "Slot 3 has 1 vote and needs 2");
 });
 
 test("a wrong order and a stale read are drawn without a step", async () => {
   shows(await drawingAt("leader-gap", 245, { rule: 0 }), "Node 2 executed slot 4 before slot 3");
   const drawing = await drawingAt("lease-and-clock", 480);
-  shows(drawing, "Stale read: node 0 returned an old value");
+  assert.ok(drawing.labels.some(({ text }) => text === "Stale read: node 0 returned an old value"));
   assert.deepEqual(
     [0, 1].flatMap((id) => textsIn(drawing, `state ${id}`)),
     ["x = 1", "x = 2"],
   );
-  assert.match(textsIn(drawing, "lease 0").join(), /^Holds it for \d+ ms more,Its clock runs at 50 %$/);
+  assert.match(textsIn(drawing, "lease 0").join(), /^Holds it for \d+ ms,Its clock runs at 50 %$/);
 });
 
 /** Lists the faults of all pictures at all sizes, and the nodes and clients that they leave out. */
@@ -137,23 +124,19 @@ test("the end of each counterexample is drawn without overlaps", async () => {
   assert.deepEqual(faults.slice(0, 20), []);
 });
 
-test("a proposer waits for replies while the band already counts the promises", async () => {
+test("a proposer waits for replies while the quorum already counts the promises", async () => {
   const director = await guided(named("shared-acceptor"));
   director.goTo(3);
   const drawing = painted(director, SIZES.presented);
   shows(drawing, "3 of 5 promised ballot 2.4: a quorum");
-  shows(drawing, "waits for 2 more replies");
+  shows(drawing, "awaits 2 replies");
   assert.match(drawing.spoken, /promised ballot 2\.4: a quorum\. The group holds nodes 2, 3 and 4\./);
 });
 
-test("a presented comparison has each label between the proposers and the acceptors", async () => {
+test("a presented comparison has the label of each message of its step", async () => {
   const director = await guided(named("shared-acceptor"));
   director.goTo(4);
-  const { messages: all, parts } = painted(director, SIZES.compared);
-  const messages = all.filter(({ label }) => label);
-  const [above, below] = [parts.get("proposer 4"), parts.get("node 2")];
-  assert.equal(messages.length, 2);
-  for (const { box } of messages) assert.ok(box.y > above.y + above.height && box.y + box.height < below.y);
+  assert.equal(painted(director, SIZES.compared).messages.filter(({ label }) => label).length, 2);
 });
 
 test("the fifth step shows how the shared acceptor forces the value", async () => {

@@ -7,7 +7,6 @@ import { paintFigure } from "../../../www/features/course/article/verify.js";
 import { describe } from "../../../www/pkg/pbft.js";
 import { isRefusal } from "../../../www/protocols/pbft/messages.js";
 import { roundOf } from "../../../www/protocols/pbft/round.js";
-import { overlap } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { chapterFile, sourceOf } from "../../course/chapter-player.js";
 import { SIZES, directorOf, faultsOf, guided, lessonsOf, painted } from "../../common/lessons.js";
@@ -34,20 +33,10 @@ test("a certificate names its request, its count and its voters", async () => {
   assert.deepEqual(textsIn(drawing, "prepares 2"), ["A: 2 of 3", "nodes 0, 2"]);
 });
 
-test("the label of a quorum keeps off its band", async () => {
-  const director = await atStep("three-phases", "First certificate");
-  let seen = 0;
-  for (const step of director.steps.keys()) {
-    director.goTo(step);
-    for (const width of [900, 980, 1100, 1232]) {
-      const { labels, shaded } = painted(director, { width, height: 460 }, "cluster");
-      for (const { text, box } of labels.filter(({ text }) => /^(Certificate|Commits) for/.test(text))) {
-        seen++;
-        assert.ok(!shaded.some((band) => overlap(band, box)), `“${text}” at step ${step}, ${width} px`);
-      }
-    }
-  }
-  assert.ok(seen > 0);
+test("the cluster shows each replica's votes, and the quorum of a certificate", async () => {
+  const drawing = painted(await atStep("three-phases", "First certificate"), SIZES.laptop, "cluster");
+  assert.deepEqual(textsIn(drawing, "prepares 2"), ["2 of 3", "from 0, 2"]);
+  assert.match(drawing.spoken, /Certificate for A: nodes \d, \d, \d\./);
 });
 
 test("two conflicting certificates are red without a step, and only liars send lies", async () => {

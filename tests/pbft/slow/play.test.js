@@ -5,6 +5,7 @@ import { momentOf } from "../../../www/run/picture/moment.js";
 import { waitingWords } from "../../../www/run/story/waiting.js";
 import { FREE_SIZES, FreeRun, freePlay } from "../../common/free-play.js";
 import { guided, lessonsOf } from "../../common/lessons.js";
+import { textsOfNode } from "../../common/reading.js";
 
 const write = (value) => ({ do: "request", client: 0, op: { put: ["x", value] } });
 const headlinesOf = (run) => run.stops().map(({ headline }) => headline);
@@ -14,7 +15,7 @@ const textsOf = (run, picture = "cluster") =>
 
 const makeLiar = (run, id, values) => run.fillDialog(id, "conduct", values);
 
-test("a request takes six stops, and its value lands on every card", async () => {
+test("a request takes six stops, and its value lands in every row", async () => {
   const run = await freePlay("pbft");
   run.act(write(42));
   assert.deepEqual(headlinesOf(run), [
@@ -25,7 +26,8 @@ test("a request takes six stops, and its value lands on every card", async () =>
     "Node 0 replies to you: “ok”",
     "You accept the result “ok” for your x = 42",
   ]);
-  assert.equal(textsOf(run).filter((text) => text === "x is 42").length, 4);
+  const drawing = run.paint("cluster", FREE_SIZES.laptop);
+  for (const id of [0, 1, 2, 3]) assert.equal(textsOfNode(drawing, id).at(-1), "42");
 });
 
 test("one request is enough for two stories, and the lying primary is replaced", async () => {

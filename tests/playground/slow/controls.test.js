@@ -64,19 +64,14 @@ test("one click writes a fresh value at the chosen node, and the card shows the 
   assert.match(pressed("Write").refuse, /^You are paused/);
 });
 
-test("a note keeps off the line from the user's card to its node, also while the run plays", async () => {
-  const { player, view, desk, pressed } = await open({ protocol: "raft" }, true);
+test("a quorum's caption keeps off the ring and the user's card", async () => {
+  const { player, draw, pressed } = await open({ protocol: "raft" }, true);
   player.act(pressed("Write"));
-  const noteOf = (drawing) => drawing.labels.find(({ text }) => text.includes("Not committed"));
-  const draw = (isStill) => paint(view, undefined, { ...momentOf(player), isStill }, LAPTOP, { desk });
-  for (let ms = 0; ms < 100 && !noteOf(draw(true)); ms++) player.seek(player.now + 1);
-  player.seek(player.now + 0.5);
-  for (const isStill of [true, false]) {
-    const drawing = draw(isStill);
-    const [card, node] = ["client 0", "node 0"].map((name) => drawing.parts.get(name));
-    const { box } = noteOf(drawing);
-    assert.ok(!overlap(box, boundsOf([card, { ...node, width: 0 }])), `still: ${isStill}`);
-  }
+  const captionOf = ({ texts }) => texts.find(({ text }) => text.includes("Not committed"));
+  for (let ms = 0; ms < 100 && !captionOf(draw()); ms++) player.seek(player.now + 1);
+  const drawing = draw();
+  const cards = ["client 0", "node 0", "node 1", "node 2"].map((name) => drawing.parts.get(name));
+  assert.ok(!overlap(captionOf(drawing).box, boundsOf(cards)));
 });
 
 test("a protocol without a card of its own asks through its kinds of requests; a busy client says so", async () => {

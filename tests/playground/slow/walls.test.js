@@ -49,7 +49,8 @@ test("a line in any direction leaves each card in its place, and a wall parts wh
   const run = await cluster({ clients: 1 });
   for (const size of [laptop, phone]) {
     const before = run.draw(size);
-    const middle = { x: size.width / 2 + 9, y: size.height / 2 + 7 };
+    const { x, y } = centreOf(before.wallRooms[0]);
+    const middle = { x: x + 9, y: y + 7 };
     for (let angle = 0; angle < Math.PI; angle += Math.PI / 9) {
       const end = { x: middle.x + 50 * Math.cos(angle), y: middle.y + 50 * Math.sin(angle) };
       const { actions } = cutAlong(before, run.moment(), middle, end);
@@ -217,7 +218,7 @@ test("the user's value has a label in each frame of its way, and moving labels c
       const drawing = paint(own, "cluster", { ...moment(), isStill: false }, size);
       assert.ok(
         drawing.labels.some(({ text }) => text === "Store"),
-        `${ms} ms`,
+        `${ms} ms, ${size.width} px`,
       );
       assert.deepEqual(faultsOf(drawing), []);
     }

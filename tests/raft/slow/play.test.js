@@ -25,7 +25,7 @@ function until(run, headline) {
   return assert.fail(`No headline matches ${headline}:\n${seen.join("\n")}`);
 }
 
-test("a write at a follower goes to the leader, and lands on every card", async () => {
+test("a write at a follower goes to the leader, and lands in every row", async () => {
   const run = await freePlay("raft");
   run.act(write(42, 1));
   assert.deepEqual(headlinesOf(run.stops()), [
@@ -40,8 +40,8 @@ test("a write at a follower goes to the leader, and lands on every card", async 
     for (const size of Object.values(FREE_SIZES)) {
       const drawing = run.paint(picture, size);
       for (const id of [0, 1, 2]) {
-        assert.equal(textsIn(drawing, `node ${id} entry 2`)[0], "x = 42");
-        assert.deepEqual(textsIn(drawing, `node ${id} value`), ["x is 42"]);
+        assert.match(textsIn(drawing, `node ${id} entry 2`)[0], /^x ?= ?42$/);
+        assert.deepEqual(textsIn(drawing, `node ${id} value`), ["42"]);
       }
     }
 });
@@ -126,14 +126,14 @@ test("a left-out rule is a stop where it makes a difference", async () => {
   assert.ok(litIn(run).includes("✕ whatever its term:"));
 });
 
-test("in a ready scenario, the user's value lands on the cards too", async () => {
+test("in a ready scenario, the user's value lands in the rows too", async () => {
   const director = await guided(lessonsOf("raft").find(({ name }) => name === "quiet-election"));
   director.goToRecap();
   const run = new FreeRun(director);
   run.act({ ...write(42, 0, run.player.you), node: undefined });
   until(run, /commits your x = 42/);
   const texts = run.paint("cluster", FREE_SIZES.laptop).texts.map(({ text }) => text);
-  assert.ok(texts.includes("x is 42") && texts.filter((text) => text === "x = 42").length >= 3, `${texts}`);
+  assert.ok(texts.includes("42") && texts.filter((text) => text === "x=42").length >= 3, `${texts}`);
 });
 
 test("a committed write is not called lost at a wall, nor committed anew after a restart", async () => {

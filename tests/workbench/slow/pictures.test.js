@@ -8,30 +8,29 @@ import { paint, picturesOf } from "../../../www/run/picture/paint.js";
 import { startPython } from "../../exercises/run.js";
 import { checkAt, failing, textsIn } from "../stage.js";
 import { SIZES, faultsOf, painted } from "../../common/lessons.js";
+import { textsOfNode } from "../../common/reading.js";
 
 await startPython();
 
 const SIZE = { width: 760, height: 480 };
-const shown = (director, part, picture) => textsIn(painted(director, SIZE, picture), part).join(" | ");
+function shown(director, part, picture) {
+  const [drawing, [kind, id]] = [painted(director, SIZE, picture), part.split(" ")];
+  return (kind === "node" ? textsOfNode(drawing, Number(id)) : textsIn(drawing, part)).join(" | ");
+}
 const allTexts = (drawing) => drawing.texts.map(({ text }) => text).join(" | ");
 const replacing = (from, to) => (code) => (assert.ok(code.includes(from), from), code.replace(from, to));
 
 /** For each exercise: a check, its picture, and what a part shows at the check's end. */
 const ENDS = {
-  paxos: ["One proposer", "Quorums", "node 1", /promised \| ballot 3 \| accepted \| green \| in ballot 3/],
-  raft: ["Replication", "Entries", "node 2", /Leader · term 1 \| Committed up to entry 3/],
-  clocks: [
-    "Concurrent writes",
-    "Versions",
-    "node 2",
-    /dark \| node 0 \| node 1 \| 1 \| 0 \| light \| node 0 \| node 1 \| 0 \| 1/,
-  ],
+  paxos: ["One proposer", "Quorums", "node 1", /ballot 3 \| green \| in (ballot )?3/],
+  raft: ["Replication", "Entries", "node 2", /term 1 \| Leader .* x = 1 .* read x$/],
+  clocks: ["Concurrent writes", "Versions", "node 2", /dark \| \[1, 0\] \| light \| \[0, 1\]/],
   text: ["Same on all nodes", "Texts", "node 2", /^Node 2 \| \d+ letters \| \w/],
   pbft: [
     "One order",
     "Votes",
     "node 0",
-    /Primary · view 0 \| prepare no. 3 \| \w: 3 of 3 .*commit no. 3 \| \w: 3 of 3 .*executed( \| [abc]){3}$/,
+    /view 0 \| Primary( \| \w: 3 of 3 \| from [\d, ]+\d){2}( \| [abc] \| \d){3}$/,
   ],
   locks: ["One holder", "Locks", "lock door", /^Lock door \| token 1$/],
 };
@@ -84,11 +83,11 @@ for (const [id, [name, title, part, expected]] of Object.entries(ENDS)) {
 
 /** For each class: a check, and what node 0 or another part shows at its end. */
 const CLASS_ENDS = {
-  paxos: ["One proposer", /promised \| ballot 3 \| accepted \| green/],
-  raft: ["Replication", /Leader · term 1 \| Committed up to entry 2/],
-  clocks: ["Concurrent writes", /key cart \| \{item: milk\} .*clock \| 1 \| 0 \| 0/],
+  paxos: ["One proposer", /ballot 3 \| green/],
+  raft: ["Replication", /term 1 \| Leader .* x = 1 .* read x$/],
+  clocks: ["Concurrent writes", /\{item: milk\} \| \[1, 0, 0\]/],
   text: ["Typing", /12 letters \| .*a12345678bc$/],
-  pbft: ["One order", /Primary · view 0 .*c: 3 of 3 \| executed \| “abc”/],
+  pbft: ["One order", /view 0 \| Primary .*c: 3 of 3 .*“abc”/],
   locks: ["One holder", /^Lock door \| held$/, "lock door"],
 };
 
@@ -106,10 +105,12 @@ function* oddCopies(value) {
       for (const odd of oddCopies(value[key])) yield Object.assign(structuredClone(value), { [key]: odd });
 }
 
-test("a solution of another shape gets the default cards, without its constants", async () => {
+test("a solution of another shape gets the default picture, without its constants", async () => {
   const edit = (code) => `const RETRY_MS = 60;\n${code.replace(/(?<![."])\bpromised\b/g, "floor")}`;
-  const texts = shown(await checkAt("paxos", "One proposer", { edit, ms: 5 }), "node 1");
-  assert.equal(texts, "Node 1 | floor | 0 | highest | 0");
+  const director = await checkAt("paxos", "One proposer", { edit, ms: 5 });
+  assert.equal(shown(director, "node 1"), "Node 1 | 0 | 0");
+  assert.match(allTexts(painted(director, SIZE)), /floor .* highest/);
+  assert.doesNotMatch(allTexts(painted(director, SIZE)), /retry/i);
 });
 
 test("a name in Python is a constant unless a function can change it", () => {
@@ -124,7 +125,7 @@ test("a name in Python is a constant unless a function can change it", () => {
 test("a crashed node shows only what it has saved", async () => {
   assert.match(
     shown(await checkAt("paxos", "Promise after a crash", { ms: 55 }), "node 0"),
-    /Crashed \| promised \| ballot 8/,
+    /Crashed \| ballot 8/,
   );
   const edit = replacing("save({ promised, accepted })", "save({ accepted })");
   assert.equal(
@@ -135,10 +136,7 @@ test("a crashed node shows only what it has saved", async () => {
 
 test("PBFT counts no forged vote, and a test node lists what it has sent", async () => {
   const director = await checkAt("pbft", "Forged votes");
-  assert.match(
-    shown(director, "node 1"),
-    /prepare no. 1 \| forged: 1 of 3 \| commit no. 1 \| forged: 1 of 3/,
-  );
+  assert.match(shown(director, "node 1"), /( \| forged: 1 of 3 \| from 3){2}/);
   assert.match(shown(director, "node 3"), /Test node \| Sent: Forged for node/);
 });
 

@@ -1,18 +1,9 @@
-// The learner's store as cards of versions, each with its vector clock.
+// The learner's store as rows of versions, each with its vector clock.
 
 import { counted } from "../../lib/format.js";
-import { drawCard } from "../../run/picture/cards.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { centreOf, columnsOf, rowsOf } from "../../run/picture/geometry.js";
-import {
-  HEADER,
-  drawChips,
-  drawValue,
-  drawVector,
-  splitOff,
-  tableIn,
-} from "../../protocols/kv/version-cards.js";
-import { drawNodes } from "../pictures/cards.js";
+import { vectorWords } from "../../protocols/kv/version-cards.js";
+import { drawCluster } from "../pictures/ring.js";
 import { messagesOf, requestsOf } from "../pictures/traffic.js";
 import { isCount, isDictOf, isListOf, valueText } from "../pictures/values.js";
 
@@ -20,11 +11,6 @@ import { isCount, isDictOf, isListOf, valueText } from "../pictures/values.js";
 /** @typedef {Record<string, number>} Clock */
 /** @typedef {{ value: unknown, clock: Clock }} Version */
 /** The versions of each key. @typedef {Map<string, Version[]>} State */
-
-/** The height of a vector with the names of its columns, and the least height of a value above it. */
-const [VECTOR, VALUE_MIN] = [42, 24];
-const ROW_MIN = 17;
-const GAP = 8;
 
 /** @param {unknown} clock @returns {clock is Clock} */
 const isClock = (clock) => isDictOf(clock, isCount);
@@ -44,27 +30,35 @@ export const clocks = {
   draw(drawing, cluster) {
     const { moment, states } = cluster;
     const { key, compared } = subjectOf(cluster);
-    const columns = columnsFor(
-      compared ?? [...states.values()].flatMap((store) => store.get(key) ?? []).map(({ clock }) => clock),
-    );
+    const versionsAt = (/** @type {number} */ id) =>
+      compared?.map((clock, k) => ({ value: "ab"[k], clock })) ?? states.get(id)?.get(key) ?? [];
+    const actors = [
+      ...new Set([...states.keys()].flatMap(versionsAt).flatMap(({ clock }) => Object.keys(clock))),
+    ].sort();
+    const columns = actors.map((actor) => ({ actor }));
+    // Each value that a client writes has its own colour.
     const written = [...new Set(requestsOf(moment).flatMap(valuesIn).map(valueText))];
+    /** @param {Version} version @returns {import("../../run/ring/types").Cell & { text: string }} */
+    const cellOf = ({ value, clock }) => {
+      const [text, vector] = [valueText(value), vectorWords(columns, clock)];
+      return {
+        text,
+        sub: [vector, vector.replaceAll(" ", "")],
+        colour: colourOf(written.indexOf(text) + 1),
+        look: "solid",
+        part: `version ${text}`,
+      };
+    };
+    const name = compared ? "compares a and b" : key ? `key ${valueText(key)}` : "versions";
+    const title = actors.length > 0 ? [`${name}, clocks [${actors.map(valueText).join(", ")}]`, name] : name;
+    const cells = (/** @type {number} */ id) =>
+      versionsAt(id)
+        .map(cellOf)
+        .sort((a, b) => a.text.localeCompare(b.text));
     drawing.colourOfEpoch = () => "soft";
-    drawNodes(drawing, cluster, { width: 560, height: 176 }, (node, store, box) => {
-      const versions = store.get(key) ?? [];
-      const others = store.size - Number(store.has(key));
-      const name = `key ${valueText(key)}`;
-      const role =
-        store.size === 0 ? "" : [...(others > 0 ? [`${name} · ${counted(others, "other key")}`] : []), name];
-      drawCard(drawing, node, box, { role: compared ? "Compares two clocks" : role }, (body) => {
-        if (!compared) return drawVersions(drawing, body, versions, columns, written);
-        drawVector(
-          drawing,
-          columns,
-          body,
-          compared.map((vector, k) => ({ name: "ab"[k], vector })),
-          "ink",
-        );
-      });
+    drawCluster(drawing, cluster, {
+      disc: ({ id }) => ({ role: counted(states.get(id)?.size ?? 0, "key"), colour: "soft" }),
+      columns: [{ title, letters: [18, 60], cells }],
     });
   },
   request({ put, context, compare, join, rounds }) {
@@ -107,52 +101,4 @@ function subjectOf({ moment, states }) {
     if (typeof key === "string") return { key };
   }
   return { key: [...states.values()].flatMap((store) => [...store.keys()])[0] ?? "" };
-}
-
-/** A column for each node that has counted a write. @param {Clock[]} all @returns {import("../../protocols/kv/version-cards.js").Columns} */
-function columnsFor(all) {
-  const actors = [...new Set(all.flatMap(Object.keys))].sort();
-  const columns = actors.map((actor) => ({
-    actor,
-    kind: /** @type {const} */ ("node"),
-    name: valueText(actor.replace(/^(n|node)(?=\d)/, "")),
-  }));
-  const writes = all.flatMap(Object.values).map((counter) => ({ dot: { counter } }));
-  return { columns, writerColumns: columns, writes, isDotted: false };
-}
-
-/** @param {Drawing} drawing @param {Box} body @param {Version[]} versions @param {ReturnType<typeof columnsFor>} columns @param {string[]} written the values that clients write; each has its own colour */
-function drawVersions(drawing, body, versions, columns, written) {
-  if (versions.length === 0)
-    return void drawing.text("no value", centreOf(body), {
-      colour: "faint",
-      align: "middle",
-      room: body.width,
-    });
-  const cards = versions
-    .map(({ value, clock }) => ({
-      text: valueText(value),
-      vector: clock,
-      name: "",
-      look: /** @type {const} */ ("solid"),
-    }))
-    .map((card) => ({ ...card, colour: colourOf(written.indexOf(card.text) + 1) }))
-    .sort((a, b) => a.text.localeCompare(b.text));
-  const boxes = columnsOf(body, cards.length, GAP);
-  if (body.height >= VECTOR + VALUE_MIN && tableIn(columns, boxes[0].width))
-    return cards.forEach((card, k) => {
-      const [value, vector] = splitOff(boxes[k], VECTOR);
-      drawValue(drawing, value, card);
-      drawVector(drawing, columns, vector, [{ ...card, name: "clock" }], card.colour);
-    });
-  // Narrow cards become the rows of one table. Their values take the room of the rows' names.
-  const table = tableIn(columns, body.width);
-  const rows = { ...body, y: body.y + HEADER, height: body.height - HEADER };
-  if (!table?.left || rows.height / cards.length < ROW_MIN)
-    return drawChips(drawing, body, cards, ({ text }) => `version ${text}`);
-  const width = table.left + table.width * table.columns.length;
-  drawVector(drawing, columns, { ...body, x: body.x + body.width - width, width }, cards, "ink");
-  rowsOf({ ...rows, width: body.width - width + table.left - 2 }, cards.length).forEach((row, k) =>
-    drawValue(drawing, { ...row, height: row.height - 2 }, cards[k]),
-  );
 }

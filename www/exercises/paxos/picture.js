@@ -1,12 +1,10 @@
 // The learner's Paxos nodes in the picture of quorums.
 
 import { shortened } from "../../lib/format.js";
-import { drawOutline } from "../../run/picture/marks.js";
-import { drawAcceptor } from "../../protocols/paxos/acceptor.js";
 import { History, RunRecord } from "../../protocols/paxos/history.js";
 import { ballotColour, orderOf } from "../../protocols/paxos/names.js";
-import { drawRoles } from "../../protocols/paxos/quorums.js";
-import { drawNodes, drawStateless } from "../pictures/cards.js";
+import { markHarm, rolesOf } from "../../protocols/paxos/quorums.js";
+import { drawCluster } from "../pictures/ring.js";
 import { hasArrived, messagesOf, requestsOf, startOf } from "../pictures/traffic.js";
 import { isCount, nodeIn, nodesIn, valueText } from "../pictures/values.js";
 
@@ -56,21 +54,14 @@ export const paxos = {
     const cluster = withProposals(seen);
     const moment = asPaxos(cluster);
     const history = seenHistory(factsOf(cluster), moment);
-    const drawOwn = (/** @type {number} */ id, /** @type {Box} */ box) =>
-      drawAcceptor(drawing, moment, history, id, box);
-    // Without a proposer, one acceptor has the picture to itself.
-    if (cluster.testNodes.length > 0 && !requestsOf(moment).some((op) => op.propose !== undefined))
-      return drawNodes(drawing, cluster, { width: 340, height: 140 }, ({ id }, _, box) => drawOwn(id, box));
-    drawRoles(drawing, moment, history, bandsOf(history), (id, box) =>
-      cluster.states.has(id) ? drawOwn(id, box) : drawStateless(drawing, cluster, id, box),
-    );
-    for (const name of moment.mark.wrong ?? []) {
-      const card = name.startsWith("node") && drawing.parts.get(name.replace("node", "proposer"));
-      if (card) drawOutline(drawing, card, "bad");
-    }
-    const { endsOf } = drawing;
-    drawing.endsOf = (from, to, _, id) =>
-      endsOf(from, to, id >= 0 && REPLIES.includes(moment.message(id).kind), id);
+    // Without a proposer, the test nodes only ask one acceptor.
+    const isAlone =
+      cluster.testNodes.length > 0 && !requestsOf(moment).some((op) => op.propose !== undefined);
+    drawCluster(drawing, cluster, {
+      ...rolesOf(drawing, moment, history),
+      quorums: isAlone ? [] : bandsOf(history),
+    });
+    markHarm(drawing, moment, history);
   },
   label(body) {
     const { type, value } = body;
@@ -205,7 +196,13 @@ function bandsOf({ chosen, conflict, rounds, acceptors }) {
     const texts = chosen.includes(tally)
       ? [`${words}: ${value} is chosen`, `${value} is chosen`]
       : [words, `Accepted ${value}`];
-    return { part, nodes: tally.nodes, colour: conflict ? "bad" : ballotColour(tally.ballot), texts };
+    return {
+      part,
+      nodes: tally.nodes,
+      colour: conflict ? "bad" : ballotColour(tally.ballot),
+      column: "accepted",
+      label: texts,
+    };
   };
   if (conflict) return [votes(chosen[0], "votes"), votes(conflict, "other votes")];
   const tally = chosen[0] ?? rounds.flatMap(({ tallies }) => tallies).at(-1);
@@ -213,5 +210,8 @@ function bandsOf({ chosen, conflict, rounds, acceptors }) {
   const { ballot, promised: nodes } = rounds.at(-1) ?? {};
   if (!nodes || ballot === tally?.ballot) return bands;
   const texts = [`${nodes.length} of ${acceptors} promised ballot ${ballot}`, `Promised ${ballot}`];
-  return [...bands, { part: "promises", nodes, colour: ballotColour(ballot), texts }];
+  return [
+    ...bands,
+    { part: "promises", nodes, colour: ballotColour(ballot), column: "promised", label: texts },
+  ];
 }

@@ -1,14 +1,13 @@
-// The learner's PBFT replicas as cards with their votes for one number, and the requests that they have executed.
+// The learner's PBFT replicas with their votes for one number, and the requests that they have executed.
 
 import { shortened } from "../../lib/format.js";
 import { isRecord } from "../../lib/unchecked.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { centreOf } from "../../run/picture/geometry.js";
 import { Commands, toJson } from "../runtime/commands.js";
-import { drawLines } from "../../protocols/pbft/picture-cluster.js";
-import { drawCertificate, drawLog, drawReplica } from "../../protocols/pbft/pieces.js";
+import { certificateCell, logOf } from "../../protocols/pbft/picture-cluster.js";
+import { replicaLook } from "../../protocols/pbft/pieces.js";
 import { quoted } from "../../protocols/sequence/words.js";
-import { drawNodes } from "../pictures/cards.js";
+import { drawCluster } from "../pictures/ring.js";
 import { hasArrived, messagesOf, startOf } from "../pictures/traffic.js";
 import { isCount, valueText } from "../pictures/values.js";
 
@@ -89,21 +88,28 @@ export const pbft = {
     };
     const votes = votesOf(moment);
     drawing.colourOfEpoch = () => "soft";
-    drawNodes(drawing, cluster, { width: 380, height: 176 }, ({ id }, state, box) =>
-      drawReplica(drawing, { ...moment, nodes }, nodes[id], box, (body) => {
-        /** @type {import("../../protocols/pbft/picture-cluster.js").Line[]} */
-        const lines = ["prepare", "commit"].map((phase) => [
-          [`${phase} no. ${votes[0]?.body.number ?? 1}`, phase],
-          (room) => drawCertificate(drawing, certificateOf(moment, votes, phase, id, state), room),
-        ]);
-        drawLines(
-          drawing,
-          lines,
-          (room) => (state.text ? drawText(drawing, state.text, room) : drawLog(drawing, logs, id, room)),
-          body,
-        );
-      }),
-    );
+    const stateOf = (/** @type {number} */ id) => /** @type {State} */ (states.get(id));
+    /** @type {import("../../run/ring/types").Column[]} */
+    const columns = ["prepare", "commit"].map((phase) => ({
+      title: [`${phase} no. ${votes[0]?.body.number ?? 1}`, phase],
+      letters: [10, 18],
+      cells(id) {
+        const certificate = certificateOf(moment, votes, phase, id, stateOf(id));
+        const { request, voters, needed } = certificate;
+        const count = `${voters.length} of ${needed}`;
+        return {
+          ...certificateCell(certificate),
+          text: request ? [`${request.letter}: ${count}`, count] : count,
+        };
+      },
+    }));
+    const hasTexts = all.some((state) => state?.text);
+    const cells = (/** @type {number} */ id) => ({
+      text: [24, 12, 6].map((most) => quoted(stateOf(id).text ?? "", most)),
+    });
+    if (hasTexts) columns.push({ title: "executed", letters: [9, 26], cells });
+    const disc = (/** @type {NodeSummary} */ { id }) => replicaLook({ ...moment, nodes }, nodes[id]);
+    drawCluster(drawing, cluster, { disc, columns, log: hasTexts ? undefined : logOf(logs) });
   },
   label(body) {
     const { type, view, number, request, from } = body;
@@ -123,16 +129,6 @@ export const pbft = {
     };
   },
 };
-
-/** @param {Drawing} drawing @param {string} text @param {Box} room */
-function drawText(drawing, text, room) {
-  const at = { x: room.x + 4, y: centreOf(room).y };
-  drawing.text(
-    [24, 12, 6].map((most) => quoted(text, most)),
-    at,
-    { size: 16, bold: true, room: room.width - 4 },
-  );
-}
 
 /** The messages about one number: that of a marked message, or else that of the last one to arrive. @param {Moment} moment */
 function votesOf(moment) {

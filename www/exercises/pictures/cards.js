@@ -1,4 +1,4 @@
-// Places the cards of an exercise's nodes, and draws those of test nodes.
+// Places the cards of the replicated text's nodes, and draws those of test nodes.
 
 import { NAMED, drawCard, drawClientsInCorners } from "../../run/picture/cards.js";
 import { boxAround, centreOf, grown } from "../../run/picture/geometry.js";
@@ -67,7 +67,7 @@ function sharesOf(nodes, isNarrow) {
 }
 
 /** Draws a node whose state is not known. A test node lists the last messages that it has sent. @param {Drawing} drawing @param {Cluster} cluster @param {number} id @param {Box} box */
-export function drawStateless(drawing, { moment, testNodes, label }, id, box) {
+function drawStateless(drawing, { moment, testNodes, label }, id, box) {
   const node = moment.nodes[id];
   if (!testNodes.includes(id)) return drawCard(drawing, node, box, {});
   drawCard(drawing, node, box, { role: ["Test node", "Test"] }, (body) => {

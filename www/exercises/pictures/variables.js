@@ -1,7 +1,6 @@
-// The picture "Variables": a card for each node, with the variables that its latest step has changed, and those that matter most.
+// The picture "Variables": a row for each node, with the variables that its latest step has changed, and those that matter most.
 
 import { isRecord } from "../../lib/unchecked.js";
-import { ringLayout } from "../../run/picture/layout.js";
 import { programsOf } from "../runtime/options.js";
 import { briefWords } from "../../protocols/default/contents.js";
 import { clusterPicture } from "../../protocols/default/picture.js";
@@ -9,14 +8,10 @@ import { isConstant } from "./constants.js";
 
 /** @typedef {import("./types").Json} Json */
 
-/** The card's heading shows the role, and the editor the lines. */
+/** The ring shows the role, and the editor the lines. */
 const SHOWN_ELSEWHERE = ["role", "lines that ran"];
 /** The variables of so many nodes are compared, to find those that differ. */
 const COMPARED = 7;
-/** The heights of cards with four, three and two rows, and the room for the clients above narrow ones. */
-const HEIGHTS = [120, 100, 78];
-const CLIENT_ROW = 36;
-const WIDE_CARDS_MAX = 6;
 /** Clock readings and random timeouts change all the time, and seldom explain anything. */
 const ABOUT_TIME = /time|deadline|heartbeat|since|_at$|_ms$/i;
 
@@ -28,18 +23,8 @@ export function variablesPicture(mainOf) {
   const { draw } = clusterPicture(
     (moment, id, count) => rowsOf(moment, id, count, mainOf),
     (role) => (role === "node" ? "" : role),
-    seatsOf,
   );
   return { title: "Variables", draw };
-}
-
-/** In a narrow picture, the default cards would cut names off. @param {Drawing} drawing @param {Moment} moment */
-function seatsOf(drawing, moment) {
-  const { length } = moment.nodes;
-  if (!drawing.isNarrow || length > WIDE_CARDS_MAX) return null;
-  const area = { ...drawing.area, y: drawing.area.y + CLIENT_ROW, height: drawing.area.height - CLIENT_ROW };
-  const sizes = HEIGHTS.map((height) => ({ width: area.width * (length > 2 ? 0.485 : 0.8), height }));
-  return ringLayout(drawing, moment, sizes, { area, gap: length > 4 ? 2 : 6 });
 }
 
 /** A crashed node has only what it has saved. A saved value of another shape counts as a variable. @param {Moment} moment @param {number} id @returns {Record<string, Json>} */
@@ -83,11 +68,13 @@ function rowsOf(moment, id, count, mainOf) {
     })
     .sort((a, b) => b.rank - a.rank || a.place - b.place);
   const filled = rows.filter(({ words, isChanged }) => words || isChanged);
-  // An empty card would look unfinished. The chosen rows keep one order, so that they do not jump from step to step.
+  // An empty row would look unfinished. The chosen variables keep one order, so that they do not jump from step to step.
   return (filled.length > 0 ? filled.slice(0, count) : rows.slice(0, 1))
     .sort((a, b) => a.place - b.place)
     .map(({ name, words, isChanged }) => ({
-      ...{ key: name, name, value: words || "none", isNameWhole: true },
+      key: name,
+      name,
+      value: words || "none",
       ...(isChanged && { colour: "accent", look: "open" }),
     }));
 }

@@ -1,15 +1,11 @@
 // The learner's Raft nodes in the picture of the cluster: role, term and log.
 
-import { BAND_PAD } from "../../run/picture/bands.js";
-import { drawCard } from "../../run/picture/cards.js";
 import { colourOf } from "../../run/picture/drawing.js";
-import { drawBody, statusOf } from "../../protocols/raft/card-body.js";
-import { cardLook } from "../../protocols/raft/card.js";
 import { appendLabel } from "../../protocols/raft/label.js";
-import { drawQuorum } from "../../protocols/raft/picture-cluster.js";
+import { discOf, logOf, valueColumns } from "../../protocols/raft/picture-cluster.js";
 import { Scene, areSame } from "../../protocols/raft/scene.js";
 import { showsValues } from "../../protocols/raft/values.js";
-import { drawNodes } from "../pictures/cards.js";
+import { drawCluster } from "../pictures/ring.js";
 import { isCount, isListOf, nodeIn, nodesIn, valueText } from "../pictures/values.js";
 
 /** @typedef {import("../pictures/types").Json} Json */
@@ -58,14 +54,13 @@ export const raft = {
     const scene = new LearnerScene(asRaft(cluster));
     const named = /\bentry (\d+)/i.exec(cluster.moment.mark.focus?.failure ?? "");
     const stressed = named ? [Number(named[1])] : [];
-    drawNodes(drawing, cluster, { width: 440, height: 148, hasLegend: true }, ({ id }, state, box) => {
-      const node = scene.nodes[id];
-      drawCard(drawing, node, box, cardLook(scene, node), (body) =>
-        drawBody(drawing, scene, node, body, stressed, ownStatus(node, state) ?? statusOf(scene, node)),
-      );
+    const quorum = cluster.moment.isStep ? null : quorumOf(scene, cluster);
+    drawCluster(drawing, cluster, {
+      disc: ({ id }) => ({ ...discOf(scene, scene.nodes[id]), ...voteOf(scene.nodes[id]) }),
+      log: logOf(drawing, scene, stressed),
+      columns: valueColumns(scene),
+      quorums: quorum ? [quorum] : [],
     });
-    const quorum = quorumOf(scene, cluster);
-    if (quorum && !cluster.moment.isStep) drawQuorum(drawing, quorum, BAND_PAD);
   },
   label(
     { type, term, granted, last_index, last_term, prev_index, entries, commit, ok, match, call },
@@ -149,12 +144,10 @@ function asRaft({ moment, states }) {
   return { ...moment, nodes, detail, violations: [] };
 }
 
-/** A follower shows its vote for the whole term, because the rules ask for it. @param {NodeSummary} node @param {State} state */
-function ownStatus({ status }, { role, vote, voters }) {
-  if (status === "crashed" || role === "leader" || (role === "candidate" && voters)) return undefined;
-  if (vote < 0) return role === "candidate" ? { texts: [] } : undefined;
-  return { texts: [`Voted for node ${vote}`, `Voted for ${vote}`] };
-}
+/** A follower shows its vote for the whole term, because the rules ask for it. @param {NodeSummary} node */
+const voteOf = ({ role, glance: { voted_for: vote } }) =>
+  role === "follower" &&
+  vote >= 0 && { role: [`Follower, voted for node ${vote}`, `Voted for ${vote}`, "Follower"] };
 
 /** The voters of a candidate, or the nodes that store a leader's next entry. @param {Scene} scene @param {Cluster} cluster */
 function quorumOf(scene, { states }) {
@@ -171,5 +164,5 @@ function quorumOf(scene, { states }) {
   if (!entry || states.size < length) return null;
   const nodes = [...states.keys()].filter((id) => areSame(scene.entry(id, entry.index), entry));
   const label = `${nodes.length} of ${length} ${nodes.length === 1 ? "stores" : "store"} entry ${entry.index}`;
-  return { nodes, colour: colourOf(entry.term), label };
+  return { nodes, colour: colourOf(entry.term), label, column: entry.index };
 }

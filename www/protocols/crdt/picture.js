@@ -1,4 +1,4 @@
-// Each replica's card shows its counters and sets, and below each one the changes that it is made of.
+// Each replica's row shows its counters and sets, and behind each one the changes that it is made of.
 
 import { listed } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
@@ -30,7 +30,7 @@ const changeRow = (verb, node, value) => ({
 /** Returns the rows of each counter and set: first its value, and then its changes. @param {Copy} copy @returns {Row[][]} */
 function groupsOf({ counters, sets }) {
   /** @type {(name: string, value: string) => Row} */
-  const main = (name, value) => ({ key: name, name, value, isMain: true });
+  const main = (name, value) => ({ key: name, name, value });
   return [
     ...Object.entries(counters).map(([name, { added, taken }]) => [
       main(name, signed(sumOf(added) - sumOf(taken))),

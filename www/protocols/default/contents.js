@@ -1,4 +1,4 @@
-// What the default picture writes on cards and messages, from a protocol's description alone.
+// What the default picture writes in rows and on messages, from a protocol's description alone.
 
 import { capital, shortened, spaced } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
@@ -49,7 +49,7 @@ export const fieldRows = (kinds, labels) => (moment, id, count) => {
     const kept = names.toSorted((a, b) => Number(isShared(a)) - Number(isShared(b))).slice(0, count);
     names = names.filter((name) => kept.includes(name));
   }
-  // An empty card would look unfinished, so it says what the node does not have yet.
+  // An empty row would look unfinished, so it says what the node does not have yet.
   if (names.length === 0) names = (labels ? Object.keys(labels).map(spaced) : [...own.keys()]).slice(-1);
   return names.map((key) => {
     const value = own.get(key) || "none";

@@ -16,6 +16,8 @@ const WIDTH = { max: 340, full: 150, idle: 92, least: 36, line: 250 };
 const TALL = 50;
 const GAP = 8;
 const VALUES_MAX = 3;
+/** A longer value has its verb in a line of its own. */
+const SHORT_VALUE = 7;
 const SEATS_KEPT = 4;
 
 /** The values that a read returns, each in the colour of its version. @param {Scene} scene @param {import("../../pkg/types.js").KvFound} found @returns {Piece[]} */
@@ -59,6 +61,33 @@ function piecesOf(scene, { request, write, end }) {
     words("missed", "bad"),
     { text: missed.value === null ? "deletion" : cardText(missed.value), colour: "bad", look: "dashed" },
   ];
+}
+
+/**
+ * A client's latest request, with a line for each verb.
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {import("../../run/ring/types").Cell[][]}
+ */
+export function requestLines(scene, id) {
+  const [request] = latest(scene.history.requests.get(id) ?? [], scene.moment.position, 1);
+  /** @type {Piece[][]} */
+  const clauses = [];
+  for (const piece of request ? piecesOf(scene, request) : [])
+    if (piece.look) clauses.at(-1)?.push(piece);
+    else clauses.push([piece]);
+  return clauses.flatMap(([verb, ...values]) => {
+    if (values.length === 0) return [[{ ...verb, text: [verb.text, verb.text.split(" “")[0]] }]];
+    const words = values.map(({ text }) => text).join(" | ");
+    const cell = {
+      ...values[0],
+      text: [`${verb.text} ${words}`, words],
+      ...(values.length > 1 && { colour: verb.colour }),
+    };
+    return clauses.length === 1 && words.length > SHORT_VALUE
+      ? [[verb], [{ ...cell, text: words }]]
+      : [[cell]];
+  });
 }
 
 /** @param {Piece} piece @param {number} size */

@@ -1,17 +1,15 @@
 // The keys that each node stores, for runs about many keys: which stay, which move, and which are lost.
 
-import { centreOf } from "../../run/picture/geometry.js";
 import { byName } from "./events.js";
 import { historyOf, latest } from "./history.js";
-import { cardText, chipGrid, drawChips, widthFor } from "./version-cards.js";
+import { cardText } from "./version-cards.js";
 
+/** @import { Column } from "../../run/ring/types" */
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./version-cards.js").Card & { key: string }} KeyCard */
 
 /** With more keys than this, the picture shows keys and not versions. */
 const FEW_KEYS = 4;
-/** All cards have a grid for at least this many keys. */
-const CELLS_MIN = 15;
 const LOOKS = /** @type {const} */ ({
   lost: { look: "dashed", colour: "bad", text: "lost" },
   owed: { look: "dashed", colour: "t1", text: "to hand over" },
@@ -41,14 +39,18 @@ function lostKeys(scene, ids) {
     .map(([key, { changes }]) => ({ key, node: latest(changes, position, 1)[0].node }));
 }
 
-/** Returns a function that draws a node's keys. Each is the part "KEY at N". @param {Drawing} drawing @param {Scene} scene @param {number[]} ids */
-export function keysPainter(drawing, scene, ids) {
+/**
+ * Each node's keys. Each is the part "KEY at N".
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ * @param {number[]} ids
+ * @returns {Column}
+ */
+export function keysColumn(drawing, scene, ids) {
   const { history, moment } = scene;
   const lost = lostKeys(scene, ids);
   const names = writtenKeys(scene).map(([key]) => key);
   const hasValues = names.length <= FEW_KEYS;
-  const count = Math.max(CELLS_MIN, ...ids.map((id) => moment.nodes[id].glance.keys));
-  const widest = widthFor(names.slice(0, CELLS_MIN * 4), 15);
   /** @param {number} id @param {string} key */
   const hasMoved = (id, key) =>
     !hasValues &&
@@ -58,23 +60,56 @@ export function keysPainter(drawing, scene, ids) {
     if (state !== "stays" && !drawing.key.includes(LOOKS[state])) drawing.key.push(LOOKS[state]);
     return { ...LOOKS[state], key, text };
   };
-  return (/** @type {number} */ id, /** @type {Box} */ body) => {
+  /** @param {number} id */
+  const cells = (id) => {
     const stored = moment.detail(id).view.keys.map(({ key, owed, versions }) => {
       const text = hasValues ? `${key} = ${versions.map(({ value }) => cardText(value)).join(" | ")}` : key;
       return cardOf(key, owed.length > 0 ? "owed" : hasMoved(id, key) ? "moved" : "stays", text);
     });
     const cards = [...stored, ...lost.flatMap(({ key, node }) => (node === id ? cardOf(key, "lost") : []))];
-    // The keys that move come first, because a small card leaves out the last ones.
+    // The keys that move come first, because a narrow row leaves out the last ones.
     cards.sort((a, b) => Number(a.colour === "soft") - Number(b.colour === "soft") || byName(a.key, b.key));
-    const cells = hasValues ? chipGrid(body, FEW_KEYS, body.width) : chipGrid(body, count, widest);
-    const sizeMax = cells[0].width >= widest && cells[0].height >= 25 ? 15 : 13;
-    const sized = cards.map((card) => ({ ...card, sizeMax }));
-    if (cards.length > 0) drawChips(drawing, body, sized, ({ key }) => `${key} at ${id}`, cells);
-    else
-      drawing.text(["no keys", "none"], centreOf(body), {
-        colour: "faint",
-        align: "middle",
-        room: body.width,
-      });
+    return cards.map((card) => ({ ...card, part: `${card.key} at ${id}` }));
   };
+  return { title: "keys", letters: [18, 80], cells };
+}
+
+/**
+ * The other keys of a node, those with siblings first.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+const othersAt = ({ moment, key }, id) =>
+  moment
+    .detail(id)
+    .view.keys.filter((each) => each.key !== key)
+    .sort((a, b) => Number(b.conflict) - Number(a.conflict));
+
+/** A key with its values, longest first. @param {KvView["keys"][number]} kept */
+function textsOf({ key, versions }) {
+  const full = `${key} = ${versions.map(({ value }) => cardText(value)).join(" | ") || "deleted"}`;
+  const count = versions.length;
+  return count > 1
+    ? [full, `${key}: ${count} siblings`, `${key} ×${count}`, `${count}× ${key}`]
+    : [full, key];
+}
+
+/**
+ * The keys beside the shown one, so that nothing seems to vanish.
+ * @param {Scene} scene
+ * @param {number[]} ids
+ * @returns {Column[]}
+ */
+export function otherKeysColumns(scene, ids) {
+  /** @type {Column["cells"]} */
+  const cells = (id) =>
+    othersAt(scene, id).map((kept) => ({
+      text: textsOf(kept),
+      look: kept.owed.length > 0 ? "dashed" : "open",
+      colour: kept.conflict ? "ink" : "soft",
+      part: `${kept.key} at ${id}`,
+    }));
+  return ids.some((id) => othersAt(scene, id).length > 0)
+    ? [{ title: "other keys", letters: [12, 36], cells }]
+    : [];
 }

@@ -1,32 +1,29 @@
-// The picture "Replicas": clients above, nodes with their versions below, and the quorums as bands.
+// The picture "Replicas": what each node is for the shown key on the ring, and its versions in a row.
 
 import { counted, nodesListed } from "../../lib/format.js";
 import { ROW, buttonWidth } from "../../run/controls/layout.js";
-import { BAND_LABEL, BAND_PAD, drawBand } from "../../run/picture/bands.js";
-import { NAMED, drawCard } from "../../run/picture/cards.js";
-import { boundsOf, clamp, grown } from "../../run/picture/geometry.js";
-import { fitText } from "../../run/picture/measure.js";
-import { drawClients } from "./client-row.js";
+import { boundsOf, centreOf } from "../../run/picture/geometry.js";
+import { drawRing } from "../../run/ring/ring.js";
+import { requestLines } from "./client-row.js";
 import { quoted } from "./events.js";
-import { keysPainter, showsKeys, writtenKeys } from "./key-cards.js";
-import { chooseNodes, drawOthers, heightOfOthers, seatNodes, standingOf } from "./node-row.js";
-import { KEY_ROW, drawOtherKeys, otherRows } from "./other-keys.js";
+import { keysColumn, otherKeysColumns, showsKeys, writtenKeys } from "./key-cards.js";
+import { standingOf } from "./node-row.js";
 import { quorumsOf } from "./quorums.js";
 import { READ_COLOUR, colourOfWrite, isReplaced, sceneOf } from "./scene.js";
 import { settingsDialog } from "./settings.js";
 import { offerSiblings } from "./siblings.js";
-import { drawVersions } from "./version-cards.js";
+import { versionColumns } from "./version-cards.js";
 import { keyWords } from "./words.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./quorums.js").Quorum} Quorum */
 /** @typedef {ReturnType<typeof quorumsOf>} Quorums */
-/** @typedef {import("../../run/picture/cards.js").CardLook} CardLook */
+/** @typedef {import("../../run/ring/types").Disc} Disc */
 
 const CAPTION = 18;
-/** The room that other keys leave to the shown one. */
-const VERSIONS_MIN = 44;
-/** How long a card says how its versions arrived, in virtual milliseconds. */
+/** In a larger cluster, a frame reads only the nodes that have to do with the shown key. */
+const READ_MAX = 9;
+/** How long a node says how its versions arrived, in virtual milliseconds. */
 const ARRIVAL_MS = 120;
 
 /** @type {Picture<KvView>} */
@@ -35,72 +32,53 @@ export const replicas = { title: "Replicas", phoneHeight: 400, draw };
 /** @param {Drawing} drawing @param {Moment<KvView>} moment */
 function draw(drawing, moment) {
   const scene = sceneOf(moment);
-  const { area } = drawing;
   const hasKeys = showsKeys(scene);
   const quorums = hasKeys ? {} : quorumsOf(scene);
-  const members = [...(quorums.write?.nodes ?? []), ...(quorums.read?.nodes ?? [])];
-  const { ids, others } = chooseNodes(
-    scene,
-    area.width,
-    hasKeys ? moment.nodes.map(({ id }) => id) : members,
-  );
-  const keyRows = !hasKeys && (scene.isFree || drawing.hasCards) ? otherRows(scene, ids) : 0;
-  const rows = rowsIn(drawing, hasKeys, heightOfOthers(others.length, area.width), keyRows);
+  const { rival, write, read } = quorums;
+  const ranked = [
+    scene.replicas,
+    write?.nodes ?? [],
+    read?.nodes ?? [],
+    scene.holders,
+    moment.nodes.map(({ id }) => id),
+  ];
+  const ids = [...new Set(ranked.flat())].filter((id) => id < moment.nodes.length).slice(0, READ_MAX);
+  const others = scene.isFree || drawing.hasCards ? otherKeysColumns(scene, ids) : [];
+  /** @param {Box} box */
+  const drawCaption = (box) => {
+    if (drawing.desk) return drawSettings(drawing, scene, quorums, hasKeys, box);
+    const style = { size: 15, bold: true, room: box.width };
+    drawing.part(
+      "caption",
+      drawing.text(captionOf(scene, quorums, hasKeys), { x: box.x, y: centreOf(box).y }, style),
+    );
+  };
   drawing.colourOfEpoch = () => "soft";
-  if (drawing.hasCards) raiseClientPorts(drawing, moment, rows.nodes.y);
-  else drawClients(drawing, scene, rows.clients);
-  const drawKeys = hasKeys ? keysPainter(drawing, scene, ids) : null;
-  for (const { node, box } of seatNodes(drawing, moment, ids, rows.nodes, rows.between * 0.8)) {
-    const look = hasKeys ? keysLook(moment, node) : lookOf(scene, quorums, node);
-    const drawBody = (/** @type {Box} */ body) => {
-      const room = { ...grown(body, box.width < 170 ? 6 : 0, 0), y: body.y - 2 };
-      if (drawKeys) return drawKeys(node.id, room);
-      const fitting = Math.min(keyRows, Math.floor((room.height - VERSIONS_MIN) / KEY_ROW));
-      drawVersions(
-        drawing,
-        scene,
-        node.id,
-        fitting > 0 ? drawOtherKeys(drawing, scene, node.id, room, fitting) : room,
-      );
-      offerSiblings(drawing, scene, node.id);
-    };
-    drawCard(drawing, node, box, look, box.width >= NAMED ? drawBody : undefined);
-    // Messages meet a card at its upper edge, so that their arcs stay above the row.
-    drawing.ports.set(`node ${node.id}`, {
-      x: box.x + portOf(box) - 12,
-      y: box.y,
-      width: 24,
-      height: 12,
-    });
-  }
-  drawOthers(drawing, moment, others, rows.others);
-  if (quorums.rival) drawQuorum(drawing, scene, quorums.rival, "write", ids);
-  if (quorums.write) drawQuorum(drawing, scene, quorums.write, "write", ids);
-  if (quorums.read) drawQuorum(drawing, scene, quorums.read, "read", ids);
-  if (drawing.desk) return drawSettings(drawing, scene, quorums, hasKeys);
-  const at = { x: area.x, y: area.y + area.height - CAPTION / 2 + 3 };
-  const room = drawing.key.length > 0 && !drawing.isNarrow ? area.width - 260 : area.width;
-  drawing.part(
-    "caption",
-    drawing.text(captionOf(scene, quorums, hasKeys), at, { size: 15, bold: true, room }),
-  );
+  drawRing(drawing, moment, {
+    disc: (node) => ({
+      colour: "soft",
+      ...(hasKeys ? keysLook(moment, node) : ids.includes(node.id) && lookOf(scene, quorums, node)),
+    }),
+    columns: hasKeys ? [keysColumn(drawing, scene, ids)] : [...versionColumns(scene, ids), ...others],
+    first: ids,
+    quorums: [rival, write, read].flatMap((each) =>
+      each ? haloOf(scene, each, each === read ? "read" : "write") : [],
+    ),
+    client: (id) => (hasKeys && !moment.mark.wrong?.includes(`client ${id}`) ? [] : requestLines(scene, id)),
+    foot: { height: drawing.desk ? ROW : CAPTION, draw: drawCaption },
+  });
+  for (const id of drawing.rows.keys()) offerSiblings(drawing, scene, id);
 }
 
-/** How far from a card's left edge its messages arrive. The read quorum's label stands to the right. @param {Box} card */
-const portOf = ({ width }) => clamp(width - 165, width * 0.22, width * 0.36);
-
-/** Lets messages leave a low client's card at its head, so that they pass above the nodes. @param {Drawing} drawing @param {Moment} moment @param {number} top of the nodes */
-function raiseClientPorts({ parts, ports, area }, { clients }, top) {
-  for (let id = 0; id <= clients; id++) {
-    const box = parts.get(`client ${id}`);
-    if (box && box.x + box.width <= area.x && box.y + box.height > top)
-      ports.set(`client ${id}`, { x: box.x + box.width - 24, y: box.y + 8, width: 24, height: 12 });
-  }
-}
-
-/** Draws the caption with a button that changes N, R and W. @param {Drawing} drawing @param {Scene} scene @param {Quorums} quorums @param {boolean} hasKeys */
-function drawSettings(drawing, scene, quorums, hasKeys) {
-  const { area } = drawing;
+/**
+ * Draws the caption with a button that changes N, R and W.
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ * @param {Quorums} quorums
+ * @param {boolean} hasKeys
+ * @param {Box} area
+ */
+function drawSettings(drawing, scene, quorums, hasKeys, area) {
   const { n, r, w } = scene.options;
   const label = `N = ${n}, W = ${w}, R = ${r} ▾`;
   const [top, width] = [area.y + area.height - ROW, buttonWidth(label)];
@@ -121,31 +99,10 @@ function drawSettings(drawing, scene, quorums, hasKeys) {
 }
 
 /**
- * Divides the picture's height.
- * @param {Drawing} drawing
- * @param {boolean} hasKeys
- * @param {number} others the height of the small boxes
- * @param {number} keyRows how many other keys a card lists
+ * @param {Moment} moment
+ * @param {NodeSummary} node
+ * @returns {Disc}
  */
-function rowsIn({ area, hasCards, desk }, hasKeys, others, keyRows) {
-  const clients = hasCards ? 0 : hasKeys ? 30 : area.height >= 400 && others === 0 ? 68 : 56;
-  const caption = desk ? ROW + 4 : CAPTION;
-  const below = (hasKeys ? 8 : BAND_PAD + BAND_LABEL) + (others && others + 4) + caption;
-  const rest = area.height - clients - below;
-  const [share, most] = hasKeys ? [0.72, 320] : [0.6, hasCards ? 156 : 184];
-  const usual = clamp(rest * share, Math.min(rest - 40, 122), most);
-  const height = keyRows > 0 ? Math.max(usual, Math.min(rest - 56, usual + keyRows * KEY_ROW + 16)) : usual;
-  const bottom = area.y + area.height;
-  const row = grown(area, area.width < 520 ? 0 : -4, 0);
-  return {
-    clients: { ...area, height: clients },
-    between: rest - height,
-    nodes: { ...row, y: bottom - below - height, height },
-    others: { ...area, y: bottom - caption - others - 2, height: others },
-  };
-}
-
-/** @param {Moment} moment @param {NodeSummary} node @returns {CardLook} */
 function keysLook(moment, node) {
   const standing = standingOf(moment, node);
   return {
@@ -155,7 +112,13 @@ function keysLook(moment, node) {
   };
 }
 
-/** Says what a node is for the shown key. The rarest role wins. @param {Scene} scene @param {Quorums} quorums @param {NodeSummary} node @returns {CardLook} */
+/**
+ * Says what a node is for the shown key. The rarest role wins.
+ * @param {Scene} scene
+ * @param {Quorums} quorums
+ * @param {NodeSummary} node
+ * @returns {Disc}
+ */
 function lookOf(scene, { write, read }, node) {
   const { id } = node;
   const { owed = [], versions = [] } = scene.keptBy(id) ?? {};
@@ -193,7 +156,12 @@ function arrivalAt({ changes, moment, writes, calls }, id) {
   }[change.way];
 }
 
-/** The label of a band, longest first. @param {Quorum} quorum @param {"read" | "write"} kind @param {number} needed */
+/**
+ * The caption of a quorum, longest first.
+ * @param {Quorum} quorum
+ * @param {"read" | "write"} kind
+ * @param {number} needed
+ */
 function labelsOf({ nodes, state, write }, kind, needed) {
   const [name, letter] = kind === "write" ? ["Write", "W"] : ["Read", "R"];
   const count = `${nodes.length} of ${needed}`;
@@ -204,25 +172,23 @@ function labelsOf({ nodes, state, write }, kind, needed) {
   return [...full, `${name} quorum: ${size}`, `${name}: ${size}`, size];
 }
 
-/** @param {Drawing} drawing @param {Scene} scene @param {Quorum} quorum @param {"read" | "write"} kind @param {number[]} ids the nodes with cards */
-function drawQuorum(drawing, { options }, quorum, kind, ids) {
-  const isWrite = kind === "write";
-  const needed = isWrite ? options.w : options.r;
-  const isShort = quorum.state !== "waiting" && quorum.nodes.length < needed;
-  const colour = isShort ? "bad" : isWrite ? colourOfWrite(quorum.write) : READ_COLOUR;
-  const nodes = quorum.nodes.filter((id) => ids.includes(id));
-  for (const id of quorum.nodes) if (!nodes.includes(id)) drawBand(drawing, { nodes: [id], colour, pad: 4 });
-  if (nodes.length === 0) return;
-  const cards = nodes.flatMap((id) => drawing.parts.get(`node ${id}`) ?? []);
-  const pad = cards[0].width < 100 ? 2 : cards[0].width < 170 ? 6 : BAND_PAD;
-  const room = boundsOf(cards).width + 2 * pad - 24;
-  // The read's label is on the side of the messages, so it ends before their lines.
-  const free = Math.max(90, cards[0].width - portOf(cards[0]) + pad - 24);
-  const label = fitText(labelsOf(quorum, kind, needed), isWrite ? room : Math.min(room, free), 15, true);
-  const [side, align] = isWrite
-    ? /** @type {const} */ (["bottom", "start"])
-    : /** @type {const} */ (["top", "end"]);
-  drawBand(drawing, { nodes, colour, label, side, align, pad, name: `${kind} quorum` });
+/**
+ * @param {Scene} scene
+ * @param {Quorum} quorum
+ * @param {"read" | "write"} kind
+ */
+function haloOf({ options }, quorum, kind) {
+  const { nodes, state, write } = quorum;
+  const needed = kind === "write" ? options.w : options.r;
+  const isShort = state !== "waiting" && nodes.length < needed;
+  const colour = isShort ? "bad" : kind === "write" ? colourOfWrite(write) : READ_COLOUR;
+  return {
+    nodes,
+    colour,
+    label: labelsOf(quorum, kind, needed),
+    part: `${kind} quorum`,
+    column: kind === "write" ? "versions" : undefined,
+  };
 }
 
 /** Names the key and the sizes of its quorums, longest first. @param {Scene} scene @param {Quorums} quorums @param {boolean} hasKeys */

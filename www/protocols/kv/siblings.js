@@ -71,7 +71,7 @@ function resolveMenu(moment, { key, node, client, value }) {
  * @param {Box} box
  * @param {{ name: string, key: string, node: number, value?: Value }} sibling without a value, the box stands for all
  */
-export function offerToResolve(drawing, moment, box, { name, ...sibling }) {
+function offerToResolve(drawing, moment, box, { name, ...sibling }) {
   const { key, node, value } = sibling;
   if (!drawing.desk || moment.nodes[node].status === "crashed") return;
   const client = drawing.desk.opened.find((id) => id < moment.clients) ?? moment.you;
@@ -80,12 +80,22 @@ export function offerToResolve(drawing, moment, box, { name, ...sibling }) {
   drawing.control(box, { name, buttons: [{ label, look: "area", press }] });
 }
 
-/** Makes the drawn siblings of the shown key clickable. @param {Drawing} drawing @param {import("./scene.js").Scene} scene @param {number} node */
+/**
+ * Makes the drawn siblings clickable.
+ * @param {Drawing} drawing
+ * @param {import("./scene.js").Scene} scene
+ * @param {number} node
+ */
 export function offerSiblings(drawing, { moment, history, key, keptBy }, node) {
   const versions = drawing.desk ? (keptBy(node)?.versions ?? []) : [];
   for (const { id, value } of versions.length > 1 ? versions : []) {
     const name = `version ${history.writes.get(id)?.number} at ${node}`;
     const box = drawing.parts.get(name);
     if (box) offerToResolve(drawing, moment, box, { name, key, node, value });
+  }
+  for (const other of drawing.desk ? moment.detail(node).view.keys : []) {
+    const name = `${other.key} at ${node}`;
+    const box = drawing.parts.get(name);
+    if (box && other.conflict) offerToResolve(drawing, moment, box, { name, key: other.key, node });
   }
 }

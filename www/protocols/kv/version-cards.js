@@ -9,15 +9,11 @@ import { colourOfWrite, isReplaced } from "./scene.js";
 /** @typedef {import("./clocks.js").Vector} Vector */
 /** @typedef {import("../../run/picture/drawing.js").CellLook} CellLook */
 /** `fault`: what is wrong with it, longest first. @typedef {{ text: string, longer?: string, sizeMax?: number, colour: Colour, look: CellLook, write?: import("./history.js").Write, fault?: string[] }} Card */
-/** What a table of vectors needs of a scene. @typedef {Pick<Scene, "columns" | "writerColumns" | "isDotted"> & { writes: { dot: { counter: number } }[] }} Columns */
+/** @import { Cell, Column } from "../../run/ring/types" */
 
-const GAP = 8;
-/** A narrower card has only its value. */
-const CARD_WIDTH_MIN = 58;
 const CHIP = { width: 58, height: 22 };
-export const HEADER = 17;
-/** The room for the names of a vector's rows. */
-const ROW_NAMES = 44;
+/** Up to so many versions have the same place in each row. */
+const ALIGNED_MAX = 3;
 const LOST_MAX = 2;
 
 /** The words on a version's card. @param {unknown} value */
@@ -90,83 +86,11 @@ export function cardsAt(scene, id) {
 /** @param {{ id: string }} write */
 export const timestampOf = ({ id }) => `${Math.round(originOf(id).at_ms)} ms`;
 
-/** The columns of the widest table of vectors that fits, if any does. @param {Columns} scene @param {number} room */
-export function tableIn({ columns: all, writerColumns, writes, isDotted }, room) {
-  const widthMin = 10 + 9 * String(Math.max(0, ...writes.map(({ dot }) => dot.counter))).length;
-  return [all, writerColumns]
-    .flatMap((columns) => {
-      const named = Math.max(...columns.map(({ kind, name }) => textWidth(`${kind} ${name}`, 13))) + 5;
-      const fit = (/** @type {number} */ left, /** @type {number} */ min, isNamed = true) => {
-        const width = Math.min(isNamed ? named + 8 : 32, (room - left) / columns.length);
-        return columns.length > 0 && width >= min ? [{ columns, left, width, isNamed }] : [];
-      };
-      return [
-        ...fit(ROW_NAMES, named),
-        ...(isDotted ? [] : fit(0, named)),
-        ...fit(ROW_NAMES, widthMin, false),
-      ];
-    })
-    .at(0);
-}
-
-/**
- * Draws vectors as a small table with a column for each writer, if it fits.
- * @param {Drawing} drawing
- * @param {Columns} scene
- * @param {Box} box
- * @param {{ name: string, vector: Vector, zero?: string }[]} rows
- * @param {Colour} colour
- */
-export function drawVector(drawing, scene, box, rows, colour) {
-  const table = tableIn(scene, box.width);
-  if (!table) return;
-  const { columns, left, width, isNamed } = table;
-  const x = box.x + (box.width - left - width * columns.length) / 2;
-  const height = (box.height - HEADER) / rows.length;
-  const soft = { size: 13, colour: "soft" };
-  if (!isNamed) drawing.text(columns[0].kind, { x, y: box.y + 8 }, soft);
-  columns.forEach(({ kind, name }, k) => {
-    const at = { x: x + left + (k + 0.5) * width, y: box.y + 8 };
-    drawing.text(isNamed ? `${kind} ${name}` : name, at, { ...soft, align: "middle", room: width });
-  });
-  rows.forEach(({ name, vector, zero = "0" }, row) => {
-    const y = box.y + HEADER + row * height;
-    if (left > 0) drawing.text(name, { x, y: y + height / 2 - 1 }, soft);
-    columns.forEach(({ actor }, k) => {
-      const cell = { x: x + left + k * width + 1, y, width: width - 2, height: height - 2 };
-      const count = vector[actor];
-      drawing.cell(cell, count ? String(count) : zero, count ? { colour, look: "open" } : { look: "empty" });
-    });
-  });
-}
-
-/** Draws what orders a version: its timestamp, its vector, or its context and dot. @param {Drawing} drawing @param {Scene} scene @param {Box} box @param {Card} card */
-function drawOrder(drawing, scene, box, { write, colour, fault }) {
-  const middle = { align: /** @type {const} */ ("middle"), room: box.width };
-  if (fault) drawing.text(fault, centreOf(box), { ...middle, size: 15, bold: true, colour: "bad" });
-  else if (write && scene.options.resolver === "lww")
-    drawing.text([`timestamp ${timestampOf(write)}`, timestampOf(write)], centreOf(box), {
-      ...middle,
-      size: 15,
-    });
-  else if (write && scene.isDotted) {
-    const dot = { name: "dot", vector: { [write.dot.actor]: write.dot.counter }, zero: "" };
-    drawVector(drawing, scene, box, [{ name: "read", vector: write.context }, dot], colour);
-  } else if (write) drawVector(drawing, scene, box, [{ name: "vector", vector: write.vector }], colour);
-}
-
-/** Splits a box into its upper part and a strip at its bottom. @param {Box} box @param {number} height @returns {[Box, Box]} */
-export const splitOff = (box, height) => [
-  { ...box, height: box.height - height - 4 },
-  { ...box, y: box.y + box.height - height, height },
-];
-
 /** The width that the longest of some texts needs in a grid. @param {string[]} texts */
-export const widthFor = (texts, size = 13) =>
-  Math.max(0, ...texts.map((text) => textWidth(text, size, true))) + 10;
+const widthFor = (texts, size = 13) => Math.max(0, ...texts.map((text) => textWidth(text, size, true))) + 10;
 
 /** Returns the cells of a grid for values. There may be fewer than wanted. @param {Box} box @param {number} count @param {number} widest */
-export function chipGrid(box, count, widest) {
+function chipGrid(box, count, widest) {
   const rowsMax = Math.max(1, Math.floor((box.height + 3) / (CHIP.height + 1)));
   const across = (/** @type {number} */ width) => Math.max(1, Math.floor((box.width + 3) / (width + 3)));
   const needed = Math.ceil(count / rowsMax);
@@ -182,15 +106,9 @@ export function chipGrid(box, count, widest) {
  * @param {Box} box
  * @param {Chip[]} cards
  * @param {(card: Chip) => string} nameOf the name of a card's part
- * @param {Box[]} [cells]
  */
-export function drawChips(
-  drawing,
-  box,
-  cards,
-  nameOf,
-  cells = chipGrid(box, cards.length, widthFor(cards.map(({ text }) => text))),
-) {
+export function drawChips(drawing, box, cards, nameOf) {
+  const cells = chipGrid(box, cards.length, widthFor(cards.map(({ text }) => text)));
   const shown = cards.length > cells.length ? cards.slice(0, cells.length - 1) : cards;
   shown.forEach((card, k) => drawing.part(nameOf(card), drawValue(drawing, cells[k], card)));
   const more = cards.length - shown.length;
@@ -198,38 +116,70 @@ export function drawChips(
   if (more > 0) drawing.cell(cells[shown.length], count, { look: "empty", size: 13 });
 }
 
-/** Draws a node's versions of the shown key. Each is the part "version K at N". @param {Drawing} drawing @param {Scene} scene @param {number} id @param {Box} body */
-export function drawVersions(drawing, scene, id, body) {
-  const cards = cardsAt(scene, id);
-  const nameOf = (/** @type {Card} */ { write }) => `version ${write?.number ?? 0} at ${id}`;
-  if (cards.length === 0) {
-    const isAway = scene.moment.nodes[id].status === "crashed" && scene.replicas.includes(id);
-    const style = { colour: "faint", room: body.width };
-    return void drawing.text(
-      [isAway ? "a replica, no value" : "no value", "no value", "none"],
-      centreOf(body),
-      { ...style, align: "middle" },
+/**
+ * "[1, 0, 2]".
+ * @param {{ actor: string }[]} columns
+ * @param {Vector} vector
+ */
+export const vectorWords = (columns, vector) =>
+  `(${columns.map(({ actor }) => vector[actor] ?? 0).join(", ")})`;
+
+/**
+ * What orders a version: its timestamp, its vector, or its context and dot.
+ * @param {Scene} scene
+ * @param {Card} card
+ */
+function orderOf({ moment, options, columns, isDotted }, { write }) {
+  if (!write || moment.mark.focus?.vectors === false || options.clocks === "server_vv") return [];
+  if (options.resolver === "lww") return [`timestamp ${timestampOf(write)}`, timestampOf(write)];
+  const vector = vectorWords(columns, isDotted ? write.context : write.vector);
+  const dot = `${columns.find(({ actor }) => actor === write.dot.actor)?.name}:${write.dot.counter}`;
+  return isDotted
+    ? [`read ${vector}, dot ${dot}`, `${vector} dot ${dot}`, `dot ${dot}`]
+    : [vector, vector.replaceAll(" ", "")];
+}
+
+/**
+ * The versions of the shown key. Each is the part "version K at N".
+ * @param {Scene} scene
+ * @param {number[]} ids the nodes that may have one
+ * @returns {Column[]}
+ */
+export function versionColumns(scene, ids) {
+  const { key, columns, options, moment } = scene;
+  const numberOf = (/** @type {Card} */ { write }) => write?.number ?? 0;
+  const stored = new Map(ids.map((id) => [id, cardsAt(scene, id)]));
+  const numbers = [...new Set([...stored.values()].flat().map(numberOf))].sort((a, b) => a - b);
+  /** @param {number} id @returns {Cell[]} */
+  const cells = (id) => {
+    const own = stored.get(id) ?? cardsAt(scene, id);
+    const isAligned = stored.has(id) && numbers.length <= ALIGNED_MAX && !numbers.includes(0);
+    return (isAligned ? numbers.map((number) => own.find((card) => numberOf(card) === number)) : own).map(
+      (card) => {
+        if (!card) return {};
+        const { longer, text, colour, look, fault } = card;
+        return {
+          text: longer && numbers.length === 1 ? [longer, text] : text,
+          sub: fault ?? orderOf(scene, card),
+          colour,
+          look,
+          part: `version ${numberOf(card)} at ${id}`,
+        };
+      },
     );
-  }
-  const row = body.height >= 125 ? 32 : 23;
-  const strip = scene.options.resolver === "lww" ? row : HEADER + (scene.isDotted ? 2 * row - 8 : row);
-  const boxes = columnsOf(body, cards.length, GAP);
-  // The vector of a single writer says little, so a low card gives its room to the value.
-  const isPlain = scene.writerColumns.length === 1 && !scene.isDotted;
-  const hasStrip = scene.moment.mark.focus?.vectors !== false && body.height >= strip + (isPlain ? 36 : 28);
-  const isShared = scene.options.clocks === "server_vv";
-  const hasTable = scene.options.resolver === "lww" || tableIn(scene, boxes[0].width);
-  if (hasStrip && hasTable && !isShared && boxes[0].width >= CARD_WIDTH_MIN)
-    return cards.forEach((card, k) => {
-      const [value, order] = splitOff(drawing.part(nameOf(card), boxes[k]), strip);
-      drawValue(drawing, value, card);
-      drawOrder(drawing, scene, order, card);
-    });
-  const [values, shared] = hasStrip && isShared ? splitOff(body, strip) : [body];
-  drawChips(drawing, values, cards, nameOf);
-  if (shared)
-    drawVector(drawing, scene, shared, [{ name: "vector", vector: scene.keptBy(id)?.clock ?? {} }], "ink");
-  for (const { fault, look } of cards)
-    if (fault && !drawing.key.some((entry) => entry.look === look && entry.colour === "bad"))
-      drawing.key.push({ look, colour: "bad", text: fault[0].split(":")[0].toLowerCase() });
+  };
+  const hasVectors = columns.length > 0 && moment.mark.focus?.vectors !== false && options.resolver !== "lww";
+  const actors = `(${columns[0]?.kind} ${columns.map(({ name }) => name).join(", ")})`;
+  const name = key ? `versions of “${key}”` : "versions";
+  /** @type {Column} */
+  const versions = { key: "versions", title: [name, key], letters: [18, 56], cells };
+  if (!hasVectors) return [versions];
+  if (options.clocks !== "server_vv")
+    return [
+      { ...versions, title: [`${name}, with vectors ${actors}`, `“${key}”, vectors ${actors}`, name, key] },
+    ];
+  const shared = (/** @type {number} */ id) => ({
+    text: vectorWords(columns, scene.keptBy(id)?.clock ?? {}),
+  });
+  return [versions, { title: [`vector ${actors}`, "vector"], letters: [8, 18], cells: shared }];
 }

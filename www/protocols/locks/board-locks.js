@@ -1,12 +1,13 @@
-// The board's locks, one below the other: each with its holder and its queue. Arrows show which holder waits for which lock.
+// The locks, one below the other: each with its holder and its queue. Arrows show which holder waits for which lock.
 
 import { ChevronDown, Lock, LockOpen, Pause } from "lucide";
 import { duration } from "../../lib/format.js";
 import { clientTitle } from "../../run/controls/client-card.js";
 import { colourOf, xy } from "../../run/picture/drawing.js";
 import { boxAround, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
-import { drawClientCards, ordinal } from "./client-cards.js";
-import { leaseLeft, lockNames, lockOf, whyUncounted } from "./scene.js";
+import { drawCells } from "../../run/ring/cells.js";
+import { ordinal } from "./client-cards.js";
+import { leaseLeft, lockNames, lockOf, showsLeases, whyUncounted } from "./scene.js";
 import { drawLockControl, offeredLocks } from "./verbs.js";
 import { graphOf } from "./wait-graph.js";
 
@@ -14,23 +15,28 @@ import { graphOf } from "./wait-graph.js";
 /** @typedef {ReturnType<typeof graphOf>} Graph */
 /** @typedef {import("../../pkg/types.js").LockView} LockView */
 
-const ROW = { min: 36, max: 104, gap: 20, wideGap: 40 };
+const ROW = { min: 36, max: 84, gap: 20, wideGap: 40 };
 /** The width of a lock's name. */
 const NAME = 74;
-const WAITER_SIZES = [
-  { width: 116, height: 46 },
-  { width: 84, height: 28 },
-  { width: 40, height: 24 },
-];
+/** The room for arrows at the left, and for the words above that name a deadlock or count the other locks. */
+const [MARGIN, TITLE] = [14, 18];
+/** The greatest size of a waiter. */
+const WAITER = { width: 116, height: 44 };
 
 /**
  * Draws as many locks as fit, and returns their names.
  * @param {Drawing} drawing
  * @param {Scene} scene
- * @param {Box} area
- * @param {Point} corner where the words end that name a deadlock or count the other locks
+ * @param {Box} room
  */
-export function drawLockRows(drawing, scene, area, corner) {
+export function drawLockRows(drawing, scene, room) {
+  const area = {
+    x: room.x + MARGIN,
+    y: room.y + TITLE,
+    width: room.width - MARGIN,
+    height: room.height - TITLE - 6,
+  };
+  const corner = { x: room.x + room.width, y: room.y + TITLE / 2 - 1 };
   const graph = graphOf(scene);
   const fitting = Math.max(1, Math.floor((area.height + ROW.gap) / (ROW.min + ROW.gap)));
   const inCycle = graph.edges.filter((edge) => edge.inCycle).map(({ lock }) => lock);
@@ -43,15 +49,21 @@ export function drawLockRows(drawing, scene, area, corner) {
   names.forEach((name, k) => {
     const lock = lockOf(scene, name) ?? { name, holders: [], queue: [], waiting: 0 };
     const row = { ...area, y: top + k * (height + gap), height };
-    const box = { ...row, width: Math.min(row.width - 104, Math.max(236, row.width * 0.58)) };
+    const width = Math.min(row.width - 104, Math.max(236, row.width * 0.58));
+    // A single lock has its queue below it.
+    const isBelow = names.length === 1 && area.height >= 106;
+    const box = isBelow
+      ? { ...area, height: Math.min(ROW.max, area.height - WAITER.height - 8) }
+      : { ...row, width };
+    const queue = isBelow
+      ? { x: area.x + NAME, y: box.y + box.height + 6, width: area.width - NAME, height: WAITER.height }
+      : { ...row, x: row.x + width + 20, width: row.width - width - 20 };
     drawLock(drawing, scene, lock, box, graph);
-    drawQueue(
-      drawing,
-      scene,
-      lock,
-      { ...row, x: box.x + box.width + 20, width: row.width - box.width - 20 },
-      graph,
-    );
+    drawQueue(drawing, scene, lock, queue, graph);
+    const { y } = centreOf(queue);
+    if (isBelow) drawing.text("Queue", { x: queue.x - 12, y }, { colour: "soft", align: "end" });
+    else if (lock.waiting > 0)
+      drawing.line({ x: queue.x - 2, y }, { x: queue.x - 18, y }, { stroke: "soft", width: 2, arrow: true });
   });
   drawWaits(drawing, graph, names);
   const hidden = scene.table.locks.filter(({ name }) => !names.includes(name)).length;
@@ -78,12 +90,24 @@ function drawLock(drawing, scene, { name, holders }, box, graph) {
   const title = drawing.text([`Lock ${name}`, name], { x: x - shift + 2, y: isTall ? y + 12 : y }, style);
   if (hasMenu)
     drawing.icon(ChevronDown, { x: title.x + title.width + 8, y: centreOf(title).y + 1 }, 12, "soft");
-  if (isTall) drawing.icon(isFree ? LockOpen : Lock, { x, y: y - 12 }, 20, isFree ? "soft" : "ink");
+  if (isTall && holders[0]?.mode === "shared")
+    drawing.text("shared", { x, y: y - 12 }, { colour: "soft", align: "middle" });
+  else if (isTall) drawing.icon(isFree ? LockOpen : Lock, { x, y: y - 12 }, 20, isFree ? "soft" : "ink");
   const inside = grown({ ...box, x: box.x + NAME - 2, width: box.width - NAME + 2 }, -5, isTall ? -7 : -4);
   const soft = { size: 15, colour: "soft", align: /** @type {const} */ ("middle"), room: inside.width };
   if (isFree) drawing.text("free", centreOf(inside), soft);
   else if (holders.length > Math.floor(inside.width / 50))
-    drawing.text(`${holders.length} share it`, centreOf(inside), soft);
+    drawCells(
+      drawing,
+      inside,
+      holders.map(({ client, token, mode }) => ({
+        text: `C${client}`,
+        sub: mode,
+        colour: colourOf(token),
+        look: "open",
+        part: `holder ${name} ${client}`,
+      })),
+    );
   else
     columnsOf(inside, holders.length, 4).forEach((place, k) => {
       const { client } = holders[k];
@@ -113,6 +137,7 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
   const room = hasCell ? inner.width - cell.width - 4 : inner.width;
   drawing.text([title, `C${client}`], { x: inner.x, y }, { size: 15, bold: true, room });
   if (hasCell) drawing.cell(cell, `Token ${token}`, { colour, size: 13 });
+  if (!showsLeases(scene)) return;
   const lease = leaseLeft(scene, client);
   const bar = {
     ...inner,
@@ -138,18 +163,20 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Graph} graph */
-function drawQueue(drawing, scene, { name, queue, waiting }, box, { cycle }) {
-  const { y } = centreOf(box);
+function drawQueue(drawing, { moment, blamed }, { name, queue, waiting, holders }, box, { cycle }) {
   drawing.part(`queue ${name}`, box);
   if (waiting === 0) return;
-  const cards = queue.map(({ client, mode }, k) => ({
-    client,
+  const showsModes = [...queue, ...holders].some(({ mode }) => mode === "shared");
+  const isTwice = (/** @type {number} */ client) => queue.filter((each) => each.client === client).length > 1;
+  const cells = queue.map(({ client, mode }, k) => ({
+    text: [clientTitle(drawing, moment, client), `C${client}`],
+    sub: showsModes ? [mode, mode.slice(0, 4)] : waiting === 1 ? "waits" : ordinal(k + 1),
+    colour: cycle.includes(client) || blamed.has(client) || isTwice(client) ? "bad" : "ink",
+    look: /** @type {const} */ ("dashed"),
     part: `waiter ${name} ${k + 1}`,
-    colour: cycle.includes(client) ? "bad" : undefined,
-    role: mode === "shared" ? "waits to share" : waiting === 1 ? "waits" : `waits ${ordinal(k + 1)}`,
   }));
-  drawClientCards(drawing, scene, cards, box, { sizes: WAITER_SIZES, total: waiting });
-  drawing.line({ x: box.x - 2, y }, { x: box.x - 18, y }, { stroke: "soft", width: 2, arrow: true });
+  const room = grown(box, 0, -Math.max(0, box.height - WAITER.height) / 2);
+  drawCells(drawing, { ...room, width: Math.min(box.width, waiting * WAITER.width) }, cells, waiting);
 }
 
 /** Draws an arrow from each holder that waits to the lock that it waits for. @param {Drawing} drawing @param {Graph} graph @param {string[]} names from top to bottom */

@@ -1,4 +1,4 @@
-// The labels of the lock manager's messages. Raft's own messages are routine here, except in an election.
+// The labels of the lock manager's messages. Raft's own messages are routine here, unless they carry a request or a vote.
 
 import { capital, counted } from "../../lib/format.js";
 import { colourOf } from "../../run/picture/drawing.js";
@@ -23,8 +23,15 @@ const BACKGROUND = 2 ** 52;
 
 /** @param {MessageDetail} message @param {Moment} moment @returns {MessageLabel} */
 export function label({ kind, from, to, body, request, fate }, moment) {
-  if (from.node != null && to.node != null)
-    return { text: RAFT[kind] ?? kind, colour: "soft", routine: !kind.startsWith("RequestVote") };
+  if (from.node != null && to.node != null) {
+    const { entries = [] } = /** @type {{ entries?: { text: string, request?: { serial: number } }[] }} */ (
+      body ?? {}
+    );
+    const words = entries.findLast((entry) => entry.request && entry.request.serial <= BACKGROUND)?.text;
+    return words
+      ? { text: `Entry: ${words}` }
+      : { text: RAFT[kind] ?? kind, routine: !kind.startsWith("RequestVote") };
+  }
   const isRequest = from.client != null;
   const content =
     /** @type {Operation & Result & { not_leader?: number | null }} */ (isRequest ? request?.op : body) ?? {};

@@ -2,21 +2,16 @@
 
 import { drawCard } from "../../run/picture/cards.js";
 import { lineLayout } from "../../run/picture/layout.js";
-import { showsLeases } from "./scene.js";
 
 /** @typedef {import("./scene.js").Scene} Scene */
 
 const FOLDED = { width: 104, height: 28 };
 const NAMED = { width: 220, height: 32 };
-const OPEN = { width: 270, height: 78 };
 const TITLE_WIDTH = 92;
-const LINE = 18;
-/** Among more nodes than this, no card shows its copy of the table. */
-const COPIES_MAX = 5;
 const NARROW = 560;
 
 /** @param {Scene} scene */
-const disagree = ({ moment }) =>
+export const disagree = ({ moment }) =>
   moment.violations.findLast(({ invariant }) => invariant === "replicas agree");
 
 /** Whether Raft matters now. A step asks for it with `focus.nodes`. @param {Scene} scene */
@@ -26,16 +21,20 @@ function isOpen(scene) {
   return Boolean(mark.focus?.nodes || hasFault || disagree(scene));
 }
 
-/** The size that the strip wants. @param {Drawing} drawing @param {Scene} scene @param {boolean} withCopies whether open cards show their tables */
-export function serviceSize(drawing, scene, withCopies) {
+/**
+ * The size that the strip wants.
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ */
+function serviceSize(drawing, scene) {
   const { length } = scene.moment.nodes;
-  const card = !isOpen(scene) ? FOLDED : withCopies && length <= COPIES_MAX ? OPEN : NAMED;
+  const card = isOpen(scene) ? NAMED : FOLDED;
   const width = Math.min(drawing.area.width, TITLE_WIDTH + length * (card.width + 12));
   return { width, height: card.height, card };
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {Box & { card: Size }} strip */
-export function drawService(drawing, scene, { card, ...box }) {
+function drawService(drawing, scene, { card, ...box }) {
   const { moment } = scene;
   const indent = drawing.area.width < NARROW - 12 ? 0 : TITLE_WIDTH;
   if (indent > 0)
@@ -52,33 +51,8 @@ export function drawService(drawing, scene, { card, ...box }) {
     }
     const role = card === FOLDED ? "" : [`${name} · term ${node.epoch}`, name];
     const look = { role, leads: node.role === "leader", colour: isWrong ? "bad" : "soft", active: isWrong };
-    drawCard(drawing, node, seat, look, (body) => drawCopy(drawing, scene, id, body));
+    drawCard(drawing, node, seat, look);
   }
-}
-
-/** @param {number[]} ids */
-const clientsText = (ids) =>
-  ids.length === 0 ? "none" : `client${ids.length > 1 ? "s" : ""} ${ids.join(", ")}`;
-
-/** Draws a node's own copy of the lock table. @param {Drawing} drawing @param {Scene} scene @param {number} id @param {Box} body */
-function drawCopy(drawing, scene, id, body) {
-  if (scene.moment.nodes[id].status === "crashed") return;
-  const { locks, sessions } = scene.moment.detail(id).view.machine;
-  const ids = (/** @type {{ client: number }[]} */ list) => clientsText(list.map(({ client }) => client));
-  const differs = Boolean(disagree(scene)) && showsLeases(scene);
-  const showsExpired = differs || scene.moment.mark.focus?.nodes === "expired";
-  const expired = `Expired: ${ids(sessions.filter((session) => session.expired))}`;
-  const [lock] = locks;
-  const held = lock
-    ? [`Lock ${lock.name}: ${ids(lock.holders)}`, `${lock.name}: ${ids(lock.holders)}`]
-    : ["Knows of no lock", "No lock known", "No lock"];
-  const queue = lock ? [`Queue: ${ids(lock.queue)}`, `${lock.waiting} waiting`] : "";
-  const lines = [held, showsExpired ? expired : queue];
-  lines.slice(0, Math.floor(body.height / LINE)).forEach((text, k) => {
-    const isWrong = k === 1 && differs;
-    const style = { size: 14, room: body.width, colour: isWrong ? "bad" : "ink", bold: isWrong };
-    drawing.text(text, { x: body.x, y: body.y + (k + 0.5) * LINE + 1 }, style);
-  });
 }
 
 /**
@@ -89,7 +63,7 @@ function drawCopy(drawing, scene, id, body) {
  */
 export function drawServiceOnTop(drawing, scene) {
   const { area } = drawing;
-  const size = serviceSize(drawing, scene, false);
+  const size = serviceSize(drawing, scene);
   drawService(drawing, scene, { ...size, x: area.x + area.width - size.width, y: area.y });
   drawing.wantsMessages = false;
   return { ...area, y: area.y + size.height + 12, height: area.height - size.height - 12 };

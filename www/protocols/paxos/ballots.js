@@ -5,7 +5,7 @@ import { drawCard } from "../../run/picture/cards.js";
 import { boundsOf, boxAround, centreOf, grown } from "../../run/picture/geometry.js";
 import { lineLayout } from "../../run/picture/layout.js";
 import { drawOutline } from "../../run/picture/marks.js";
-import { drawClients } from "./clients.js";
+import { drawClientGrid } from "../../run/ring/clients.js";
 import { drawWithButtons, isFree } from "./controls.js";
 import { historyOf, promisersOf } from "./history.js";
 import { ballotColour } from "./names.js";
@@ -70,7 +70,7 @@ function drawTable(drawing, moment) {
   drawForcing(drawing, rounds);
   drawing.wantsMessages = false;
   if (hasClients)
-    drawClients(drawing, moment, {
+    drawClientGrid(drawing, moment, {
       ...area,
       width: isNarrow ? area.width : left - 10,
       height: isNarrow ? 30 : HEAD,

@@ -1,20 +1,13 @@
-// The two quorums that explain a moment of single-decree Paxos, as bands around a row of acceptors.
+// The two quorums that explain a moment of single-decree Paxos.
 
 import { shortened } from "../../lib/format.js";
-import { boundsOf, centreOf, clamp, grown, overlap } from "../../run/picture/geometry.js";
-import { textWidth } from "../../run/picture/measure.js";
 import { ballotFacts } from "./cluster.js";
 import { promisersOf } from "./history.js";
 import { ballotColour, ballotNumber, hasBallots, hasPromises, sharesBallots } from "./names.js";
 
 /** @typedef {import("./history.js").History} History */
 /** @typedef {import("./history.js").Tally} Tally */
-/** @typedef {{ part: string, nodes: number[], colour: Colour, texts: string[] }} Quorum */
-
-/** The height of a band's label. Both labels stand below the cards, where no message crosses them. */
-export const STRIP = 28;
-/** Two bands of this width hold their labels, so they can stand side by side. */
-const APART_WIDTH_MIN = 210;
+/** @typedef {import("../../run/ring/types").Quorum} Quorum */
 
 /** A step's `focus.ballot` leaves out all later ballots. @param {Moment<PaxosView>} moment @param {History} history @returns {Quorum[]} */
 export function quorumsOf(moment, history) {
@@ -25,7 +18,7 @@ export function quorumsOf(moment, history) {
   const votes = (tally, part) => {
     const value = shortened(tally.value, 12);
     const verdict = chosen.includes(tally) ? `${value} is chosen` : "too few";
-    // The cards show only the last votes.
+    // The rows show only the last votes.
     const isPast = tally.nodes.every((id) => history.lastVotes.get(id) !== tally.ballot);
     const verb =
       isPast && !chosen.includes(tally) && hasBallots(history.options) ? "had accepted" : "accepted";
@@ -38,7 +31,13 @@ export function quorumsOf(moment, history) {
     if (hasBallots(history.options) && !chosen.includes(tally))
       texts.push(`${value} in ballot ${number}: too few`);
     texts.push(chosen.includes(tally) ? verdict : `Accepted ${value}`);
-    return { part, nodes: tally.nodes, colour: conflict ? "bad" : ballotColour(tally.ballot), texts };
+    return {
+      part,
+      nodes: tally.nodes,
+      colour: conflict ? "bad" : ballotColour(tally.ballot),
+      column: "accepted",
+      label: texts,
+    };
   };
   /** @param {import("./history.js").Round} round @param {string} part @returns {Quorum} */
   const promises = (round, part) => {
@@ -50,7 +49,13 @@ export function quorumsOf(moment, history) {
     const verdict = sharesBallots(history.options) ? "" : isQuorum ? ": a quorum" : ": too few";
     const texts =
       round.proposals.length > 0 ? [`Quorum that promised ${name}`] : [`${count}${verdict}`, count];
-    return { part, nodes, colour: ballotColour(round.ballot), texts: [...texts, `Promised ${name}`] };
+    return {
+      part,
+      nodes,
+      colour: ballotColour(round.ballot),
+      column: "promised",
+      label: [...texts, `Promised ${name}`],
+    };
   };
   const latest = rounds.at(-1);
   if (!latest) return [];
@@ -78,50 +83,4 @@ export function quorumsOf(moment, history) {
   return [
     first.nodes.length > 1 || chosen.includes(first) ? votes(first, "votes") : promises(latest, "promises"),
   ];
-}
-
-/** @param {Drawing} drawing @param {Quorum[]} all @param {Map<number, Box>} seats in the order of the row */
-export function drawQuorums(drawing, all, seats) {
-  const quorums = all.filter(({ nodes }) => nodes.some((id) => seats.has(id)));
-  const [first, second] = quorums.map(({ nodes }) => boundsOf(nodes.flatMap((id) => seats.get(id) ?? [])));
-  // The upper label keeps away from the lower band.
-  const side =
-    second && overlap(first, second) ? Math.sign(Math.round(centreOf(first).x - centreOf(second).x)) : 0;
-  const isApart = second && !overlap(first, second) && Math.min(first.width, second.width) >= APART_WIDTH_MIN;
-  quorums.forEach((quorum, k) => drawQuorum(drawing, seats, quorum, isApart ? 0 : k, k === 0 ? side : 0));
-}
-
-/**
- * @param {Drawing} drawing
- * @param {Map<number, Box>} seats
- * @param {Quorum} quorum
- * @param {number} level 0 or 1
- * @param {number} side where the label stands: -1 left, 0 in the middle, 1 right
- */
-function drawQuorum(drawing, seats, { part, nodes, colour, texts }, level, side) {
-  /** Runs of neighbouring cards. @type {Box[][]} */
-  const runs = [[]];
-  for (const [id, box] of seats) nodes.includes(id) ? runs[runs.length - 1].push(box) : runs.push([]);
-  const pad = Math.min(5 + 3 * level, drawing.width / seats.size / 16);
-  const boxes = runs.filter((run) => run.length > 0).map((run) => grown(boundsOf(run), pad, 6 + 6 * level));
-  const bounds = boundsOf(boxes);
-  const bottom = bounds.y + bounds.height - 6 * level + STRIP * (level + 1);
-  const strip = { ...bounds, y: bottom - STRIP, height: STRIP };
-  drawing.on("bands", () =>
-    drawing.faded(0.17, () => {
-      for (const box of boxes) drawing.rect({ ...box, height: bottom - box.y }, { fill: colour, radius: 14 });
-      drawing.rect(strip, { fill: colour, radius: 14 });
-    }),
-  );
-  drawing.quorum(texts[0], nodes);
-  drawing.part(part, grown(drawing.take(strip), -4, -3));
-  const { area } = drawing;
-  const size = drawing.width > 1000 ? 17 : drawing.isNarrow ? 13 : 15;
-  const text =
-    texts.find((each) => textWidth(each, size, true) <= strip.width - 12) ?? texts[texts.length - 1];
-  const half = Math.min(area.width, textWidth(text, size, true)) / 2;
-  const { x, y } = centreOf(strip);
-  const shift = side * Math.max(0, strip.width / 2 - half - 14);
-  const at = { x: clamp(x + shift, area.x + half, area.x + area.width - half), y };
-  drawing.text(text, at, { size, bold: true, colour, align: "middle", room: area.width });
 }

@@ -1,24 +1,17 @@
-// Single-decree Paxos: proposers above, acceptors in a row, and their quorums as bands.
+// Single-decree Paxos. Each node's row shows both of its roles: what it proposes, and what it has promised and accepted.
 
-import { shortened } from "../../lib/format.js";
-import { drawClient, drawClientsInCorners } from "../../run/picture/cards.js";
-import { boxAround, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
-import { lineLayout } from "../../run/picture/layout.js";
+import { counted, shortened } from "../../lib/format.js";
+import { grown } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
-import { textWidth } from "../../run/picture/measure.js";
-import { ROWS_WIDTH_MIN, drawAcceptor } from "./acceptor.js";
-import { drawWithButtons, isFree, proposeFormHeight } from "./controls.js";
+import { timerOf } from "../../run/picture/timers.js";
+import { drawRing } from "../../run/ring/ring.js";
+import { drawWithButtons, isFree, proposeColumn } from "./controls.js";
 import { historyOf } from "./history.js";
-import { drawProposer } from "./proposer.js";
-import { STRIP, drawQuorums, quorumsOf } from "./quorum-bands.js";
+import { ballotColour, ballotNumber, hasBallots, hasPromises } from "./names.js";
+import { quorumsOf } from "./quorum-bands.js";
 
-/** @typedef {import("./history.js").History} History */
-
-const SMALL_CLIENT = { width: 32, height: 26 };
-/** In free play, each node has a column of at least this width, if there is room. */
-const COLUMN_MIN = 68;
-/** The gaps of a narrow picture leave its cards this wide, so that a proposer keeps its field. */
-const CARD_WITH_FIELD = 111;
+/** @import { Cell, Column, Disc, Ring } from "../../run/ring/types" */
+/** @import { History } from "./history.js" */
 
 /** @type {Picture<PaxosView>} */
 export const quorums = {
@@ -27,12 +20,17 @@ export const quorums = {
   when: ({ mode }) => mode === "single",
   draw(drawing, moment) {
     const history = historyOf(moment);
-    const isProposer = hasColumns(drawing, moment, history);
-    drawWithButtons(drawing, moment, () =>
-      drawRoles(drawing, moment, history, quorumsOf(moment, history), (id, box) =>
-        drawAcceptor(drawing, moment, history, id, box, isProposer),
-      ),
-    );
+    drawWithButtons(drawing, moment, () => {
+      drawRing(drawing, moment, {
+        ...rolesOf(drawing, moment, history),
+        quorums: quorumsOf(moment, history),
+      });
+      // A node that has never proposed has nothing in that column to point at.
+      for (const [id, row] of drawing.rows)
+        if (!history.proposers.has(id)) drawing.part(`proposer ${id}`, row);
+      markForcing(drawing, moment, history);
+      markHarm(drawing, moment, history);
+    });
   },
 };
 
@@ -40,139 +38,171 @@ export const quorums = {
  * @param {Drawing} drawing
  * @param {Moment<PaxosView>} moment
  * @param {History} history
- * @param {import("./quorum-bands.js").Quorum[]} bands
- * @param {(id: number, box: Box) => void} drawSeat draws the card of an acceptor
+ * @returns {Ring}
  */
-export function drawRoles(drawing, moment, history, bands, drawSeat) {
-  const seats = seatAcceptors(drawing, moment, history);
-  for (const [id, box] of seats) {
-    drawSeat(id, box);
-    // Messages arrive at the upper edge, so that they pass no other card.
-    const edge = { ...grown(box, -box.width / 20, 0), height: 12 };
-    drawing.ports.set(`node ${id}`, edge).set(`acceptor ${id}`, edge);
+export function rolesOf(drawing, moment, history) {
+  /** @type {Column} */
+  const proposer = {
+    title: ["as proposer", "proposes"],
+    letters: [9, 22],
+    cells: (id) => proposalOf(moment, history, id),
+    part: (id) => `proposer ${id}`,
+  };
+  return {
+    disc: (node) => discOf(drawing, moment, history, node),
+    columns: [
+      ...(drawing.desk ? [proposeColumn(moment)] : []),
+      proposer,
+      ...acceptorColumns(moment, history),
+    ],
+    first: [...history.proposers.keys()].slice(-3),
+    hasClients: isFree(drawing, moment) ? false : undefined,
+  };
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment<PaxosView>} moment
+ * @param {History} history
+ * @param {NodeSummary} node
+ * @returns {Disc}
+ */
+function discOf(drawing, moment, history, node) {
+  const ballot = history.proposers.get(node.id)?.ballot;
+  const proposer = ballot && moment.detail(node.id).view.proposer;
+  const isLearner = !ballot && !isFree(drawing, moment) && hasBallots(moment.options);
+  if (!proposer) {
+    const own = node.id < history.acceptors ? "Acceptor" : isLearner ? "Learner" : "Proposer";
+    return {
+      role: ballot && own === "Acceptor" ? ["Proposer and acceptor", "Proposer"] : own,
+      colour: ballotColour(ballot),
+    };
   }
-  drawQuorums(drawing, bands, seats);
-  drawProposers(drawing, moment, history, seats);
-  markForcing(drawing, moment, history, seats);
-  drawConflict(drawing, history, seats);
-  // A request goes from a proposer to an acceptor, and its reply goes back. Clients and cut links end at the proposer.
-  const below = (/** @type {string} */ name) => {
-    const acceptor = name.replace("node", "acceptor");
-    return drawing.ports.has(acceptor) ? acceptor : name;
+  // The quorums count what acceptors have done. The proposer lags behind them until their replies arrive.
+  const missing = proposer.needed - (proposer.phase === 1 ? proposer.promised : proposer.accepted).length;
+  const waits = missing > 0 ? [`Proposer, awaits ${counted(missing, "reply", "replies")}`] : [];
+  return {
+    role: [...(proposer.backs_off ? ["Overtaken, waits to retry", "Overtaken"] : waits), "Proposer"],
+    epoch: hasBallots(moment.options) ? [history.name(ballot), ballotNumber(ballot, moment.options)] : [],
+    colour: ballotColour(ballot),
+    active: true,
+    timer: isFree(drawing, moment) ? timerOf(node) : null,
   };
-  drawing.endsOf = (from, to, isReply) => {
-    if (from.startsWith("client") || to.startsWith("client")) return [from, to];
-    return isReply ? [below(from), to] : [from, below(to)];
-  };
-  if (!isFree(drawing, moment)) drawClients(drawing, moment);
 }
 
-/** Whether the picture is both narrow and low, as in a presented comparison. @param {Drawing} drawing */
-const isTight = ({ isNarrow, height }) => isNarrow && height < 380;
-
-/** A tight picture has its first clients beside the proposers, which leaves the middle to the messages. @param {Drawing} drawing @param {Moment} moment */
-function drawClients(drawing, moment) {
-  const ids = [...Array(moment.clients).keys()];
-  const { x, y } = drawing.area;
-  for (const id of isTight(drawing) ? ids.splice(0, 2) : [])
-    drawClient(drawing, moment, id, { x, y: y + id * (SMALL_CLIENT.height + 4), ...SMALL_CLIENT });
-  drawClientsInCorners(drawing, moment, ids);
+/**
+ * What a proposer wants or proposes, after the value that it had to give up.
+ * @param {Moment<PaxosView>} moment
+ * @param {History} history
+ * @param {number} id
+ * @returns {Cell[]}
+ */
+function proposalOf(moment, history, id) {
+  const { proposer, wish, decided } = moment.detail(id).view;
+  const ballot = history.proposers.get(id)?.ballot;
+  const colour = ballotColour(ballot);
+  const proposal = history.byBallot.get(ballot ?? "")?.proposals.findLast((each) => each.node === id);
+  const value = (!proposer && decided) || proposal?.value;
+  if (!value) return [wish ? { text: wish, sub: "wants", colour, look: "dashed" } : { text: "" }];
+  /** @type {Cell[]} */
+  const cells = wish && wish !== value ? [{ text: wish, sub: "wanted", look: "struck" }] : [];
+  const sub = proposer && !proposer.backs_off ? "proposes" : "proposed";
+  if (proposal?.value === value) cells.push({ text: value, sub, colour, look: "open" });
+  return cells.length > 0 ? cells : [{ text: "" }];
 }
 
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history */
-function seatAcceptors(drawing, moment, { acceptors }) {
-  const { area, isNarrow } = drawing;
-  const pitch = area.width / acceptors;
-  const [wide, slim] = drawing.height > 380 ? [112, 116] : [90, 100];
-  const height =
-    pitch < ROWS_WIDTH_MIN + 16
-      ? slim + (isTight(drawing) ? 18 : drawing.desk ? 20 : 24)
-      : pitch < 195
-        ? slim
-        : wide;
-  const row = { ...area, y: area.y + area.height - 2 * STRIP - 4 - height, height };
-  const ids = moment.nodes.slice(0, acceptors).map(({ id }) => id);
-  const gap = isNarrow ? clamp(pitch - CARD_WITH_FIELD, 2, 8) : drawing.width > 1000 ? 24 : 8;
-  return lineLayout(
-    drawing,
-    moment,
-    { width: 250, height },
-    { area: row, ids, gap, wallGap: isNarrow ? 8 : 28 },
-  );
+/**
+ * @param {Moment<PaxosView>} moment
+ * @param {History} history
+ * @returns {Column[]}
+ */
+function acceptorColumns({ detail, options, nodes }, history) {
+  const namesOf = (/** @type {string | null} */ ballot) => [
+    history.name(String(ballot)),
+    ballotNumber(ballot, options),
+  ];
+  const nothing = (/** @type {number} */ id) => (id < history.acceptors ? {} : { text: "" });
+  /** @type {Column[]} */
+  const columns = [
+    {
+      key: "promised",
+      title: "promised",
+      letters: [8.4, 14],
+      part: (id) => `promise ${id}`,
+      cells(id) {
+        const { promised } = detail(id).view;
+        return promised
+          ? { text: namesOf(promised), colour: ballotColour(promised), look: "open" }
+          : nothing(id);
+      },
+    },
+    {
+      key: "accepted",
+      title: "accepted",
+      letters: [8.4, 15],
+      cells(id) {
+        const { accepted } = detail(id).view;
+        if (!accepted) return nothing(id);
+        const [name, number] = namesOf(accepted.ballot);
+        const sub = hasBallots(options) ? [`in ${name}`, `in ${number}`, number] : [];
+        return {
+          text: accepted.value,
+          sub,
+          colour: ballotColour(accepted.ballot),
+          look: "solid",
+          part: `vote ${id}`,
+        };
+      },
+    },
+    {
+      title: ["knows as chosen", "has learnt", "learnt"],
+      letters: [6, 15],
+      rank: 1,
+      cells(id) {
+        const { decided } = detail(id).view;
+        const isKnown = decided && nodes[id].status !== "crashed";
+        return isKnown ? { text: decided, colour: history.colourOfLearnt(decided), look: "solid" } : {};
+      },
+    },
+  ];
+  return columns.slice(hasPromises(options) ? 0 : 1);
 }
 
-/** Points out the acceptor whose report binds the latest proposal. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats */
-function markForcing(drawing, { isStep, options, mark, nodes }, { rounds }, seats) {
+/**
+ * Points out the acceptor whose report binds the latest proposal.
+ * @param {Drawing} drawing
+ * @param {Moment<PaxosView>} moment
+ * @param {History} history
+ */
+function markForcing(drawing, { isStep, options, mark, nodes }, { rounds }) {
   const round = rounds.find(({ ballot }) => ballot === mark.focus?.ballot) ?? rounds.at(-1);
   const { bound, value = "", node = 0 } = round?.proposals[0] ?? {};
-  const seat = bound && seats.get(bound[1]);
+  const seat = bound && drawing.parts.get(`node ${bound[1]}`);
   if (!seat || isStep || options.mutant || nodes[node].role !== "proposing") return;
   drawOutline(drawing, seat, "ink");
   drawing.note(`Its report forces ${shortened(value, 12)}`, grown(seat, 6), { optional: true });
 }
 
-/** Shows two chosen values side by side, above the acceptors. @param {Drawing} drawing @param {History} history @param {Map<number, Box>} seats */
-function drawConflict(drawing, { chosen, conflict }, seats) {
-  if (!conflict) return;
-  const [{ y: top }] = seats.values();
-  const side = drawing.width > 1000 ? 56 : 32;
-  const [x, y] = [drawing.width / 2, top - 24 - side * (drawing.width > 1000 ? 1 : 0.5)];
-  const style = { size: side * 0.42, bold: true, colour: "bad", halo: true };
-  drawing.on("notes", () => {
-    const words = drawing.text("Both chosen", { x, y }, { ...style, align: "middle" });
-    [chosen[0], conflict].forEach(({ value }, k) => {
-      const width = Math.min(110, Math.max(side, textWidth(value, side / 2, true) + 12));
-      const centre = { x: x + (k === 0 ? -1 : 1) * (words.width / 2 + 14 + width / 2), y };
-      drawing.cell(boxAround(centre, { width, height: side }), value, { colour: "bad", size: side / 2 });
+/**
+ * Points out two chosen values, or else broken promises.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {History} history
+ */
+export function markHarm(drawing, { options }, history) {
+  const { chosen, conflict } = history;
+  const near = drawing.parts.get("other votes");
+  if (conflict && near) {
+    const [first, second] = [chosen[0], conflict].map(({ value }) => shortened(value, 12));
+    drawing.note(`Both chosen: ${first} and ${second}`, near, { colour: "bad", optional: true });
+  }
+  for (const id of conflict || options.design ? [] : drawing.rows.keys()) {
+    const [broken, disc] = [history.brokenPromise(id), drawing.parts.get(`node ${id}`)];
+    if (!broken || !disc) continue;
+    drawOutline(drawing, disc, "bad");
+    drawing.note(`Breaks its promise of ${history.name(broken)}`, grown(disc, 6), {
+      colour: "bad",
+      optional: true,
     });
-  });
-}
-
-/** Whether each acceptor has its card as proposer above it. @param {Drawing} drawing @param {Moment} moment @param {History} history */
-const hasColumns = (drawing, moment, { acceptors }) =>
-  isFree(drawing, moment) &&
-  acceptors === moment.nodes.length &&
-  drawing.area.width / acceptors >= COLUMN_MIN;
-
-/** Places the latest proposers, and all nodes that are no acceptors. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats @param {number} height */
-function seatLatestProposers(drawing, moment, history, seats, height) {
-  const { area, isNarrow } = drawing;
-  const others = moment.nodes.slice(history.acceptors).map(({ id }) => id);
-  const named = moment.mark.focus?.proposer;
-  const all = [...[...history.proposers.keys()].filter((id) => id !== named), named];
-  const latest = all.filter((id) => seats.has(id) && history.proposers.has(id)).slice(isNarrow ? -2 : -3);
-  const ids = [...[...seats.keys()].filter((id) => latest.includes(id)), ...others];
-  // The user needs a card with a form.
-  if (ids.length === 0 && drawing.desk) ids.push(0);
-  const hasClients = moment.clients > 0 && !isFree(drawing, moment);
-  const margin = !hasClients || isNarrow ? 0 : drawing.width > (ids.length > 2 ? 1000 : 700) ? 104 : 44;
-  const indent = hasClients ? SMALL_CLIENT.width + 6 : 0;
-  const row = isTight(drawing)
-    ? { ...area, x: area.x + indent, width: area.width - indent, height }
-    : { ...grown(area, -margin, 0), y: area.y + (isNarrow && !isFree(drawing, moment) ? 34 : 0), height };
-  const columns = columnsOf(row, Math.max(2, ids.length), ids.length > 12 ? 1 : 8);
-  return ids.map((id, k) => {
-    const isRight = ids.length === 1 && centreOf(seats.get(id) ?? row).x > centreOf(row).x + 1;
-    const column = columns[isRight ? 1 : k];
-    return { id, box: boxAround(centreOf(column), { width: Math.min(350, column.width), height }) };
-  });
-}
-
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {History} history @param {Map<number, Box>} seats */
-function drawProposers(drawing, moment, history, seats) {
-  const usual = drawing.height > 380 ? 84 : isTight(drawing) ? 58 : 64;
-  const height = drawing.desk ? Math.min(usual, 80) : usual;
-  const cards = hasColumns(drawing, moment, history)
-    ? [...seats].map(([id, seat]) => ({ id, box: { ...seat, y: drawing.area.y, height } }))
-    : seatLatestProposers(drawing, moment, history, seats, height);
-  for (const { id, box: card } of cards) {
-    const goal = { ...card, height: height + (drawing.desk ? proposeFormHeight(drawing, card.width) : 0) };
-    const box = drawing.part(`proposer ${id}`, drawing.motion.ease(`proposer ${id}`, goal));
-    drawProposer(drawing, moment, history, id, box);
-    const seat = seats.get(id);
-    if (!seat) continue;
-    drawing.ports.set(`node ${id}`, box);
-    drawing.secondCards.set(id, box);
-    drawing.part(`node ${id}`, seat);
   }
 }

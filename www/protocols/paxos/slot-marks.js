@@ -1,98 +1,47 @@
-// What the picture of slots points out: a violation, or else the quorum that matters now. A caption names it.
+// What the picture of slots points out: a violation, or else the quorum that matters now.
 
 import { counted } from "../../lib/format.js";
-import { drawBand } from "../../run/picture/bands.js";
-import { boundsOf, centreOf, clamp, grown } from "../../run/picture/geometry.js";
+import { boundsOf } from "../../run/picture/geometry.js";
 import { drawOutline } from "../../run/picture/marks.js";
-import { textWidth } from "../../run/picture/measure.js";
 import { ballotFacts } from "./cluster.js";
 import { recordOf } from "./history.js";
-import { ballotColour, ballotName, sharesBallots } from "./names.js";
+import { ballotColour, ballotName } from "./names.js";
 import { ballotOf } from "./standing.js";
 
-/** @typedef {import("./slots.js").Columns} Columns */
-/** @typedef {{ texts: string[], colour: Colour, under: Box }} Caption */
+/** @typedef {import("../../run/ring/types").Quorum} Quorum */
 
 /**
  * @param {Drawing} drawing
  * @param {Moment<PaxosView>} moment
- * @param {Columns | null} columns null if the rows are too low for cells
- * @param {Box} foot the room for the caption and the legend
  */
-export function drawFoot(drawing, moment, columns, foot) {
-  const caption =
-    (columns && (markConflict(drawing, moment, columns) ?? markDisorder(drawing, moment))) ??
-    markStaleRead(drawing, moment) ??
-    markQuorum(drawing, moment, columns !== null);
-  const box = caption ? drawCaption(drawing, caption, foot) : { ...foot, width: 0 };
-  const [left, right] = [box.x - foot.x, foot.x + foot.width - box.x - box.width];
-  const room = {
-    ...foot,
-    x: left > right ? foot.x : box.x + box.width + 20,
-    width: Math.max(left, right) - 20,
-  };
-  drawLegend(
-    drawing,
-    columns ? legendOf(moment, columns) : [{ text: "executed", look: "solid", colour: "mark" }],
-    room,
-    left > right,
-  );
+export function markHarm(drawing, moment) {
+  if (moment.violations.length > 0)
+    [markConflict, markDisorder, markStaleRead].some((mark) => mark(drawing, moment));
 }
 
-/** @param {Drawing} drawing @param {Caption} caption @param {Box} foot */
-function drawCaption(drawing, { texts, colour, under }, foot) {
-  const size = drawing.width > 1000 ? 17 : drawing.isNarrow ? 13 : 15;
-  const half = Math.min(foot.width, textWidth(texts[0], size, true)) / 2;
-  const x = clamp(centreOf(under).x, foot.x + half, foot.x + foot.width - half);
-  return drawing.text(
-    texts,
-    { x, y: centreOf(foot).y },
-    { size, bold: true, colour, align: "middle", room: foot.width },
-  );
-}
-
-/** @param {Moment<PaxosView>} moment @param {Columns} columns @returns {Drawing["key"]} */
-function legendOf({ nodes, detail, options }, { first, last }) {
-  const shown = nodes.flatMap(({ id }) =>
-    detail(id).view.slots.filter(({ slot }) => slot >= first && slot <= last),
-  );
-  const owners = new Map(
-    shown.flatMap(({ ballot }) => (ballot ? [[ballot.split(".")[1], ballotColour(ballot)]] : [])),
-  );
-  const colour = owners.size === 1 ? [...owners.values()][0] : "soft";
-  /** @type {Drawing["key"]} */
-  const legend = [
-    { look: "open", colour, text: "accepted" },
-    { look: "solid", colour, text: "known as chosen" },
-  ];
-  if (owners.size > 1 && !sharesBallots(options))
-    for (const [id, own] of owners) legend.push({ look: "solid", colour: own, text: `from node ${id}` });
-  return legend;
-}
-
-/** Draws as many entries as fit. @param {Drawing} drawing @param {Drawing["key"]} legend @param {Box} room @param {boolean} isLeft */
-function drawLegend(drawing, legend, room, isLeft) {
-  const widthOf = (/** @type {Drawing["key"]} */ entries) =>
-    entries.reduce((sum, { text }) => sum + textWidth(text, 13) + 34, -14);
-  const shown = [legend, legend.slice(0, 2)].find((entries) => widthOf(entries) <= room.width) ?? [];
-  let x = isLeft ? room.x : room.x + room.width - widthOf(shown);
-  const { y } = centreOf(room);
-  for (const { look, colour, text } of shown) {
-    drawing.cell({ x, y: y - 8, width: 16, height: 16 }, "", { look, colour });
-    x += drawing.text(text, { x: x + 20, y }, { size: 13, colour: "soft" }).width + 34;
-  }
-}
-
-/** Outlines cells in red. @param {Drawing} drawing @param {string[]} parts @param {string} text @returns {Caption | null} */
+/**
+ * Outlines cells in red, and returns whether they are drawn.
+ * @param {Drawing} drawing
+ * @param {string[]} parts
+ * @param {string} text
+ */
 function markWrong(drawing, parts, text) {
   const boxes = parts.flatMap((name) => drawing.parts.get(name) ?? []);
   for (const box of boxes) drawOutline(drawing, box, "bad");
-  return boxes.length > 0 ? { texts: [text], colour: "bad", under: boundsOf(boxes) } : null;
+  if (boxes.length > 0) drawing.note(text, boundsOf(boxes), { colour: "bad" });
+  return boxes.length > 0;
 }
 
-/** Marks a slot in which two nodes know different commands as chosen. @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {Columns} columns */
-function markConflict(drawing, { nodes, detail, violations }, { first, last }) {
-  for (let slot = first; slot <= last && violations.length > 0; slot++) {
+/**
+ * Marks a slot in which two nodes know different commands as chosen.
+ * @param {Drawing} drawing
+ * @param {Moment<PaxosView>} moment
+ */
+function markConflict(drawing, { detail }) {
+  const nodes = [...drawing.rows.keys()].map(detail);
+  for (const slot of [...drawing.parts.keys()]
+    .flatMap((name) => /^slot (\d+)$/.exec(name)?.[1] ?? [])
+    .map(Number)) {
     const known = nodes.flatMap(({ id }) =>
       detail(id).view.slots.flatMap((each) =>
         each.slot === slot && each.chosen ? [{ id, value: each.value }] : [],
@@ -131,14 +80,12 @@ function markStaleRead(drawing, moment) {
 }
 
 /**
- * Marks the votes for the latest leader's oldest open slot, or else the promises for its ballot. A step chooses with
+ * The votes for the latest leader's oldest open slot, or else the promises for its ballot. A step chooses with
  * `focus.ballot` and `focus.slot`; slot 0 stands for the promises, and null for no quorum.
- * @param {Drawing} drawing
  * @param {Moment<PaxosView>} moment
- * @param {boolean} hasCells
- * @returns {Caption | null}
+ * @returns {Quorum | null}
  */
-function markQuorum(drawing, moment, hasCells) {
+export function quorumOf(moment) {
   const named = moment.mark.focus?.ballot;
   const [latest] = moment.nodes
     .filter(({ status, role }) => status !== "crashed" && (role === "leader" || role === "preparing"))
@@ -147,34 +94,33 @@ function markQuorum(drawing, moment, hasCells) {
   const view = latest && moment.detail(latest.id).view;
   if (!view?.proposer || moment.mark.focus?.slot === null) return null;
   const { ballot, promised, phase } = view.proposer;
-  const own = hasCells && phase === 2 ? view.slots.filter((each) => each.ballot === ballot) : [];
+  const own = phase === 2 ? view.slots.filter((each) => each.ballot === ballot) : [];
   const slot = moment.mark.focus?.slot ?? (own.find(({ chosen }) => !chosen) ?? own.at(-1))?.slot;
-  if (slot) return markVotes(drawing, moment, view, slot);
-  const colour = ballotColour(ballot);
-  drawBand(drawing, { nodes: promised, colour, pad: 6, name: "promises" });
+  if (slot) return votesOf(moment, view, slot);
   const text =
     phase === 2
       ? `Quorum that promised ${ballotName(ballot, moment.options)}: ${promised.length} of ${view.acceptors}`
       : `Promises for ${ballotName(ballot, moment.options)}: ${promised.length} received, ${view.quorums[0]} needed`;
-  return { texts: [text], colour, under: /** @type {Box} */ (drawing.parts.get(`node ${latest.id}`)) };
+  return { nodes: promised, colour: ballotColour(ballot), label: text, part: "promises" };
 }
 
-/** @param {Drawing} drawing @param {Moment<PaxosView>} moment @param {PaxosView} leader @param {number} slot @returns {Caption | null} */
-function markVotes(drawing, moment, { proposer, slots }, slot) {
+/**
+ * @param {Moment<PaxosView>} moment
+ * @param {PaxosView} leader
+ * @param {number} slot
+ * @returns {Quorum | null}
+ */
+function votesOf(moment, { proposer, slots, snapshot }, slot) {
   const { voters, needed, is_chosen } = ballotFacts(moment, String(proposer?.ballot), slot);
-  const cells = voters.flatMap((id) => drawing.parts.get(`slot ${slot} of node ${id}`) ?? []);
   const isChosenElsewhere = !is_chosen && slots.some((each) => each.slot === slot && each.chosen);
   // A snapshot hides the votes that it covers.
-  if (cells.length === 0 || cells.length < voters.length || isChosenElsewhere) return null;
-  const colour = ballotColour(proposer?.ballot);
-  const under = boundsOf(cells);
-  drawing.on("bands", () =>
-    drawing.faded(0.22, () => {
-      for (const cell of cells) drawing.rect(grown(cell, 6, 7), { fill: colour, radius: 11 });
-      drawing.rect(grown(under, -under.width / 3, 0), { fill: colour });
-    }),
-  );
+  if (slot <= snapshot || isChosenElsewhere) return null;
   const votes = counted(voters.length, "vote");
   const text = is_chosen ? `a quorum: ${votes}, ${needed} needed` : `${votes} and needs ${needed}`;
-  return { texts: [`Slot ${slot} has ${text}`], colour, under };
+  return {
+    nodes: voters,
+    colour: ballotColour(proposer?.ballot),
+    column: slot,
+    label: `Slot ${slot} has ${text}`,
+  };
 }

@@ -26,7 +26,7 @@ function freshValue(moment, id) {
   }
 }
 
-export const VALUE_FIELD_WIDTH = 40;
+const VALUE_FIELD_WIDTH = 40;
 
 /** @param {Moment} moment @param {number} id @returns {import("../../run/controls/types").Field} */
 export const valueField = (moment, id) => ({

@@ -35,17 +35,35 @@ function faultOf({ id, conduct, glance }) {
   return glance.faulty ? "Was faulty" : undefined;
 }
 
-/** Colours belong to requests, so the primary is dark, or red if it is faulty. @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} box @param {(body: Box) => void} [drawBody] */
-export function drawReplica(drawing, { nodes, mark }, node, box, drawBody) {
+/**
+ * Colours belong to requests, so the primary is dark, or red if it is faulty.
+ * @param {Moment} moment
+ * @param {NodeSummary} node
+ */
+export function replicaLook({ nodes, mark }, node) {
   const { view } = node.glance;
   const lies = faultOf(node);
   const isReplaced = nodes.some(({ role, glance }) => role === "primary" && glance.view > view);
   const leads = node.role === "primary" && !isReplaced;
   const active = node.role === "changing view";
   const name = leads ? "Primary" : node.role === "primary" ? "Old primary" : "Backup";
-  const names = mark.focus?.views === false ? [name] : [`${name} · view ${view}`, name];
-  const role = active ? [`Wants view ${view}`, `to view ${view}`] : names;
-  drawCard(drawing, node, box, { role, lies, leads, active, colour: lies ? "bad" : "ink" }, drawBody);
+  const role = active ? [`Wants view ${view}`, `to view ${view}`] : [name];
+  const epoch = active || mark.focus?.views === false ? [] : [`view ${view}`, `v${view}`];
+  return { role, epoch, lies, leads, active, colour: lies ? "bad" : "ink" };
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {NodeSummary} node
+ * @param {Box} box
+ */
+export function drawReplica(drawing, moment, node, box) {
+  const { role, epoch, ...look } = replicaLook(moment, node);
+  drawCard(drawing, node, box, {
+    ...look,
+    role: epoch.length > 0 ? [`${role[0]} · ${epoch[0]}`, ...role] : role,
+  });
 }
 
 /** Draws how long a replica still waits before it asks for the next view. @param {Drawing} drawing @param {Moment} moment @param {NodeSummary} node @param {Box} bar */
@@ -61,13 +79,13 @@ export function drawLetter(drawing, { letter, colour }, { x, y }, look = "solid"
   return drawing.cell(box, letter, { colour, look, size: letter.length > 1 ? 13 : size * 0.64 });
 }
 
-/** Draws a certificate as a box that fills up: "A: 2 of 3". @param {Drawing} drawing @param {import("./round.js").Certificate} certificate @param {Box} box @param {string} [done] precedes the count when it is full */
-export function drawCertificate(
-  drawing,
-  { request, voters, needed, isFull, isWrong, isGrey, oldView },
-  box,
-  done = "",
-) {
+/**
+ * Draws a certificate as a box that fills up: "A: 2 of 3".
+ * @param {Drawing} drawing
+ * @param {import("./round.js").Certificate} certificate
+ * @param {Box} box
+ */
+export function drawCertificate(drawing, { request, voters, needed, isFull, isWrong, isGrey, oldView }, box) {
   const colour = isWrong ? "bad" : isGrey ? "soft" : (request?.colour ?? "ink");
   drawing.rect(drawing.take(box), { fill: isFull ? colour : "panel", stroke: colour });
   const isTall = box.height >= 40 && box.width >= 88 && voters.length > 0 && needed <= NAMED_MAX;
@@ -79,7 +97,7 @@ export function drawCertificate(
         ...(request.name ? [] : [`${request.letter} ${voters.length}/${needed}`]),
         count,
       ]
-    : [`${isFull ? done : ""}${count}`, count];
+    : count;
   const { x, y } = centreOf(box);
   const style = { align: /** @type {const} */ ("middle"), room: box.width - 4 };
   const lift = isFull ? 0 : 2;
@@ -146,11 +164,10 @@ export const lastExecuted = ({ views }) => Math.max(0, ...views.map(({ executed 
 
 /** Draws the newest requests that a node has executed. Equal numbers line up. @param {Drawing} drawing @param {Logs} round @param {number} id @param {Box} box */
 export function drawLog(drawing, round, id, box) {
-  const { record, named, views } = round;
   const fitting = Math.floor((box.width + 3) / Math.max(1, lastExecuted(round))) - 3;
   const size = Math.min(box.height, clamp(fitting, LETTER, LETTER + 4));
   const { y } = centreOf(box);
-  const { executed, low, faulty } = views[id];
+  const { executed } = round.views[id];
   const first = Math.max(1, lastExecuted(round) - Math.floor((box.width + 3) / (size + 3)) + 1);
   const width = Math.max(executed < first ? 62 : 0, (executed - first + 1) * (size + 3) - 3);
   drawing.part(`log ${id}`, { ...box, y: y - size / 2, height: size, width: Math.min(box.width, width) });
@@ -158,14 +175,32 @@ export function drawLog(drawing, round, id, box) {
   if (executed < first)
     drawing.text(rest, { x: box.x + 4, y }, { size: 13, colour: "soft", room: box.width - 4 });
   for (let seq = first; seq <= executed; seq++) {
-    const digest = record.committed[id]?.[seq];
-    const centre = { x: box.x + size / 2 + (seq - first) * (size + 3), y };
-    const look = record.skipped?.has(`${id} ${seq}`) ? "dashed" : seq <= low ? "open" : "solid";
-    const cell = drawLetter(drawing, named(digest), centre, look, size);
-    const differs = (/** @type {Logs["views"][number]} */ other, /** @type {number} */ k) =>
-      !other.faulty && other.executed >= seq && (record.committed[k]?.[seq] ?? digest) !== digest;
-    if (digest && !faulty && views.some(differs)) drawing.rect(grown(cell, 1.5), { stroke: "bad", width: 3 });
+    const { request, look, isWrong } = executedAt(round, id, seq);
+    const cell = drawLetter(
+      drawing,
+      request,
+      { x: box.x + size / 2 + (seq - first) * (size + 3), y },
+      look,
+      size,
+    );
+    if (isWrong) drawing.rect(grown(cell, 1.5), { stroke: "bad", width: 3 });
   }
+}
+
+/**
+ * What a node has executed as one number. It is wrong if another honest node has another request.
+ * @param {Logs} round
+ * @param {number} id
+ * @param {number} seq
+ */
+export function executedAt({ record, named, views }, id, seq) {
+  const digest = record.committed[id]?.[seq];
+  /** @type {import("../../run/picture/drawing.js").CellLook} */
+  const look = record.skipped?.has(`${id} ${seq}`) ? "dashed" : seq <= views[id].low ? "open" : "solid";
+  const differs = views.some(
+    (other, k) => !other.faulty && other.executed >= seq && (record.committed[k]?.[seq] ?? digest) !== digest,
+  );
+  return { request: named(digest), look, isWrong: Boolean(digest) && !views[id].faulty && differs };
 }
 
 /** What is wrong with the shown number, in a few words. @param {Round} round */

@@ -1,4 +1,4 @@
-// What a node's card says in both pictures: its role, its votes, and its value.
+// What a node's card says in the picture of the logs: its role and its value.
 
 import { capital } from "../../lib/format.js";
 import { textWidth } from "../../run/picture/measure.js";
@@ -20,11 +20,20 @@ export function membership(detail) {
   return voters.length === 0 ? "not a member yet" : "has left";
 }
 
+/**
+ * A role and its short form.
+ * @param {Moment} moment
+ * @param {Pick<NodeSummary, "id" | "role">} node
+ */
+export function roleWords(moment, { id, role }) {
+  const word = capital(role === "learner" ? membership(moment.detail(id)) : role);
+  return [word, { "Not a member yet": "New", "Pre-candidate": "Pre-vote" }[word] ?? word];
+}
+
 /** @param {Pick<Scene, "moment"> & { isFree?: boolean }} scene @param {NodeSummary} node @returns {import("../../run/picture/cards.js").CardLook} */
 export function cardLook({ moment, isFree }, { id, role, epoch }) {
   if (moment.nodes.length === 1 && !showsTerms(moment)) return {};
-  const word = capital(role === "learner" ? membership(moment.detail(id)) : role);
-  const short = { "Not a member yet": "New", "Pre-candidate": "Pre-vote" }[word] ?? word;
+  const [word, short] = roleWords(moment, { id, role });
   const withTerm =
     epoch > 0 && showsTerms(moment) && role !== "learner"
       ? [word, short].map((each) => `${each} · term ${epoch}`)

@@ -15,7 +15,7 @@ export const NAMED_FROM = 52;
 /** A cell of at least this size shows its command too. */
 const ROOMY = { width: 58, height: 34 };
 /** A cell needs this width for a value, and this height for a value and a term. */
-export const [VALUE_WIDTH, TWO_LINES] = [43, 30];
+const [VALUE_WIDTH, TWO_LINES] = [43, 30];
 
 /** In free play, the least width of a cell depends on the values. */
 const FREE_WIDTH = { min: 50, max: 96 };
@@ -63,7 +63,7 @@ function drawEntry(drawing, scene, box, id, entry) {
   const look = scene.lookOf(id, entry);
   const colour = colourOf(entry.term);
   const term = [`term ${entry.term}`, String(entry.term), ""];
-  if (!drawing.key.some((known) => known.text === KEY[look])) addToKey(drawing, look);
+  addToKey(drawing, look);
   if (showsValues(moment))
     return drawContent(
       drawing,
@@ -101,7 +101,7 @@ function drawEntry(drawing, scene, box, id, entry) {
 }
 
 /** What a cell with values says, longest first. @param {Scene} scene @param {number} id @param {Entry} entry */
-function textsOf(scene, id, entry) {
+export function textsOf(scene, id, entry) {
   if (entry.kind === "noop" && scene.isFree) return [NO_OP];
   if (entry.kind === "config" && scene.isFree) return commandOf(scene, id, entry).slice(1);
   const { op } = scene.content(id, entry);
@@ -131,7 +131,7 @@ function drawContent(drawing, box, entry, texts, look, term) {
 }
 
 /** What an entry holds, from the longest wording to the shortest. @param {Scene} scene @param {number} id @param {Entry} entry */
-function commandOf(scene, id, entry) {
+export function commandOf(scene, id, entry) {
   const { kind } = entry;
   if (kind === "noop") return ["empty"];
   const { op, config } = scene.content(id, entry);
@@ -142,7 +142,8 @@ function commandOf(scene, id, entry) {
 }
 
 /** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof typeof KEY} look */
-function addToKey({ key }, look) {
+export function addToKey({ key }, look) {
+  if (key.some((known) => known.text === KEY[look])) return;
   const order = Object.values(KEY);
   key.push({ look, colour: "soft", text: KEY[look] });
   key.sort((a, b) => order.indexOf(a.text) - order.indexOf(b.text));

@@ -21,7 +21,8 @@ import { LISTED_MAX, clientsWithCards, isWaiting } from "./requests.js";
 /** @typedef {import("./types").Intent} Intent */
 /** @typedef {{ id: number } & ReturnType<typeof clientForm>} OpenCard */
 
-const WIDTH = 232;
+/** The width of a card. A smaller picture, as in the presentation view, needs its room for the nodes. */
+const WIDTH = { usual: 232, slim: 176, usualFrom: 900 };
 /** A narrower picture has the cards in a row above it. */
 const COLUMN_FROM = 700;
 /** Between two cards, and between the cards and the picture. */
@@ -43,6 +44,7 @@ class Cards {
     this.view = view;
     this.desk = desk;
     this.card = card;
+    this.width = drawing.width < WIDTH.usualFrom ? WIDTH.slim : WIDTH.usual;
     this.ids = clientsWithCards(moment);
     const opened = desk.opened.filter((id) => this.ids.includes(id));
     /** The clients whose forms are open if there is room, the most wanted first. */
@@ -93,7 +95,7 @@ class Cards {
 
   /** @param {OpenCard} open @param {number} lines */
   heightOf({ form }, lines) {
-    const height = formHeight(this.drawing, form, WIDTH - 2 * CARD_PAD);
+    const height = formHeight(this.drawing, form, this.width - 2 * CARD_PAD);
     return cardHeight(lines + (this.card.status ? 1 : 0)) + (height > 0 ? height + CARD_PAD + 2 : 4);
   }
 
@@ -121,20 +123,24 @@ class Cards {
     for (const id of hasChips ? [open[0].id] : ids) {
       const own = open.find((each) => each.id === id);
       const height = own ? this.heightOf(own, lines) : cardHeight(1) - 2;
-      const box = { ...drawing.motion.ease(`card ${id}`, { x: area.x, y, width: WIDTH, height: 0 }), height };
+      const box = {
+        ...drawing.motion.ease(`card ${id}`, { x: area.x, y, width: this.width, height: 0 }),
+        height,
+      };
       if (own) this.drawOpen(own, box, lines);
       else this.drawClosed(id, box);
       y += height + GAP;
     }
     const rest = ids.filter((id) => id !== open[0].id);
-    if (hasChips) y = this.drawChips(rest, { x: area.x, y, width: WIDTH, height: bottom - y });
+    if (hasChips) y = this.drawChips(rest, { x: area.x, y, width: this.width, height: bottom - y });
     let { x } = area;
     for (const { id, label: spoken, intent } of this.additions) {
       const box = { x, y, width: buttonWidth(`+ ${id}`), height: ROW - 2 };
       this.button(box, `add ${id}`, { label: `+ ${id}`, spoken, look: "quiet" }, intent);
       x += box.width + GAP;
     }
-    drawing.area = { ...area, x: area.x + WIDTH + COLUMN_GAP, width: area.width - WIDTH - COLUMN_GAP };
+    const gap = this.width < WIDTH.usual ? GAP : COLUMN_GAP;
+    drawing.area = { ...area, x: area.x + this.width + gap, width: area.width - this.width - gap };
   }
 
   /** @param {OpenCard} open @param {Box} box @param {number} lines */

@@ -50,7 +50,10 @@ function rowsOf(drawing, form, room) {
   const rows = [];
   for (const item of items) {
     const last = rows.at(-1);
-    if (last && lengthOf([...last, item]) <= room) last.push(item);
+    // Buttons that fit into one row stay together.
+    const buttons = items.slice(items.length - form.buttons.length);
+    const next = item === buttons[0] && lengthOf(buttons) <= room ? buttons : [item];
+    if (last && lengthOf([...last, ...next]) <= room) last.push(item);
     else rows.push([item]);
   }
   return rows;

@@ -1,4 +1,4 @@
-// Shows what has just changed. A cell with a new value or look lights up, and the value that a message brings goes into it.
+// Shows what has just changed. A cell with a new value or look lights up with its node, and the value that a message brings goes into it.
 
 import { between, boxAround, centreOf, encloses, grown } from "./geometry.js";
 import { RADIUS } from "./message-labels.js";
@@ -10,7 +10,7 @@ const CHANGED_MAX = 14;
 
 /** Call it after the cards. @param {Drawing} drawing @param {import("./messages.js").Routed[]} messages */
 export function drawArrivals(drawing, messages) {
-  const { motion, cells, parts } = drawing;
+  const { motion, cells, parts, rows } = drawing;
   if (!motion.passed) return;
   const names = cells.map(({ box, look }) => `${Math.round(box.x)} ${Math.round(box.y)} ${look}`);
   const isCalm = !motion.isGliding && names.filter((name) => motion.isNew(name)).length <= CHANGED_MAX;
@@ -25,6 +25,12 @@ export function drawArrivals(drawing, messages) {
       radius: 8,
       opacity: 0.8 * (1 - done),
     });
+  for (const [id, row] of rows) {
+    const [disc, cell] = [parts.get(`node ${id}`), lit.findLast(({ box }) => encloses(row, box))];
+    if (!disc || !cell) continue;
+    const style = { stroke: cell.colour, width: 3, opacity: 0.8 * (1 - cell.done) };
+    drawing.circle(centreOf(disc), disc.height / 2 + 1 + 5 * cell.done, style);
+  }
   for (const { id, to, at, label, state } of messages) {
     const done = state === "arrived" ? motion.fade(`arrival ${id}`, 1, LANDING_MS) : 1;
     const card = parts.get(to);
@@ -32,7 +38,8 @@ export function drawArrivals(drawing, messages) {
     const { colour, hollow, cargo, subject } = label;
     drawing.circle(at, RADIUS + 12 * done, { stroke: colour, width: 2, opacity: 0.6 * (1 - done) });
     drawing.circle(at, RADIUS * (1 - done), { fill: hollow ? "panel" : colour, stroke: colour, width: 2 });
-    const homes = cargo?.length || subject ? [card, parts.get(`${to} log`) ?? card] : [];
+    const homes =
+      cargo?.length || subject ? [(to.startsWith("node") && rows.get(Number(to.slice(5)))) || card] : [];
     const cell = lit.findLast(
       ({ box, done: since }) => since <= done && homes.some((home) => encloses(grown(home, 6), box)),
     );

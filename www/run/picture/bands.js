@@ -1,7 +1,6 @@
-// A band holds the cards of a quorum together.
+// A band holds the cards of a quorum together, in a picture that places its own cards.
 
-import { xy } from "./drawing.js";
-import { boundsOf, boxAround, centreOf, grown, overlap, pointsAlong, straight } from "./geometry.js";
+import { boundsOf, centreOf, grown, overlap } from "./geometry.js";
 import { textWidth } from "./measure.js";
 
 /** How far a band reaches beyond its cards, and the height of the strip that holds its label. */
@@ -38,17 +37,13 @@ export function drawBand(
   const strip = side && isRow ? stripOf(bounds, side) : null;
   drawing.on("bands", () =>
     drawing.faded(OPACITY, () => {
-      const shade = (/** @type {Box} */ box, radius = 16) => {
-        drawing.rect(box, { fill: colour, radius });
-        drawing.shaded.push(box);
-      };
+      const shade = (/** @type {Box} */ box, radius = 16) => drawing.rect(box, { fill: colour, radius });
       if ((isRow || isColumn) && !holdsOthers) return shade(strip ? boundsOf([bounds, strip]) : bounds);
       for (const card of cards) {
         const own = grown(card, reach);
         shade(strip && side ? boundsOf([own, stripOf(own, side)]) : own);
       }
       if (strip) shade(strip, BAND_LABEL / 2);
-      else drawBridges(drawing, cards, colour);
     }),
   );
   if (name) drawing.part(name, strip ? boundsOf([bounds, strip]) : bounds);
@@ -66,15 +61,6 @@ export function drawBand(
   drawing.take(grown(box, 2));
 }
 
-/** Joins cards that do not stand side by side. @param {Drawing} drawing @param {Box[]} cards @param {Colour} colour */
-function drawBridges(drawing, cards, colour) {
-  const centres = aroundCentre(cards);
-  const width = Math.min(44, cards[0].height * 0.5);
-  drawing.path(`M${centres.map(xy).join("L")}`, { stroke: colour, width });
-  const points = centres.slice(1).flatMap((centre, k) => pointsAlong(straight(centres[k], centre), width));
-  drawing.shaded.push(...points.map((point) => boxAround(point, { width, height: width })));
-}
-
 /** @param {Box} box @param {"top" | "bottom"} side @returns {Box} */
 const stripOf = (box, side) => ({
   ...box,
@@ -84,16 +70,3 @@ const stripOf = (box, side) => ({
 
 /** @param {Box[]} cards */
 const topmost = (cards) => cards.reduce((best, card) => (card.y < best.y ? card : best));
-
-/** The centres of cards in circular order. The order begins after the longest gap, so that the band stays short. @param {Box[]} cards */
-function aroundCentre(cards) {
-  const middle = centreOf(boundsOf(cards));
-  const angle = (/** @type {Point} */ { x, y }) => Math.atan2(y - middle.y, x - middle.x);
-  const points = cards.map(centreOf).sort((a, b) => angle(a) - angle(b));
-  const gaps = points.map((point, k) => {
-    const before = /** @type {Point} */ (points.at(k - 1));
-    return Math.hypot(point.x - before.x, point.y - before.y);
-  });
-  const first = gaps.indexOf(Math.max(...gaps));
-  return [...points.slice(first), ...points.slice(0, first)];
-}

@@ -126,10 +126,17 @@ function drawHead(drawing, node, head, look) {
  * @param {Moment} moment
  * @param {number} id
  * @param {Box} box
- * @param {{ role?: string | string[], colour?: Colour, scale?: number, title?: string }} [look] `role` needs a card of at least HEAD_TALL; `scale` enlarges the head
+ * @param {{ role?: string | string[], colour?: Colour, scale?: number, title?: string, head?: number }} [look] `role` needs a card of at least HEAD_TALL; `scale` enlarges the head; `head` is its height
  * @param {(body: Box) => void} [drawBody] called if the card has room below its name and role
  */
-export function drawClient(drawing, moment, id, box, { role = "", colour, scale = 1, title } = {}, drawBody) {
+export function drawClient(
+  drawing,
+  moment,
+  id,
+  box,
+  { role = "", colour, scale = 1, title, head: most = Infinity } = {},
+  drawBody,
+) {
   const isPaused = moment.pausedClients.has(id);
   const own = clientTitle(drawing, moment, id);
   if (!drawing.hasCards || !drawing.parts.has(`client ${id}`)) drawing.part(`client ${id}`, box);
@@ -145,10 +152,12 @@ export function drawClient(drawing, moment, id, box, { role = "", colour, scale 
     radius: Math.min(15, box.height / 2),
   });
   const words = isPaused ? "Paused" : role;
-  const hasRole = words.length > 0 && box.height >= HEAD_TALL;
+  const hasRole = words.length > 0 && Math.min(most, box.height) >= HEAD_TALL;
   const head = {
     ...box,
-    height: drawBody ? Math.min(box.height, scale * (hasRole ? HEAD_TALL : HEAD)) : box.height,
+    height: drawBody
+      ? Math.min(box.height, scale * (hasRole ? HEAD_TALL : HEAD))
+      : Math.min(most, box.height),
   };
   const { x, y: middle } = centreOf(head);
   const y = middle - (hasRole ? 8 * scale : 0);

@@ -72,16 +72,14 @@ export class Drawing {
     this.taken = [];
     /** Points on lines. Notes avoid them if they can. @type {Point[]} */
     this.linePoints = [];
-    /** What the bands of quorums cover. Notes keep off their edges if they can. @type {Box[]} */
-    this.shaded = [];
     /** The things that a step can mark. Messages travel between the parts "node N" and "client N". @type {Map<string, Box>} */
     this.parts = new Map();
     /** What a screen reader calls a part, if the run has its own names. @type {Map<string, string>} */
     this.names = new Map();
     /** See `Moment`. @type {string[]} */
     this.typedNames = [];
-    /** A node's further card, by the node. A click on it opens the node's menu too. @type {Map<number, Box>} */
-    this.secondCards = new Map();
+    /** Each node's row of state. A click on it opens the node's menu too. @type {Map<number, Box>} */
+    this.rows = new Map();
     /** Other ends for messages than the parts of those names. @type {Map<string, Box>} */
     this.ports = new Map();
     /** The parts between which a message travels, if a node has several cards. @type {(from: string, to: string, isReply: boolean, message: number) => [string, string]} */
@@ -92,7 +90,7 @@ export class Drawing {
     this.notes = [];
     /** The drawn quorums, for a screen reader. @type {{ label: string, nodes: number[] }[]} */
     this.quorums = [];
-    /** The legend, shown where there is room. @type {{ look: CellLook, colour: Colour, text: string }[]} */
+    /** The legend, shown where there is room. @type {{ look: CellLook | "arrowhead", colour: Colour, text: string, sign?: string }[]} */
     this.key = [];
     /** The straight pieces of a partition's walls. @type {Curve[]} */
     this.walls = [];
@@ -282,12 +280,16 @@ export class Drawing {
    * Draws a value in a small box: a log entry, a vote, a counter of a vector.
    * @param {Box} box
    * @param {string | string[]} text
-   * @param {{ colour?: Colour, look?: CellLook, size?: number }} [style]
+   * @param {{ colour?: Colour, look?: CellLook, size?: number, content?: string }} [style] `content`: what the caller writes into it
    */
-  cell(box, text, { colour = "soft", look = "solid", size = Math.min(22, box.height * 0.52) } = {}) {
+  cell(
+    box,
+    text,
+    { colour = "soft", look = "solid", size = Math.min(22, box.height * 0.52), content = "" } = {},
+  ) {
     const radius = Math.min(7, box.height / 4, box.width / 4);
     const inner = grown(box, -0.75);
-    if (look !== "empty") this.cells.push({ box, colour, look: `${look} ${colour} ${text}` });
+    if (look !== "empty") this.cells.push({ box, colour, look: `${look} ${colour} ${text}${content}` });
     if (look === "solid") this.rect(box, { fill: colour, radius });
     else if (look === "empty") this.rect(box, { fill: "grid", radius });
     else

@@ -131,7 +131,7 @@ const seatsOf = (drawing, ids, boxes) =>
   new Map(ids.map((id, k) => [id, drawing.motion.ease(`node ${id}`, boxes[k])]));
 
 /** Returns boxes on an ellipse, or null if they come too close. @param {number} count @param {Box} room @param {Size} size @param {number} gap */
-function inRing(count, room, size, gap) {
+export function inRing(count, room, size, gap) {
   if (size.width > room.width || size.height > room.height) return null;
   // Two nodes face each other along the longer side. Four stand in the corners.
   const isWide = room.width / size.width > room.height / size.height;

@@ -1,6 +1,7 @@
 // Draws what a step points at: outlines, notes and the legend.
 
-import { boxAround, contains, encloses, gapBetween, grown, overlap } from "./geometry.js";
+import { xy } from "./drawing.js";
+import { boxAround, contains, gapBetween, grown } from "./geometry.js";
 import { textWidth, wordsOf, wrapText } from "./measure.js";
 import { drawPointer } from "./pointers.js";
 import { findPlace } from "./places.js";
@@ -10,7 +11,7 @@ const [HEAD_SIZE, REST_SIZE, LINE] = [15, 13, 19];
 const WIDTHS = [280, 170, 104];
 /** A note that is further from its part gets a line to it. */
 const LINE_FROM = 22;
-/** How far an optional note may be from its part, and a note that has left a band. */
+/** How far an optional note may be from its part. */
 const REACH = 40;
 
 /** Outlines the marked parts, and adds the step's notes to the drawing's own. @param {Drawing} drawing @param {Moment} moment */
@@ -36,18 +37,30 @@ export function drawMarks(drawing, { mark, isStep }) {
 /** @param {Drawing} drawing @param {Box} box @param {Colour} colour */
 export function drawOutline(drawing, box, colour) {
   const isCard = box.width > 60 && box.height > 28;
-  const style = { stroke: colour, width: 3, radius: isCard ? 13 : 8 };
-  drawing.on("notes", () => drawing.rect(grown(box, isCard ? 3.5 : 2), style));
+  const style = { stroke: colour, width: 3, radius: box.isRound ? box.height : isCard ? 13 : 8 };
+  drawing.on("notes", () => drawing.rect(grown(box, isCard && !box.isRound ? 3.5 : 2), style));
 }
+
+/**
+ * Draws a small triangle that points up.
+ * @param {Drawing} drawing
+ * @param {Point} centre
+ * @param {Colour} colour
+ */
+export const drawArrowhead = (drawing, centre, colour) =>
+  drawing.path(`M${xy(centre)}m0 -6l6.5 11h-13Z`, { fill: colour, stroke: "paper" });
 
 /** Places and draws either the optional notes or the others. @param {Drawing} drawing @param {boolean} optional */
 export function drawNotes(drawing, optional) {
   for (const { text, near, colour = "ink", isQuiet = false, onPlace } of drawing.notes.filter(
     (note) => Boolean(note.optional) === optional,
   )) {
-    const blocks = WIDTHS.map((room) => blockOf(text, room, isQuiet));
-    const nearest = findPlace(drawing, blocks, near, optional ? REACH : Infinity);
-    const place = (nearest && isOnEdge(drawing, nearest) && placeOffBands(drawing, blocks, near)) || nearest;
+    const placeOf = (/** @type {string} */ words) => {
+      const blocks = WIDTHS.map((room) => blockOf(words, room, isQuiet));
+      return findPlace(drawing, blocks, near, optional ? REACH : Infinity);
+    };
+    // A note that must be shown can do without its second line.
+    const place = placeOf(text) ?? (optional ? null : placeOf(text.split("\n")[0]));
     if (!place && !optional) drawing.problems.push(`no room for the note “${text}”`);
     if (!place) continue;
     const isOnLine = drawing.linePoints.some((point) => contains(place, point));
@@ -61,20 +74,6 @@ export function drawNotes(drawing, optional) {
     drawing.labels.push({ text, box, pointer });
     onPlace?.(box);
   }
-}
-
-/** Whether a box lies on a band's edge. @param {Drawing} drawing @param {Box} box */
-const isOnEdge = ({ shaded }, box) =>
-  shaded.some((band) => overlap(band, box)) && !shaded.some((band) => encloses(band, box));
-
-/** Finds a place for a note beside the bands, or null. @param {Drawing} drawing @param {ReturnType<typeof blockOf>[]} blocks @param {Box} near */
-function placeOffBands(drawing, blocks, near) {
-  const { taken, shaded } = drawing;
-  const count = taken.length;
-  taken.push(...shaded);
-  const place = findPlace(drawing, blocks, near, REACH);
-  taken.length = count;
-  return place;
 }
 
 /** Breaks a note into lines. @param {string} text @param {number} room @param {boolean} isQuiet */
@@ -114,16 +113,22 @@ export function drawKey(drawing) {
   const { key, area } = drawing;
   if (key.length === 0) return;
   const widths = key.map(({ text }) => 22 + textWidth(text, REST_SIZE));
-  const shapes = [
-    { isRow: true, width: widths.reduce((sum, width) => sum + width + 14, -14), height: 20 },
-    { isRow: false, width: Math.max(...widths), height: key.length * 20 },
-  ];
+  // Without room for all, the first entries go.
+  const shapes = key.slice(0, 3).map((_, first) => ({
+    first,
+    isRow: true,
+    width: widths.slice(first).reduce((sum, width) => sum + width + 14, -14),
+    height: 20,
+  }));
+  shapes.splice(1, 0, { first: 0, isRow: false, width: Math.max(...widths), height: key.length * 20 });
   const corner = boxAround({ x: area.x + area.width, y: area.y + area.height }, { width: 0, height: 0 });
   const place = findPlace(drawing, shapes, corner, 12);
   if (!place) return;
   let { x, y } = place;
-  key.forEach(({ look, colour, text }, k) => {
-    drawing.cell({ x, y: y + 2, width: 16, height: 16 }, "", { look, colour });
+  key.forEach(({ look, colour, text, sign = "" }, k) => {
+    if (k < place.first) return;
+    if (look === "arrowhead") drawArrowhead(drawing, { x: x + 10, y: y + 10 }, colour);
+    else drawing.cell({ x, y: y + 2, width: 16, height: 16 }, sign, { look, colour });
     drawing.text(text, { x: x + 22, y: y + 10 }, { size: REST_SIZE, colour: "soft" });
     if (place.isRow) x += widths[k] + 14;
     else y += 20;

@@ -90,7 +90,7 @@ function shapesOf(message) {
 }
 
 /** @param {Drawing} drawing @param {Moment} moment @param {Routed[]} all */
-export function drawLabels(drawing, { isStill, isStep, mark }, all) {
+export function drawLabels(drawing, { isStill, isStep, mark, nodes }, all) {
   const rank = (/** @type {Routed} */ { isNamed, label, flags }) =>
     (isNamed ? 0 : label.subject ? 1 : 2) + (flags & FAILING ? 0.5 : 0);
   const told = all.filter(({ label }) => label.text).sort((a, b) => rank(a) - rank(b));
@@ -99,9 +99,10 @@ export function drawLabels(drawing, { isStill, isStep, mark }, all) {
   const keyOf = (/** @type {Routed} */ message) => `${message.label.colour} ${wordsOf(message)}`;
   const isWanted = (/** @type {Routed} */ message) =>
     message.isTold && (message.isNamed || !said.has(keyOf(message)));
-  const cards = drawing.taken
-    .filter(({ width, height }) => width >= 40 && height >= HEIGHT)
-    .map((box) => grown(box, 5));
+  const cards = [
+    ...drawing.taken.filter(({ width, height, isRound }) => isRound || (width >= 40 && height >= HEIGHT)),
+    ...nodes.flatMap(({ id }) => drawing.parts.get(`node ${id} role`) ?? []),
+  ].map((box) => grown(box, 5));
   for (const { at, state } of told) if (isStill && state === "flying") drawing.linePoints.push(at);
   const stacks = labelWaiting(drawing, all);
   const flying = told.filter(({ state }) => state === "flying");
@@ -258,6 +259,7 @@ function drawStack(drawing, messages, isPale) {
       height: HEIGHT + 6,
     },
   }));
+  shapes.push({ ...shapes[1], width: textWidth(String(count), TEXT_SIZE, true) + 20 + SIGN });
   const place = findPlace(drawing, shapes, boxAround(at, { width: 0, height: 0 }), isPale ? REACH : Infinity);
   if (!place) return;
   const colour = isPale ? "faint" : "warn";

@@ -19,6 +19,8 @@ import { areApart, cardsOf } from "./walls.js";
 const LANE = 9;
 /** A shorter line has no room for a label, so an arc is better. */
 const LENGTH_MIN = 70;
+/** The same between two discs, whose labels have room beside them. */
+const BETWEEN_DISCS = 24;
 /** Among more cards than this, all routes are straight. */
 const ARCS_UP_TO = 14;
 /** Crossing a wall is as bad as this many hidden points of a route. */
@@ -51,7 +53,10 @@ function findRoute(drawing, from, to, shortest) {
   if (!a || !b || a === b) return null;
   const direct = line(a, b);
   if (drawing.parts.has(`node ${ARCS_UP_TO}`)) return direct;
-  const cards = cardsOf(drawing).map((box) => grown(box, -1));
+  // The corners of a disc's box hide nothing.
+  const cards = [...cardsOf(drawing), ...drawing.rows.values()].map((box) =>
+    grown(box, box.isRound ? -box.height / 7 : -1),
+  );
   const walls = (/** @type {Curve} */ curve) => crossingsOf(drawing.walls, curve).length;
   // A route within one side keeps off the walls. A route between two sides does not sneak around them.
   const isThrough = areApart(drawing, from, to) || walls(direct) % 2 === 1;
@@ -60,7 +65,8 @@ function findRoute(drawing, from, to, shortest) {
       (point) => !contains(drawing.area, point) || cards.some((card) => contains(card, point)),
     ).length +
     WALL_COST * (isThrough ? Number(walls(curve) === 0) : walls(curve));
-  if (distance(direct[0], direct[2]) >= shortest && costOf(direct) === 0) return direct;
+  const least = a.isRound && b.isRound ? BETWEEN_DISCS : shortest;
+  if (distance(direct[0], direct[2]) >= least && costOf(direct) === 0) return direct;
   const curves = [...arcs(a, b), direct];
   const costs = curves.map(costOf);
   return curves[costs.indexOf(Math.min(...costs))];
@@ -71,7 +77,17 @@ function line(a, b) {
   const [p, q] = [centreOf(a), centreOf(b)];
   const lane = Math.min(LANE, a.height / 4, b.height / 4, a.width / 4, b.width / 4) / (distance(p, q) || 1);
   const [start, end] = [p, q].map(({ x, y }) => ({ x: x + (q.y - p.y) * lane, y: y + (p.x - q.x) * lane }));
-  return straight(exitOf(grown(a, 2), start, end), exitOf(grown(b, 3), end, start));
+  /**
+   * @param {Box} box
+   * @param {Point} from
+   * @param {Point} to
+   * @param {number} gap
+   */
+  const exit = (box, from, to, gap) =>
+    box.isRound
+      ? between(from, to, Math.min(0.45, box.width / 2 / (distance(from, to) || 1)))
+      : exitOf(grown(box, gap), from, to);
+  return straight(exit(a, start, end, 2), exit(b, end, start, 3));
 }
 
 /** Arcs on both sides of the direct line. The two directions of a link prefer opposite sides, and have lanes of their own on the same side. @param {Box} a @param {Box} b */

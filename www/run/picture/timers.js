@@ -1,32 +1,83 @@
-// Timers, as bars that run out. They have one look everywhere, and warn before they fire.
+// Timers, as bars or arcs that run out. They warn before they fire.
 
-import { clamp } from "./geometry.js";
+import { colourOf, xy } from "./drawing.js";
+import { centreOf, clamp } from "./geometry.js";
+
+/**
+ * @typedef {object} TimerLook
+ * @property {number} [whole_ms] the time of a full bar, so that the eye can compare several
+ * @property {Colour} [colour] makes the timer routine, so that it does not warn
+ * @property {boolean} [isLater] whether another one runs out first
+ */
+/** @typedef {{ set_ms: number, due_ms: number } & TimerLook} Timer */
 
 /** A timer warns when less than this share of its time is left. */
 const WARNS_AT = 0.3;
 
 /**
- * @param {Drawing} drawing
  * @param {Moment} moment
- * @param {{ set_ms: number, due_ms: number }} timer
- * @param {Box} bar
- * @param {{ whole_ms?: number, colour?: Colour, isLater?: boolean }} [how] `whole_ms`: the time of a full bar, so that the eye can compare
- *   several. With a `colour`, the timer is routine and does not warn. `isLater`: another one runs out first
+ * @param {Timer} timer
  */
-export function drawTimer(drawing, { now }, { set_ms, due_ms }, bar, { whole_ms = 0, colour, isLater } = {}) {
-  if (due_ms <= set_ms) return;
+function stateOf({ now }, { set_ms, due_ms, whole_ms = 0, colour, isLater }) {
   const left = Math.max(0, due_ms - now);
   const warns = !colour && left < WARNS_AT * (due_ms - set_ms);
+  const share = clamp(left / Math.max(whole_ms, due_ms - set_ms), 0, 1);
+  return { share, warns, colour: colour ?? (warns ? "warn" : isLater ? "mark" : "accent") };
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Timer} timer
+ * @param {Box} bar
+ * @param {TimerLook} [look]
+ */
+export function drawTimer(drawing, moment, timer, bar, look) {
+  if (timer.due_ms <= timer.set_ms) return;
+  const { share, warns, colour } = stateOf(moment, { ...timer, ...look });
   const radius = bar.height / 2;
-  const width = bar.width * clamp(left / Math.max(whole_ms, due_ms - set_ms), 0, 1);
   drawing.rect(bar, { fill: "grid", radius });
   drawing.on("live", () => {
     if (warns) drawing.rect(bar, { fill: "warn", stroke: "warn", width: 3, radius, opacity: 0.3 });
-    drawing.rect(
-      { ...bar, width },
-      { fill: colour ?? (warns ? "warn" : isLater ? "mark" : "accent"), radius },
-    );
+    drawing.rect({ ...bar, width: bar.width * share }, { fill: colour, radius });
   });
+}
+
+/**
+ * Draws a timer along the edge of a disc.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Timer} timer
+ * @param {Box} disc
+ * @param {number} width
+ */
+export function drawTimerArc(drawing, moment, timer, disc, width) {
+  const { share, warns, colour } = stateOf(moment, timer);
+  const [{ x, y }, radius] = [centreOf(disc), (disc.height - width) / 2];
+  // An arc that ends where it begins is not drawn.
+  const angle = 2 * Math.PI * Math.min(share, 0.995);
+  const end = { x: x + radius * Math.sin(angle), y: y - radius * Math.cos(angle) };
+  const arc = `M${xy({ x, y: y - radius })}A${xy({ x: radius, y: radius })} 0 ${Number(share > 0.5)} 1 ${xy(end)}`;
+  drawing.on("live", () => {
+    if (warns) drawing.circle({ x, y }, radius, { stroke: "warn", width, opacity: 0.3 });
+    drawing.path(arc, { stroke: colour, width });
+  });
+}
+
+/**
+ * A leader's next heartbeat, or another node's wait for one.
+ * @param {NodeSummary[]} nodes
+ * @param {NodeSummary} node
+ * @param {number} [whole_ms]
+ * @returns {Timer}
+ */
+export function electionTimer(nodes, node, whole_ms) {
+  if (node.role === "leader") return { ...timerOf(node), colour: colourOf(node.epoch) };
+  const isLater = nodes.some(
+    ({ status, role, timerDue }) =>
+      status === "up" && role !== "leader" && timerDue > 0 && timerDue < node.timerDue,
+  );
+  return { ...timerOf(node), whole_ms, isLater };
 }
 
 /** The next timer of a node. @param {NodeSummary} node */

@@ -5,7 +5,8 @@ import type { Drawing } from "./drawing.js";
 
 export type Point = { x: number; y: number };
 export type Size = { width: number; height: number };
-export type Box = Point & Size;
+/** A round box is the disc inside it. */
+export type Box = Point & Size & { isRound?: boolean };
 
 /** The name of a colour in www/app/base.css, such as "ink", "bad" or "t2". */
 export type Colour = string;

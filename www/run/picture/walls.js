@@ -32,8 +32,6 @@ const TARGET = { width: 26, height: 26 };
 const LABEL = { width: 84, height: 38 };
 /** In a larger cluster, the wall has a label only if there is room near it. */
 const NAMED_NODES_MAX = 20;
-/** A port of at least this height is a second card of its node. */
-const CARD_MIN = 28;
 /** Half the width of a bridge, in pixels. */
 const BRIDGE = 7;
 const PLANS_KEPT = 8;
@@ -85,13 +83,11 @@ export function drawWalls(drawing, moment) {
 }
 
 /** @param {Drawing} drawing @param {Moment} moment @returns {Member[]} */
-function nodesOf({ parts, ports }, moment) {
+function nodesOf({ parts }, moment) {
   const ids = moment.nodes.map(({ id }) => id).filter((id) => parts.has(`node ${id}`));
   return sidesAlong(moment, ids).map((side, k) => {
     const part = `node ${ids[k]}`;
-    const [card, port] = [/** @type {Box} */ (parts.get(part)), ports.get(part)];
-    const isCard = port && Math.min(port.width, port.height) >= CARD_MIN;
-    return { part, side, boxes: isCard ? [card, port] : [card] };
+    return { part, side, boxes: [/** @type {Box} */ (parts.get(part))] };
   });
 }
 

@@ -28,8 +28,8 @@ export class Targets {
     this.root = root;
     /** @type {Target[]} */
     this.all = [];
-    /** The further cards of nodes. Only the pointer needs them. @type {[id: number, box: Box][]} */
-    this.secondCards = [];
+    /** The rows of nodes. Only the pointer needs them. @type {[id: number, box: Box][]} */
+    this.rows = [];
     /** The id of the target that Tab reaches, by group. @type {Record<string, number>} */
     this.stops = {};
     /** Whether the focus came by a click. The space bar and the arrow keys then belong to playback. */
@@ -39,12 +39,16 @@ export class Targets {
     /** The targets as they were rendered last. */
     this.rendered = "";
     root.addEventListener("pointerdown", () => (this.clicked = true));
+    root.addEventListener("pointerover", ({ target }) =>
+      this.light(/** @type {SVGElement} */ (target).dataset),
+    );
+    root.addEventListener("pointerout", () => this.light({}));
     // Tab goes down elsewhere, and comes up on the target that it has reached.
     root.addEventListener("keyup", ({ key }) => key === "Tab" && (this.clicked = false));
   }
 
   /** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @param {{ node: number, message: number }} selected */
-  draw({ parts, names, cardTexts, messages, breaks, secondCards }, moment, view, selected) {
+  draw({ parts, names, cardTexts, messages, breaks, rows }, moment, view, selected) {
     const of = `${moment.histories} ${moment.position} ${moment.nodes.length}`;
     if (of !== this.labels.of) {
       const labelOf = (/** @type {NodeSummary} */ node) =>
@@ -84,12 +88,18 @@ export class Targets {
           look: id === selected.message ? "selected" : "",
         });
     this.all = all;
-    this.secondCards = [...secondCards];
+    this.rows = [...rows];
     this.render();
   }
 
+  /** Lights a node's disc and its row together. @param {DOMStringMap} pointed */
+  light({ node, row = node }) {
+    for (const each of this.root.querySelectorAll("rect"))
+      each.toggleAttribute("data-lit", row !== undefined && row === (each.dataset.node ?? each.dataset.row));
+  }
+
   render() {
-    const state = JSON.stringify([this.all, this.stops, this.secondCards]);
+    const state = JSON.stringify([this.all, this.stops, this.rows]);
     if (state === this.rendered) return;
     this.rendered = state;
     const groups = Object.entries(GROUPS).map(([kind, label]) => {
@@ -98,12 +108,12 @@ export class Targets {
       const buttons = targets.map((target) => this.button(target, target === stop));
       return stop ? svg`<g role="group" aria-label=${label}>${buttons}</g>` : nothing;
     });
-    const cards = this.secondCards.map(
+    const rows = this.rows.map(
       ([id, { x, y, width, height }]) =>
-        svg`<rect class="target second" aria-hidden="true" x=${x} y=${y} width=${width} height=${height} rx="10"
+        svg`<rect class="target row" aria-hidden="true" data-row=${id} x=${x} y=${y} width=${width} height=${height} rx="10"
           @click=${() => this.stage.callbacks.openNode(id)}></rect>`,
     );
-    render([cards, groups], this.root);
+    render([rows, groups], this.root);
   }
 
   /** @param {Target} target @param {boolean} isStop */
@@ -119,7 +129,7 @@ export class Targets {
     };
     return svg`<rect class="target ${kind} ${look}" role="button" aria-label=${label} tabindex=${isStop ? 0 : -1}
       aria-haspopup=${hasMenu ? "menu" : nothing} data-node=${only("node")} data-client=${only("client")}
-      data-message=${only("message")} data-target="${kind} ${id}" x=${x} y=${y} width=${width} height=${height} rx="10"
+      data-message=${only("message")} data-target="${kind} ${id}" x=${x} y=${y} width=${width} height=${height} rx=${box.isRound ? height / 2 : 10}
       @click=${open} @contextmenu=${hasMenu ? open : nothing} @focusin=${() => this.onFocus(target)}
       @keydown=${(/** @type {KeyboardEvent} */ event) => this.onKey(event, target)}>${kind === "break" ? svg`<title>${label}</title>` : nothing}</rect>`;
   }

@@ -1,0 +1,213 @@
+// The nodes of a ring: discs with their names, epochs and timers, their roles beside them, and the links between them.
+
+import { Crown } from "lucide";
+import { colourOf, xy } from "../picture/drawing.js";
+import { boxAround, centreOf, clamp, encloses, grown, overlap } from "../picture/geometry.js";
+import { inRing, ringLayout } from "../picture/layout.js";
+import { textWidth, wrapText } from "../picture/measure.js";
+import { drawTimerArc } from "../picture/timers.js";
+import { LIST } from "./rooms.js";
+
+/** @import { Disc } from "./types" */
+/** @import { Rooms } from "./rooms.js" */
+
+/** The widths of a disc with its timer: the largest, and the least with its name, with its epoch, and with its role. */
+const SIZE = { most: 88, named: 72, epoch: 56, role: 22 };
+/** The room for a role: its line, its width beside a disc, and its greatest width. */
+const ROLE = { line: 15, beside: 66, most: 150 };
+/** A larger cluster has no lines between its nodes, and no roles beside those that just follow. */
+const [LINKED_MAX, ROLES_MAX] = [7, 13];
+const HALO = 6;
+/** A lower ring has the roles left and right of its discs. */
+const FLAT = 250;
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {number[]} ids
+ * @param {Rooms} rooms
+ * @returns {Map<number, Box>}
+ */
+export function seatDiscs(drawing, moment, ids, { ring, rows, isList }) {
+  const square = (/** @type {number} */ side) => ({ width: side, height: side });
+  drawing.wallRooms.push(ring);
+  if (isList) {
+    const x = ring.x + ring.width - LIST.role - 24;
+    return new Map(
+      [...rows].map(([id, row]) => [
+        id,
+        boxAround({ x, y: centreOf(row).y }, square(Math.min(42, row.height - 5))),
+      ]),
+    );
+  }
+  const isFlat = ring.height < FLAT && ring.width > 300;
+  const hasSides = ids.length <= ROLES_MAX && (isFlat || ids.length > 6);
+  const inner = grown(
+    ring,
+    -HALO - (hasSides ? ROLE.beside : ids.length === 4 ? ring.width / 16 : 2),
+    -HALO - (isFlat ? 0 : ROLE.line),
+  );
+  const area = boxAround(centreOf(inner), {
+    width: inner.width,
+    height: Math.min(inner.height, inner.width * (ids.length > 4 ? 1.3 : 1)),
+  });
+  // The space between the discs belongs to the messages.
+  const gap = ids.length > 7 ? 0.1 : ids.length > 5 ? 0.4 : ids.length > 4 || isFlat ? 0.55 : 1.4;
+  let side = ids.length > 5 ? SIZE.named : SIZE.most;
+  while (side > SIZE.role && !inRing(ids.length, area, square(side), side * gap)) side -= 4;
+  return ringLayout(drawing, moment, [square(side)], { area, ids, gap: 2 });
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Map<number, Disc>} discs
+ * @param {Map<number, Box>} seats
+ * @param {Rooms} rooms
+ */
+export function drawDiscs(drawing, moment, discs, seats, rooms) {
+  if (!rooms.isList && seats.size <= LINKED_MAX) drawLinks(drawing, moment, seats);
+  const all = [...seats].map(([id, seat]) => {
+    const box = drawing.take(drawing.part(`node ${id}`, { ...seat, isRound: true }));
+    return { node: moment.nodes[id], box, look: lookOf(moment.nodes[id], discs.get(id)) };
+  });
+  // The roles that say most choose their places first.
+  for (const { node, box, look } of all.sort((a, b) => Number(b.look.isStrong) - Number(a.look.isStrong))) {
+    drawDisc(drawing, moment, node, box, look);
+    if (look.isStrong || seats.size <= ROLES_MAX) drawRole(drawing, node.id, box, look, rooms);
+  }
+}
+
+/**
+ * A disc with all that a fault changes.
+ * @param {NodeSummary} node
+ * @param {Disc} [disc]
+ */
+export function lookOf({ status, epoch: number, forges }, disc = {}) {
+  const { epoch = [], colour = colourOf(number), lies = forges ? "Forger" : "", timer, fate } = disc;
+  const roles = [disc.role ?? []].flat().filter(Boolean);
+  const look = { roles, epoch, colour, tone: colour, timer, leads: Boolean(disc.leads), isStrong: true };
+  const prefixed = (/** @type {string} */ word) => [...roles.map((each) => `${word} · ${each}`), word];
+  if (status === "crashed") {
+    const words = [...(fate ? [`Crashed, ${fate}`] : []), "Crashed", "Down"];
+    return { ...look, roles: words, colour: "bad", tone: "bad", timer: null, leads: false };
+  }
+  if (status === "paused") return { ...look, roles: prefixed("Paused"), tone: "warn" };
+  if (lies) return { ...look, roles: prefixed(lies), tone: "bad" };
+  return look.leads || disc.active ? look : { ...look, tone: "soft", isStrong: false };
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Map<number, Box>} seats
+ */
+function drawLinks(drawing, { cuts }, seats) {
+  let data = "";
+  for (const [a, from] of seats)
+    for (const [b, to] of seats)
+      if (a < b && !cuts.some((link) => link.includes(a) && link.includes(b)))
+        data += `M${xy(centreOf(from))}L${xy(centreOf(to))}`;
+  drawing.on("bands", () =>
+    drawing.path(data, { stroke: "mark", width: 1, opacity: cuts.length > 0 ? 0.6 : 0.25 }),
+  );
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {NodeSummary} node
+ * @param {Box} box
+ * @param {ReturnType<typeof lookOf>} look
+ */
+function drawDisc(drawing, moment, { id, status }, box, { epoch, colour, tone, timer, leads, isStrong }) {
+  const rim = clamp((box.height - SIZE.role) / 5, 0, 6);
+  const face = grown(box, -rim);
+  drawing.rect(face, {
+    fill: leads ? colour : status === "crashed" ? "paper" : "panel",
+    stroke: isStrong ? tone : colour,
+    width: isStrong ? 2.5 : 1.5,
+    dash: status === "up" ? undefined : "5 4",
+    radius: face.height / 2,
+  });
+  if (timer && timer.due_ms > timer.set_ms && rim > 0)
+    drawTimerArc(drawing, moment, timer, drawing.part(`node ${id} timer`, box), Math.max(2, rim - 2));
+  const { x, y } = centreOf(box);
+  const hasEpoch = box.height >= SIZE.epoch && epoch.length > 0;
+  const isNamed = box.height >= SIZE.named;
+  const hasCrown = leads && box.height >= SIZE.epoch;
+  const style = { align: /** @type {const} */ ("middle"), room: face.width - (isNamed ? 6 : 1) };
+  const at = { x: x + (hasCrown && !isNamed ? 8 : 0), y: y - (hasEpoch ? (isNamed ? 4 : 9) : 0) };
+  if (hasCrown) drawing.icon(Crown, isNamed ? { x, y: at.y - 16 } : { x: x - 8, y: at.y }, 15, "on");
+  if (face.height < 15) return;
+  const names = [...(isNamed ? [`Node ${id}`] : []), String(id), ""];
+  drawing.text(names, at, {
+    ...style,
+    size: face.height > 30 ? (isNamed && box.height < SIZE.most ? 14 : 15) : 13,
+    bold: true,
+    colour: leads ? "on" : "ink",
+  });
+  if (hasEpoch)
+    drawing.text(
+      epoch,
+      { x, y: at.y + 16 },
+      { ...style, room: face.width - (isNamed ? 14 : 6), size: 13, colour: leads ? "on" : colour },
+    );
+}
+
+/**
+ * Writes the longest wording that has a free place on the outer side of its disc.
+ * @param {Drawing} drawing
+ * @param {number} id
+ * @param {Box} disc
+ * @param {ReturnType<typeof lookOf>} look
+ * @param {Rooms} rooms
+ */
+function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, isList }) {
+  const epochs = disc.height < SIZE.epoch ? epoch.slice(-1) : [];
+  const wordings = [
+    ...roles.flatMap((role) => epochs.map((each) => `${role}, ${each}`)),
+    ...roles,
+    ...epochs,
+  ];
+  const [{ x, y }, middle] = [centreOf(disc), centreOf(ring)];
+  const [across, down] = [isList || x >= middle.x - 1 ? 1 : -1, y <= middle.y ? -1 : 1];
+  const room = isList ? { ...ring, y: disc.y - 3, height: disc.height + 6 } : grown(ring, 3);
+  const isFree = (/** @type {Box} */ box) =>
+    encloses(room, box) && !drawing.taken.some((other) => overlap(other, box));
+  const isTop = Math.abs(x - middle.x) < 1 && !isList;
+  for (const words of wordings)
+    for (const most of isTop ? [ring.width, ROLE.most] : [ring.width / 3, ring.width / 2 - 4, ROLE.beside]) {
+      const wrapped = wrapText(words, most, 13, isStrong);
+      const lines =
+        wrapped.length > 1 && words.includes(", ") ? words.replace(", ", ",\n").split("\n") : wrapped;
+      const width = Math.max(...lines.map((line) => textWidth(line, 13, isStrong)));
+      if (lines.length > 2 || width > most || lines.join(" ") !== words) continue;
+      const size = { width, height: lines.length * ROLE.line };
+      const centres = [
+        {
+          x: clamp(x, ring.x + width / 2, ring.x + ring.width - width / 2),
+          y: y + down * ((disc.height + size.height) / 2 + HALO),
+        },
+        ...(isTop ? [1, -1] : [across]).map((side) => ({
+          x: x + side * ((disc.width + width) / 2 + HALO),
+          y,
+        })),
+      ];
+      // In a flat ring, the place above a disc belongs to the role of its neighbour.
+      if (ring.height < FLAT) centres.push(...centres.splice(0, 1));
+      const box = centres.map((centre) => boxAround(centre, size)).find(isFree);
+      if (!box) continue;
+      drawing.part(`node ${id} role`, box);
+      const style = {
+        size: 13,
+        bold: isStrong,
+        colour: tone,
+        align: /** @type {const} */ ("middle"),
+        halo: true,
+      };
+      return lines.forEach((line, k) =>
+        drawing.text(line, { x: centreOf(box).x, y: box.y + (k + 0.5) * ROLE.line }, style),
+      );
+    }
+}

@@ -1,0 +1,77 @@
+// The picture of a cluster: its clients, its nodes as discs on a ring, and a row of state for each node.
+// The ring shows who talks, and the rows show who knows what. types.d.ts says what a protocol supplies.
+
+import { centreOf, grown, rowsOf } from "../picture/geometry.js";
+import { drawClients } from "./clients.js";
+import { drawDiscs, seatDiscs } from "./discs.js";
+import { CAPTION, roomsOf } from "./rooms.js";
+import { drawRows } from "./rows.js";
+
+/** @import { Quorum, Ring } from "./types" */
+
+/** More quorums would hide each other. */
+const QUORUMS_MAX = 2;
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {Ring} ring
+ */
+export function drawRing(drawing, moment, ring) {
+  const ids = ring.ids ?? moment.nodes.map(({ id }) => id);
+  const discs = new Map(ids.map((id) => [id, ring.disc(moment.nodes[id])]));
+  const quorums = (ring.quorums ?? []).filter(({ nodes }) => nodes.length > 0).slice(0, QUORUMS_MAX);
+  const rooms = roomsOf(drawing, moment, ring, ids);
+  if (rooms.clients) drawClients(drawing, moment, rooms.clients, ring.client);
+  const seats = seatDiscs(drawing, moment, ids, rooms);
+  drawDiscs(drawing, moment, discs, seats, rooms);
+  if (rooms.rows.size > 0) drawRows(drawing, moment, { ...ring, quorums }, discs, rooms);
+  if (rooms.block) ring.block?.draw(rooms.block);
+  ring.foot?.draw(rooms.foot);
+  quorums.forEach((quorum, k) => drawHalos(drawing, quorum, seats, k));
+  drawCaptions(drawing, quorums, rooms.captions);
+}
+
+/**
+ * The second quorum lies around the first, so a node in both has two rings.
+ * @param {Drawing} drawing
+ * @param {Quorum} quorum
+ * @param {Map<number, Box>} seats
+ * @param {number} level
+ */
+function drawHalos(drawing, { nodes, colour, label }, seats, level) {
+  drawing.quorum([label].flat()[0], nodes);
+  for (const seat of nodes.flatMap((id) => seats.get(id) ?? [])) {
+    const box = grown(seat, Math.min(6, seat.height / 8));
+    const style = level === 0 ? { fill: colour, opacity: 0.25 } : { stroke: colour, width: 4, opacity: 0.55 };
+    drawing.on("bands", () => drawing.rect(box, { ...style, radius: box.height / 2 }));
+  }
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Quorum[]} quorums
+ * @param {Box} room
+ */
+function drawCaptions(drawing, quorums, room) {
+  const lines = rowsOf(room, Math.floor(room.height / CAPTION));
+  const style = {
+    size: room.width > 400 ? 15 : 13,
+    room: room.width,
+    align: /** @type {const} */ ("middle"),
+  };
+  quorums.slice(0, lines.length).forEach(({ label, colour, part }, k) => {
+    const wordings = [label].flat().map((each) => each.split("\n"));
+    const isAlone = quorums.length < lines.length;
+    const texts = wordings.flatMap((each) => (isAlone ? each[0] : [each.join(". "), each[0]]));
+    const box = drawing.text(texts, centreOf(lines[k]), { ...style, bold: true, colour });
+    if (part) drawing.part(part, grown(box, 3, 1));
+    const [, reason = ""] = wordings[0];
+    if (isAlone)
+      drawing.text([reason, reason.split(": ").at(-1) ?? ""], centreOf(lines[1]), {
+        ...style,
+        size: 13,
+        colour: "soft",
+      });
+  });
+}
