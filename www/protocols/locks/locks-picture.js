@@ -43,7 +43,8 @@ export const locksPicture = {
     const hasCopies = Boolean(moment.mark.focus?.nodes || disagree(scene));
     /** @type {string[]} */
     let names = [];
-    drawRing(drawing, moment, {
+    const withAllClients = { ...moment, clients: scene.clients.length };
+    drawRing(drawing, withAllClients, {
       ids: service.map(({ id }) => id),
       disc: (node) => discOf(raft, node),
       ...(hasCopies ? { columns: copyColumns(scene) } : { log: logOf(raft, drawing.hasCards) }),

@@ -1,6 +1,7 @@
 // What the lock manager's pictures, headlines and tables read from a moment: the committed lock table, its history, and
 // what the clients believe.
 
+import { markedParts } from "../../run/picture/marks.js";
 import { askCluster } from "../common/ask.js";
 import { HISTORY } from "./history.js";
 import { lockOfOp } from "./words.js";
@@ -113,7 +114,12 @@ export function lockNames({ table, used, pending, moment }, max, wanted) {
   const held = table.locks.toSorted((a, b) => b.waiting - a.waiting).map(({ name }) => name);
   const [, client] = (!moment.isStep && moment.mark.outline?.[0]?.match(/^client (\d+)$/)) || [];
   const asked = client === undefined ? undefined : lockOfOp(pending?.get(Number(client))?.fact);
-  const named = [asked ?? [], moment.mark.focus?.lock ?? []].flat();
+  const marked = markedParts(moment.mark).map((part) => part.split(" ")[1]);
+  const named = [
+    asked ?? [],
+    moment.mark.focus?.lock ?? [],
+    held.filter((name) => marked.includes(name)),
+  ].flat();
   return [...new Set([...named, ...(wanted ?? [...held, ...(used ?? [])])])].slice(0, max).sort();
 }
 

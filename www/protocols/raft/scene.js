@@ -1,5 +1,6 @@
 // The state of a Raft cluster at one moment, as both pictures read it.
 
+import { markedParts } from "../../run/picture/marks.js";
 import { latestFirst } from "../common/telling.js";
 import { clusterOf, contentAt } from "./cluster.js";
 import { pastOf } from "./record.js";
@@ -87,11 +88,11 @@ export class Scene {
 
   /** The indices that must be in sight: those of the given things, and those that a step marks as wrong. @param {({ index?: number } | null)[]} things */
   stressed(things) {
-    const wrong = (this.moment.mark.wrong ?? []).flatMap((name) => / entry (\d+)$/.exec(name)?.[1] ?? []);
+    const marked = markedParts(this.moment.mark).flatMap((name) => / entry (\d+)$/.exec(name)?.[1] ?? []);
     const { at, entry, lost } = this.moment.mark.focus?.told ? this.moment.mark.focus : {};
     // The index that the headline names is in sight, even if a band is about another one.
     const named = lost?.index ?? at ?? entry;
-    return named > 0 ? [named] : [...things.flatMap((thing) => thing?.index ?? []), ...wrong.map(Number)];
+    return named > 0 ? [named] : [...things.flatMap((thing) => thing?.index ?? []), ...marked.map(Number)];
   }
 
   /** The key whose value the nodes show, in runs that are about what clients read. */

@@ -50,6 +50,13 @@ export function drawOutline(drawing, box, colour) {
 export const drawArrowhead = (drawing, centre, colour) =>
   drawing.path(`M${xy(centre)}m0 -6l6.5 11h-13Z`, { fill: colour, stroke: "paper" });
 
+/** The names of the parts that a mark points at. A picture must keep them in sight. @param {Moment["mark"]} mark */
+export const markedParts = ({ outline = [], wrong = [], notes = {} }) => [
+  ...outline,
+  ...wrong,
+  ...Object.keys(notes),
+];
+
 /** Places and draws either the optional notes or the others. @param {Drawing} drawing @param {boolean} optional */
 export function drawNotes(drawing, optional) {
   for (const { text, near, colour = "ink", isQuiet = false, onPlace } of drawing.notes.filter(

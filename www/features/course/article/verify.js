@@ -1,5 +1,6 @@
 // Plays a whole chapter, and throws a `Mistake` where the run contradicts it. The page does this with a teacher's file.
 
+import { markedParts } from "../../../run/picture/marks.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { paint, picturesOf } from "../../../run/picture/paint.js";
 import { isReached, violationsOf } from "../../../run/story/goal.js";
@@ -79,8 +80,7 @@ function verifyPicture(playback, path) {
   const offered = picturesOf(playback.view, playback.player.scenario.options).map(([name]) => name);
   if (playback.picture) requireKnown(playback.picture, offered, "picture", path);
   const { problems, parts } = paintFigure(playback, SIZES.wide);
-  const { outline = [], wrong = [], notes = {} } = playback.caption().mark;
-  for (const part of [...outline, ...wrong, ...Object.keys(notes)])
+  for (const part of markedParts(playback.caption().mark))
     requireKnown(part, [...parts.keys()], "part", [...path, "mark"]);
   const missing = problems.find((problem) => problem.startsWith("no message"));
   if (missing) throw new Mistake([...path, "mark", "messages"], `At this moment, ${missing}.`);
