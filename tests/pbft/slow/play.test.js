@@ -27,7 +27,7 @@ test("a request takes six stops, and its value lands in every row", async () => 
     "You accept the result “ok” for your x = 42",
   ]);
   const drawing = run.paint("cluster", FREE_SIZES.laptop);
-  for (const id of [0, 1, 2, 3]) assert.equal(textsOfNode(drawing, id).at(-1), "42");
+  for (const id of [0, 1, 2, 3]) assert.deepEqual(textsOfNode(drawing, id).slice(-3), ["42", "42", "1"]);
 });
 
 test("one request is enough for two stories, and the lying primary is replaced", async () => {

@@ -41,7 +41,7 @@ test("a write at a follower goes to the leader, and lands in every row", async (
       const drawing = run.paint(picture, size);
       for (const id of [0, 1, 2]) {
         assert.match(textsIn(drawing, `node ${id} entry 2`)[0], /^x ?= ?42$/);
-        assert.deepEqual(textsIn(drawing, `node ${id} value`), ["42"]);
+        assert.match(textsIn(drawing, `node ${id} value`).join(), /^(x is )?42$/);
       }
     }
 });

@@ -128,7 +128,7 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
   const stroke = isStuck ? "bad" : isPaused ? "warn" : colour;
   drawing.rect(box, { fill: "panel", stroke, width: 2, radius: 9, dash: isPaused ? "6 4" : undefined });
   const inner = grown(box, box.width < 100 ? -4 : -8, 0);
-  const hasLine = box.height >= 50;
+  const hasLine = box.height >= 42;
   const middle = centreOf(box).y;
   const y = middle - (hasLine ? Math.min(18, box.height * 0.24) : 2);
   const cell = { x: inner.x + inner.width - 62, y: y - 9, width: 62, height: 18 };
@@ -141,8 +141,8 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
   const lease = leaseLeft(scene, client);
   const bar = {
     ...inner,
-    y: hasLine ? middle + Math.min(24, box.height / 2 - 9) : box.y + box.height - 7,
-    height: hasLine ? 5 : 3,
+    y: middle + Math.min(24, box.height / 2 - 6),
+    height: box.height > 60 ? 5 : 3,
   };
   drawing.rect(bar, { fill: "grid", radius: 2 });
   drawing.on("live", () => {
@@ -154,11 +154,11 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
     const kind = count > 1 ? `${count} times` : mode === "shared" ? "Shared" : "Lease";
     const indent = isPaused ? 15 : 0;
     const texts = hasCell
-      ? [`${isPaused ? "Paused" : kind}: ${left}`, left]
+      ? [`${kind}: ${left}`, ...(lease ? [`Lease: ${duration(lease.left)}`] : []), left]
       : [`Token ${token}`, String(token)];
     const style = { size: 13, colour: isPaused ? "warn" : "soft", room: inner.width - indent };
-    drawing.text(texts, { x: inner.x + indent, y: bar.y - 11 }, style);
-    if (isPaused) drawing.icon(Pause, { x: inner.x + 6, y: bar.y - 11 }, 12, "warn");
+    drawing.text(texts, { x: inner.x + indent, y: bar.y - bar.height - 5 }, style);
+    if (isPaused) drawing.icon(Pause, { x: inner.x + 6, y: bar.y - bar.height - 5 }, 12, "warn");
   });
 }
 

@@ -82,10 +82,9 @@ const logOf = (raft, hasWords) => ({
     if (!hasWords) return { ...cell, text: "" };
     const { op, request } = raft.content(id, entry);
     const words = opWords(op).at(-1) ?? (entry.kind === "noop" ? "no-op" : entry.text.split(" ")[0]);
+    const told = { ...cell, text: words, sub: request ? who(raft.moment, request.client) : [] };
     // Renewals are routine.
-    return words === "renew"
-      ? { ...cell, text: words, colour: "faint", look: "empty" }
-      : { ...cell, text: words, sub: request ? who(raft.moment, request.client) : [] };
+    return words === "renew" ? { ...told, colour: "faint", look: "empty" } : told;
   },
   row(id) {
     const { last, snapshot } = raft.view(id).log;

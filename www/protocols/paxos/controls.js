@@ -34,7 +34,11 @@ export const proposeColumn = (moment) => ({
   cells(id) {
     const forms = ["Propose", "Send", "Go"].map((label) => formOf(moment, id, label));
     const [{ name, fields, buttons }] = forms;
-    const button = { ...buttons[0], press: () => proposal(id, fields[0].value) };
+    const button = {
+      ...buttons[0],
+      label: `Propose ${fields[0].value}`,
+      press: () => proposal(id, fields[0].value),
+    };
     return { forms: [...forms, { name, buttons: [button] }] };
   },
 });

@@ -27,7 +27,7 @@ export const quorums = {
       });
       // A node that has never proposed has nothing in that column to point at.
       for (const [id, row] of drawing.rows)
-        if (!history.proposers.has(id)) drawing.part(`proposer ${id}`, row);
+        if (moment.isStep && !history.proposers.has(id)) drawing.part(`proposer ${id}`, row);
       markForcing(drawing, moment, history);
       markHarm(drawing, moment, history);
     });

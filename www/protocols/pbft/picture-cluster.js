@@ -110,13 +110,15 @@ function voteColumns(round) {
           each.fate !== "under way" &&
           each.fate !== "lost",
       );
-      const told = lie && { sub: [`${lie.from} said ${requestOf(round, lie)?.letter}`, `${lie.from} lied`] };
+      const told = lie && {
+        sub: [`${lie.from} said ${requestOf(round, lie)?.letter}`, `lie by ${lie.from}`],
+      };
       return { ...certificateCell(certificate), ...told, part: `${key}s ${id}` };
     },
   });
   const title = round.seq > 0 ? [`number ${round.seq}`, `no. ${round.seq}`] : "request";
   const phases = round.cluster.has_commit_phase ? ["prepare", "commit"] : ["prepare"];
-  return [{ title, letters: [8, 14], cells: (id) => requestCell(round, id) }, ...phases.map(votes)];
+  return [{ title, letters: [7.4, 14], cells: (id) => requestCell(round, id) }, ...phases.map(votes)];
 }
 
 /**
@@ -212,8 +214,9 @@ function quorumsOf(round) {
   const { isStep, mark, nodes } = round.moment;
   // A twin votes under the number of another node, so the voters do not say which discs to mark.
   if (nodes.some(({ glance }) => glance.twin)) return [];
-  const k =
-    !isStep && round.cluster.has_commit_phase && ["commit", "reply"].includes(mark.focus?.phase) ? 1 : 0;
+  // The words then name the nodes that have replied, which need not be the voters.
+  if (!isStep && mark.focus?.phase === "reply") return [];
+  const k = !isStep && round.cluster.has_commit_phase && mark.focus?.phase === "commit" ? 1 : 0;
   const full = round.views
     .flatMap(({ faulty }, id) => (faulty ? [] : certificatesAt(round, id).slice(k, k + 1)))
     .filter(({ isFull }) => isFull);

@@ -138,7 +138,7 @@ export function commandOf(scene, id, entry) {
   if (kind !== "config") return [contentOf(entry, op), contentOf(entry, op).replaceAll(" = ", "=")];
   const { outgoing = [], learners = [] } = config ?? {};
   if (outgoing.length > 0) return ["old + new members", "old + new", "joint"];
-  return learners.length > 0 ? ["add learner", "learner"] : ["new members", "members", "new"];
+  return learners.length > 0 ? ["add learner", "learner", "add"] : ["new members", "members", "new"];
 }
 
 /** Adds a look to the legend, in the order of KEY. @param {Drawing} drawing @param {keyof typeof KEY} look */

@@ -82,7 +82,9 @@ function shapesOf(message) {
     );
     return { words, cells: shown, width, height: hasEnded ? LOW : HEIGHT };
   };
-  const short = isLost(message) ? ["Lost"] : [label.text, label.subject ?? label.text.split(/[,:] /)[0]];
+  const short = isLost(message)
+    ? ["Lost"]
+    : [label.text.replace(/:$/, ""), label.subject ?? label.text.split(/[,:] /)[0]];
   return [
     shape(fitText(name, FULL_WIDTH, TEXT_SIZE, true), cells),
     shape(fitText(short, SHORT_WIDTH, TEXT_SIZE, true), []),

@@ -174,7 +174,7 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
   const [across, down] = [isList || x >= middle.x - 1 ? 1 : -1, y <= middle.y ? -1 : 1];
   const room = isList ? { ...ring, y: disc.y - 3, height: disc.height + 6 } : grown(ring, 3);
   const isFree = (/** @type {Box} */ box) =>
-    encloses(room, box) && !drawing.taken.some((other) => overlap(other, box));
+    encloses(room, box) && !drawing.taken.some((other) => overlap(other, grown(box, isList ? 0 : 4, 0)));
   const isTop = Math.abs(x - middle.x) < 1 && !isList;
   for (const words of wordings)
     for (const most of isTop ? [ring.width, ROLE.most] : [ring.width / 3, ring.width / 2 - 4, ROLE.beside]) {

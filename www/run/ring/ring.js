@@ -25,7 +25,8 @@ export function drawRing(drawing, moment, ring) {
   if (rooms.clients) drawClients(drawing, moment, rooms.clients, ring.client);
   const seats = seatDiscs(drawing, moment, ids, rooms);
   drawDiscs(drawing, moment, discs, seats, rooms);
-  if (rooms.rows.size > 0) drawRows(drawing, moment, { ...ring, quorums }, discs, rooms);
+  const hasState = ring.log || ring.columns?.length || ids.some((id) => ring.instead?.(id));
+  if (hasState && rooms.rows.size > 0) drawRows(drawing, moment, { ...ring, quorums }, discs, rooms);
   if (rooms.block) ring.block?.draw(rooms.block);
   ring.foot?.draw(rooms.foot);
   quorums.forEach((quorum, k) => drawHalos(drawing, quorum, seats, k));

@@ -70,7 +70,7 @@ export function roomsOf(drawing, moment, ring, ids) {
   const ringLeast = [80, 80, 120, 130, 150][count - 1] ?? 190;
   const rowsYield = ring.block && !ring.block.yields;
 
-  const fitsBelow = area.height >= ringLeast * 1.5 + heightAt(ROW.good) + blockLeast;
+  const fitsBelow = area.height >= ringLeast * 1.5 + heightAt(ROW.good) + blockMost;
   const isBeside = area.width >= (fitsBelow ? BESIDE.always : BESIDE.can);
   const spare = area.height - blockLeast - heightAt(ROW.least);
   const isList = !isBeside && !rowsYield && count === ids.length && spare >= 0 && spare < ringLeast;

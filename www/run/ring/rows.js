@@ -64,8 +64,8 @@ export function drawRows(drawing, moment, ring, discs, { table, rows, isList }) 
       drawing.on("bands", () => drawing.rect(grown({ ...row, x, width }, 2, 0), { ...style, radius: 3 }));
     }
   }
-  // One box stands for all cells, so the search for free places stays quick. Without a ring, a step needs the empty cells.
-  if (!(isList && moment.isStep)) {
+  // One box stands for all cells, so the search for free places stays quick. In a small box, a step needs the empty cells.
+  if (!moment.isStep || (!isList && drawing.width >= NAMED_FROM)) {
     drawing.taken.length = taken;
     drawing.take({ x: table.x, y: table.y - HEAD, width: end - table.x, height: table.height + HEAD });
   }
