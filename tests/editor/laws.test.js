@@ -9,7 +9,7 @@ const { SYNOD_LONG, SYNOD_SEED, SYNOD_SEEDS } = process.env;
 const SEEDS = Number(SYNOD_SEEDS ?? (SYNOD_LONG ? 10_000 : 20));
 const FIRST_SEED = Number(SYNOD_SEED ?? (SYNOD_LONG ? randomInt(2 ** 30) : 0));
 /** Runs of rare kinds, which a sample would miss. */
-const RARE_SEEDS = [397, 61851855, 61852287, 61856609, 1060190878, 1060191281];
+const RARE_SEEDS = [397, 61851855, 61852287, 61856609, 1060190878, 1060191281, 304217952];
 const STARTS = ["", "", "- ", "- ", "- [ ] ", "1. ", "## ", "> "];
 
 const wordsIn = (text) => text.match(/w\d+x/g) ?? [];
@@ -173,16 +173,21 @@ law("when all undo everything, the first text is back", [2, 3], (play, all) => {
     play.gossip();
   });
   play.times(0, 2, () => play.choose(play.pick(all)));
-  const next = () => {
-    const able = [...all, ...made].filter(({ text }) => text.replica.canUndo);
-    return able.findLast(({ text }) => !text.replica.findVoidEdits()) ?? able.at(-1);
-  };
+  const next = () => [...all, ...made].findLast(({ text }) => text.replica.canUndo);
+  let hasSkipped = false;
   for (sync(all); next(); sync(all)) {
     const typist = next();
+    const [before, hasVoid] = [typist.words, typist.text.replica.findVoidEdits()];
     goBack(typist, "undo");
+    hasSkipped ||= hasVoid && typist.words === before;
     play.note(typist, "undoes in sync");
   }
-  assert.equal(all[0].words, play.first);
+  // An undo that finds nothing visible goes on through earlier steps. By the rule of void.rs, their words then stay.
+  const isKept = (word) => !hasSkipped || play.first.includes(word);
+  assert.equal(
+    all[0].words.replace(/w\d+x/g, (word) => (isKept(word) ? word : "")),
+    play.first,
+  );
 });
 
 law("runs that are typed at one place never interleave", [2, 3], (play, all) => {
