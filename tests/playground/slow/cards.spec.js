@@ -134,18 +134,13 @@ test("on a low phone, the page scrolls only for a picture that needs the room", 
   await page.setViewportSize({ width: 375, height: 667 });
   const scrolls = () => page.locator(".run-page").evaluate((run) => run.scrollHeight > run.clientHeight);
   await openOwn(page, "paxos");
-  const gap = () =>
-    page.evaluate(() => {
-      const { parts } = window.synod.page.stage.drawing;
-      const [proposer, acceptor] = [parts.get("proposer 0"), parts.get("node 0")];
-      return acceptor.y - proposer.y - proposer.height;
-    });
-  await expect.poll(gap).toBeGreaterThan(30);
+  await expect(page.locator("#stage").getByRole("textbox")).toHaveCount(3);
+  await expect.poll(scrolls).toBe(true);
 
   await openOwn(page, "kv");
   await page.getByRole("button", { name: "Put", exact: true }).click();
   await page.evaluate(() => window.synod.player.seek(window.synod.player.now + 100));
-  await expect(page.locator("#stage").getByText("tea", { exact: true })).toHaveCount(3);
+  await expect(page.locator("#stage").getByText("drink = tea", { exact: true })).toHaveCount(3);
 
   await openOwn(page, "raft");
   await expect.poll(scrolls).toBe(false);

@@ -127,7 +127,7 @@ test("the names that Synod supplies are neither a headline nor a print", async (
   );
 });
 
-test("a small card shows the variables that have changed or matter, with their whole names", async () => {
+test("a small picture shows the variables that have changed or matter, with their whole names", async () => {
   const director = await checkAt("raft", "Two candidates", { style: "class", ms: 0 });
   const { player } = director;
   const vote = traceOf(player).find(({ kind, name }) => kind === "deliver" && name === "vote");
@@ -135,7 +135,10 @@ test("a small card shows the variables that have changed or matter, with their w
   assert.ok(player.simulation.node(vote.node).changed.includes("election_timeout"));
   const drawing = painted(director, { width: 500, height: 290 }, "cluster");
   assert.deepEqual(faultsOf(drawing), []);
-  const texts = textsIn(drawing, `node ${vote.node}`).join(" | ");
-  assert.match(texts, /current_term \| 1 \| state \| follower \| voted_for \| node\d/);
+  const names = ["current_term", "state", "voted_for"];
+  const values = names.flatMap((name) => textsIn(drawing, `node ${vote.node} ${name}`));
+  assert.match(values.join(), /^1,follower,node\d$/);
+  const texts = drawing.texts.map(({ text }) => text).join(" | ");
+  for (const name of names) assert.ok(texts.includes(name), texts);
   assert.doesNotMatch(texts, /…|election|since/);
 });

@@ -50,7 +50,7 @@ export const clocks = {
       };
     };
     const name = compared ? "compares a and b" : key ? `key ${valueText(key)}` : "versions";
-    const title = actors.length > 0 ? [`${name}, clocks [${actors.map(valueText).join(", ")}]`, name] : name;
+    const title = actors.length > 0 ? [`${name}, clocks (${actors.map(valueText).join(", ")})`, name] : name;
     const cells = (/** @type {number} */ id) =>
       versionsAt(id)
         .map(cellOf)

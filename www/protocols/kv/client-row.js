@@ -76,18 +76,20 @@ export function requestLines(scene, id) {
   for (const piece of request ? piecesOf(scene, request) : [])
     if (piece.look) clauses.at(-1)?.push(piece);
     else clauses.push([piece]);
-  return clauses.flatMap(([verb, ...values]) => {
-    if (values.length === 0) return [[{ ...verb, text: [verb.text, verb.text.split(" “")[0]] }]];
-    const words = values.map(({ text }) => text).join(" | ");
-    const cell = {
-      ...values[0],
-      text: [`${verb.text} ${words}`, words],
-      ...(values.length > 1 && { colour: verb.colour }),
-    };
-    return clauses.length === 1 && words.length > SHORT_VALUE
-      ? [[verb], [{ ...cell, text: words }]]
-      : [[cell]];
-  });
+  return clauses.flatMap(
+    /** @returns {import("../../run/ring/types").Cell[][]} */ ([verb, ...values]) => {
+      if (values.length === 0) return [[{ ...verb, text: [verb.text, verb.text.split(" “")[0]] }]];
+      const words = values.map(({ text }) => text).join(" | ");
+      const cell = {
+        ...values[0],
+        text: [`${verb.text} ${words}`, words],
+        ...(values.length > 1 && { colour: verb.colour }),
+      };
+      return clauses.length === 1 && words.length > SHORT_VALUE
+        ? [[verb], [{ ...cell, text: words }]]
+        : [[cell]];
+    },
+  );
 }
 
 /** @param {Piece} piece @param {number} size */

@@ -44,7 +44,7 @@ export function rolesOf(drawing, moment, history) {
   /** @type {Column} */
   const proposer = {
     title: ["as proposer", "proposes"],
-    letters: [9, 22],
+    letters: [8, 22],
     cells: (id) => proposalOf(moment, history, id),
     part: (id) => `proposer ${id}`,
   };
@@ -156,7 +156,7 @@ function acceptorColumns({ detail, options, nodes }, history) {
     },
     {
       title: ["knows as chosen", "has learnt", "learnt"],
-      letters: [6, 15],
+      letters: [5.5, 15],
       rank: 1,
       cells(id) {
         const { decided } = detail(id).view;

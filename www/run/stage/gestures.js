@@ -14,7 +14,7 @@ const EDGE = 16;
 /** A click this near to a wall heals it. */
 const WALL_REACH = 12;
 /** These take a click, also where a message touches them. */
-const BUTTONS = ".target:is(.node, .second, .client), .controls";
+const BUTTONS = ".target:is(.node, .client), .controls";
 
 export class Gestures {
   /** @param {import("./stage.js").Stage} stage @param {SVGElement} layer shows the gesture */
@@ -94,8 +94,10 @@ export class Gestures {
     this.end();
     if (outcome) callbacks.act?.(outcome.actions[0], ...outcome.actions.slice(1));
     if (!press || press.isDrag) return;
+    const [row] = [...(this.stage.drawing?.rows ?? [])].find(([, box]) => contains(box, press.from)) ?? [];
     if (press.message >= 0) this.stage.openMessage(press.message, { x: event.clientX, y: event.clientY });
     else if (this.isOnWall(press.from)) callbacks.act?.({ do: "heal" });
+    else if (row !== undefined) callbacks.openNode(row);
   }
 
   end() {

@@ -110,8 +110,7 @@ export class Targets {
     });
     const rows = this.rows.map(
       ([id, { x, y, width, height }]) =>
-        svg`<rect class="target row" aria-hidden="true" data-row=${id} x=${x} y=${y} width=${width} height=${height} rx="10"
-          @click=${() => this.stage.callbacks.openNode(id)}></rect>`,
+        svg`<rect class="target row" aria-hidden="true" data-row=${id} x=${x} y=${y} width=${width} height=${height} rx="10"></rect>`,
     );
     render([rows, groups], this.root);
   }
