@@ -66,7 +66,7 @@ function offersOf(text, conflict, place) {
   const labelOf = (/** @type {Side} */ { words, keepsAll }) => {
     if (isCopy) return "Keep it only here";
     if (conflict.kind === "lines")
-      return words.length > OFFER_LENGTH_MAX ? "Mend the lines" : `Mend to “${inOneLine(words)}”`;
+      return words.length > OFFER_LENGTH_MAX ? "Repair the lines" : `Change to “${inOneLine(words)}”`;
     if (keepsAll) return sides.length > 3 ? "Keep all" : "Keep both";
     return words.trim() ? `Use “${inOneLine(words)}”` : "Delete it";
   };
