@@ -19,7 +19,7 @@ import { withBrowser } from "./browser.js";
 
 const LAPTOP = { width: 1280, height: 720 };
 /** How long the animation shows a frame of a movement, a pointer before its click, and its last frame, in milliseconds. */
-const [FRAME_MS, POINTING_MS, READING_MS] = [120, 500, 2400];
+const [FRAME_MS, POINTING_MS, READING_MS] = [160, 500, 2400];
 /** A movement takes this many frames. */
 const FRAMES = 5;
 /** The animation gives up if a headline has not come after this many frames. */
@@ -171,7 +171,7 @@ async function animation(studio) {
     `--delay=${shown_ms / 10}`,
     path.replace(/png$/, "gif"),
   ]);
-  return ["--optimize=3", "--lossy=100", "--loopcount", ...frames, "--output"];
+  return ["--optimize=3", "--loopcount", ...frames, "--output"];
 }
 
 /** Follows one write, and opens the lesson's dialog at its commit. @param {Page} page */
