@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { markdownLanguage } from "@codemirror/lang-markdown";
 import { EditorState } from "@codemirror/state";
-import { continueList, deleteBullet, ticksIn, toggleStyle } from "../../www/features/editor/markup.js";
+import { continueList, deleteBullet, ticksIn, toggleStyle } from "../../../www/features/editor/markup.js";
 
 /** Returns the text after a command, or null if the command leaves the key to another one. */
 function press(command, marked) {

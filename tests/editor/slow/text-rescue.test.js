@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { cleanFile } from "../../www/features/editor/clean-copy.js";
-import { addComment } from "../../www/features/editor/comments.js";
-import { editWithMoves } from "../../www/features/editor/merges/moves.js";
-import { passageOf } from "../../www/features/editor/passages.js";
-import { packText, unpackText } from "../../www/features/editor/synod-file.js";
-import { restoresOf } from "../../www/features/editor/versions/records.js";
-import { editor, send, write } from "./text-editors.js";
-import { landmarks } from "./text-landmarks.js";
+import { cleanFile } from "../../../www/features/editor/clean-copy.js";
+import { addComment } from "../../../www/features/editor/comments.js";
+import { editWithMoves } from "../../../www/features/editor/merges/moves.js";
+import { passageOf } from "../../../www/features/editor/passages.js";
+import { packText, unpackText } from "../../../www/features/editor/synod-file.js";
+import { restoresOf } from "../../../www/features/editor/versions/records.js";
+import { editor, send, write } from "../text-editors.js";
+import { landmarks } from "../text-landmarks.js";
 
 const paragraph = (name) => `${name}: ${"it took a long time to agree on this sentence. ".repeat(3)}\n`;
 const [ONE, TWO, THREE] = ["One", "Two", "Three"].map(paragraph);

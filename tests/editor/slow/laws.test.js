@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { randomInt } from "node:crypto";
 import { test } from "node:test";
-import { sync, withTypists } from "./typists.js";
+import { sync, withTypists } from "../typists.js";
 
 const { SYNOD_LONG, SYNOD_SEED, SYNOD_SEEDS } = process.env;
 const SEEDS = Number(SYNOD_SEEDS ?? (SYNOD_LONG ? 10_000 : 20));

@@ -1,7 +1,7 @@
 // Merges that spoil lines: each has a mark, whose click is an ordinary edit. Each case runs in both orders of the IDs.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sync, withTypists } from "./typists.js";
+import { sync, withTypists } from "../typists.js";
 
 const PLAN = "Plan\nBudget\nEnd";
 const addHeading = (typist) => typist.at("|Budget").type("## ");
