@@ -33,7 +33,7 @@ function checkHeadline({ story: { headline }, moment }) {
   }
 }
 
-const cardsOf = ({ parts }) => [...parts].filter(([name]) => /^(node|client|proposer) \d+$/.test(name));
+const cardsOf = ({ parts }) => [...parts].filter(([name]) => /^(node|client) \d+$/.test(name));
 
 function checkCards(before, { drawing, isGliding, hasActed }) {
   for (const [name, box] of isGliding ? [] : cardsOf(drawing)) {

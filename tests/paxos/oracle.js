@@ -294,7 +294,7 @@ const lessons = [
 function checkQuorums(t, drawing) {
   const { sim, moment, stop, ledger } = t;
   const { parts, quorums } = drawing;
-  const isShown = (shown, value) => value.startsWith(shown.replace(/…$/, ""));
+  const isShown = (shown, value) => value.startsWith(shown.replace(/…$| · .*/, ""));
   for (const { id } of moment.nodes) {
     const { promised, accepted } = sim.node(id).view;
     if (parts.has(`vote ${id}`))

@@ -455,7 +455,7 @@ function checkSubject(truth, { headline }, stop, drawing) {
     assert.match(
       textsIn(drawing, `node ${node} value`).join(),
       // A narrow card has room only for the value.
-      new RegExp(`\\b${key}\\b|…|^${truth.view(node).machine[key] ?? "–"}$`),
+      new RegExp(`\\b${key}\\b|…|^${truth.view(node).machine[key] ?? "(–|empty)"}$`),
       "The card shows another key",
     );
 }

@@ -69,8 +69,10 @@ export class Scene {
   }
 
   /** @param {number} id @param {Entry} entry */
-  content(id, { index }) {
-    return contentAt(this.moment, id, index);
+  content(id, entry) {
+    // Most logs agree, and one query then serves them all.
+    const first = this.leaders[0]?.id ?? id;
+    return contentAt(this.moment, areSame(entry, this.entry(first, entry.index)) ? first : id, entry.index);
   }
 
   /** Whether a node's entry is committed, even if the node does not know that yet. @param {number} id @param {Entry} entry */
