@@ -20,7 +20,7 @@ test("the draft of an offline tab of 4fefe6d5 opens with its conflict and its co
   await storeDraft(page);
   await openIn(page, doc);
   await page.locator(".in-conflict", { hasText: "Staff" }).click();
-  await page.getByRole("button", { name: "Mend to" }).click();
+  await page.getByRole("button", { name: "Change to" }).click();
   await expect.poll(() => textOf(page)).toBe(text);
   await expect(page.locator(".comments")).toContainText(comment);
   const marked = async (kind) => (await page.locator(`.cm-content ${kind}`).allTextContents()).join("");
