@@ -137,7 +137,7 @@ test("a crashed node shows only what it has saved", async () => {
 test("PBFT counts no forged vote, and a test node lists what it has sent", async () => {
   const director = await checkAt("pbft", "Forged votes");
   assert.match(shown(director, "node 1"), /( \| forged: 1 of 3 \| from 3){2}/);
-  assert.match(shown(director, "node 3"), /Test node \| Sent: Forged for node/);
+  assert.match(shown(director, "node 3"), /Test node \| .*Sent: Forged for node/);
 });
 
 test("a lock manager that lets owners wait for each other shows the cycle", async () => {

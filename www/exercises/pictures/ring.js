@@ -1,7 +1,14 @@
-// An exercise's nodes on the ring. A test node has no state, so its row names the last message that it has sent.
+// An exercise's nodes on the ring. A test node has no state, so its row names the last messages that it has sent.
 
+import { shortened } from "../../lib/format.js";
 import { drawRing } from "../../run/ring/ring.js";
 import { messagesOf } from "./traffic.js";
+
+/** A test node's row has two different messages of its latest ones. */
+const SENT_MAX = 8;
+
+/** @param {MessageLabel} label */
+const sentWords = ({ text, cargo = [] }) => ["Sent:", text, ...cargo.map((cell) => cell.text)].join(" ");
 
 /**
  * @param {Drawing} drawing
@@ -21,11 +28,12 @@ export function drawCluster(drawing, { moment, states, testNodes, label }, ring)
       const sent = testNodes.includes(id)
         ? messagesOf(moment).filter(({ from, to }) => from.node === id && to.node != null)
         : [];
-      const [last] = sent
+      const labels = sent
         .sort((a, b) => b.id - a.id)
-        .slice(0, 1)
+        .slice(0, SENT_MAX)
         .map(label);
-      return last ? ["Sent:", last.text, ...(last.cargo ?? []).map(({ text }) => text)].join(" ") : "";
+      const [text = "", earlier = ""] = new Set(labels.map(sentWords));
+      return { text, sub: [earlier, shortened(earlier, 36)], colour: "soft" };
     },
   });
 }

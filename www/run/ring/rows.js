@@ -45,10 +45,9 @@ export function drawRows(drawing, moment, ring, discs, { table, rows, isList }) 
     if (!isList) drawHead(drawing, node, lookOf(node, discs.get(id)), head);
     const start = row.x - (isList ? LIST.role : 0);
     drawing.rows.set(id, { ...row, x: start, width: end - start });
-    const text = ring.instead?.(id);
+    const whole = ring.instead?.(id);
     drawing.faded(node.status === "crashed" ? 0.6 : 1, () => {
-      if (text !== undefined)
-        return drawCell(drawing, { ...row, x: room.x, width: end - room.x }, { text, colour: "soft" });
+      if (whole) return drawCell(drawing, { ...row, x: room.x, width: end - room.x }, whole);
       for (const place of places) {
         if (place.column?.part) drawing.part(place.column.part(id), boxOf(place, row));
         if (place.column) drawCells(drawing, boxOf(place, row), [place.column.cells(id)].flat());

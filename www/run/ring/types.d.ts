@@ -12,8 +12,8 @@ export interface Ring {
   disc(node: NodeSummary): Disc;
   columns?: Column[];
   log?: Log;
-  /** Words that replace a node's cells. */
-  instead?(id: number): Words | undefined;
+  /** One cell that replaces a node's cells. */
+  instead?(id: number): Cell | undefined;
   /** The nodes that get a row first, if not all rows fit. */
   first?: number[];
   /** The first two are drawn. */
