@@ -32,8 +32,8 @@ export function drawCluster(drawing, { moment, states, testNodes, label }, ring)
         .sort((a, b) => b.id - a.id)
         .slice(0, SENT_MAX)
         .map(label);
-      const [text = "", earlier = ""] = new Set(labels.map(sentWords));
-      return { text, sub: [earlier, shortened(earlier, 36)], colour: "soft" };
+      const [text = "", earlier] = new Set(labels.map(sentWords));
+      return { text, sub: earlier ? [earlier, shortened(earlier, 36)] : [], colour: "soft" };
     },
   });
 }
