@@ -138,7 +138,7 @@ impl Journal {
         self.take_pages_for(writer, false)
     }
 
-    /// The caller and its sync each get all pages, whoever asks first.
+    /// The caller and `TabSync` each receive every page, in any order of calls.
     #[doc(hidden)]
     pub fn take_pages_for(&mut self, writer: ReplicaId, is_sync: bool) -> Vec<(usize, Vec<u8>)> {
         let bytes = self.writers.get(&writer).map_or(&[][..], |own| &own.bytes);
