@@ -5,7 +5,7 @@ import { drawTimer } from "../picture/timers.js";
 import { centreOf, grown } from "../picture/geometry.js";
 import { textWidth } from "../picture/measure.js";
 import { fieldWidth } from "./layout.js";
-import { isWaiting, listedRequests, obstacleOf } from "./requests.js";
+import { listedRequests, obstacleOf } from "./requests.js";
 import { valuesOf } from "./forms.js";
 
 /** @typedef {import("./types").ClientCard} ClientCard */
@@ -181,14 +181,7 @@ export function clientForm(drawing, moment, card, client) {
   const field = card.choosesNode === false ? null : nodeField(moment, card, client);
   const chosen = field ? valuesOf({ fields: [field] }, drawing.desk?.typedIn(name) ?? {}).asks : ANY_NODE;
   const node = chosen === ANY_NODE ? undefined : Number(chosen);
-  // A request that waits for its turn goes to the node that is best then, unless the user has chosen one.
-  const target = isWaiting(moment, client) && !drawing.desk?.typedIn(name).asks ? undefined : node;
-  const { fields = [], buttons } = card.form(moment, client, (op) => ({
-    do: "request",
-    client,
-    node: target,
-    op,
-  }));
+  const { fields = [], buttons } = card.form(moment, client, (op) => ({ do: "request", client, node, op }));
   const obstacle = obstacleOf(moment, client);
   /** @type {import("./types").Form} */
   const form = {

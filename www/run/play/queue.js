@@ -66,12 +66,21 @@ export class Queue {
     if (branch.queued || planned.length > 0) branch.queued = [...past, ...planned];
   }
 
-  /** When a client has no open request any more, from a time on. Null if that takes too long. @param {number} client @param {number} from_ms */
+  /**
+   * When a client has no open request any more, from a time on. Null if the request is stuck: the client's timeout
+   * runs out first, or it takes too long.
+   * @param {number} client
+   * @param {number} from_ms
+   */
   endOf(client, from_ms) {
     this.copy.sync();
     const sim = this.copy.simulation;
     sim.seek_ms(from_ms);
-    while (sim.clients()[client].waiting) if (!sim.step() || sim.now_ms > from_ms + WAIT_MS) return null;
-    return sim.now_ms;
+    const { attempt } = sim.clients()[client].waiting ?? {};
+    if (attempt === undefined) return from_ms;
+    while (sim.clients()[client].waiting?.attempt === attempt)
+      if (!sim.step() || sim.now_ms > from_ms + WAIT_MS) return null;
+    const [{ kind }] = sim.trace(sim.position - 1, sim.position);
+    return sim.clients()[client].waiting || kind === "give_up" ? null : sim.now_ms;
   }
 }
