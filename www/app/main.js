@@ -4,7 +4,7 @@ import { SunMoon } from "lucide";
 import { byId, html, render } from "../lib/dom.js";
 import { drawNow, frames } from "../lib/frames.js";
 import { recall, remember } from "../lib/session.js";
-import { drawNav } from "./nav.js";
+import { drawNav, titleOf } from "./nav.js";
 import { loadFonts } from "../lib/fonts.js";
 import { icon } from "../lib/icons.js";
 import { NOT_STARTED } from "../exercises/runtime/trust.js";
@@ -177,7 +177,7 @@ class Shell {
     if (presentedOn && presentedOn !== this.shown) this.presenter?.set({ presents: true });
     // The workbench shows a failure beside its run.
     const said = route.failure === null ? greetingOf(route) : null;
-    document.title = said?.title ? `${said.title} – Synod` : "Synod";
+    if (said?.title) document.title = `${said.title} – Synod`;
     if (said && this.shown !== "embed") this.greet(said);
   }
 
@@ -223,7 +223,7 @@ class Shell {
     if (this.shown !== kind) this.turnTo(kind);
     // The second editor hides the navigation before its own code has arrived.
     document.body.classList.toggle("beside", kind === "editor" && route.beside);
-    document.title = "Synod";
+    document.title = titleOf(name);
     if (kind === "run") return this.showRun(route);
     drawNav(kind);
     const { load, hasTexts } = OTHERS[name];

@@ -17,18 +17,30 @@ const TOOLS = {
   playlist: "Playlists",
 };
 
-/** These pages are part of the playground. */
-const BOARD_PAGES = ["position", "quiz"];
+/** @type {Record<string, string>} */
+const OTHER_TITLES = {
+  learn: "Course",
+  exercises: "Exercises",
+  editor: "Editor",
+  compare: "Side by side",
+  follow: "Lecture",
+};
 
 /** The link "Playground" leads to the user's own cluster, in the last protocol that has one. */
 let protocol = "raft";
+
+/** The title of a page's tab. @param {string} page */
+export function titleOf(page) {
+  const name = { ...TITLES, ...TOOLS, ...OTHER_TITLES }[page];
+  return name ? `${name} – Synod` : "Synod";
+}
 
 /** @param {string} current the name of the current page */
 export function drawNav(current) {
   if (hasOwnCluster(current)) protocol = current;
   const playground = html`<a
     href=${ownHash(protocol)}
-    aria-current=${Object.hasOwn(TITLES, current) || BOARD_PAGES.includes(current) ? "page" : nothing}
+    aria-current=${Object.hasOwn(TITLES, current) ? "page" : nothing}
     >Playground</a
   >`;
   const link = (/** @type {string} */ page, /** @type {string} */ title) =>
@@ -41,7 +53,7 @@ export function drawNav(current) {
   render(
     html`${link("learn", "Course")} ${playground} ${link("exercises", "Exercises")}
     ${link("editor", "Editor")}
-    ${menuButton("Tools", tools, { kind: Object.hasOwn(TOOLS, current) && !BOARD_PAGES.includes(current) ? "current" : "" })}`,
+    ${menuButton("Tools", tools, { kind: Object.hasOwn(TOOLS, current) ? "current" : "" })}`,
     byId("nav"),
   );
 }

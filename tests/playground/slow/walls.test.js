@@ -205,7 +205,7 @@ test("a message that is under way dies at a new wall, and the loss of the user's
   player.seek(due + 5);
   const drawing = draw(laptop, "cluster", own);
   const { label, box } = drawing.messages.find((message) => message.id === id);
-  assert.equal(label, `x = 42 is lost, from node ${leader} to node ${to}`);
+  assert.equal(label, `x = 42 not delivered, from node ${leader} to node ${to}`);
   assert.ok(isAtWall(drawing, centreOf(box), 90));
 });
 

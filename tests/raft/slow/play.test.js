@@ -145,7 +145,7 @@ test("a committed write is not called lost at a wall, nor committed anew after a
   for (let ms = opens; ms < opens + 50; ms += 5) {
     run.player.seek(ms);
     const { texts } = run.paint("cluster", FREE_SIZES.laptop);
-    assert.ok(!texts.some(({ text }) => text.includes("42 is lost")), `at ${ms} ms`);
+    assert.ok(!texts.some(({ text }) => text.includes("42 not delivered")), `at ${ms} ms`);
   }
   for (const name of ["crash", "restart"]) run.act([0, 1].map((node) => ({ do: name, node })));
   assert.match(until(run, /^Node \d commits/).headline, /its no-op/);

@@ -111,7 +111,6 @@ export class ExercisesPage {
 
   /** @param {Route} route */
   async arrive(route) {
-    document.title = "Exercises · Synod";
     try {
       if (this.list.length === 0) this.list = JSON.parse(decodeText(await read("index.json")));
       if (!this.editor) {

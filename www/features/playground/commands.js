@@ -5,6 +5,7 @@ import { openBranches } from "../../run/panels/branches.js";
 import { openHelp } from "./panels/help.js";
 import { openSaving } from "./panels/saving.js";
 import { openSharing } from "./panels/sharing.js";
+import { addNode } from "./panels/size.js";
 import { backOf, nextOf } from "./moves.js";
 import { openOptions } from "./options.js";
 import { canEditPosition, editPosition } from "./position.js";
@@ -38,7 +39,7 @@ export function commandsOf(page) {
       { ...COMMON.undo, run: () => page.undo(), when: () => page.player.canUndo },
       { ...COMMON.redo, run: () => page.redo(), when: () => page.player.canRedo },
       { ...binding("heal", "Heal all links", "h"), run: () => callbacks.act({ do: "heal" }) },
-      { ...binding("join", "Add a node", "n"), run: () => callbacks.act({ do: "join" }) },
+      { ...binding("join", "Add a node", "n"), run: () => addNode(page) },
       { ...binding("request", "Send a request", "r"), run: () => callbacks.focusRequest() },
       { ...binding("links", "Cut or heal links", "c"), run: () => callbacks.openLinks() },
       { ...binding("manual", "Hold all messages: on or off", "m"), run: () => callbacks.toggleManual() },

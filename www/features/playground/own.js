@@ -63,6 +63,7 @@ export function startAgain(run) {
   const { own } = run.current;
   const wasChanged = run.isOwn && run.player.touched;
   if (!own || !run.callbacks.attempt(() => own.startFresh())) return;
+  run.callbacks.desk?.typed.clear();
   begin(run);
   if (location.hash !== ownHash(run.info.name)) location.hash = ownHash(run.info.name);
   if (wasChanged) notice("This is a new cluster. The old one is under More, Branches.");

@@ -3,7 +3,14 @@
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
 import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
-import { awaitedLock, guaranteesOf, isForStorage, reachedService, sceneOf } from "./scene.js";
+import {
+  awaitedLock,
+  isCutFromService,
+  guaranteesOf,
+  isForStorage,
+  reachedService,
+  sceneOf,
+} from "./scene.js";
 import { graphOf } from "./wait-graph.js";
 import { circleWords, clientsWords, personOf, placeWords, sentences } from "./words.js";
 
@@ -65,6 +72,8 @@ function whyQueued(scene, client) {
   if (ids.length === 0) return place;
   const lasts = whyLeaseLasts(scene, lock);
   if (lasts) return `${place} ${lasts}`;
+  if (ids.some((id) => moment.pausedClients.has(id) || isCutFromService(scene, id)))
+    return `${place} A holder that is paused or cut off cannot release lock ${lock.name}, and keeps it while its lease lasts.`;
   const role = ids.length === 1 && ids[0] === graphOf(scene).victim ? ", the deadlock’s victim," : "";
   const release = ids.length === 1 ? personOf(moment, ids[0]).verb("release") : "release";
   return `${place} Lock ${lock.name} passes on when ${clientsWords(moment, ids)}${role} ${release} it.`;

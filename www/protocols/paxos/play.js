@@ -8,7 +8,7 @@ import { quoted } from "./names.js";
 import { acceptorStops, ignoredVoteStop, learnerStops, sharedBallotStop } from "./stops-acceptor.js";
 import { leaderStops } from "./stops-leader.js";
 import { askedStop, proposedStop, proposerStops, requestStop } from "./stops-proposer.js";
-import { addNode, nodeVerbs } from "./verbs.js";
+import { nodeVerbs } from "./verbs.js";
 import { stuck, waitsFor } from "./waiting.js";
 
 /** The client's card in Multi-Paxos. @type {import("../../run/controls/types").ClientCard} */
@@ -48,7 +48,6 @@ export const play = {
   trafficEvery_ms: 200,
   card: ({ mode }) => (mode === "single" ? null : card),
   nodeVerbs,
-  addNode,
   story: {
     decisions: [
       sharedBallotStop,

@@ -8,8 +8,6 @@ import { isSingle } from "./step.js";
 
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const VALUE_LENGTH_MAX = 12;
-/** "+ Node" stops at this size, because a larger cluster has no room for its state. */
-const NODES_MAX = 9;
 
 /** The values that clients have asked for. @type {Reader<Set<unknown>>} */
 const USED = {
@@ -71,6 +69,3 @@ export function nodeVerbs({ id, status, role }, moment) {
     { id: "type", label: "Propose another value…", intent: { dialog } },
   ];
 }
-
-/** The members of Paxos are fixed, so a further node replays the run. @param {Moment} moment */
-export const addNode = ({ nodes }) => (nodes.length < NODES_MAX ? { nodes: nodes.length + 1 } : null);

@@ -11,9 +11,6 @@ import { orderStops } from "./stops-order.js";
 import { recoveryStops } from "./stops-recovery.js";
 import { stuck, waitsFor } from "./waiting.js";
 
-/** The smallest cluster that tolerates two liars. */
-const REPLICAS_MAX = 7;
-
 /** @type {import("../../run/controls/types").ClientCard} */
 const card = {
   ...registerCard,
@@ -23,20 +20,6 @@ const card = {
       ? { text: "failed", colour: "bad" }
       : (registerCard.result?.(request) ?? { text: "" }),
 };
-
-/** PBFT cannot change its replicas, so the run starts again with more. @param {Moment} moment @returns {import("../../run/controls/types").Intent | null} */
-function addNode({ nodes: { length }, options }) {
-  if (length >= REPLICAS_MAX || options.twins?.length) return null;
-  const sizes = [...new Set([length + 1, REPLICAS_MAX])];
-  return {
-    dialog: {
-      title: "Add a replica",
-      text: "PBFT’s replicas are fixed from the start, so your actions are replayed in a larger cluster. Four to six replicas tolerate one liar. Seven tolerate two.",
-      fields: [],
-      buttons: sizes.map((nodes) => ({ label: `Replay with ${nodes} replicas`, press: () => ({ nodes }) })),
-    },
-  };
-}
 
 /** @type {NonNullable<OwnView["play"]>} */
 export const play = {
@@ -53,7 +36,7 @@ export const play = {
     { do: "request", client, op: random(4) === 0 ? { get: "x" } : { put: ["x", 1 + random(39)] } },
   ],
   card: () => card,
-  addNode,
+  sizes: { 4: "tolerate one liar", 7: "tolerate two liars" },
   nodeVerbs: (node, moment) => [
     ...liarVerbs(node, moment),
     ...(node.status === "up" && viewTimerOf(moment, node.id)

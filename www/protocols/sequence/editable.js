@@ -1,7 +1,6 @@
 // The controls on a replica's card: its text as a field, and the button that takes it offline.
 
 import { buttonWidth } from "../../run/controls/layout.js";
-import { findPlace } from "../../run/picture/places.js";
 import { focusIndex, lettersOf } from "./document.js";
 import { drawExcerpt } from "./lines.js";
 import { presenceVerb } from "./offline.js";
@@ -15,8 +14,6 @@ const BUTTON_WIDTH = buttonWidth("Go offline");
 const WIDE = 240;
 /** The largest size comes first. A phone zooms into a field with a size below 16. */
 const FONT_SIZES = [26, 20, 16];
-/** "+ Node" adds replicas up to this number. */
-const NODES_MAX = 5;
 
 /**
  * Draws a replica's text as a field. Returns false if the picture has no controls, or no room for them.
@@ -104,17 +101,4 @@ function drawSwitch(drawing, moment, id, box) {
   const { label, intent } = presenceVerb(moment, id);
   const button = { label, spoken: `${label}: node ${id}`, press: () => intent };
   drawing.control(box, { name: `link ${id}`, buttons: [button] });
-}
-
-/** Draws "+ Node" in a free place. Call it after the cards. @param {Drawing} drawing @param {Moment} moment */
-export function drawAddButton(drawing, { nodes: { length } }) {
-  if (!drawing.desk || length >= NODES_MAX) return;
-  const corner = { ...drawing.area, width: 0, height: 0 };
-  const box = findPlace(drawing, [{ width: buttonWidth("+ Node"), height: ROW }], corner);
-  const press = () => ({ nodes: length + 1 });
-  if (box)
-    drawing.control(box, {
-      name: "add node",
-      buttons: [{ label: "+ Node", spoken: "Add a node", look: "quiet", press }],
-    });
 }

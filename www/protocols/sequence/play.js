@@ -22,6 +22,7 @@ export const play = {
     network: { latency_ms: [10, 10] },
   },
   focus: { free: true },
+  sizes: { 2: "", 3: "", 4: "", 5: "" },
   traffic: (random, { client, turn, nodes }) => [
     {
       do: "request",

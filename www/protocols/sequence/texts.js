@@ -5,7 +5,7 @@ import { centreOf } from "../../run/picture/geometry.js";
 import { ringLayout } from "../../run/picture/layout.js";
 import { drawTimer, timerOf } from "../../run/picture/timers.js";
 import { focusIndex, lettersOf } from "./document.js";
-import { drawAddButton, drawEditable } from "./editable.js";
+import { drawEditable } from "./editable.js";
 import { drawTexts } from "./lines.js";
 import { addKey, cardLook, drawConflict, typistsOf, waitingWords } from "./replicas.js";
 
@@ -34,7 +34,6 @@ export const texts = {
       (id) => lettersOf(moment, id),
       (letters) => focusIndex(moment, letters),
     );
-    drawAddButton(drawing, moment);
     drawClientsInCorners(drawing, moment, typistsOf(moment));
     drawConflict(drawing, moment);
     drawAgreement(drawing, moment);

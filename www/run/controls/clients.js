@@ -58,19 +58,11 @@ class Cards {
     return { id, ...clientForm(this.drawing, this.moment, this.card, id) };
   }
 
-  /** What "+ Client" and "+ Node" do. */
+  /** What "+ Client" does. @returns {import("./types").Verb[]} */
   get additions() {
-    const { view, moment, desk } = this;
-    /** @type {Intent | null} */
-    const join = desk.info.membership ? { do: "join" } : null;
-    const node = view.play?.addNode ? view.play.addNode(moment) : join;
-    /** @type {import("./types").Verb[]} */
-    const verbs = [];
+    const { you, clients } = this.moment;
     // In a ready scenario, the user's card is itself the new client until it has acted.
-    if (moment.you < moment.clients)
-      verbs.push({ id: "Client", label: "Add a client", intent: { card: "new" } });
-    if (node) verbs.push({ id: "Node", label: "Add a node", intent: node });
-    return verbs;
+    return you < clients ? [{ id: "Client", label: "Add a client", intent: { card: "new" } }] : [];
   }
 
   /** A menu that opens the forms of clients that have no room. @param {number[]} ids */

@@ -189,6 +189,6 @@ export interface PlayControls {
   /** The system's own entries in a node's menu. They replace `view.actions`. */
   nodeVerbs?(node: NodeSummary, moment: Moment): Verb[];
   clientVerbs?(client: number, moment: Moment): Verb[];
-  /** What "+ Node" does; null hides it. The default is `join`, if the protocol can change its members. */
-  addNode?(moment: Moment): Intent | null;
+  /** The numbers of nodes that the menu of sizes offers, each with a remark. The default is 3, 5 and 7. */
+  sizes?: Record<number, string>;
 }

@@ -19,6 +19,8 @@ const [HEIGHT, LOW] = [26, 20];
 const TEXT_SIZE = 13;
 /** The most room for the words of a label, and of its short form. */
 const [FULL_WIDTH, SHORT_WIDTH] = [230, 84];
+/** "Lost" would pass for the fate of the request, which other copies may still carry. */
+const NOT_DELIVERED = " not delivered";
 const CARGO_MAX = 4;
 /** The room for the pause sign of a message that waits. */
 const SIGN = 10;
@@ -38,7 +40,7 @@ export const isLost = ({ state }) => state === "lost" || state === "dropped";
 /** The words on a message's label. A cross says the same as the colour red. @param {Routed} message */
 function nameOf(message) {
   const { label, state, flags, isWrong } = message;
-  if (isLost(message) && label.subject && !isWrong) return `${label.subject} is lost`;
+  if (isLost(message) && label.subject && !isWrong) return `${label.subject}${NOT_DELIVERED}`;
   // At a step, the reader learns what the message's cross means.
   const isDoomed = isLost(message) || (message.isNamed && flags & FLAG.lost);
   return `${isDoomed ? "Lost: " : state === "waiting" ? "Held: " : ""}${isWrong ? "✕ " : ""}${label.text}`;
@@ -47,7 +49,7 @@ function nameOf(message) {
 /** The same with what the message carries. @param {Routed} message */
 function wordsOf(message) {
   const name = nameOf(message);
-  return name.endsWith(" is lost")
+  return name.endsWith(NOT_DELIVERED)
     ? name
     : [name, ...cargoOf(message.label).map(({ text }) => text)].join(" ");
 }

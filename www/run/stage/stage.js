@@ -80,10 +80,11 @@ export class Stage {
     return this.targets;
   }
 
-  /** Whether the user is choosing or aiming, so that time must stand still. */
+  /** Whether the user is choosing, aiming or typing, so that time must stand still. */
   isInUse = () => {
     const isCovered = [...this.dialogs].some((dialog) => dialog.open && !dialog.contains(this.host));
-    return isMenuOpen() || this.gestures.isAiming || isCovered;
+    const isTyping = [...this.controls.editors.values()].some((editor) => editor.isTyping);
+    return isMenuOpen() || this.gestures.isAiming || isCovered || isTyping;
   };
 
   /** Opens the menu of a message, or the list of a stack. @param {number} id @param {Point} at */

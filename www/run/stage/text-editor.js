@@ -11,6 +11,8 @@ import { changeBetween, changed, joinedChange, movedChange, movedPlace } from ".
 const SIZE = 18;
 /** Each key makes its whole burst again, so a burst ends at this length, in UTF-16 units. */
 const BURST_MAX = 200;
+/** A burst ends after a pause of this length, in real milliseconds. */
+const PAUSE_MS = 600;
 
 /** @param {Box} box */
 export const placeStyle = ({ x, y, width, height }) =>
@@ -55,6 +57,7 @@ export class TextEditor {
     this.isAhead = false;
     /** What the user has typed at one place, and the gesture that it has become. @type {{ change: import("../controls/types").TextChange, gesture: object } | null} */
     this.burst = null;
+    this.typedAt = -Infinity;
     const { field } = this;
     field.addEventListener("input", () => this.isComposing || this.commit());
     field.addEventListener("compositionstart", () => this.setComposing(true));
@@ -64,6 +67,11 @@ export class TextEditor {
     });
     field.addEventListener("scroll", () => (this.colours.scrollTop = field.scrollTop));
     field.addEventListener("keydown", (event) => event.isComposing || this.onKey(event));
+  }
+
+  /** Time stands still during a burst, so that it is one action. */
+  get isTyping() {
+    return performance.now() - this.typedAt < PAUSE_MS;
   }
 
   /** The field's own undo would lose its steps with each edit that arrives, so the keys undo in the run. @param {KeyboardEvent} event */
@@ -147,6 +155,7 @@ export class TextEditor {
 
   /** Makes the user's change at the replica. If it is refused, the field gets the replica's text back. */
   commit() {
+    this.typedAt = performance.now();
     // The replica may have changed since the last frame, and the change must be placed among its current letters.
     this.isAhead = true;
     drawNow();

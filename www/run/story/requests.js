@@ -131,7 +131,9 @@ export function tellRequest(view, moment, event, requests) {
         ...about,
         name: `${does("give")} up`,
         headline: `${does("give")} up waiting`,
-        why: `${capital(what)} has got no result. Giving up does not cancel it: a node may still carry it out.`,
+        why: view.play?.card?.(moment.options)?.isLost?.(moment, request)
+          ? `${capital(what)} is lost: no node has it.`
+          : `${capital(what)} has got no result. Giving up does not cancel it: a node that has it may still carry it out.`,
       };
     case "refused":
       return {

@@ -1,4 +1,4 @@
-// The row above the headline: the protocol, the scenario, the choice of picture, and Present, Share and Help.
+// The row above the headline: the protocol, the scenario, the size, the choice of picture, and Present, Share and Help.
 
 import { ChevronDown, Info } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
@@ -13,6 +13,7 @@ import { openGallery } from "./gallery.js";
 import { openHelp } from "./help.js";
 import { panelButton } from "../../../run/panels/open-panels.js";
 import { openSharing } from "./sharing.js";
+import { drawSize } from "./size.js";
 
 /** @type {Panel} */
 export function drawCrumbs(run) {
@@ -33,6 +34,7 @@ export function drawCrumbs(run) {
     <button id="scenarios" class="quiet" aria-haspopup="dialog" @click=${() => openGallery(run)}>
       <span>${title}</span> ${icon(ChevronDown)}
     </button>
+    ${drawSize(run)}
     ${player.scenario.about || lesson || run.isOwn ? panelButton(run, "about", about, "quiet about-button") : nothing}
     ${drawLessonButton(run, "make-lesson")}`;
 }
