@@ -106,14 +106,36 @@ test("with “Stop at each step”, Play pauses where Next goes", async (context
   }
 });
 
-test("each headline of a write stays for more than a second, and its end is told when it comes", async () => {
+for (const [protocol, actions, expected] of [
+  ["raft", [write(42, 0)], [/^You asked/, /commits/, /is confirmed/]],
+  ["raft", [{ do: "crash", node: 0 }], [/^You crashed/, /times out/, /is elected/]],
+  ["pbft", [{ do: "crash", node: 0 }, write(42)], [/^You asked/, /becomes the primary/, /accept the result/]],
+  ["paxos", [request({ propose: "A" }, { node: 0 })], [/^You asked/, /proposes A/, /A is chosen/]],
+  ["kv", [request({ put: ["drink", "tea"] })], [/^You asked/, /has a quorum/, /is confirmed/]],
+  ["locks", [request({ acquire: ["a"] })], [/^You asked/, /grants/, /^You hold/]],
+])
+  test(`${protocol}: three headlines lead to ${expected[2]}, which stays with its reason`, async () => {
+    const { run, player } = await running(protocol);
+    for (const action of actions) player.act(action);
+    const stories = Array.from(run.frames(20_000 / FRAME_MS), () => run.director.story());
+    const headlines = [...new Set(stories.map(({ headline }) => headline))];
+    assert.equal(headlines.length, 3, headlines.join());
+    for (const [k, words] of headlines.entries()) {
+      assert.match(words, expected[k]);
+      assert.ok(secondsOf(stories.filter(({ headline }) => headline === words)) >= 1.5, words);
+    }
+    assert.notEqual(stories.at(-1).watch, "");
+  });
+
+test("a write goes at once to the new leader on the card, and the one before it stays as lost", async () => {
   const { film, player } = await running("raft");
+  player.act({ do: "crash", node: 0 });
   player.act(write(42, 0));
-  const frames = film.take(5000);
-  const headlines = frames.map(({ story }) => story.headline);
-  for (const headline of new Set(headlines))
-    assert.ok(secondsOf(headlines.filter((each) => each === headline)) > 1.3, headline);
-  assert.equal(frames.find(isIdle).story.headline, "Your x = 42 is confirmed");
+  const { drawing, moment } = film.take(9000, leads).at(-1);
+  const button = drawing.controls.flatMap((form) => form.buttons).find(({ label }) => label === "Write");
+  player.act(button.press({ value: "43" }));
+  assert.equal(moment.nodes[player.clients[0].waiting.target].role, "leader");
+  assert.match(cardOf(film.take(4000).at(-1)), /42: lost.*43: ok$/);
 });
 
 test("a second request waits for the first, and both are answered", async () => {

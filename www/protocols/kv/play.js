@@ -44,6 +44,7 @@ export const play = {
   nodeVerbs,
   replay,
   story: {
+    told: { decisions: ["acknowledged", "answered"], outcomes: [] },
     decisions: [violated, ...writeStops, ...requestStops, ...repairStops, ...ringStops, handled],
     code,
     stuck,

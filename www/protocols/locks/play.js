@@ -40,6 +40,7 @@ export const play = {
   nodeVerbs,
   replay,
   story: {
+    told: { decisions: ["campaigned", "granted", "deadlock", "released"], outcomes: ["elected", "expired"] },
     decisions: [...tableStops, ...clientStops, ...serviceStops],
     code,
     stuck,

@@ -49,6 +49,7 @@ export const play = {
   card: ({ mode }) => (mode === "single" ? null : card),
   nodeVerbs,
   story: {
+    told: { decisions: ["refused", "proposed"], outcomes: ["chosen"] },
     decisions: [
       sharedBallotStop,
       ignoredVoteStop,

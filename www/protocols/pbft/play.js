@@ -50,6 +50,7 @@ export const play = {
       : []),
   ],
   story: {
+    told: { decisions: ["prepared", "view_entered"], outcomes: [] },
     decisions: [
       ...faultStops,
       ...changeStops,

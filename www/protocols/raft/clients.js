@@ -5,8 +5,7 @@ import { drawClient } from "../../run/picture/cards.js";
 import { resultWords } from "../common/operations.js";
 import { registerCard } from "../common/register-card.js";
 import { latestFirst } from "../common/telling.js";
-import { copiesOf } from "./cluster.js";
-import { wasOverwritten } from "./commands.js";
+import { isLost, wasOverwritten } from "./commands.js";
 import { changeWords, effectOf, partName, requestWords, showsValues } from "./values.js";
 
 /** The greatest width of a client in a strip. */
@@ -30,7 +29,11 @@ export const card = {
     const reached = leaders.find(({ id }) => !clientCuts.get(client)?.includes(id));
     return (awaited ?? reached ?? leaders.at(0))?.id;
   },
-  isLost: (moment, request) => wasOverwritten(moment, request) && copiesOf(moment, request).length === 0,
+  isLost(moment, request) {
+    // A client that a node has turned away tries another one.
+    const isOpen = moment.clientStates()[request.client]?.waiting?.serial === request.serial;
+    return (!isOpen || wasOverwritten(moment, request)) && isLost(moment, request);
+  },
   partName,
 };
 

@@ -3,7 +3,7 @@
 import { shortened } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { whose } from "../common/telling.js";
-import { contentAt } from "./cluster.js";
+import { contentAt, copiesOf } from "./cluster.js";
 import { pastOf } from "./record.js";
 import { keyOf, nounOf } from "./values.js";
 
@@ -29,6 +29,20 @@ export const operationOf = (moment, request) =>
 
 /** Whether a node has overwritten an entry with this request. @param {Moment} moment @param {RequestId} request */
 export const wasOverwritten = (moment, request) => pastOf(moment).overwritten.has(requestName(request));
+
+/**
+ * Whether no log and no message has a request any more, although it was never committed.
+ * @param {Moment} moment
+ * @param {RequestId} request
+ */
+export function isLost(moment, request) {
+  const name = requestName(request);
+  // A read may wait at the leader without an entry.
+  const needsEntry = wasOverwritten(moment, request) || operationOf(moment, request)?.put;
+  if (!needsEntry || pastOf(moment).committed.has(name) || copiesOf(moment, request).length > 0) return false;
+  const own = moment.flights.filter(({ from, to }) => [from, to].includes(-request.client - 1));
+  return own.every(({ id }) => moment.message(id).request?.serial !== request.serial);
+}
 
 /** Whether a client has a card. @param {Moment} moment @param {number} client */
 export const hasCard = (moment, client) => Boolean(moment.clientStates()[client]?.is_own);

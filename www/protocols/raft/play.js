@@ -35,6 +35,7 @@ export const play = {
   card: () => card,
   nodeVerbs,
   story: {
+    told: { decisions: ["campaigned", "committed"], outcomes: ["elected", "truncated"] },
     decisions: [
       ...leftOutStops,
       ...decisiveStops,

@@ -22,6 +22,8 @@ class Past {
   keys = new Map();
   /** The names of the requests whose entry a node has overwritten. @type {Set<string>} */
   overwritten = new Set();
+  /** The same for entries that a leader has committed. @type {Set<string>} */
+  committed = new Set();
   /** The operation of each request, by a name such as "c0#1". @type {Map<string, Op>} */
   requests = new Map();
   /** The operations that got a result, oldest first. @type {Operation[]} */
@@ -43,6 +45,8 @@ class Past {
     if (name === "truncated")
       for (const [, , client, serial] of event.notes?.truncated ?? [])
         this.overwritten.add(requestName({ client, serial }));
+    for (const [, , client, serial] of event.notes?.committed ?? [])
+      this.committed.add(requestName({ client, serial }));
     if (name === "committed")
       [this.earlier, this.highest] = [this.highest, Math.max(this.highest, fact.committed.index)];
   }

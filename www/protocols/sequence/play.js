@@ -39,6 +39,7 @@ export const play = {
   nodeVerbs,
   replay,
   story: {
+    told: { decisions: [], outcomes: [] },
     decisions: [...editStops, ...mergeStops],
     code,
     waitsFor,

@@ -5,7 +5,7 @@ import { headlineOf } from "../view-data.js";
 import { momentOf, recentEvents } from "../picture/moment.js";
 import { followedRequests } from "./requests.js";
 import { focusOf } from "./teller.js";
-import { KEPT_MS, isOutcome, stopToTell } from "./told-stop.js";
+import { KEPT_MS, stopToTell } from "./told-stop.js";
 import { whyStuck } from "./waiting.js";
 
 /** @typedef {Omit<Headline, "mark"> & { broken?: boolean }} Words `broken`: whether they describe a violation */
@@ -36,27 +36,31 @@ export class Narrator {
 
   /** The stop whose words belong to this moment, if any. */
   get stop() {
+    return this.told?.stop;
+  }
+
+  /** @returns {Partial<import("./told-stop.js").Told> | undefined} */
+  get told() {
     const { player, tour } = this;
-    return (!player.playing && tour.stop) || stopToTell(tour);
+    return !player.playing && tour.stop ? { stop: tour.stop } : stopToTell(tour);
   }
 
   /** The player's frame must have been read. @param {boolean} [hasStops] whether the stops of the free run count @returns {Story} */
   tell(hasStops = true) {
     const { player, tour } = this;
-    const [latest, stop] = hasStops ? [tour.latest, this.stop] : [];
-    // The picture stays with the headline. It goes on from an action to its effect, and from an outcome to the next request.
-    const told = stop && stop.kind !== "action" && !isOutcome(stop) ? stop : undefined;
-    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus, ...told?.mark.focus };
+    const latest = hasStops ? tour.latest : undefined;
+    const { stop, part } = (hasStops && this.told) || {};
+    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus };
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
     const { headline, broken, event, mark } = stop;
     const isAtStop = !player.playing && tour.isAtStop;
-    const hasWhy = isAtStop || isOutcome(stop) || (stop === latest && this.keepsSentence(stop));
+    const hasWhy = isAtStop || part === "outcome" || (stop === latest && this.keepsSentence(stop));
     const why = hasWhy && !isAtStop ? this.updatedSentence(stop) : stop.why;
     // After a pause the user has time to read how things stand by now.
     const since = hasWhy || player.playing ? undefined : this.standing(focus, hasStops);
     const story = {
       headline,
-      watch: hasWhy ? why : since ? `${since.headline}. ${since.watch}`.trim() : "",
+      watch: hasWhy ? why : since ? `${since.headline}. ${since.watch}`.trim() : this.userWords(focus),
       broken,
       node: event.node,
       mark: { ...(isAtStop && mark), focus },

@@ -65,8 +65,6 @@ export class Stops {
     const { list } = this;
     const scout = /** @type {Scout} */ (this.scout);
     list.length = this.countUpTo(position);
-    const last = list.at(-1);
-    if (last && last.outdatedAt > position) last.outdatedAt = Infinity;
     scout.seek(position);
     this.to = scout.position;
     this.reached_ms = scout.simulation.trace(Math.max(0, this.to - 1), this.to)[0]?.at_ms ?? 0;
@@ -129,7 +127,6 @@ export class Stops {
     const teller = new Teller(scout, this.view, events, this.list);
     const found = teller.tell();
     if (found && this.isNews(found)) return this.add(found, events[0].id);
-    if (previous && found?.kind === "decision") previous.outdatedAt = Math.min(previous.outdatedAt, this.to);
     const isBrisk = Number(scout.scenario.clients?.timeout_ms) < BRISK_TIMEOUT_MS;
     const stuck_ms = STUCK_MS[isBrisk ? "brisk" : "usual"];
     const periods = (/** @type {number} */ ms) =>
@@ -163,7 +160,7 @@ export class Stops {
     const mark = { outline: partsOf(found.event), ...found.mark, focus };
     const place = { position: this.to, now: this.reached_ms };
     const roles = rolesOf(/** @type {Scout} */ (this.scout).frameReader.everyNode());
-    this.list.push({ ...found, place, mark, from, roles, outdatedAt: Infinity });
+    this.list.push({ ...found, place, mark, from, roles });
     return true;
   }
 
@@ -185,8 +182,7 @@ export class Stops {
       place,
       event,
       from: event.id,
-      roles: "",
-      outdatedAt: Infinity,
+      roles: [],
     };
     this.list.splice(count - Number(replaces), Number(replaces), { ...stop, kind: "violation" });
   }

@@ -1,77 +1,99 @@
-// Chooses the stop whose words are on screen while a run moves. Stops can come faster than one can read.
+// Chooses the stop whose words are on screen while a run moves. An action gets three headlines: the act, the step that
+// decides, and the outcome. "Next step" visits the other stops.
 
 import { ENDS } from "./requests.js";
 
-/** @import { FreeStop } from "./types" */
+/** @import { FreeStop, Storyline } from "./types" */
 
-/** A headline stays at least this long, and the outcome of the user's request twice as long. In real milliseconds, as the next. */
-const READ_MS = 1390;
-/** Without a further stop, a headline stays this long. */
+/** A headline stays at least this long, unless somebody acts. In real milliseconds, as the next. */
+const READ_MS = 1550;
+/** An action that leads to nothing gives way to how things stand after this time. */
 export const KEPT_MS = 4200;
 /** A request that has waited for its turn begins this soon after the response, in virtual milliseconds. */
 const NEXT_REQUEST_MS = 3;
 /** The choice depends on at most this many of the latest stops. */
 const LOOK_BACK = 60;
 
-/** A headline may say who leads or who is down. It must go when that changes. @param {NodeSummary[]} nodes */
-export const rolesOf = (nodes) => nodes.map(({ role, status }) => `${role} ${status}`).join();
+/** A headline may say what its node is. It must go when that changes. @param {NodeSummary[]} nodes */
+export const rolesOf = (nodes) => nodes.map(({ role, status }) => `${role} ${status}`);
 
 /** @param {FreeStop} stop */
 const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
 
-/** Whether a stop tells how a request has ended, or why it cannot. @param {FreeStop} stop */
-export const isOutcome = (stop) => endsRequest(stop) || stop.isStuck === true;
+/** @param {FreeStop} stop */
+const isStuck = (stop) => stop.kind === "stuck" || stop.isStuck === true;
 
-/** Whether the picture turns from a name that the headline may use, such as a key. @param {FreeStop} stop @param {FreeStop} shown */
-const turnsAway = (stop, shown) =>
-  Object.entries(shown.mark.focus ?? {}).some(
-    ([part, name]) => typeof name === "string" && (stop.mark.focus?.[part] ?? name) !== name,
-  );
+/** @param {FreeStop} stop */
+const requestOf = ({ request }) => request && `${request.client} ${request.serial}`;
 
-/** Whether a stop replaces the one on screen before that has been read. @param {FreeStop} stop @param {FreeStop} shown */
-function outdates(stop, shown) {
-  const since = stop.place.now - shown.place.now;
-  if (stop.kind === "violation" || stop.roles !== shown.roles) return true;
-  // That a client gives up says less than why its request has failed.
-  if (isOutcome(stop)) return stop.event.kind !== "give_up" || !shown.isStuck;
-  // An outcome stays, also while the next request begins.
-  if (isOutcome(shown) && since <= NEXT_REQUEST_MS) return turnsAway(stop, shown);
-  if (stop.kind === "action") return true;
-  if (!stop.request) return since === 0 && !shown.request;
-  return since === 0 || shown.reason !== undefined || (!shown.request && shown.kind !== "action");
+/** A stop that is told, and the virtual time from which it is. @typedef {{ stop: FreeStop, part: "act" | "decision" | "outcome", since: number }} Told */
+
+/**
+ * The part that a stop has in the story, or nothing if it is passed over.
+ * @param {FreeStop} stop
+ * @param {Told | undefined} last the one that was chosen before it
+ * @param {Storyline["told"]} told
+ * @param {boolean} isLast whether nothing follows it for a while
+ * @returns {Told["part"] | undefined}
+ */
+function partOf(stop, last, told, isLast) {
+  const { kind, event, request, place } = stop;
+  if (kind === "action") {
+    const hasWaited =
+      request && last && endsRequest(last.stop) && place.now - last.stop.place.now <= NEXT_REQUEST_MS;
+    return hasWaited ? undefined : "act";
+  }
+  // That a client still waits, or gives up, says less than the outcome before it.
+  if (last?.part === "outcome" && (kind === "stuck" || (event.kind === "give_up" && last.stop.isStuck)))
+    return undefined;
+  if (!told || stop.broken || endsRequest(stop) || isStuck(stop) || told.outcomes.includes(event.name))
+    return "outcome";
+  const isOwed =
+    !last ||
+    last.part === "act" ||
+    isStuck(last.stop) ||
+    (last.part === "outcome" && request && requestOf(stop) !== requestOf(last.stop));
+  if (isOwed && told.decisions.includes(event.name)) return "decision";
+  return isLast && last?.part !== "outcome" && !last?.stop.request ? "outcome" : undefined;
 }
 
 /**
- * Returns the stop to tell, or nothing if the words should say how things stand. It depends on the virtual time, so a
+ * Returns what to tell, or nothing if the words should say how things stand. It depends on the virtual time, so a
  * pause changes nothing.
  * @param {import("./free-tour.js").FreeTour} tour
- * @returns {FreeStop | undefined}
+ * @returns {Told | undefined}
  */
-export function stopToTell({ player, stops, reached, seen, target }) {
-  const { now, speed, position, frameReader, scenario } = player;
-  const opens = scenario.open_ms ?? 0;
-  // What has led up to the opening is no news.
-  const isNews = (/** @type {FreeStop} */ stop) =>
-    now + 1 < opens || stop.place.now >= opens || stop === seen;
-  const passed = stops.slice(Math.max(0, reached - LOOK_BACK), reached + 1).filter(isNews);
-  if (passed.length === 0 || position >= stops[reached].outdatedAt) return undefined;
-  let [shown, since] = [passed[0], passed[0].place.now];
-  /** The best of the stops that have come while `shown` was being read. @type {FreeStop | undefined} */
-  let waiting;
-  const readAt = () => since + READ_MS * speed * (isOutcome(shown) ? 2 : 1);
-  /** @param {number} ms */
-  const catchUp = (ms) => {
-    if (waiting && ms >= readAt()) [since, shown, waiting] = [readAt(), waiting, undefined];
-  };
-  for (const stop of passed.slice(1)) {
-    // A stop that comes at about the end of the reading takes the place of those that wait.
-    catchUp(stop.place.now - (READ_MS * speed) / 50);
-    if (stop === seen || stop.place.now >= readAt() || outdates(stop, shown))
-      [shown, since, waiting] = [stop, stop.place.now, undefined];
-    else if (stop.request || !waiting?.request) waiting = stop;
+export function stopToTell(tour) {
+  const { player, stops, reached, seen, target, finder } = tour;
+  const { now, speed, frameReader, scenario } = player;
+  const [opens, read_ms] = [scenario.open_ms ?? 0, READ_MS * speed];
+  /** @type {Told[]} */
+  let all = [];
+  for (let k = Math.max(0, reached - LOOK_BACK); k <= reached; k++) {
+    const [stop, at] = [stops[k], stops[k].place.now];
+    // What has led up to the opening is no news.
+    if (now + 1 >= opens && at < opens && stop !== seen) continue;
+    const isLast =
+      k < reached
+        ? stops[k + 1].place.now > at + read_ms
+        : now > at + read_ms || tour.isQuietUntil(at + read_ms);
+    const part =
+      partOf(stop, all.at(-1), finder.view.play?.story?.told, isLast) ?? (stop === seen && "decision");
+    if (!part) continue;
+    const isUrgent = part === "act" || stop.broken || stop === seen;
+    // The words must not fall behind, so at most one other headline waits before this one.
+    all = isUrgent ? [] : all.filter(({ since }) => since <= at + read_ms / 2);
+    all.push({ stop, part, since: Math.max(at, (all.at(-1)?.since ?? -Infinity) + read_ms) });
   }
-  catchUp(now - (READ_MS * speed) / 50);
+  const shown = all.findLast(({ since }) => since <= now);
   // On the way to the next step, the words of the last one stay.
-  const isFresh = target !== null || now - since < KEPT_MS * speed;
-  return isFresh && shown.roles === rolesOf(frameReader.everyNode()) ? shown : undefined;
+  if (!shown || target || now < shown.since + read_ms) return shown;
+  const { stop, part, since } = shown;
+  const { node } = stop.event;
+  const hasChanged =
+    part !== "act" && node !== null && stop.roles[node] !== rolesOf(frameReader.everyNode())[node];
+  const isAwaited = () =>
+    player.clients.some(({ waiting, is_own }) => waiting && is_own) || !tour.isQuietUntil(now + 2 * read_ms);
+  const isOld = part !== "outcome" && now > since + KEPT_MS * speed && !isAwaited();
+  return hasChanged || isOld ? undefined : shown;
 }

@@ -12,6 +12,8 @@ export interface PlayStory {
 export interface Storyline {
   /** A step of the simulator gets at most one stop. The first decision in this list that returns words gives it. */
   decisions: Decision[];
+  /** By the names of their events: the stops that decide an action, and those that end one. Playback tells no others. */
+  told?: { decisions: string[]; outcomes: string[] };
   /** The pseudocode for a run with these options. It should show a rule that is left out as such. */
   code?: (options: ProtocolOptions) => Rule[];
   /** Why the nodes cannot finish a request now. Returns "" if the request only takes its time. */
@@ -101,9 +103,7 @@ export interface FreeStop extends Telling {
   /** How things stood after an action. Its sentence may quote that. */
   standing?: Pick<Headline, "headline" | "watch">;
   /** The roles of the nodes after its step, and which of them run. */
-  roles: string;
-  /** The position at which a decision that is passed over outdates the headline. */
-  outdatedAt: number;
+  roles: string[];
 }
 
 /** A line of pseudocode. Two spaces indent it by one level. */
