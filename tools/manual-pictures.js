@@ -154,7 +154,7 @@ async function animation(studio) {
   await film.runTo(/x = 42 is confirmed/, 1400);
   await film.cutOffLeader();
   await film.click("Write");
-  await film.runTo(/x = 43 does not reach/, 200);
+  await film.runTo(/x = 43 cannot finish/, 200);
   // Some viewers show only the first frame, so it has both writes and the wall.
   const poster = film.frames.slice(-1);
   await film.runTo(/is elected/, 1400);

@@ -45,7 +45,7 @@ class Past {
     if (name === "truncated")
       for (const [, , client, serial] of event.notes?.truncated ?? [])
         this.overwritten.add(requestName({ client, serial }));
-    for (const [, , client, serial] of event.notes?.committed ?? [])
+    for (const [, , client, serial] of event.notes?.committed?.[1] ?? [])
       this.committed.add(requestName({ client, serial }));
     if (name === "committed")
       [this.earlier, this.highest] = [this.highest, Math.max(this.highest, fact.committed.index)];

@@ -14,8 +14,9 @@ const NEXT_REQUEST_MS = 3;
 /** The choice depends on at most this many of the latest stops. */
 const LOOK_BACK = 60;
 
-/** A headline may say what its node is. It must go when that changes. @param {NodeSummary[]} nodes */
-export const rolesOf = (nodes) => nodes.map(({ role, status }) => `${role} ${status}`);
+/** The roles that a headline may name. @param {NodeSummary[]} nodes */
+export const rolesOf = (nodes) =>
+  nodes.map(({ role, status }) => (status === "up" && /leader|primary|candidate/.test(role) ? role : ""));
 
 /** @param {FreeStop} stop */
 const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
@@ -27,6 +28,16 @@ const isStuck = (stop) => stop.kind === "stuck" || stop.isStuck === true;
 const requestOf = ({ request }) => request && `${request.client} ${request.serial}`;
 
 /** A stop that is told, and the virtual time from which it is. @typedef {{ stop: FreeStop, part: "act" | "decision" | "outcome", since: number }} Told */
+
+/**
+ * A headline may say what its node is. It must go when that changes.
+ * @param {Told} told
+ * @param {string[]} roles
+ */
+function isTrue({ stop }, roles) {
+  const { node } = stop.event;
+  return stop.kind !== "decision" || node === null || ["", roles[node]].includes(stop.roles[node]);
+}
 
 /**
  * The part that a stop has in the story, or nothing if it is passed over.
@@ -81,19 +92,17 @@ export function stopToTell(tour) {
       partOf(stop, all.at(-1), finder.view.play?.story?.told, isLast) ?? (stop === seen && "decision");
     if (!part) continue;
     const isUrgent = part === "act" || stop.broken || stop === seen;
-    // The words must not fall behind, so at most one other headline waits before this one.
-    all = isUrgent ? [] : all.filter(({ since }) => since <= at + read_ms / 2);
-    all.push({ stop, part, since: Math.max(at, (all.at(-1)?.since ?? -Infinity) + read_ms) });
+    const isOver = (/** @type {Told} */ told) =>
+      !isTrue(told, stop.roles) || (told.stop.kind === "stuck" && endsRequest(stop));
+    all = isUrgent ? [] : all.filter((told) => told.since <= at + read_ms && !isOver(told));
+    const since = Math.max(at, (all.at(-1)?.since ?? -Infinity) + read_ms);
+    // The words must not fall behind. An outcome may come late, but a decision must not hold it up.
+    if (part !== "decision" || since <= at + read_ms / 2) all.push({ stop, part, since });
   }
   const shown = all.findLast(({ since }) => since <= now);
+  if (!shown || !isTrue(shown, rolesOf(frameReader.everyNode()))) return undefined;
   // On the way to the next step, the words of the last one stay.
-  if (!shown || target || now < shown.since + read_ms) return shown;
-  const { stop, part, since } = shown;
-  const { node } = stop.event;
-  const hasChanged =
-    part !== "act" && node !== null && stop.roles[node] !== rolesOf(frameReader.everyNode())[node];
-  const isAwaited = () =>
-    player.clients.some(({ waiting, is_own }) => waiting && is_own) || !tour.isQuietUntil(now + 2 * read_ms);
-  const isOld = part !== "outcome" && now > since + KEPT_MS * speed && !isAwaited();
-  return hasChanged || isOld ? undefined : shown;
+  if (target || shown.part === "outcome" || now < shown.since + KEPT_MS * speed) return shown;
+  const isAwaited = player.clients.some(({ waiting, is_own }) => waiting && is_own);
+  return isAwaited || !tour.isQuietUntil(now + 2 * read_ms) ? shown : undefined;
 }
