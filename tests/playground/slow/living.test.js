@@ -147,7 +147,7 @@ test("a second request waits for the first, and both are answered", async () => 
   assert.match(cardOf(film.frame()), /42: waiting….*43: next.*44: next$/);
   const fields = film.last.drawing.controls.flatMap(({ fields = [] }) => fields);
   assert.equal(fields.find(({ name }) => name === "value").value, "45");
-  const frames = film.take(12_000);
+  const frames = film.take(13_000);
   assert.match(cardOf(frames.at(-1)), /42: ok.*43: ok.*44: ok$/);
   for (const value of [42, 43, 44])
     assert.ok(

@@ -80,6 +80,7 @@ export function stopToTell(tour) {
   const [opens, read_ms] = [scenario.open_ms ?? 0, READ_MS * speed];
   /** @type {Told[]} */
   let all = [];
+  const freeAt = () => (all.at(-1)?.since ?? -Infinity) + read_ms;
   for (let k = Math.max(0, reached - LOOK_BACK); k <= reached; k++) {
     const [stop, at] = [stops[k], stops[k].place.now];
     // What has led up to the opening is no news.
@@ -92,12 +93,12 @@ export function stopToTell(tour) {
       partOf(stop, all.at(-1), finder.view.play?.story?.told, isLast) ?? (stop === seen && "decision");
     if (!part) continue;
     const isUrgent = part === "act" || stop.broken || stop === seen;
+    // The words must not fall behind. An outcome may come late, but a decision must not hold it up.
+    if (part === "decision" && !isUrgent && freeAt() > at + read_ms / 2) continue;
     const isOver = (/** @type {Told} */ told) =>
       !isTrue(told, stop.roles) || (told.stop.kind === "stuck" && endsRequest(stop));
     all = isUrgent ? [] : all.filter((told) => told.since <= at + read_ms && !isOver(told));
-    const since = Math.max(at, (all.at(-1)?.since ?? -Infinity) + read_ms);
-    // The words must not fall behind. An outcome may come late, but a decision must not hold it up.
-    if (part !== "decision" || since <= at + read_ms / 2) all.push({ stop, part, since });
+    all.push({ stop, part, since: Math.max(at, freeAt()) });
   }
   const shown = all.findLast(({ since }) => since <= now);
   if (!shown || !isTrue(shown, rolesOf(frameReader.everyNode()))) return undefined;
