@@ -44,14 +44,6 @@ export function lowerFirst(text) {
   return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
-/** Formats a playback speed: `1/50 of real time`, `4.0 times real time`. @param {number} speed */
-export function speedWords(speed) {
-  if (speed > 0.95 && speed < 1.05) return "real time";
-  if (speed > 1) return `${speed >= 9.5 ? 10 : speed.toFixed(1)} times real time`;
-  const part = 1 / speed;
-  return `1/${part >= 20 ? Math.round(part / 5) * 5 : Math.round(part)} of real time`;
-}
-
 /** Turns an identifier into words: `log_matching` -> `log matching`. @param {string} name */
 export function spaced(name) {
   return name.replaceAll("_", " ");

@@ -84,11 +84,11 @@ function drawItem({ label, hint, danger, checked, run }) {
 
 /**
  * A button that opens a menu below itself.
- * @param {string} label
+ * @param {unknown} label
  * @param {() => MenuItem[]} items called when the menu opens
  * @param {{ kind?: string, title?: string, id?: string }} [how] `kind`: the CSS class; `title`: the menu's heading
  */
-export function menuButton(label, items, { kind, title = label, id } = {}) {
+export function menuButton(label, items, { kind, title = String(label), id } = {}) {
   const open = (/** @type {Event} */ { currentTarget }) => {
     const { left, bottom } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
     openMenu({ x: left - GAP, y: bottom + GAP + 4, title, items: items() });

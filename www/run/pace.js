@@ -19,6 +19,18 @@ export const stopsAtSteps = () => preference("pace") === "key";
 /** @param {boolean} isOn */
 export const setStopsAtSteps = (isOn) => prefer("pace", isOn ? "key" : "none");
 
+/** The speed that the user has chosen last. */
+export const keptSpeed = () => Number(preference("speed")) || STEADY;
+
+/**
+ * @param {Player} player
+ * @param {number} speed
+ */
+export function keepSpeed(player, speed) {
+  player.setSpeed(speed);
+  prefer("speed", String(player.speed));
+}
+
 export const prefersStillness = () =>
   globalThis.matchMedia?.("(prefers-reduced-motion: reduce)").matches === true;
 
@@ -31,9 +43,15 @@ export function speedBetween({ now, speed, haste }, from_ms, to_ms) {
 /** The speed of a frame on the way to where Next goes. It ends slowly, so the user sees what causes the step. @param {Player} player @param {number} to_ms */
 export const glidingSpeed = ({ now, speed }, to_ms) => Math.max(speed, (to_ms - now) / GLIDE_MS);
 
-/** The clock, and the speed as a factor on the steady one: "312 ms · ×1". @param {Player} player @param {boolean} [isGliding] */
-export function paceWords({ now, speed, haste, playing }, isGliding = false) {
+/** @param {number} ms */
+export const clockWords = (ms) => (ms < 1000 ? `${Math.floor(ms)} ms` : `${(ms / 1000).toFixed(3)} s`);
+
+/**
+ * The speed as a factor on the steady one: "×1".
+ * @param {Player} player
+ * @param {boolean} [isGliding]
+ */
+export function factorWords({ speed, haste, playing }, isGliding = false) {
   const factor = (speed * (playing && !isGliding ? haste : 1)) / STEADY;
-  const time = now < 1000 ? `${Math.floor(now)} ms` : `${(now / 1000).toFixed(3)} s`;
-  return `${time} · ×${factor < 3 ? Number(factor.toPrecision(2)) : Math.round(factor)}`;
+  return `×${factor < 3 ? Number(factor.toPrecision(2)) : Math.round(factor)}`;
 }

@@ -14,10 +14,7 @@ export class SceneTimeline {
     );
     this.diagram = new RunDiagram(host, state, {
       go: (id) => scene.player?.seekEvent(id),
-      seek: (ms) => {
-        scene.player?.pause();
-        scene.player?.seek(ms);
-      },
+      seek: (ms) => scene.player?.pauseAt(ms),
       redraw: () => scene.redraw(),
     });
   }

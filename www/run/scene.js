@@ -10,9 +10,9 @@ import { COMMON } from "../lib/keys.js";
 import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
 import { goToPlace, ruleIndex } from "./links/place.js";
-import { STEADY, paceWords } from "./pace.js";
-import { speedSlider } from "./panels/clock.js";
-import { drawSteps, drawStops, drawTransport, nextMove } from "./panels/transport.js";
+import { keptSpeed } from "./pace.js";
+import { TimeBar } from "./panels/time-bar.js";
+import { drawNamed, drawTransport, nextMove } from "./panels/transport.js";
 import { errorWords, notice, noticeError } from "../lib/notices.js";
 import { Player } from "./player/player.js";
 import { Stage } from "./stage/stage.js";
@@ -30,8 +30,6 @@ import { backToSending, clientHead, itemsOf, messageHead, nodeHead, showMenu } f
 
 /** The interval between updates of the controls during playback, in real milliseconds. */
 const BAR_MS = 120;
-/** Above real time, the animation is too fast to follow. */
-const SPEED_MAX = 1;
 
 /**
  * A scene's options and callbacks.
@@ -41,7 +39,7 @@ const SPEED_MAX = 1;
  * @property {(client: number) => import("../lib/menu.js").MenuItem[]} [clientActions] returns the entries of a client's menu
  * @property {import("./stage/intents.js").Intents<any>} [intents] gives the picture its controls
  * @property {boolean} [cuts] whether the user can partition the cluster and lose messages by dragging
- * @property {boolean} [moves] whether the scene has Back, Next and Restart in place of the speed
+ * @property {boolean} [moves] whether the scene has Back, Next and Restart
  * @property {boolean} [quiet] whether Next is a plain button, because the page has another dark one
  * @property {(realNow: number) => void} [tick] advances playback in place of the director
  * @property {() => boolean} [isAtStep] whether the page is at a step that this run does not have itself
@@ -94,7 +92,10 @@ export class Scene {
       },
       () => this.player?.changed(),
     );
-    this.speed = STEADY;
+    this.timeBar = new TimeBar(document.createElement("div"), {
+      seek: (ms) => this.player?.pauseAt(ms),
+      redraw: () => this.redraw(),
+    });
     this.caption = new Caption();
     /** The real time and the player's version at the last update of the controls. */
     this.writtenAt = 0;
@@ -132,7 +133,7 @@ export class Scene {
       player.load(scenario, how);
       this.director?.begin();
       this.restart = () => this.open(scenario, how);
-      player.setSpeed(this.speed);
+      player.setSpeed(keptSpeed());
     } catch (error) {
       return errorWords(error);
     }
@@ -219,6 +220,7 @@ export class Scene {
       [this.writtenAt, this.writtenVersion] = [realNow, player.version];
       render(this.callbacks.bar?.() ?? this.drawBar(director), this.bar);
     }
+    if (this.timeBar.host.isConnected) this.timeBar.draw(director, realNow);
     const { picture, notes, wrong, presents } = this.state.now;
     const { mark } = this.story;
     const own = {
@@ -254,31 +256,25 @@ export class Scene {
   /** @param {Director} director */
   drawBar(director) {
     const { player } = director;
-    const { playing, speed } = player;
+    const { playing } = player;
     const more = this.callbacks.more?.() ?? nothing;
     if (this.callbacks.moves) {
       const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
       const next = nextMove(director);
-      const steps = director.isGuided
-        ? drawSteps(director, (index) => director.goTo(index))
-        : drawStops(director);
+      const steps = drawNamed(director);
       return html`<div class="transport">
           ${drawTransport(player, back, next, !this.callbacks.quiet)}
           <button aria-label="Start again" title="Start again" @click=${() => this.restart()}>
             ${icon(RotateCcw)}
           </button>
         </div>
-        <div class="steps-host">${steps}</div>
+        ${steps === nothing ? this.timeBar.host : html`<div class="steps-host">${steps}</div>`}
         ${more}`;
     }
-    const change = (/** @type {number} */ next) => player.setSpeed((this.speed = next));
     return html`<button class="scene-play" @click=${() => player.toggle()}>
         ${icon(playing ? Pause : Play)} ${playing ? "Pause" : "Play"}
       </button>
-      <label class="scene-speed"
-        ><span>${paceWords(player)}</span> ${speedSlider(speed, SPEED_MAX, change)}</label
-      >
-      ${more}`;
+      ${this.timeBar.host} ${more}`;
   }
 
   /** Applies a gesture at the current time. Returns false if it was refused. @param {Action[]} actions */

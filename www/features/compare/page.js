@@ -3,7 +3,7 @@
 import { EqualNot, RotateCcw } from "lucide";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
-import { inMs, speedWords } from "../../lib/format.js";
+import { inMs } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { COMMON, listenForKeys, presenting } from "../../lib/keys.js";
 import { menuButton } from "../../lib/menu.js";
@@ -14,7 +14,7 @@ import { writeRoute } from "../../run/links/address-bar.js";
 import { momentAddress } from "../../run/links/address.js";
 import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { routeHash } from "../../run/links/route.js";
-import { speedSlider } from "../../run/panels/clock.js";
+import { speedButton } from "../../run/panels/time-bar.js";
 import { offerOtherDefault } from "../../run/panels/earlier-default.js";
 import { drawSteps, drawTransport } from "../../run/panels/transport.js";
 import { pictureName, picturesOf } from "../../run/picture/paint.js";
@@ -31,8 +31,6 @@ import { leaveButton } from "../../run/panels/leave-button.js";
 const AFTER_MS = 300;
 /** The maximum length of a comparison, in virtual milliseconds. */
 const LENGTH_MS_MAX = 60_000;
-/** Above real time, the animation is too fast to follow. */
-const SPEED_MAX = 1;
 /** The default titles of the runs. */
 const NAMES = ["First run", "Second run"];
 
@@ -238,7 +236,6 @@ export class ComparePage {
       clock.pause();
       this.change(() => pair.seek(Number(valueOf(event))));
     };
-    const setSpeed = (/** @type {number} */ speed) => clock.setSpeed((this.sides[0].scene.speed = speed));
     return html`<div class="comparison-time">
       <input
         type="range"
@@ -250,13 +247,7 @@ export class ComparePage {
         .value=${String(clock.now)}
         @input=${seek}
       />
-      ${
-        this.state.now.showsSpeed
-          ? html`<label class="scene-speed"
-              ><span>${speedWords(clock.speed)}</span> ${speedSlider(clock.speed, SPEED_MAX, setSpeed)}</label
-            >`
-          : nothing
-      }
+      ${this.state.now.showsSpeed ? speedButton(clock) : nothing}
     </div>`;
   }
 

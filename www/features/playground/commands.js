@@ -1,6 +1,7 @@
 // The table of commands: keys, buttons and help are made from it.
 
 import { COMMON, binding, presenting } from "../../lib/keys.js";
+import { keepSpeed } from "../../run/pace.js";
 import { openBranches } from "../../run/panels/branches.js";
 import { openHelp } from "./panels/help.js";
 import { openSaving } from "./panels/saving.js";
@@ -32,8 +33,8 @@ export function commandsOf(page) {
       { ...COMMON.previous, run: () => backOf(page).run(), when: () => backOf(page).isPossible },
       { ...COMMON.start, run: go((player) => player.seek(0)) },
       { ...binding("end", "Go to the end", "End"), run: go((player) => player.seek(player.end)) },
-      { ...binding("slower", "Slower", "["), run: go((player) => player.setSpeed(player.speed / 1.5)) },
-      { ...binding("faster", "Faster", "]"), run: go((player) => player.setSpeed(player.speed * 1.5)) },
+      { ...binding("slower", "Slower", "["), run: go((player) => keepSpeed(player, player.speed / 1.5)) },
+      { ...binding("faster", "Faster", "]"), run: go((player) => keepSpeed(player, player.speed * 1.5)) },
     ],
     Cluster: [
       { ...COMMON.undo, run: () => page.undo(), when: () => page.player.canUndo },

@@ -8,10 +8,10 @@ import { listenForKeys } from "../../lib/keys.js";
 import { prefer } from "../../lib/preferences.js";
 import { Store } from "../../lib/store.js";
 import { drawBranchName } from "../../run/panels/branches.js";
-import { drawClock, drawPace } from "../../run/panels/clock.js";
+import { TimeBar } from "../../run/panels/time-bar.js";
 import { drawDialog } from "../../lib/dialog.js";
 import { EventList } from "./panels/events.js";
-import { drawLitLine, drawMoves, drawNamedSteps, drawOpeners, drawReturn } from "./panels/foot.js";
+import { drawLitLine, drawMoves, drawNamedSteps, drawOpeners, drawPace, drawReturn, drawSlideNote } from "./panels/foot.js";
 import { drawAbout } from "./panels/about.js";
 import { drawCode, hasCode } from "../../run/panels/code.js";
 import { TIMELINE } from "../../run/panels/picture-choice.js";
@@ -19,18 +19,17 @@ import { drawCrumbs, drawFaces, drawTools } from "./panels/head.js";
 import { drawInspector } from "./panels/inspector.js";
 import { notice, noticeError } from "../../lib/notices.js";
 import { writeRoute } from "../../run/links/address-bar.js";
-import { addCloseButtons, layOut, rememberedPanels } from "../../run/panels/open-panels.js";
+import { addCloseButtons, drawTabs, layOut, rememberedPanels } from "../../run/panels/open-panels.js";
 import { drawRecap } from "./panels/recap.js";
 import { drawSpacetimeBar, drawSpacetimeLegend } from "./panels/spacetime-bar.js";
 import { drawSwitches } from "./panels/switches.js";
 import { drawVerdict } from "./panels/verdict.js";
 import { ownHash, pageAddress, routeHash, withFields } from "../../run/links/route.js";
 import { packRun } from "../../run/links/share.js";
-import { paceWords } from "../../run/pace.js";
+import { keptSpeed } from "../../run/pace.js";
 import { pictureName } from "../../run/picture/paint.js";
 import { playOf } from "../../run/play/shared.js";
 import { Stage } from "../../run/stage/stage.js";
-import { Timeline } from "../../run/stage/timeline.js";
 import { leftOut } from "../../run/views.js";
 import { keepChangedRun } from "./changed-run.js";
 import { fitStory } from "../../run/stage/fit.js";
@@ -86,6 +85,7 @@ const PARTS = [
   ["crumbs", drawCrumbs],
   ["faces", drawFaces],
   ["tools", drawTools],
+  ["tabs", drawTabs],
   ["recap", drawRecap],
   ["verdict", drawVerdict],
   ["lit-above", drawLitLine],
@@ -95,15 +95,15 @@ const PARTS = [
   ["pace", drawPace],
   ["branch-name", drawBranchName],
   ["transport", drawMoves],
+  ["slide-note", drawSlideNote],
   ["steps", drawNamedSteps],
   ["openers", drawOpeners],
 ];
 
-/** The panels that open on demand. @type {Record<PanelName, (run: RunPage) => unknown>} */
+/** The panels that open on demand. @type {Record<Exclude<PanelName, "time">, (run: RunPage) => unknown>} */
 const PANELS = {
   about: (run) => render(drawAbout(run), byId("about")),
   inspect: (run) => render(drawInspector(run), byId("inspector")),
-  time: (run) => render(drawClock(run), byId("clock")),
   events: (run) => run.events.draw(),
   tables: (run) => run.drawDiagram(),
 };
@@ -131,8 +131,8 @@ export class RunPage {
     this.player.adopt(branches);
     this.callbacks = new Callbacks(this);
     this.stage = new Stage(byId("stage"), this.callbacks);
-    this.timeline = new Timeline(byId("timeline"), {
-      seek: (ms) => this.player.seek(ms),
+    this.timeBar = new TimeBar(byId("timeline"), {
+      seek: (ms) => this.player.pauseAt(ms),
       show: (branch) => this.showBranch(branch),
       redraw: () => this.redraw(),
     });
@@ -274,7 +274,7 @@ export class RunPage {
     this.face.diagram.reset();
     this.onTurn(this.info.name);
     this.onJump();
-    this.player.changed();
+    this.player.setSpeed(keptSpeed());
   }
 
   // Opening runs.
@@ -395,23 +395,21 @@ export class RunPage {
     if (player.dead) return;
     player.judge(realNow);
     this.doom.follow();
-    const { version, playing, now } = player;
+    const { version, playing } = player;
     tellStory(this, realNow);
     const isSteady = playing ? realNow - this.panelsAt <= PANEL_MS : version === this.seen;
     if (!isSteady) {
       [this.panelsAt, this.seen] = [realNow, version];
       this.drawPanels();
-      setText("pace-words", paceWords(player, director.isGliding));
     }
     if (!playing || !isSteady) fitStory();
     // The timeline measures its room. After the stage has changed, that would lay out the page twice in each frame.
-    if (!playing || !isSteady || this.timeline.hasMoved(now)) this.timeline.draw(player, this.doom.doom);
+    this.timeBar.draw(director, realNow, this.doom.doom);
     const { marked, message, presents } = this.shown;
     const node = this.isOpen("inspect") && !presents ? marked : -1;
     if (face.isShown) face.draw();
     else stage.draw(director, current.story, realNow, { picture: this.picture, node, message, presents });
     if (player.playing || (stage.isMoving && !face.isShown)) this.redraw();
-    setText("now", `${now.toFixed(1)} ms`);
     if (face.isShown) render(drawSpacetimeBar(this), byId("spacetime-bar"));
   };
 
@@ -554,13 +552,4 @@ export class RunPage {
       noticeError(error);
     }
   }
-}
-
-/** Writes into an element, if it exists and has another text. @param {string} id @param {string} text */
-function setText(id, text) {
-  const element = document.getElementById(id);
-  if (!element || element.textContent === text) return;
-  // A new node would make the browser match the page's styles again.
-  if (element.firstChild) element.firstChild.nodeValue = text;
-  else element.textContent = text;
 }

@@ -67,7 +67,7 @@ export class Viewer {
     });
     const go = (/** @type {number} */ id) => this.openEvent(id);
     this.diagram = new RecordingDiagram(this.part(".spacetime-diagram"), this.state, { go, seek, redraw });
-    this.timeline = new Timeline(this.part(".timeline"), { seek, show: () => {}, redraw });
+    this.timeline = new Timeline(this.part(".timeline"), { seek, redraw });
     listenForKeys(() => (this.isSeen ? this.commands() : []));
   }
 

@@ -3,9 +3,8 @@
 import { Pause, Play } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { firstWhere } from "../../lib/search.js";
 
-/** How many steps the timeline shows at a time, and how many of them it names. A free run's stops have longer names. */
+/** How many steps the timeline shows at a time, and how many of them it names. Stops have longer names. */
 const STEPS = { shown: 25, named: 7 };
 const STOPS = { shown: 9, named: 5 };
 
@@ -59,27 +58,13 @@ export function drawSteps(director, goTo) {
   return director.isGuided ? drawSlider(director, goTo, STEPS) : nothing;
 }
 
-/** @param {Director["tour"]} tour */
-function drawNamedStops(tour) {
+/** The steps of a lesson, or the stops that a run was given. A run that plays freely has none. @param {Director} director */
+export function drawNamed(director, goTo = (/** @type {number} */ index) => director.goTo(index)) {
+  const { tour, hasNamedStops } = director;
+  if (!hasNamedStops) return drawSteps(director, goTo);
   const steps = tour.stops.map(({ name = "", mark }) => ({ name, mark }));
   const stepper = { steps, reached: tour.reached, index: tour.index, isGuided: false, isRecap: false };
   return drawSlider(stepper, (k) => tour.goTo(k), STOPS);
-}
-
-/** The stops that a free run has shown so far, or those that it was given, as the same slider. @param {Director} director */
-export function drawStops({ free, player, hasStops, hasNamedStops, tour }) {
-  if (hasNamedStops) return drawNamedStops(tour);
-  if (!hasStops) return nothing;
-  const { reached, index, stops } = free;
-  // What leads up to the opening appears only if the user goes back there, or has acted there.
-  const acted = player.scenario.script?.[player.branch.origins?.indexOf("user") ?? -1]?.at_ms ?? Infinity;
-  const opens = Math.min(player.scenario.open_ms ?? 0, player.now, acted);
-  const first = firstWhere(stops.length, (k) => stops[k].place.now >= opens);
-  const steps = stops.slice(first, free.finder.countUpTo(player.length));
-  // The empty strip keeps the scrubber from taking its place.
-  if (steps.length === 0) return player.isOwn ? html`<span></span>` : nothing;
-  const stepper = { steps, reached: reached - first, index: index - first, isGuided: false, isRecap: false };
-  return drawSlider(stepper, (k) => free.goTo(first + Math.min(k, steps.length - 1)), STOPS);
 }
 
 /** @param {Stepper} stepper @param {(index: number) => void} goTo @param {typeof STEPS} room */

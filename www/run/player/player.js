@@ -20,7 +20,7 @@ import { simulate } from "../../wasm/simulator.js";
  * @property {SharedPlay} [play] set if the run has come from somebody's free play
  */
 
-export const SPEED_MIN = 1 / 1000;
+const SPEED_MIN = 1 / 1000;
 export const SPEED_MAX = 10;
 /** The maximum real time that one frame counts, so that playback does not jump after the tab was hidden. */
 const FRAME_MS_MAX = 50;
@@ -202,6 +202,12 @@ export class Player extends LoadedRun {
     this.playing = false;
     this.held = 0;
     this.changed();
+  }
+
+  /** @param {number} ms */
+  pauseAt(ms) {
+    this.pause();
+    this.seek(ms);
   }
 
   toggle() {

@@ -1,4 +1,4 @@
-// The whole run as a line: marks, faults, violations, the branches below, and a handle.
+// What was played of a run, as a line: steps, faults, violations, the branches below, and a handle.
 
 import { divergedAt } from "../player/branches.js";
 import { Canvas, circle, fill, pointOn, setPen, stroke } from "../../lib/canvas.js";
@@ -10,8 +10,9 @@ import { CODE, KIND } from "./spacetime-data.js";
 import { drawLegendMark } from "./spacetime-marks.js";
 
 /** @typedef {import("../fates.js").NoReturn} NoReturn */
+/** @typedef {{ steps: import("../story/types").FreeStop[], goTo: (index: number) => void }} Steps */
 
-const LINE_Y = 24;
+const LINE_Y = 22;
 /** What is done from outside is marked so far above the line. */
 const ABOVE = 14;
 /** The lanes of other branches share the room from here down. */
@@ -34,7 +35,7 @@ const ON_LINE = {
 export class Timeline {
   /**
    * @param {HTMLElement} host
-   * @param {{ seek: (ms: number) => void, show: (branch: number) => void, redraw: () => void }} callbacks
+   * @param {{ seek: (ms: number) => void, show?: (branch: number) => void, redraw: () => void }} callbacks without `show`, it draws no branches
    */
   constructor(host, callbacks) {
     this.host = host;
@@ -54,6 +55,8 @@ export class Timeline {
     /** How much time the line stands for. */
     this.span = 1;
     this.width = 0;
+    /** The steps that are drawn. @type {{ x: number, name: string, go: () => void }[]} */
+    this.dots = [];
     /** @type {ReturnType<typeof memoizeLast<import("./bands.js").Band[]>>} */
     this.bandsOf = memoizeLast();
     this.listen();
@@ -64,39 +67,35 @@ export class Timeline {
     return PAD + ((this.width - 2 * PAD) * ms) / this.span;
   }
 
-  /** Whether the handle would be drawn visibly elsewhere at this moment. @param {number} ms */
-  hasMoved(ms) {
-    return Math.abs(this.x(ms) - this.x(this.now)) >= 0.25;
-  }
-
   /**
    * @param {Player} player
    * @param {NoReturn | null} doom how often a violation comes where the run is left at an event and goes on at random
+   * @param {Steps} [steps] they take the place of the simulator's marks
    */
-  draw(player, doom) {
+  draw(player, doom, steps) {
     const { now, end, marks, branches, current, scenario } = player;
     const { clientWidth: width, clientHeight: height } = this.host;
     if (width === 0) return;
     Object.assign(this, { now, end, width });
-    const akin = branches.flatMap((branch) => {
+    const akin = (this.callbacks.show ? branches : []).flatMap((branch) => {
       const parted_ms = divergedAt(branches, branch.id, current);
       return parted_ms === null ? [] : [{ ...branch, parted_ms }];
     });
     this.lanes = akin.filter(({ id }) => id !== current).slice(-LANES_MAX);
     this.laneHeight = Math.min(LANE_MAX, (height - LANES_TOP) / this.lanes.length);
-    // The scenario's, or more once a run is longer.
-    this.span = Math.max(1, end * 1.02, scenario.until_ms ?? 0, ...akin.map((branch) => branch.end_ms));
+    this.span = Math.max(1, end, ...akin.map((branch) => branch.end_ms));
     const context = this.canvas.begin(width, height);
     this.drawBranches();
     // One red below the other could not be distinguished from it.
     if (doom) this.drawFates(doom);
     else this.drawBands(scenario);
     this.drawLine();
-    this.drawMarks(marks);
-    const { accent, panel } = currentPalette();
-    setPen(context, panel, { width: 3 });
+    this.dots = steps ? this.drawSteps(steps) : [];
+    this.drawMarks(marks, (code) => !steps || code === CODE.violation);
+    const { ink, panel } = currentPalette();
+    setPen(context, ink, { width: 2.5 });
     circle(context, this.x(now), LINE_Y, 8);
-    context.fillStyle = accent;
+    context.fillStyle = panel;
     context.fill();
     context.stroke();
     this.slider.setAttribute("aria-valuemin", "0");
@@ -107,14 +106,30 @@ export class Timeline {
 
   drawLine() {
     const { context } = this.canvas;
-    const { line, faint, accent } = currentPalette();
+    const { line, faint, ink } = currentPalette();
     const bar = (/** @type {number} */ to, /** @type {string} */ color) => {
       setPen(context, color);
-      context.fillRect(PAD, LINE_Y - 3, Math.max(0, to - PAD), 6);
+      context.fillRect(PAD, LINE_Y - 1.5, Math.max(0, to - PAD), 3);
     };
     bar(this.width - PAD, line);
     bar(this.x(this.end), faint);
-    bar(this.x(this.now), accent);
+    bar(this.x(this.now), ink);
+  }
+
+  /** Where dots would overlap, an action or a violation wins. @param {Steps} steps */
+  drawSteps({ steps, goTo }) {
+    const { context } = this.canvas;
+    const { accent, ink, bad } = currentPalette();
+    let last = -Infinity;
+    return steps.flatMap(({ place, headline, kind, broken }, index) => {
+      const x = this.x(place.now);
+      if (x - last < (kind === "action" || broken ? 1 : MARK_WIDTH)) return [];
+      last = x;
+      setPen(context, broken ? bad : kind === "action" ? ink : accent);
+      circle(context, x, LINE_Y, 4.5);
+      context.fill();
+      return { x, name: headline, go: () => goTo(index) };
+    });
   }
 
   /** Bands where something was broken, as far as the run has come. @param {Scenario} scenario */
@@ -124,7 +139,7 @@ export class Timeline {
     setPen(context, currentPalette().bad, { alpha: 0.1 });
     for (const [from, to] of this.bandsOf(script, () => faultBands(script, nodes))) {
       if (from > end) break;
-      context.fillRect(this.x(from), LINE_Y - 15, this.x(Math.min(to, end)) - this.x(from), 30);
+      context.fillRect(this.x(from), LINE_Y - 10, this.x(Math.min(to, end)) - this.x(from), 20);
     }
   }
 
@@ -152,14 +167,18 @@ export class Timeline {
     stroke(context, this.x(point.at_ms), foot - FATES_HIGH, this.x(point.at_ms), LINE_Y + 15);
   }
 
-  /** @param {number[]} marks triples of event, time and code */
-  drawMarks(marks) {
+  /**
+   * @param {number[]} marks triples of event, time and code
+   * @param {(code: number) => boolean} isWanted
+   */
+  drawMarks(marks, isWanted) {
     const { context } = this.canvas;
     /** Where the last mark stands on the line and above it. A violation is always drawn. */
     const taken = new Map();
     for (let k = 0; k < marks.length; k += 3) {
       const x = this.x(marks[k + 1]);
       const code = marks[k + 2];
+      if (!isWanted(code)) continue;
       const y = code in ON_LINE ? LINE_Y : LINE_Y - ABOVE;
       const row = code === CODE.decision ? "decisions" : y;
       if (code !== CODE.violation && Math.abs(x - taken.get(row)) < (code === CODE.decision ? 3 : MARK_WIDTH))
@@ -190,17 +209,21 @@ export class Timeline {
       const x = pointOn(canvas, event).x - PAD;
       this.callbacks.seek(Math.max(0, Math.min(this.end, (x / (this.width - 2 * PAD)) * this.span)));
     };
+    const dotAt = (/** @type {PointerEvent} */ event) =>
+      this.dots.findLast(({ x }) => Math.abs(x - pointOn(canvas, event).x) <= MARK_WIDTH / 2);
+    const goTo = (/** @type {PointerEvent} */ event) => (dotAt(event)?.go ?? seek)(event);
     let dragging = false;
     canvas.addEventListener("pointerdown", (event) => {
       const { y } = pointOn(canvas, event);
       const chosen = this.lanes[Math.floor((y - LANES_TOP) / this.laneHeight)];
-      if (chosen) return this.callbacks.show(chosen.id);
+      if (chosen) return this.callbacks.show?.(chosen.id);
       dragging = true;
       canvas.setPointerCapture(event.pointerId);
-      seek(event);
+      goTo(event);
     });
     canvas.addEventListener("pointermove", (event) => {
-      if (dragging) seek(event);
+      canvas.title = dotAt(event)?.name ?? "";
+      if (dragging) goTo(event);
     });
     for (const end of ["pointerup", "pointercancel"]) canvas.addEventListener(end, () => (dragging = false));
     this.slider.addEventListener("keydown", (event) => {

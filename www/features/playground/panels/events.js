@@ -4,6 +4,7 @@ import { html, render, valueOf } from "../../../lib/dom.js";
 import { choice, nodeOptions } from "../../../lib/fields.js";
 import { spaced } from "../../../lib/format.js";
 import { drawSoon } from "../../../lib/frames.js";
+import { COMMON } from "../../../lib/keys.js";
 import { eventRow } from "./event-row.js";
 
 const ROW = 26;
@@ -82,9 +83,10 @@ export class EventList {
     const shown = rows.slice(first, first + Math.ceil(height / ROW) + 8);
     const nodes = nodeOptions(frameReader.nodes);
     render(
-      html`<h2 class="events-head">
-          Events <button class="link" @click=${() => this.run.toggleEvents(false)}>close</button>
-        </h2>
+      html`<div class="events-head">
+          <button class="link" @click=${() => this.run.player.stepBack()}>${COMMON.back.label}</button>
+          <button class="link" @click=${() => this.run.player.stepOn()}>${COMMON.on.label}</button>
+        </div>
         <div class="filters" role="group" aria-label="Filter events">
           ${choice("Kind of event", wanted.kind, KINDS, (kind) => this.look({ kind }))}
           ${choice("Node", wanted.node, [["", "every node"], ...nodes], (node) => this.look({ node }))}

@@ -12,11 +12,12 @@ import { backOf, nextOf } from "../moves.js";
 import { startAgain } from "../own.js";
 import { playFromHere } from "../position.js";
 import { breakableRules, openBreakRule } from "./break-rule.js";
+import { clockWords, factorWords } from "../../../run/pace.js";
 import { hasCode, litLine } from "../../../run/panels/code.js";
-import { PANEL_LABELS } from "../../../run/panels/open-panels.js";
+import { PANEL_LABELS, hasDetails, showDetails } from "../../../run/panels/open-panels.js";
 import { ruleItems } from "./rules.js";
 import { switchesOf } from "./switches.js";
-import { drawSteps, drawStops, drawTransport } from "../../../run/panels/transport.js";
+import { drawNamed, drawTransport } from "../../../run/panels/transport.js";
 import { leaveButton } from "../../../run/panels/leave-button.js";
 
 /** @typedef {import("../../../lib/menu.js").MenuItem} MenuItem */
@@ -26,10 +27,16 @@ const BREAK = "Break a rule";
 /** @type {Panel} */
 export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
 
-/** The pseudocode, folded to the line that has decided. A click unfolds it. @type {Panel} */
+/** A lesson has no time bar, so its clock shows while it plays. @type {Panel} */
+export const drawPace = ({ director, player }) =>
+  director.isGuided && player.playing && !director.isGliding
+    ? `${clockWords(player.now)} · ${factorWords(player)}`
+    : nothing;
+
+/** The pseudocode, folded to the line that has decided at a paused step. A click unfolds it. @type {Panel} */
 export function drawLitLine(run) {
   const { director, shown, state } = run;
-  const line = director.isGuided && !director.lesson?.play ? null : litLine(run);
+  const line = run.player.playing || (director.isGuided && !director.lesson?.play) ? null : litLine(run);
   const words = line && html`<b>${line.title}:</b> ${line.code}`;
   if (shown.presents) return words ? html`<span>${words}</span>` : nothing;
   // The button stays between two decisions, because it may have the focus.
@@ -45,16 +52,21 @@ export function drawLitLine(run) {
 
 /** @type {Panel} */
 export function drawNamedSteps(run) {
-  const { director, shown } = run;
-  const steps = director.isGuided ? drawSteps(director, (index) => run.goToStep(index)) : drawStops(director);
+  const steps = drawNamed(run.director, (index) => run.goToStep(index));
   // A narrow page has no room for the button above the headline.
-  if (!shown.presents) return steps === nothing ? steps : [steps, drawLessonButton(run, "make-lesson")];
+  return [steps, run.shown.presents ? nothing : drawLessonButton(run, "make-lesson")];
+}
+
+/** The line below a presented picture. @type {Panel} */
+export function drawSlideNote(run) {
+  const { director, shown } = run;
+  if (!shown.presents) return nothing;
   // A slide of a broken protocol must not pass for the real one.
   const rule = director.lesson?.rules.find(({ missing = false }, k) => missing !== (k === director.rule));
   const bug = rule
     ? html`<b>Rule left out:</b> ${rule.rule}`
     : run.leftOut && html`<b>Deliberate bug:</b> ${run.leftOut}`;
-  return html`${bug ? html`<span class="rule-left-out">${bug}</span>` : html`<div class="lit-line">${drawLitLine(run)}</div>`}${steps}`;
+  return bug ? html`<span class="rule-left-out">${bug}</span>` : drawLitLine(run);
 }
 
 /** Returns what leads from a changed scenario back to its steps, or from a built run to its position. @param {RunPage} run */
@@ -115,7 +127,6 @@ function drawBreak(run) {
 
 /** @param {RunPage} run @returns {MenuItem[]} */
 function moreItems(run) {
-  const panels = /** @type {const} */ (["inspect", "events", "tables", "time"]);
   const commands = (/** @type {string[]} */ ...ids) =>
     ids
       .flatMap((id) => run.commands.filter((command) => command.id === id && command.when?.() !== false))
@@ -152,11 +163,14 @@ function moreItems(run) {
           },
         ]
       : []),
-    ...panels.map((name) => ({
-      label: PANEL_LABELS[name],
-      checked: run.isOpen(name),
-      run: () => run.togglePanel(name),
-    })),
+    {
+      label: "Details",
+      checked: hasDetails(run),
+      run: () => showDetails(run, hasDetails(run) ? undefined : "inspect"),
+    },
+    ...(run.director.isGuided
+      ? [{ label: PANEL_LABELS.time, checked: run.isOpen("time"), run: () => run.togglePanel("time") }]
+      : []),
     { label: "History as intervals", run: () => void run.openHistory() },
   ];
 }

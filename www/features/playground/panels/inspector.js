@@ -35,7 +35,6 @@ export function drawInspector(run) {
     <section>
       <h2>Just now</h2>
       ${eventRows(run, telling.slice(0, RECENT_MAX))}
-      <button class="link all-events" @click=${() => run.toggleEvents()}>All events</button>
     </section>`;
 }
 
