@@ -198,7 +198,7 @@ impl Properties<Fact> for Agreement {
 
 /// Two clients propose different values. Node 2 misses the first ballot, and must adopt its value from node 1.
 const SCENARIO: &str = r#"{
-  "version": 2, "protocol": "my-paxos", "nodes": 3, "until_ms": 1000,
+  "version": 4, "protocol": "my-paxos", "nodes": 3, "until_ms": 1000,
   "script": [
     { "at_ms": 0, "do": "cut", "from": 0, "to": 2 },
     { "at_ms": 10, "do": "request", "node": 0, "op": { "propose": "apple" } },

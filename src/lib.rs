@@ -10,7 +10,7 @@
 //! use synod::{BUDGET, Scenario, Verdict};
 //!
 //! let scenario = Scenario::parse(r#"{
-//!     "version": 2, "protocol": "raft", "nodes": 3, "seed": 7, "until_ms": 5000,
+//!     "version": 4, "protocol": "raft", "nodes": 3, "seed": 7, "until_ms": 5000,
 //!     "script": [
 //!         { "at_ms": 1000, "do": "request", "node": 0, "op": { "put": ["x", 4] } },
 //!         { "at_ms": 2000, "do": "crash", "node": 0 },

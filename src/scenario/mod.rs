@@ -57,6 +57,8 @@ pub use report::{Availability, Latency, Report, Verdict};
 #[doc(hidden)]
 pub use report::{HistoryCheck, check_history, script_notes};
 pub use versions::EarlierDefault;
+#[doc(hidden)]
+pub use versions::earlier_rules;
 
 /// The default limit of events and messages in a run: about 250 MB of trace.
 pub const BUDGET: u32 = 4_000_000;

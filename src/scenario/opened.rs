@@ -3,7 +3,7 @@
 use super::format::{Scenario, json_of};
 use super::registry::Registry;
 use super::report::Report;
-use super::versions::{Ambiguity, EarlierDefault, advise_latest, upgrade};
+use super::versions::{Ambiguity, EarlierDefault, advise_latest, earlier_rules, upgrade};
 use super::{ScenarioError, builtin, notes};
 use crate::sim::Simulation;
 use serde_json::Value;
@@ -85,9 +85,10 @@ impl Opened {
     fn report_with(&self, lists: &dyn Fn(&str) -> bool) -> Report {
         let mut report = Report::at_end(self.run.as_ref(), lists);
         let version = self.earlier_default().map(|earlier| earlier.text);
+        let advice = advise_latest(&self.registry, &self.scenario, &report, self.budget);
         let first: Vec<String> = version
             .into_iter()
-            .chain(advise_latest(&self.registry, &self.scenario, &report, self.budget))
+            .chain(advice.or_else(|| earlier_rules(&self.scenario, self.run.as_ref())))
             .chain(notes::of_scenario(&self.registry, &self.scenario, &report))
             .collect();
         report.notes.splice(..0, first);

@@ -9,7 +9,7 @@
 use super::format::{FORMAT_VERSION, Scenario};
 use super::registry::Registry;
 use super::report::Report;
-use crate::sim::Simulation;
+use crate::sim::{Action, Simulation};
 use serde::Serialize;
 
 /// The version that a scenario of version 1 becomes. It has the same rules.
@@ -99,6 +99,25 @@ pub(super) fn advise_latest(
             "This scenario plays with the rules of an earlier format version. With \"version\": {FORMAT_VERSION} its expectations hold"
         )
     })
+}
+
+/// Returns a note if a later format version has changed a rule that this run can meet.
+pub fn earlier_rules(scenario: &Scenario, run: &dyn Simulation) -> Option<String> {
+    let does = |is: fn(&Action) -> bool| run.script().iter().any(|entry| is(&entry.action));
+    let changes_members = does(|it| matches!(it, Action::Join {} | Action::Leave { .. }));
+    let has_snapshots = scenario.options["snapshot_every"].as_u64() > Some(0);
+    let flaw = match (scenario.protocol.as_str(), scenario.version) {
+        (_, FORMAT_VERSION..) => return None,
+        ("pbft", ..3) => "a replica that has missed messages can stay behind",
+        ("kv", ..3) => "the context that a put returns may not cover that put",
+        ("raft" | "locks", _) if changes_members => "a join can stall for ever",
+        ("raft" | "locks" | "paxos", _) if has_snapshots => "a slow snapshot can cause elections",
+        _ if does(|it| matches!(it, Action::Bandwidth { .. })) => "all messages of a node wait in one queue",
+        _ => return None,
+    };
+    Some(format!(
+        "This scenario plays with the rules of an earlier format version, so {flaw}. Set \"version\": {FORMAT_VERSION} for the latest rules"
+    ))
 }
 
 /// Which expectations of a scenario hold, from worst to best.

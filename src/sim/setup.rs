@@ -19,7 +19,7 @@ pub struct Clients {
     #[describe("Pause between requests")]
     #[serde(rename = "think_ms")]
     pub think: [Micros; 2],
-    /// If a client gets no response within this time, it repeats its request.
+    /// How long a client waits for a response. Then it gives up, unless it has another attempt.
     #[describe("Client timeout")]
     #[serde(rename = "timeout_ms")]
     pub timeout: Micros,

@@ -15,6 +15,7 @@ import { faultsOf, guided, lessonsOf } from "./lessons.js";
 import { falsehoodsIn, judgeRun } from "./oracle.js";
 import { randomMove } from "./random-moves.js";
 import { momentsIn, readyRuns } from "./ready-runs.js";
+import { tryRequests } from "./request-law.js";
 import { LONG, sampleOf } from "./sample.js";
 
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG, SYNOD_SAVE } = process.env;
@@ -235,6 +236,8 @@ export function testTruth(protocol, oracle, { variants, paintsReady = false } = 
       runs(SEEDS, "play"),
     );
     test(`${protocol}: nothing jumps in ${FILMED.length} films of random actions`, runs(FILMED, "film"));
+    test(`${protocol}: after random actions, a request goes where the user sends it, and succeeds`, () =>
+      tryRequests(protocol, SEEDS, seeded));
   }
   // A pattern that matches nothing protects nothing. Only all runs together say every sentence.
   test(`${protocol}: each sentence of the oracle is said in some run`, LONG, () => {

@@ -105,6 +105,11 @@ impl WebSimulation {
         scenario::script_notes(self.run.as_ref())
     }
 
+    /// A note if the run can meet a rule that a later format version has changed.
+    pub fn earlier_rules(&self) -> Option<String> {
+        scenario::earlier_rules(&self.scenario, self.run.as_ref())
+    }
+
     /// An independent copy of the run at the same moment.
     ///
     /// # Errors

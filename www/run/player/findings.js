@@ -89,7 +89,7 @@ export class Findings {
     // Only a response can violate linearizability.
     if (responses !== this.responses) this.readCheck(sim, sim.check_history());
     [this.played, this.responses] = [played, responses];
-    this.notes = [...this.checkNotes, ...sim.script_notes()];
+    this.notes = [sim.earlier_rules() ?? [], this.checkNotes, sim.script_notes()].flat();
     return linear !== this.linear || notes.length !== this.notes.length;
   }
 

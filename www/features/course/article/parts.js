@@ -37,6 +37,7 @@ export function stepsInSight(steps, reached = 0) {
 /** A run takes over the fields of the run that it is `like`, and adds to its options and script. @param {Article} chapter @param {string} name @returns {Scenario} */
 export function scenarioOf(chapter, name) {
   const { like, ...own } = chapter.runs[name];
+  // Released chapters named no version, and played with these rules.
   if (like === undefined) return { version: 2, title: chapter.title, ...own };
   const base = scenarioOf(chapter, like);
   const script = [...(base.script ?? []), ...(own.script ?? [])];

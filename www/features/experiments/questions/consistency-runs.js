@@ -1,5 +1,6 @@
 // The scenarios that compare Raft with the key-value store: the clients' requests and the partition.
 
+import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { FIRST_LEADER, request } from "../script.js";
 import { FIRST_VALUE } from "./fresh.js";
 
@@ -62,7 +63,7 @@ export function scenarioOf(settings, series, x, seed) {
   if (partition > 0) script.push(...splitScript(few, many, partition, isConfined));
   if (!isStore) script.push(FIRST_LEADER);
   return {
-    version: 2,
+    version: SCENARIO_VERSION,
     protocol: isStore ? "kv" : "raft",
     nodes: few.length + many.length,
     seed,

@@ -1,5 +1,6 @@
 // Crash or Byzantine faults? Runs three protocols through the same partitions, with a growing number of faulty nodes.
 
+import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { counted } from "../../../lib/format.js";
 import { TITLES } from "../../../run/titles.js";
 import { decisionCosts } from "../reading.js";
@@ -85,7 +86,7 @@ export const faults = {
       ? FORGED_MAJORITY
       : twoMajorities(ids, Number(settings.tolerated));
     return {
-      version: 2,
+      version: SCENARIO_VERSION,
       protocol,
       nodes,
       seed,

@@ -1,5 +1,6 @@
 // A free experiment: the user picks a protocol, a parameter to vary and a measure.
 
+import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { counted } from "../../../lib/format.js";
 import { decisionCosts, latencies, percentile } from "../reading.js";
 import { figure } from "../words.js";
@@ -114,7 +115,7 @@ export const free = {
   scenario({ vary, fault }, protocol, x, seed) {
     const varied = VARIED[vary].set(x);
     return {
-      version: 2,
+      version: SCENARIO_VERSION,
       protocol,
       seed,
       nodes: protocol === "pbft" ? 4 : 5,

@@ -1,5 +1,6 @@
 // What can a CRDT not express? Sends the same concurrent requests to CRDT replicas and to a replicated log.
 
+import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { counted } from "../../../lib/format.js";
 import { latencies, percentile } from "../reading.js";
 import { FIRST_LEADER, request } from "../script.js";
@@ -98,7 +99,7 @@ export const rules = {
         { at_ms: BEGIN_MS - 50, do: "partition", groups: [IDS.slice(0, 3), IDS.slice(3)] },
         { at_ms: last + 500, do: "heal" },
       );
-    return { version: 2, protocol, nodes: IDS.length, seed, script, until_ms: last + SETTLES_MS };
+    return { version: SCENARIO_VERSION, protocol, nodes: IDS.length, seed, script, until_ms: last + SETTLES_MS };
   },
   figures(run, { rule }) {
     /** @type {import("../../../types.js").Report} */

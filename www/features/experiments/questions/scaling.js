@@ -1,5 +1,6 @@
 // How does consensus scale? The same requests to clusters of growing size.
 
+import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { decisionCosts, latencies, percentile } from "../reading.js";
 import { FIRST_LEADER, request } from "../script.js";
 import { figure, times } from "../words.js";
@@ -74,7 +75,7 @@ export const scaling = {
     );
     const elects = protocol !== "pbft";
     return {
-      version: 2,
+      version: SCENARIO_VERSION,
       protocol,
       nodes,
       seed,
