@@ -69,6 +69,8 @@ const OTHERS = {
     title: "The recording",
     load: async () => (await import("../features/recording/page.js")).RecordingPage,
   },
+  cluster: {
+ title: "The real cluster", load: async () => (await import("../features/cluster/page.js")).ClusterPage },
   exercises: {
     title: "Exercises",
     load: async () => (await import("../exercises/workbench/page.js")).ExercisesPage,

@@ -23,6 +23,7 @@ const OTHER_TITLES = {
   exercises: "Exercises",
   editor: "Editor",
   compare: "Side by side",
+  cluster: "Real cluster",
   follow: "Lecture",
 };
 

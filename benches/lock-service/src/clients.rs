@@ -1,4 +1,4 @@
-//! One client for each service. Each keeps its own connection to the leader.
+//! One client for each service. Each keeps its own connection to one node.
 
 use http_body_util::{BodyExt, Full};
 use hyper::Request;
@@ -14,8 +14,8 @@ pub type Result<T> = std::result::Result<T, Box<dyn Error>>;
 const TTL_SECONDS: u8 = 120;
 
 pub trait Client: Sized + 'static {
-    /// Fails unless the node at `port` leads.
-    async fn connect(port: u16) -> Result<Self>;
+    /// Fails unless the node at `port` leads, or follows if `leads` is false.
+    async fn connect(port: u16, leads: bool) -> Result<Self>;
     /// Acquires a lock and releases it.
     async fn pair(&mut self, client: &str, lock: &str) -> Result<()>;
 }
@@ -45,10 +45,13 @@ impl Synod {
 }
 
 impl Client for Synod {
-    async fn connect(port: u16) -> Result<Synod> {
+    async fn connect(port: u16, leads: bool) -> Result<Synod> {
         let (sender, connection) = http1::handshake(stream(port).await?).await?;
         tokio::spawn(connection);
         let mut client = Synod(sender);
+        if (client.call("GET", "/node", String::new()).await?["role"] == "leader") != leads {
+            return Err("this node has another role".into());
+        }
         client.call("GET", "/status", String::new()).await?;
         Ok(client)
     }
@@ -104,15 +107,15 @@ fn first_field(bytes: &[u8]) -> Vec<u8> {
 }
 
 impl Client for Etcd {
-    async fn connect(port: u16) -> Result<Etcd> {
+    async fn connect(port: u16, leads: bool) -> Result<Etcd> {
         let (sender, connection) =
             http2::handshake(TokioExecutor::new(), stream(port).await?).await?;
         tokio::spawn(connection);
         let mut client = Etcd { sender, lease: Vec::new() };
         let status = client.call("etcdserverpb.Maintenance/Status", &[]).await?;
         let (member, leader) = (field(field(&status, 1)?, 2)?, field(&status, 4)?);
-        if member != leader {
-            return Err("this node does not lead".into());
+        if (member == leader) != leads {
+            return Err("this node has another role".into());
         }
         let lease = client.call("etcdserverpb.Lease/LeaseGrant", &[0x08, TTL_SECONDS]).await?;
         client.lease = field(&lease, 2)?.to_vec();

@@ -14,8 +14,14 @@ use std::{env, fs};
 use tokio::task::{JoinSet, LocalSet};
 
 const WARM_UP: Duration = Duration::from_secs(1);
-const MEASURED: Duration = Duration::from_secs(5);
+const MEASURED: Duration = Duration::from_secs(3);
 const KILLS: usize = 10;
+/// The two systems take turns this often, and each row is the median run.
+const ROUNDS: usize = 3;
+
+/// The number of clients, whether they share one lock, and whether they ask the leader.
+type Row = (usize, bool, bool);
+const ROWS: [Row; 6] = [(1, false, true), (16, false, true), (256, false, true), (16, true, true), (256, true, true), (16, false, false)];
 
 /// The seconds for which this process has used a core.
 fn own_time() -> Result<f64> {
@@ -23,18 +29,20 @@ fn own_time() -> Result<f64> {
     Ok(statistics.split(' ').next().unwrap_or_default().parse::<f64>()? / 1e9)
 }
 
-async fn connect_all<C: Client>(nodes: &Nodes, count: usize) -> Result<Vec<C>> {
-    let (leader, first) = nodes.leader().await?;
-    let mut clients = vec![first];
+async fn connect_all<C: Client>(nodes: &Nodes, count: usize, leads: bool) -> Result<Vec<C>> {
+    let (leader, _) = nodes.leader::<C>().await?;
+    // A follower needs time to hear from the leader.
+    tokio::time::sleep(WARM_UP / 4).await;
+    let mut clients = Vec::new();
     while clients.len() < count {
-        clients.push(C::connect(nodes.ports[leader]).await?);
+        clients.push(C::connect(nodes.ports[(leader + usize::from(!leads)) % 3], leads).await?);
     }
     Ok(clients)
 }
 
-/// One row of the table. A pair counts if it ends in the measured time.
-async fn throughput<C: Client>(nodes: Nodes, count: usize, is_shared: bool) -> Result<String> {
-    let clients = connect_all::<C>(&nodes, count).await?;
+/// Returns the number of pairs that end in the measured time, and a line for the table.
+async fn throughput<C: Client>(nodes: Nodes, (count, is_shared, leads): Row) -> Result<(usize, String)> {
+    let clients = connect_all::<C>(&nodes, count, leads).await?;
     let (start, used) = (Instant::now(), own_time()?);
     let mut tasks = JoinSet::new();
     for (index, mut client) in clients.into_iter().enumerate() {
@@ -56,9 +64,10 @@ async fn throughput<C: Client>(nodes: Nodes, count: usize, is_shared: bool) -> R
     let (median, tail) = (times[times.len() / 2], times[times.len() * 99 / 100]);
     let rate = times.len() as f64 / MEASURED.as_secs_f64();
     let load = 100.0 * (own_time()? - used) / start.elapsed().as_secs_f64();
-    Ok(format!(
+    let line = format!(
         "{rate:6.0} pairs/s, median {median:7.2} ms, 99th {tail:7.2} ms, clients {load:2.0} % of a core"
-    ))
+    );
+    Ok((times.len(), line))
 }
 
 async fn failover<C: Client>(mut nodes: Nodes) -> Result<String> {
@@ -80,7 +89,7 @@ async fn failover<C: Client>(mut nodes: Nodes) -> Result<String> {
 async fn million_locks(nodes: Nodes) -> Result<()> {
     for step in 1..=5 {
         let mut tasks = JoinSet::new();
-        for (index, mut client) in connect_all::<Synod>(&nodes, 250).await?.into_iter().enumerate()
+        for (index, mut client) in connect_all::<Synod>(&nodes, 250, true).await?.into_iter().enumerate()
         {
             tasks.spawn_local(async move {
                 for round in 0..800 {
@@ -113,19 +122,19 @@ async fn measure(program: &str, folder: &Path) -> Result<()> {
         "{}",
         version.as_deref().unwrap_or("There is no etcd in PATH, so only Synod is measured.")
     );
-    for (is_shared, locks) in [(false, "each with its own lock"), (true, "on one lock")] {
-        for count in [1, 16, 256] {
-            println!("{count} clients, {locks}");
-            println!(
-                "  Synod {}",
-                throughput::<Synod>(Nodes::synod(program, folder)?, count, is_shared).await?
-            );
+    for row @ (count, is_shared, leads) in ROWS {
+        let locks = if is_shared { "on one lock" } else { "each with its own lock" };
+        println!("{count} clients at {}, {locks}", if leads { "the leader" } else { "a follower" });
+        let (mut ours, mut theirs) = (Vec::new(), Vec::new());
+        for _ in 0..ROUNDS {
+            ours.push(throughput::<Synod>(Nodes::synod(program, folder)?, row).await?);
             if version.is_some() {
-                println!(
-                    "  etcd  {}",
-                    throughput::<Etcd>(Nodes::etcd(folder)?, count, is_shared).await?
-                );
+                theirs.push(throughput::<Etcd>(Nodes::etcd(folder)?, row).await?);
             }
+        }
+        for (name, mut runs) in [("Synod", ours), ("etcd ", theirs)] {
+            runs.sort();
+            runs.get(ROUNDS / 2).inspect(|(_, line)| println!("  {name} {line}"));
         }
     }
     println!("from the leader's kill to the next pair, {KILLS} times");

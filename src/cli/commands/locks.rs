@@ -2,8 +2,11 @@
 
 // A node without clock and sockets.
 mod command;
+mod identity;
 mod journal;
+mod pace;
 mod replica;
+mod report;
 mod service;
 
 // Its process.
@@ -13,35 +16,40 @@ mod listener;
 mod local;
 mod node;
 mod peers;
+mod site;
 
 // Clients.
 mod client;
 mod cluster;
 mod holder;
 mod processes;
+mod signals;
 mod status;
+mod watch;
 
 use self::client::Client;
 use self::cluster::{Cluster, DEFAULT_NODES, NODES_VARIABLE, SECRET_VARIABLE};
 use self::command::{DEFAULT_TTL_MS, Wish};
-use self::processes::{INTERRUPTED, WATCHDOG, Watchdog};
+use self::processes::{CLIENT_VARIABLE, WATCHDOG, Watchdog};
+use self::signals::INTERRUPTED;
 use super::outcome::Exit;
 use super::text::Text;
-use super::{console, options};
+use super::{console, open, options};
 use clap::{Arg, ArgMatches, Command, ValueHint, value_parser};
 use std::ffi::OsString;
 use std::hash::{BuildHasher, RandomState};
 use std::process::ExitCode;
 use synod::base::NodeId;
-use synod::protocol::locks::Mode;
+use synod::protocol::locks::{Mode, NAME_MAX};
 use tokio::runtime::{Builder, Runtime};
 
 pub fn command() -> Command {
     let nodes = options::text("nodes", "ADDRESSES", "")
         .help(format!("The nodes' addresses [default: ${NODES_VARIABLE}, or {DEFAULT_NODES}]"));
     let status = Command::new("status")
-        .about("Shows the leader, the holders and the queues")
+        .about("Shows the nodes, the holders and the queues")
         .arg(options::flag("json", "Prints JSON"));
+    let watch = Command::new("watch").about("Shows the running cluster in the browser").args(open::browser_options());
     let secret = format!(
         "Addresses other than loopback need the same secret in {SECRET_VARIABLE}, for nodes and clients. Traffic is not encrypted."
     );
@@ -50,7 +58,7 @@ pub fn command() -> Command {
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommands(
-            [serve_command(), run_command(), status].map(|it| it.arg(&nodes).after_help(&secret)),
+            [serve_command(), run_command(), status, watch].map(|it| it.arg(&nodes).after_help(&secret)),
         )
         .subcommand(Command::new(WATCHDOG).hide(true).arg(Arg::new("client").required(true)))
 }
@@ -85,7 +93,7 @@ fn run_command() -> Command {
         .arg(Arg::new("lock").value_name("LOCK").help("The lock's name").required(true))
         .arg(words.required(true))
         .arg(options::flag("shared", "Shares the lock with others that give this option"))
-        .arg(seconds("wait", "Gives up after this time [default: never]", 0.0, 31_536_000.0))
+        .arg(seconds("wait", "Gives up after this time [default: only after 10 s without a leader]", 0.0, 31_536_000.0))
         .arg(seconds("ttl", ttl, 1.0, 3_600.0))
 }
 
@@ -94,6 +102,7 @@ pub fn run(args: &ArgMatches) -> ExitCode {
         Some(("serve", args)) => serve(args).map(|()| 0),
         Some(("run", args)) => hold(args),
         Some(("status", args)) => show(args).map(|()| 0),
+        Some(("watch", args)) => Cluster::of(args).and_then(|it| watch::serve(Client::new(it), args)).map(|()| 0),
         Some((_, args)) => {
             args.get_one::<String>("client").inspect(|client| Watchdog::run(client));
             Ok(0)
@@ -121,12 +130,14 @@ fn hold(args: &ArgMatches) -> Result<u8, String> {
     let host: String = host.chars().filter(char::is_ascii).take(32).collect();
     // Containers may have the same host name and the same process ids.
     let unique = RandomState::new().hash_one(()) as u32;
+    let parent = std::env::var(CLIENT_VARIABLE).ok();
     let wish = Wish {
         client: format!("{host}:{}:{unique:08x}", std::process::id()).into(),
         lock: args.get_one::<String>("lock").map_or("", String::as_str).into(),
         mode: if args.get_flag("shared") { Mode::Shared } else { Mode::Exclusive },
         ttl_ms: options::number_of(args, "ttl").unwrap_or(DEFAULT_TTL_MS),
         wait_ms: options::number_of(args, "wait"),
+        parent: parent.filter(|name| (1..=NAME_MAX).contains(&name.len())).map(Into::into),
     };
     command::Command::Acquire(wish.clone()).check()?;
     let words: Vec<&OsString> = args.get_many("command").into_iter().flatten().collect();

@@ -12,7 +12,7 @@ use super::server::{self, Private, Server, UNCACHED};
 use super::text::{self, Text};
 use super::{check, play, ready, verdict};
 use clap::parser::ValueSource;
-use clap::{ArgMatches, Command};
+use clap::{Arg, ArgMatches, Command};
 use serde::Serialize;
 use serde::de::IgnoredAny;
 use std::collections::BTreeMap;
@@ -35,9 +35,13 @@ pub fn command() -> Command {
     Command::new("open")
         .about("Shows a scenario, a counterexample, a history or a recorded test in the browser")
         .arg(options::input("file", "FILE", file).required(true))
-        .arg(flag("no-browser", "Only prints the address"))
-        .args(server::options())
+        .args(browser_options())
         .args(check::search_options().map(|option| option.help_heading("Options for a history")))
+}
+
+/// The options that [`show`] reads.
+pub fn browser_options() -> impl Iterator<Item = Arg> {
+    [flag("no-browser", "Only prints the address")].into_iter().chain(server::options())
 }
 
 /// The description of the file that the page fetches.
@@ -59,7 +63,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if let Some(ready) = ready::find(file)? {
         refuse_search_options(args, file, "a scenario")?;
         let route = format!("#/{}?lesson={}", ready.protocol, ready.name);
-        return show(args, file, &route, None);
+        return show(args, &name_of(file), &route, None);
     }
     // An option of the checker asks for the history.
     let recorded = recording_in(file).filter(|_| search_option(args).is_none());
@@ -93,7 +97,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
             return Ok(Exit::Unreadable);
         }
     };
-    show(args, file, &format!("{UNCACHED}#/{page}?file={}", private.id), Some(private))
+    show(args, &name_of(file), &format!("{UNCACHED}#/{page}?file={}", private.id), Some(private))
 }
 
 /// The recording in the folder of a test, or in its `latest`. It also has the run in `shrunk`. Maelstrom's own folders have none.
@@ -108,7 +112,7 @@ fn show_recording(args: &ArgMatches, file: &Path, bytes: Vec<u8>) -> Result<Exit
     recording::verify(&bytes).map_err(|error| in_file(file, error))?;
     let about = About { name: name_of(file), ..About::default() };
     let private = private(file, bytes, &about)?;
-    show(args, file, &format!("{UNCACHED}#/recording?file={}", private.id), Some(private))
+    show(args, &name_of(file), &format!("{UNCACHED}#/recording?file={}", private.id), Some(private))
 }
 
 /// Whether a file that is no history is meant to be a scenario. It may still be an invalid one.
@@ -168,15 +172,15 @@ fn refuse_search_options(args: &ArgMatches, file: &Path, kind: &str) -> Result<(
 }
 
 /// Prints the address, opens it in the browser, and serves the page until the user ends the program.
-fn show(
+pub fn show(
     args: &ArgMatches,
-    file: &Path,
+    name: &str,
     route: &str,
     private: Option<Private>,
 ) -> Result<Exit, String> {
     let server = Server::start(args, server::LOOPBACK)?.uncompressed();
     let address = server.address() + route;
-    let line = Text::new().plain(&format!("Synod shows {} at ", name_of(file)));
+    let line = Text::new().plain(&format!("Synod shows {name} at "));
     print(&line.styled(text::LITERAL, &address).line("").line("Press Ctrl+C to stop."))?;
     if !args.get_flag("no-browser") {
         // The opener may wait until the browser ends, and the browser waits for this server.

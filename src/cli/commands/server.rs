@@ -11,7 +11,8 @@ use axum::response::{AppendHeaders, IntoResponse, Response};
 use clap::{Arg, ArgMatches, ValueHint, value_parser};
 use std::hash::{BuildHasher, RandomState};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
-use std::sync::Arc;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
 use synod_relay::{Files, public_address};
 
 pub const LOOPBACK: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
@@ -62,9 +63,10 @@ pub fn options() -> [Arg; 2] {
 }
 
 /// A user's data, which only the page may read. Each part has the path `.open/files/ID/NAME`.
+#[derive(Clone)]
 pub struct Private {
     pub id: String,
-    parts: Vec<(&'static str, Bytes)>,
+    parts: Arc<Mutex<BTreeMap<&'static str, Bytes>>>,
 }
 
 impl Private {
@@ -72,12 +74,18 @@ impl Private {
         // The standard library takes the key of this hash from the system's secure random source.
         let key = RandomState::new();
         let parts = parts.into_iter().map(|(name, bytes)| (name, bytes.into())).collect();
+        let parts = Arc::new(Mutex::new(parts));
         Private { id: format!("{:016x}{:016x}", key.hash_one(0), key.hash_one(1)), parts }
+    }
+
+    /// Changes a part, also for all clones.
+    pub fn replace(&self, name: &'static str, bytes: Vec<u8>) {
+        self.parts.lock().expect("no holder panics").insert(name, bytes.into());
     }
 
     fn part(&self, path: &str) -> Option<Bytes> {
         let name = path.strip_prefix(&format!("{UNCACHED}files/{}/", self.id))?;
-        self.parts.iter().find(|(known, _)| *known == name).map(|(_, bytes)| bytes.clone())
+        self.parts.lock().ok()?.get(name).cloned()
     }
 }
 

@@ -100,7 +100,7 @@ fn connections_beyond_the_limit_are_refused_and_nodes_still_connect() {
         let mut response = [0; 1_000];
         let length = open[0].read(&mut response).unwrap();
         if !response[..length].starts_with(b"HTTP/1.1 503") {
-            break assert!(matches!(&response[9..12], b"200" | b"307"));
+            break assert_eq!(&response[9..12], b"200");
         }
     }
 }

@@ -3,6 +3,7 @@
 
 mod faults;
 mod guards;
+mod identity;
 mod run;
 mod slow;
 
@@ -139,7 +140,7 @@ impl Api {
             assert!(start.elapsed() < HANG_LIMIT, "no response to {path} {body}");
             match self.send(id, path, &self.headers(), &body) {
                 Some((202, _)) => {}
-                Some((307 | 503, _)) | None => {
+                Some((503, _)) | None => {
                     id = (id + 1) % self.addresses.len();
                     // Clients that retry at full speed would take the processor from the election.
                     std::thread::park_timeout(Duration::from_millis(10));
@@ -154,7 +155,11 @@ impl Api {
     }
 
     fn leader(&self) -> usize {
-        self.call_at(0, "/status", &Value::Null).0
+        let known = || {
+            let (id, _) = self.call_at(0, "/status", &Value::Null);
+            self.call_at(id, "/node", &Value::Null).1["leader"].as_u64()
+        };
+        std::iter::repeat_with(known).flatten().next().unwrap() as usize
     }
 
     fn acquire(&self, client: &str, lock: &str) -> Value {

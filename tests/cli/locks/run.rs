@@ -122,3 +122,62 @@ fn in_a_terminal_the_command_decides_about_ctrl_c() {
     cluster.api.call("/release", &json!({ "client": "ann", "lock": "a", "token": token }));
     assert_eq!(holder.0.wait().unwrap().code(), Some(0));
 }
+
+#[test]
+fn a_nested_command_that_waits_for_its_parent_is_refused() {
+    let cluster = Cluster::running(1, "");
+    for (setting, cause) in [("A=1", "which waits for its child"), ("SYNOD_LOCK_CLIENT=", "timed out")] {
+        let inner = ["env", setting, crate::PROGRAM, "locks", "run", "--wait", "0.5", "a", "true"];
+        let (code, _, said) = run(&mut cluster.locks("", &[&["run", "a", "--"][..], &inner].concat()), "");
+        assert_eq!((code, said.contains(cause)), (75, true), "{said}");
+    }
+}
+
+#[test]
+fn a_silent_minority_does_not_stop_a_command() {
+    let mut cluster = Cluster::stopped(5, "");
+    // The system accepts connections for these, and nobody reads them.
+    let _silent = [0, 1].map(|id| std::net::TcpListener::bind(cluster.api.addresses[id]).unwrap());
+    (2..5).for_each(|id| cluster.start(id));
+    assert_eq!(run(&mut cluster.locks("", &["run", "--wait", "60", "a", "true"]), "").0, 0);
+    assert_eq!(run(&mut cluster.locks("", &["run", "--wait", "0", "a", "true"]), "").0, 0);
+}
+
+#[test]
+fn the_command_gets_a_signal_once_and_cleans_up_under_its_lock() {
+    use std::os::unix::process::CommandExt;
+
+    let cluster = Cluster::running(1, "");
+    // The cleanup is a wait for the lock, which a second signal would end.
+    let cleanup = "SYNOD_LOCK_CLIENT= \"$0\" locks run --wait 0.4 a true; exit $?";
+    let script = format!("trap '{cleanup}' TERM; sh -c 'echo running; exec tail -f /dev/null' & wait");
+    for target in ["", "-"] {
+        let mut command = cluster.locks("", &["run", "a", "sh", "-c", &script, crate::PROGRAM]);
+        let mut holder = Process(command.process_group(0).stdout(Stdio::piped()).spawn().unwrap());
+        line_with("running", &mut BufReader::new(holder.0.stdout.take().unwrap()));
+        let kill = format!("kill -s TERM -- {target}{}", holder.0.id());
+        run(crate::command("sh").args(["-c", &kill]), "");
+        assert_eq!(holder.0.wait().unwrap().code(), Some(75), "{kill}");
+    }
+}
+
+#[test]
+fn other_signals_are_passed_on_unless_they_were_ignored() {
+    let cluster = Cluster::running(1, "");
+    let script = "trap 'exit 7' USR1; kill -HUP $$ $PPID; kill -USR1 $PPID; while :; do :; done";
+    assert_eq!(run(&mut cluster.locks("trap '' HUP", &["run", "a", "sh", "-c", script]), "").0, 7);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_manuals_curl_line_succeeds_only_with_the_lock() {
+    let manual = std::fs::read_to_string("docs/reference/lock-service.md").unwrap();
+    let line = manual.lines().find(|line| line.contains("curl -")).unwrap();
+    let cluster = Cluster::running(3, "");
+    let follower = cluster.api.addresses[(cluster.api.leader() + 1) % 3].to_string();
+    let curl = |client| {
+        let line = line.replace("127.0.0.1:7700", &follower).replace("ann", client);
+        run(crate::command("sh").args(["-c", &line]).env("no_proxy", "*"), "").0
+    };
+    assert_eq!([curl("ann"), curl("bob")], [0, 22]);
+}

@@ -1,5 +1,6 @@
 //! Leaders fail while clients work. The default suite skips these tests.
 
+use super::identity::{foreign_journal, swap_and_repair};
 use super::run::hold;
 use super::{Api, Cluster, HANG_LIMIT, SECRET, line_with};
 use serde_json::{Value, json};
@@ -10,9 +11,9 @@ use synod::check::{CheckOptions, judge_file};
 const CLIENTS: usize = 24;
 const LOCKS: usize = 4;
 
-/// Takes and releases one lock until nobody counts its grants. It repeats each request until a leader responds.
+/// Takes and releases one lock until nobody counts its grants. The clients begin at different nodes.
 fn contend(api: &Api, process: usize, history: &Mutex<Vec<Value>>, grants: &mpsc::Sender<()>) {
-    let (lock, mut node) = (format!("lock-{}", process % LOCKS), 0);
+    let (lock, mut node) = (format!("lock-{}", process % LOCKS), process % 3);
     let note = |kind: &str, f: &str, value: Value| {
         let event =
             json!({ "process": process, "type": kind, "f": f, "key": lock, "value": value });
@@ -72,6 +73,10 @@ fn the_history_is_linearizable_while_nodes_fail() {
         (0..3).for_each(|id| cluster.start(id));
         await_grants(100);
     }
+    cluster.nodes[0] = None;
+    swap_and_repair(&mut cluster, 0, &foreign_journal(0));
+    cluster.nodes[1] = None;
+    await_grants(100);
     drop(grants);
     clients.into_iter().for_each(|client| client.join().unwrap());
     assert_eq!(cluster.api.call("/status", &Value::Null), json!({ "locks": [] }));

@@ -4,7 +4,7 @@ use super::commands::locks::journal::Storage;
 use std::cell::RefCell;
 use std::io;
 use std::rc::Rc;
-use synod::base::Draws;
+use synod::base::{Draws, Micros};
 
 #[derive(Default)]
 pub struct File {
@@ -22,6 +22,7 @@ pub struct State {
     /// After this many further operations, each one fails.
     pub fuse: Option<u64>,
     pub syncs: u64,
+    pub sync_time: Micros,
 }
 
 #[derive(Clone, Default)]
@@ -89,6 +90,10 @@ impl Storage for Device {
             state.syncs += 1;
         })
     }
+
+    fn sync_time(&self) -> Micros {
+ self.0.borrow().sync_time
+}
 
     fn rename_draft(&mut self) -> io::Result<()> {
         self.operate(|state| state.named = Some(state.files.len() - 1))

@@ -16,7 +16,7 @@ struct Node(Replica<Device, ()>);
 impl Node {
     fn start(device: &Device) -> Result<Node, String> {
         let options = Options { snapshot_every: 50, ..options() };
-        let started = Replica::start(options, device.clone(), ALONE, 1);
+        let started = Replica::start(options, device.clone(), ALONE, 1, drop);
         let mut node = Node(started.map_err(|error| error.to_string())?);
         node.0.fire_timers(NOW);
         node.ask([]);
@@ -65,7 +65,7 @@ fn a_torn_last_record_is_dropped() {
     for point in last + 1..bytes.len() {
         let zeros = |count| vec![0; count];
         assert_eq!(held_in(&bytes[..point]), Ok(2), "cut at {point}");
-        assert_eq!(held_in(&[&bytes[..point], &zeros(500)].concat()), Ok(2), "zeros from {point}");
+        assert_eq!(held_in(&[&bytes[..point], &zeros(bytes.len() - point)].concat()), Ok(2), "zeros from {point}");
         let late = [&bytes[..last], &zeros(point - last), &bytes[point..]].concat();
         assert_eq!(held_in(&late), Ok(2), "zeros up to {point}");
     }
@@ -85,6 +85,11 @@ fn other_damage_is_refused() {
             assert!(is_refused || is_harmless, "{byte} at {point}: {opened:?}");
         }
     }
+    let before = bytes[..last - 1].iter().rposition(|byte| *byte == b'\n').unwrap() + 1;
+    let zeroed = [&bytes[..last - 9], &vec![0; bytes.len() - last + 9]].concat();
+    for lossy in [zeroed, [&bytes[..before], &bytes[last..]].concat()] {
+        assert!(held_in(&lossy).unwrap_err().contains("is damaged"));
+    }
     for length in [0, 30] {
         assert!(held_in(&bytes[..length]).unwrap_err().starts_with("line 1 is damaged"));
     }
@@ -92,12 +97,12 @@ fn other_damage_is_refused() {
 
 #[test]
 fn a_file_of_another_version_or_node_is_refused() {
-    let json = r#"{"version":2}"#;
+    let json = r#"{"version":3}"#;
     let later =
         format!("{:08x} {:08x} {json}\n", json.len() + 19, crc32fast::hash(json.as_bytes()));
-    assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 2"));
+    assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 3"));
     let seat = Seat { nodes: 3, ..ALONE };
-    let refusal = Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1).err();
+    let refusal = Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1, drop).err();
     assert_eq!(
         refusal.unwrap().to_string(),
         "the file belongs to node 0 of 1, and this is node 0 of 3"

@@ -13,7 +13,10 @@ mod commands {
     }
     pub mod locks {
         pub mod command;
+        pub mod identity;
         pub mod journal;
+        pub mod pace;
+        pub mod report;
         pub mod replica;
         pub mod service;
     }
@@ -21,6 +24,7 @@ mod commands {
 
 mod device;
 mod journal;
+mod links;
 mod power_cuts;
 mod service;
 
@@ -29,7 +33,7 @@ use synod::protocol::locks::Mode;
 
 fn wish(client: &str, lock: &str) -> Wish {
     let (client, lock) = (client.into(), lock.into());
-    Wish { client, lock, mode: Mode::Exclusive, ttl_ms: 3_600_000, wait_ms: None }
+    Wish { client, lock, mode: Mode::Exclusive, ttl_ms: 3_600_000, wait_ms: None, parent: None }
 }
 
 fn acquire(client: &str, lock: &str) -> Command {

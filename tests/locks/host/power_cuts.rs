@@ -1,6 +1,6 @@
 //! Nodes crash between any two operations on their files, and lose what was not synced. No confirmed grant may be lost.
 
-use super::commands::locks::command::{Command, Response};
+use super::commands::locks::command::{Command, Refusal, Response};
 use super::commands::locks::journal::Seat;
 use super::commands::locks::replica::{Message, Output, Replica, options};
 use super::device::Device;
@@ -76,7 +76,7 @@ impl World {
         device.0.borrow_mut().fuse = Some(self.rng.between(0, 120));
         let (seat, seed) =
             (Seat { node, nodes: self.nodes.len() }, self.rng.between(0, u64::MAX - 1));
-        match Replica::start(Options { snapshot_every: 30, ..options() }, device, seat, seed) {
+        match Replica::start(Options { snapshot_every: 30, ..options() }, device, seat, seed, drop) {
             Ok(replica) => self.nodes[node.index()] = Some((replica, self.now)),
             Err(error) => {
                 assert_eq!(error.to_string(), "the node has crashed");
@@ -103,7 +103,7 @@ impl World {
         let Some((replica, started)) = &mut self.nodes[id.index()] else { return };
         let now = self.now.since(*started);
         for (from, _, json) in arrived {
-            replica.receive(from, serde_json::from_str::<Message>(&json).unwrap(), now);
+            replica.receive(from, serde_json::from_str::<Message>(&json).unwrap(), now).unwrap();
         }
         for (index, client) in self.clients.iter().enumerate().filter(|_| rng.between(0, 3) == 0) {
             let (name, lock) = (format!("{index}-{}", client.ended / 3), (index % 2).to_string());
@@ -123,7 +123,8 @@ impl World {
                     self.network.push((id, to, serde_json::to_string(&message).unwrap()))
                 }
                 Output::Respond(caller, response) => self.on_response(caller, &response),
-                Output::Redirect(..) | Output::Log(_) => {}
+                Output::Refuse(_, why) => panic!("a node of the cluster is refused: {why}"),
+ Output::Log(_) => {}
             }
         }
         if flushed.is_err() {
@@ -133,7 +134,8 @@ impl World {
 
     fn on_response(&mut self, (index, ended): Caller, response: &Response) {
         let client = self.clients[index];
-        if ended != client.ended || *response == Response::WAITING {
+        let is_unserved = matches!(response, Response::Refused { error: Refusal::Unavailable, .. });
+        if ended != client.ended || is_unserved || *response == Response::WAITING {
             return;
         }
         let (token, is_releasing) = match (client.token, response) {

@@ -179,3 +179,31 @@ fn a_node_that_starts_from_a_snapshot_gives_the_same_responses() {
     assert!(table.later.len() > 500);
     assert_eq!(table.later, copy.later);
 }
+
+#[test]
+fn a_cycle_through_parents_ends_the_wait_that_closes_it() {
+    let nested = |parent: &str, client, lock| Command::Acquire(Wish { parent: Some(parent.into()), ..wish(client, lock) });
+    let mut table = Table::default();
+    table.apply(acquire("ann", "a"));
+    table.apply(acquire("bob", "b"));
+    assert_eq!(table.apply(nested("ann", "first", "c")), held(3));
+    assert_eq!(table.apply(nested("ann", "second", "c")), Response::WAITING);
+    assert_eq!(table.apply(nested("first", "inner", "b")), Response::WAITING);
+    let before = table.service.query(&Command::Status);
+    let cycle = "deadlock: last waits for the lock a of ann, which waits for its child first, which waits for its child inner, \
+        which waits for the lock b of bob, which waits for its child last";
+    assert_eq!(table.apply(nested("bob", "last", "a")), Response::refused(Refusal::Deadlock, cycle));
+    assert_eq!((table.service.query(&Command::Status), table.later.len()), (before, 0));
+}
+
+#[test]
+fn a_repeated_request_lengthens_the_lease_except_in_a_released_log() {
+    let mut table = Table::default();
+    table.apply(Command::Acquire(Wish { ttl_ms: 500, ..wish("ann", "a") }));
+    assert_eq!(table.apply(acquire("ann", "a")), Response::Held { token: 1, ttl_ms: 500 });
+    table.check_timeouts(0);
+    table.apply(Command::Name(7));
+    assert_eq!(table.apply(acquire("ann", "a")), held(1));
+    [100, 10_000].into_iter().for_each(|ms| table.check_timeouts(ms));
+    assert!(table.release("ann", "a", 1));
+}

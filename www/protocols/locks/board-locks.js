@@ -11,7 +11,7 @@ import { leaseLeft, lockNames, lockOf, showsLeases, whyUncounted } from "./scene
 import { drawLockControl, offeredLocks } from "./verbs.js";
 import { graphOf } from "./wait-graph.js";
 
-/** @typedef {import("./scene.js").Scene} Scene */
+/** Only real clients have `names`. @typedef {import("./scene.js").Scene & { names?: string[] }} Scene */
 /** @typedef {ReturnType<typeof graphOf>} Graph */
 /** @typedef {import("../../pkg/types.js").LockView} LockView */
 
@@ -22,6 +22,17 @@ const NAME = 74;
 const [MARGIN, TITLE] = [14, 18];
 /** The greatest size of a waiter. */
 const WAITER = { width: 116, height: 44 };
+
+/**
+ * A client's name, and a short form. `synod locks run` has its process id between two colons.
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ * @param {number} client
+ */
+const titlesOf = (drawing, { moment, names }, client) =>
+  names
+    ? [names[client], names[client].replace(/^.*:(\d+):[0-9a-f]{8}$/, "pid $1")]
+    : [clientTitle(drawing, moment, client), `C${client}`];
 
 /**
  * Draws as many locks as fit, and returns their names.
@@ -66,7 +77,7 @@ export function drawLockRows(drawing, scene, room) {
       drawing.line({ x: queue.x - 2, y }, { x: queue.x - 18, y }, { stroke: "soft", width: 2, arrow: true });
   });
   drawWaits(drawing, graph, names);
-  const hidden = scene.table.locks.filter(({ name }) => !names.includes(name)).length;
+  const hidden = scene.table.lock_count - names.filter((name) => lockOf(scene, name)).length;
   const verdict = graph.victim === null ? "Deadlock" : "Cycle broken";
   const style = { size: 15, bold: true, align: /** @type {const} */ ("end") };
   if (graph.cycle.length > 0)
@@ -101,7 +112,7 @@ function drawLock(drawing, scene, { name, holders }, box, graph) {
       drawing,
       inside,
       holders.map(({ client, token, mode }) => ({
-        text: `C${client}`,
+        text: titlesOf(drawing, scene, client)[1],
         sub: mode,
         colour: colourOf(token),
         look: "open",
@@ -133,9 +144,8 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
   const y = middle - (hasLine ? Math.min(18, box.height * 0.24) : 2);
   const cell = { x: inner.x + inner.width - 62, y: y - 9, width: 62, height: 18 };
   const hasCell = inner.width >= 124;
-  const title = clientTitle(drawing, scene.moment, client);
   const room = hasCell ? inner.width - cell.width - 4 : inner.width;
-  drawing.text([title, `C${client}`], { x: inner.x, y }, { size: 15, bold: true, room });
+  drawing.text(titlesOf(drawing, scene, client), { x: inner.x, y }, { size: 15, bold: true, room });
   if (hasCell) drawing.cell(cell, `Token ${token}`, { colour, size: 13 });
   if (!showsLeases(scene)) return;
   const lease = leaseLeft(scene, client);
@@ -163,15 +173,15 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Graph} graph */
-function drawQueue(drawing, { moment, blamed }, { name, queue, waiting, holders }, box, { cycle }) {
+function drawQueue(drawing, scene, { name, queue, waiting, holders }, box, { cycle }) {
   drawing.part(`queue ${name}`, box);
   if (waiting === 0) return;
   const showsModes = [...queue, ...holders].some(({ mode }) => mode === "shared");
   const isTwice = (/** @type {number} */ client) => queue.filter((each) => each.client === client).length > 1;
   const cells = queue.map(({ client, mode }, k) => ({
-    text: [clientTitle(drawing, moment, client), `C${client}`],
+    text: titlesOf(drawing, scene, client),
     sub: showsModes ? [mode, mode.slice(0, 4)] : waiting === 1 ? "waits" : ordinal(k + 1),
-    colour: cycle.includes(client) || blamed.has(client) || isTwice(client) ? "bad" : "ink",
+    colour: cycle.includes(client) || scene.blamed.has(client) || isTwice(client) ? "bad" : "ink",
     look: /** @type {const} */ ("dashed"),
     part: `waiter ${name} ${k + 1}`,
   }));

@@ -164,7 +164,7 @@ export class Stage {
 }
 
 /** @param {Size} size of the stage @param {boolean} presents @param {boolean} keepsDetails */
-function scaleFor({ width, height }, presents, keepsDetails) {
+export function scaleFor({ width, height }, presents, keepsDetails) {
   const presented = keepsDetails ? DETAILED : PRESENTED;
   const base = presents ? presented : USUAL;
   const least = presents && !keepsDetails && width >= PROJECTOR_WIDTH ? PRESENTED_TEXT / TEXT_MIN : 1;

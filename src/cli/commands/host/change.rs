@@ -39,6 +39,12 @@ impl<O: Clone + Hash> Change<O> {
         Change { term: disk.term, vote: disk.vote, kept, entries }
     }
 
+    /// Whether `next` can be the change after this one.
+    pub fn leads_to(&self, next: &Change<O>) -> bool {
+        let last = self.kept + self.entries.len() as u64;
+        next.term >= self.term && next.kept <= last
+    }
+
     /// The state that `changes` make of `snapshot`.
     pub fn replay<M: StateMachine<Op = O>>(
         snapshot: Option<Arc<Snapshot<M>>>,

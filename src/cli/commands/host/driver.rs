@@ -1,13 +1,12 @@
 //! Gives one Raft core its clock, its timers and its random numbers, as the simulator does for all nodes of a run.
 
-use super::wire::RaftMessage;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 use synod::base::{self, Context, Core, Draws, Effect, Input, Micros, NodeId, RequestId};
 use synod::protocol::machine::StateMachine;
-use synod::protocol::raft::{Disk, Op, Options, Raft, Timer};
+use synod::protocol::raft::{Disk, Message, Op, Options, Raft, Timer};
 
 /// What the core asks for, apart from timers.
 pub type Effects<M> = Vec<Effect<Raft<M>>>;
@@ -41,6 +40,8 @@ pub struct Driver<M: StateMachine> {
     rng: Draws,
     deadlines: BTreeMap<Timer, Micros>,
     serial: u64,
+    /// The factor on the timeouts of elections.
+    pub patience: u64,
 }
 
 impl<M: StateMachine<Stamp = ()>> Driver<M> {
@@ -59,7 +60,7 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         let raft = Raft::boot(&Arc::new(options), disk, &mut context, &mut effects);
         // A late reply to a request from before a restart must not match a new request.
         let serial = rng.between(0, RequestId::BACKGROUND);
-        let mut driver = Driver { raft, members, rng, deadlines: BTreeMap::new(), serial };
+        let mut driver = Driver { raft, members, rng, deadlines: BTreeMap::new(), serial, patience: 1 };
         // A start only sets a timer.
         driver.take_timers(effects.list, Micros::ZERO);
         driver
@@ -84,7 +85,7 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         self.deadlines.values().min().copied()
     }
 
-    pub fn receive(&mut self, from: NodeId, message: RaftMessage<M>, now: Micros) -> Effects<M> {
+    pub fn receive(&mut self, from: NodeId, message: impl Into<Message<M>>, now: Micros) -> Effects<M> {
         self.handle(Input::Message { from, message: message.into() }, now)
     }
 
@@ -112,6 +113,7 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
     fn take_timers(&mut self, mut effects: Effects<M>, now: Micros) -> Effects<M> {
         effects.retain(|effect| {
             match *effect {
+                Effect::SetTimer { timer: timer @ (Timer::Election | Timer::Quorum), after } => self.deadlines.insert(timer, now + Micros(after.0 * self.patience)),
                 Effect::SetTimer { timer, after } => self.deadlines.insert(timer, now + after),
                 Effect::CancelTimer(timer) => self.deadlines.remove(&timer),
                 _ => return true,

@@ -1,108 +1,168 @@
-//! Sends a command to the leader, wherever it is.
+//! Sends a command to a node that can serve it.
+//!
+//! A silent node may read a request much later, and would then take a lock that nobody wants. So the client first asks for
+//! reports, which is harmless, and sends its command only to a node that has just responded.
 
 use super::cluster::Cluster;
 use super::command::{Command, Refusal, Response};
+use super::report::Report;
 use axum::body::Body;
-use axum::http::{self, Request, Uri, header};
+use axum::http::{self, Request, header};
 use hyper::body::Incoming;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::io;
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::time::Duration;
+use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout};
 
-/// How long a client looks for a leader before it gives up.
+/// How long a client looks for a leader, unless the user has given a time.
 pub const LEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// A node responds within a second, even while the client waits in a queue.
 pub const ATTEMPT_MAX: Duration = Duration::from_secs(2);
-const RETRY_PAUSE: Duration = Duration::from_millis(20);
+/// A node without a report after this time is silent.
+const REPORT_MAX: Duration = Duration::from_secs(1);
+const RETRY_PAUSE: Duration = Duration::from_millis(30);
 /// The limits on clients and locks keep a status below this size.
 const RESPONSE_MAX: usize = 128 << 20;
 
+/// Why a node has not served a request.
+#[derive(Clone, Serialize)]
+pub struct Trouble {
+    /// `None` if no node has responded.
+    pub error: Option<Refusal>,
+    pub message: String,
+}
+
+impl<E: std::error::Error> From<E> for Trouble {
+    fn from(error: E) -> Trouble {
+        Trouble { error: None, message: error.to_string() }
+    }
+}
+
+/// A node's report, or why there is none.
+#[derive(Serialize)]
+pub struct Row {
+    pub address: SocketAddr,
+    #[serde(flatten)]
+    pub report: Option<Report>,
+    #[serde(flatten)]
+    pub trouble: Option<Trouble>,
+}
+
 pub struct Client {
-    cluster: Cluster,
-    /// The node that gets the next request. After a response it is the leader.
-    pub node: SocketAddr,
-    turn: usize,
+    cluster: Arc<Cluster>,
+    /// The place of the node that is asked first.
+    first: usize,
     /// Why the last attempt at each node has failed.
-    troubles: BTreeMap<SocketAddr, String>,
+    troubles: BTreeMap<SocketAddr, Trouble>,
 }
 
 impl Client {
     pub fn new(cluster: Cluster) -> Client {
-        Client { node: cluster.nodes[0], cluster, turn: 0, troubles: BTreeMap::new() }
+        Client { cluster: Arc::new(cluster), first: 0, troubles: BTreeMap::new() }
     }
 
     /// Repeats a command until a leader responds, and waits at most `each` for one node. Also returns when the last
     /// attempt began: a lease counts from then.
     pub async fn call(&mut self, command: &Command, each: Duration) -> (Response, Instant) {
+        let (path, body) = match command {
+            Command::Acquire(wish) => ("/acquire", serde_json::to_vec(wish).ok()),
+            Command::Renew(grant) => ("/renew", serde_json::to_vec(grant).ok()),
+            Command::Release(grant) => ("/release", serde_json::to_vec(grant).ok()),
+            _ => ("/status", None),
+        };
+        self.troubles.clear();
         loop {
-            let sent = Instant::now();
-            let mut leader = None;
-            let trouble = match timeout(each, self.attempt(command, &mut leader)).await {
-                Ok(Ok(Response::Refused {
-                    error: Refusal::NotLeader | Refusal::Unavailable,
-                    message,
-                })) => message,
-                Ok(Ok(response)) => return (response, sent),
-                Ok(Err(error)) => error.to_string(),
-                Err(_) => "no response".to_owned(),
+            if let Err(refusal) = self.find_node().await {
+                return (refusal, Instant::now());
+            }
+            let (node, sent) = (self.cluster.nodes[self.first], Instant::now());
+            match ask(&self.cluster, node, path, body.clone(), each).await {
+                Ok(response) => return (response, sent),
+                Err(Trouble { error: Some(error), message }) if error != Refusal::Unavailable => {
+                    return (Response::Refused { error, message }, sent);
+                }
+                Err(trouble) => self.troubles.insert(node, trouble),
             };
-            self.troubles.insert(self.node, trouble);
-            self.turn += usize::from(leader.is_none());
-            self.node = leader.unwrap_or(self.cluster.nodes[self.turn % self.cluster.nodes.len()]);
-            sleep(if leader.is_some() { RETRY_PAUSE / 10 } else { RETRY_PAUSE }).await;
+            self.first = (self.first + 1) % self.cluster.nodes.len();
+            sleep(RETRY_PAUSE).await;
         }
     }
 
-    /// The number of [`Client::node`], if the client knows more than one node.
-    pub fn number(&self) -> Option<usize> {
-        let nodes = &self.cluster.nodes;
-        nodes.iter().position(|node| *node == self.node).filter(|_| nodes.len() > 1)
+    /// Asks each node again and again, until one knows a leader. Fails if all that respond refuse this client.
+    async fn find_node(&mut self) -> Result<(), Response> {
+        let mut asked = JoinSet::new();
+        for place in 0..self.cluster.nodes.len() {
+            let delay = if place == self.first { Duration::ZERO } else { RETRY_PAUSE };
+            asked.spawn(row_of(Arc::clone(&self.cluster), place, "/node", delay));
+        }
+        while let Some(Ok((place, row))) = asked.join_next().await {
+            if row.report.is_some_and(|report| report.leader.is_some()) {
+                self.first = place;
+                break;
+            }
+            let message = "this node knows no leader".to_owned();
+            let trouble = row.trouble.unwrap_or(Trouble { error: Some(Refusal::Unavailable), message });
+            self.troubles.insert(row.address, trouble);
+            self.refusal().map_or(Ok(()), Err)?;
+            asked.spawn(row_of(Arc::clone(&self.cluster), place, "/node", RETRY_PAUSE));
+        }
+        Ok(())
+    }
+
+    fn refusal(&self) -> Option<Response> {
+        let has_hope = self.troubles.len() < self.cluster.nodes.len()
+            || self.troubles.values().any(|it| it.error == Some(Refusal::Unavailable));
+        let refusal = |it: &Trouble| Some(Response::refused(it.error?, &it.message));
+        self.troubles.values().find_map(refusal).filter(|_| !has_hope)
     }
 
     /// Says that [`Client::call`] has found no leader.
     pub fn no_leader(&self) -> String {
-        let troubles = self.troubles.iter().map(|(node, trouble)| format!(" {node}: {trouble}."));
+        let troubles = self.troubles.iter().map(|(node, it)| format!(" {node}: {}.", it.message));
         let advice = "More than half of the nodes must run: see `synod locks serve --help`.";
         format!("found no leader.{} {advice}", troubles.collect::<String>())
     }
 
-    /// Asks each node once. Returns those that do not respond.
-    pub async fn silent_nodes(mut self) -> Vec<SocketAddr> {
-        let mut silent = Vec::new();
-        for node in self.cluster.nodes.clone() {
-            self.node = node;
-            let attempt = timeout(ATTEMPT_MAX, self.attempt(&Command::Status, &mut None)).await;
-            silent.extend((!matches!(attempt, Ok(Ok(_)))).then_some(node));
-        }
-        silent
-    }
-
-    async fn attempt(
-        &self,
-        command: &Command,
-        leader: &mut Option<SocketAddr>,
-    ) -> io::Result<Response> {
-        let (request, body) = match command {
-            Command::Acquire(wish) => (Request::post("/acquire"), serde_json::to_vec(wish)?),
-            Command::Renew(grant) => (Request::post("/renew"), serde_json::to_vec(grant)?),
-            Command::Release(grant) => (Request::post("/release"), serde_json::to_vec(grant)?),
-            _ => (Request::get("/status"), Vec::new()),
-        };
-        let request = request.header(header::CONTENT_TYPE, "application/json").body(body.into());
-        let response = self.cluster.send(self.node, request.map_err(io::Error::other)?).await?;
-        let location = super::http::text_of(response.headers(), header::LOCATION).parse::<Uri>();
-        let decoded = decode(response).await?;
-        if let Some(Response::Refused { error: Refusal::NotLeader, .. }) = decoded {
-            *leader = location.ok().and_then(|uri| uri.authority()?.as_str().parse().ok());
-        }
-        decoded.ok_or_else(|| io::Error::other("another program listens there"))
+    /// Asks all nodes at once for the report at `path`.
+    pub async fn survey(&self, path: &'static str) -> Vec<Row> {
+        let ask = |place| row_of(Arc::clone(&self.cluster), place, path, Duration::ZERO);
+        let rows = JoinSet::from_iter((0..self.cluster.nodes.len()).map(ask)).join_all().await;
+        BTreeMap::from_iter(rows).into_values().collect()
     }
 }
 
-/// Reads a node's response. `None` if it comes from another program.
-pub async fn decode(response: http::Response<Incoming>) -> io::Result<Option<Response>> {
-    let body = axum::body::to_bytes(Body::new(response.into_body()), RESPONSE_MAX).await;
-    Ok(serde_json::from_slice(&body.map_err(io::Error::other)?).ok())
+async fn row_of(cluster: Arc<Cluster>, place: usize, path: &str, delay: Duration) -> (usize, Row) {
+    sleep(delay).await;
+    let address = cluster.nodes[place];
+    let report = ask(&cluster, address, path, None, REPORT_MAX).await;
+    (place, Row { address, trouble: report.as_ref().err().cloned(), report: report.ok() })
+}
+
+/// Sends one request. It is a POST if it has a body.
+async fn ask<T: DeserializeOwned>(
+    cluster: &Cluster,
+    node: SocketAddr,
+    path: &str,
+    body: Option<Vec<u8>>,
+    limit: Duration,
+) -> Result<T, Trouble> {
+    let request = if body.is_some() { Request::post(path) } else { Request::get(path) };
+    let request = request.header(header::CONTENT_TYPE, "application/json");
+    let request = request.body(body.unwrap_or_default().into())?;
+    let response = timeout(limit, async { decode(cluster.send(node, request).await?).await });
+    response.await.map_err(|_| io::Error::other("no response"))?
+}
+
+/// Reads a node's response.
+pub async fn decode<T: DeserializeOwned>(response: http::Response<Incoming>) -> Result<T, Trouble> {
+    let body = axum::body::to_bytes(Body::new(response.into_body()), RESPONSE_MAX).await?;
+    if let Ok(Response::Refused { error, message }) = serde_json::from_slice(&body) {
+        return Err(Trouble { error: Some(error), message });
+    }
+    Ok(serde_json::from_slice(&body).map_err(|_| io::Error::other("another program listens there"))?)
 }

@@ -1,7 +1,7 @@
 //! The addresses of a cluster and its secret. Nodes and clients read them in the same way.
 
 use axum::body::Body;
-use axum::http::{HeaderValue, Request, Response, header};
+use axum::http::{HeaderName, HeaderValue, Request, Response, header};
 use clap::ArgMatches;
 use hyper::body::Incoming;
 use hyper_util::rt::TokioIo;
@@ -14,6 +14,8 @@ pub const NODES_VARIABLE: &str = "SYNOD_LOCKS_NODES";
 /// Other users of a machine can read a command's arguments, so the secret is no option.
 pub const SECRET_VARIABLE: &str = "SYNOD_LOCKS_SECRET";
 pub const DEFAULT_NODES: &str = "127.0.0.1:7700,127.0.0.1:7701,127.0.0.1:7702";
+/// The header with the nodes that a sender knows.
+pub const NODES: HeaderName = HeaderName::from_static("synod-nodes");
 const NODES_MAX: usize = 9;
 const SECRET_MIN: usize = 16;
 
@@ -60,6 +62,7 @@ impl Cluster {
     ) -> io::Result<Response<Incoming>> {
         let value = |text: String| HeaderValue::try_from(text).map_err(io::Error::other);
         request.headers_mut().insert(header::HOST, value(to.to_string())?);
+        request.headers_mut().insert(NODES, value(self.list())?);
         if let Some(secret) = &self.secret {
             request.headers_mut().insert(header::AUTHORIZATION, value(format!("Bearer {secret}"))?);
         }

@@ -3,6 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use synod::base::{ClientId, Micros};
 use synod::protocol::locks::{Mode, NAME_MAX, TTL_MAX};
@@ -16,7 +17,7 @@ const TTL_MIN_MS: u64 = 100;
 const WAIT_MAX_MS: u64 = 365 * 24 * 3_600_000;
 
 /// A request for a lock.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Wish {
     pub client: Name,
@@ -28,6 +29,17 @@ pub struct Wish {
     /// The longest time in the queue. There is no limit without it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait_ms: Option<u64>,
+    /// A client that keeps its locks until this one has ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub parent: Option<Name>,
+}
+
+/// Snapshots store the digest of the log, and nodes compare it. So an entry of version 1 must keep its hash.
+impl Hash for Wish {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.client, &self.lock, self.mode, self.ttl_ms, self.wait_ms).hash(state);
+        self.parent.iter().for_each(|parent| parent.hash(state));
+    }
 }
 
 fn default_ttl_ms() -> u64 {
@@ -59,6 +71,8 @@ pub enum Command {
         client: ClientId,
         serial: u64,
     },
+    /// A leader proposes the cluster's identity.
+    Name(u64),
 }
 
 impl Command {
@@ -70,7 +84,8 @@ impl Command {
         else {
             return Ok(());
         };
-        for (field, name) in [("client", client), ("lock", lock)] {
+        let parent = if let Command::Acquire(wish) = self { wish.parent.as_ref() } else { None };
+        for (field, name) in [("client", client), ("lock", lock), ("parent", parent.unwrap_or(client))] {
             if !(1..=NAME_MAX).contains(&name.len()) {
                 let bytes = name.len();
                 return Err(format!(
@@ -143,7 +158,6 @@ pub enum Refusal {
     TooLarge,
     WrongSecret,
     Forbidden,
-    NotLeader,
     /// The request may have had its effect. The client should repeat it.
     Unavailable,
 }

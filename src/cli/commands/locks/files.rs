@@ -1,5 +1,7 @@
 //! A node's files on a real disk.
 
+use super::super::host::driver::Clock;
+use synod::base::Micros;
 use super::journal::Storage;
 use std::fs::{self, File, TryLockError};
 use std::io::{self, ErrorKind, Write};
@@ -11,6 +13,8 @@ pub struct Files {
     current: Option<File>,
     /// Keeps a second process away.
     _lock: File,
+    /// The times of the last two syncs. One slow sync does not make a slow disk.
+    syncs: [Micros; 2],
 }
 
 impl Files {
@@ -27,7 +31,7 @@ impl Files {
             TryLockError::WouldBlock => io::Error::other("another process uses this file"),
             TryLockError::Error(error) => error,
         })?;
-        Ok(Files { journal, current: None, _lock: lock })
+        Ok(Files { journal, current: None, _lock: lock, syncs: [Micros(u64::MAX); 2] })
     }
 
     fn draft(&self) -> PathBuf {
@@ -57,7 +61,14 @@ impl Storage for Files {
     }
 
     fn sync(&mut self) -> io::Result<()> {
-        self.current().sync_data()
+        let clock = Clock::start();
+        self.current().sync_data()?;
+        self.syncs = [clock.now(), self.syncs[0]];
+        Ok(())
+    }
+
+    fn sync_time(&self) -> Micros {
+        self.syncs[0].min(self.syncs[1])
     }
 
     fn rename_draft(&mut self) -> io::Result<()> {

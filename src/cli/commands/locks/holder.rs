@@ -4,19 +4,24 @@ use super::super::console;
 use super::super::text::Text;
 use super::client::{ATTEMPT_MAX, Client, LEADER_TIMEOUT};
 use super::command::{Command, Grant, Refusal, Response, Wish};
-use super::processes::{CLIENT_VARIABLE, INTERRUPTED, Signals, Tree, Watchdog};
+use super::processes::{CHECK_PAUSE, CLIENT_VARIABLE, MARKS_VARIABLE, Tree, Watchdog};
+use super::signals::Signals;
+use sysinfo::Signal;
 use std::ffi::OsString;
 use std::io::{self, ErrorKind, IsTerminal};
 use std::process::ExitStatus;
 use std::time::Duration;
 use tokio::process::Child;
-use tokio::time::{Instant, sleep_until, timeout, timeout_at};
+use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 
 /// The exit codes of `run` itself. The first two are those of `sysexits.h` for a temporary failure and a broken protocol.
 const NOT_GRANTED: u8 = 75;
 const LOST: u8 = 76;
 const CANNOT_START: u8 = 126;
 const NOT_FOUND: u8 = 127;
+
+/// After a signal has ended the command, its other processes get this time to clean up.
+const CLEANUP_MAX: Duration = Duration::from_secs(5);
 
 /// Why the command has not run to its end.
 struct Failure(u8, String);
@@ -29,19 +34,23 @@ struct Holder {
 
 /// Returns the exit code.
 pub async fn run(client: Client, wish: Wish, words: &[&OsString]) -> Result<u8, String> {
-    let mut signals = Signals::listen().map_err(|error| error.to_string())?;
+    let mut signals = Signals::listen().await.map_err(|error| error.to_string())?;
+    // An update may replace this program during the wait.
+    let mut watchdog = Watchdog::start(&wish.client).map_err(|error| format!("cannot start the watchdog: {error}"))?;
     let mut holder = Holder { client, ttl: Duration::from_millis(wish.ttl_ms), wish };
     let acquired = tokio::select! {
         acquired = holder.acquire() => acquired,
-        code = signals.next() => {
+        (_, code) = signals.next() => {
+            watchdog.dismiss();
             holder.leave_queue().await;
             return Ok(code);
         }
     };
     let ended = match acquired {
-        Ok((token, since)) => holder.hold(token, since, words, &mut signals).await,
+        Ok((token, since)) => holder.hold(token, since, words, &mut signals, &mut watchdog).await,
         Err(failure) => Err(failure),
     };
+    watchdog.dismiss();
     Ok(ended.unwrap_or_else(|Failure(code, message)| {
         console::eprint(&Text::error(&message));
         code
@@ -60,7 +69,7 @@ impl Holder {
             let limit =
                 wait_ms.map_or(LEADER_TIMEOUT, |ms| Duration::from_millis(ms) + ATTEMPT_MAX);
             let Ok((response, sent)) =
-                timeout(limit.min(LEADER_TIMEOUT), self.client.call(&command, each)).await
+                timeout(limit, self.client.call(&command, each)).await
             else {
                 return Err(Failure(NOT_GRANTED, self.client.no_leader()));
             };
@@ -103,36 +112,33 @@ impl Holder {
         since: Instant,
         words: &[&OsString],
         signals: &mut Signals,
+        watchdog: &mut Watchdog,
     ) -> Result<u8, Failure> {
-        let (mut child, watchdog) = match start(words, &self.wish.client, token) {
+        let mut child = match start(words, &self.wish.client, token) {
             Ok(started) => started,
             Err(failure) => {
                 self.release(token).await;
                 return Err(failure);
             }
         };
-        let (grace, lock) = (self.ttl / 10, self.wish.lock.clone());
+        watchdog.watch(child.id());
         let mut tree = Tree::of(child.id(), &self.wish.client);
-        let (lost, is_stopped) = tokio::select! {
+        let cause = tokio::select! {
             // After a pause of this process, the command may have run on without the lock.
             biased;
-            cause = self.renew(token, since) => (Some(cause), true),
-            is_stopped = await_end(&mut child, &mut tree, signals) => (None, is_stopped),
+            cause = self.renew(token, since) => cause,
+            code = await_end(&mut child, &mut tree, signals) => {
+                watchdog.dismiss();
+                self.release(token).await;
+                return Ok(code);
+            }
         };
-        if is_stopped {
-            tree.terminate();
-            tree.kill_after(grace);
-        }
-        let code = child.wait().await.map_or(CANNOT_START, code_of);
-        watchdog.dismiss();
-        if let Some(cause) = lost {
-            return Err(Failure(
-                LOST,
-                format!("lost the lock {lock}, and stopped the command: {cause}"),
-            ));
-        }
-        self.release(token).await;
-        Ok(code)
+        let outcome = match (tree.is_empty(), tree.stop(self.ttl / 10)) {
+            (_, Err(failure)) => failure,
+            (true, Ok(())) => "the command may have finished without it".to_owned(),
+            (false, Ok(())) => "stopped the command".to_owned(),
+        };
+        Err(Failure(LOST, format!("lost the lock {}, and {outcome}: {cause}", self.wish.lock)))
     }
 
     /// Renews the lease until that fails. Returns the cause while a fifth of the lease is left to stop the command.
@@ -146,6 +152,8 @@ impl Holder {
                 Ok((Response::Refused { error: Refusal::Lost, .. }, _)) => {
                     return "its lease has ended".to_owned();
                 }
+                // The nodes that serve this client may come back in time.
+                Ok(_) if since.elapsed() < self.ttl * 4 / 5 => {}
                 _ => return "no leader has renewed its lease in time".to_owned(),
             }
         }
@@ -168,39 +176,65 @@ impl Holder {
     }
 }
 
-fn start(words: &[&OsString], client: &str, token: u64) -> Result<(Child, Watchdog), Failure> {
+fn start(words: &[&OsString], client: &str, token: u64) -> Result<Child, Failure> {
     let failure = |error: io::Error| {
         let code = if error.kind() == ErrorKind::NotFound { NOT_FOUND } else { CANNOT_START };
         Failure(code, format!("cannot start {}: {error}", words[0].display()))
     };
-    let mut watchdog = Watchdog::start(client).map_err(failure)?;
+    let outer = std::env::var(MARKS_VARIABLE).unwrap_or_default();
     let mut command = tokio::process::Command::new(words[0]);
     command
         .args(&words[1..])
         .env("SYNOD_LOCK_TOKEN", token.to_string())
-        .env(CLIENT_VARIABLE, client);
-    let child = command.spawn().map_err(failure)?;
-    watchdog.watch(child.id());
-    Ok((child, watchdog))
+        .env(CLIENT_VARIABLE, client)
+        .env(MARKS_VARIABLE, format!("{outer} {client}").trim_start());
+    command.spawn().map_err(failure)
 }
 
-/// Waits for the command. A signal asks it to end, and a second one ends the wait. Returns whether such a signal came.
-async fn await_end(child: &mut Child, tree: &mut Tree, signals: &mut Signals) -> bool {
+/// Waits for the command, and passes signals on. After one that asks it to end, this also waits for its descendants.
+async fn await_end(child: &mut Child, tree: &mut Tree, signals: &mut Signals) -> u8 {
     // A terminal sends Ctrl+C to the command too, which then decides whether it ends.
     let has_terminal = io::stdin().is_terminal() || console::stderr_is_terminal();
-    let mut is_asked = false;
+    let (mut is_asked, mut is_terminated) = (false, false);
     loop {
-        tokio::select! {
-            _ = child.wait() => return is_asked,
-            code = signals.next() => match code {
-                INTERRUPTED if has_terminal => {}
-                _ if is_asked => return true,
-                _ => {
-                    is_asked = true;
-                    tree.terminate();
-                }
-            },
+        let (signal, _) = tokio::select! {
+            biased;
+            signal = signals.next() => signal,
+            code = await_tree(child, tree, is_asked) => return code,
+        };
+        let group_has_it = signals.has_reached_group().await;
+        match signal {
+            Signal::Interrupt if has_terminal => {}
+            Signal::Interrupt | Signal::Term if is_terminated => kill(tree),
+            // A shell's background jobs ignore SIGINT.
+            Signal::Interrupt | Signal::Term => {
+                (is_asked, is_terminated) = (true, true);
+                tree.pass(Signal::Term, group_has_it);
+            }
+            _ => {
+                is_asked |= matches!(signal, Signal::Hangup | Signal::Quit);
+                tree.pass(signal, group_has_it);
+            }
         }
+    }
+}
+
+/// Returns the command's exit code when it has ended, or when the whole tree has.
+async fn await_tree(child: &mut Child, tree: &mut Tree, is_whole: bool) -> u8 {
+    let code = child.wait().await.map_or(CANNOT_START, code_of);
+    let mut deadline = Some(Instant::now() + CLEANUP_MAX);
+    while is_whole && !tree.is_empty() {
+        if deadline.take_if(|at| *at < Instant::now()).is_some() {
+            kill(tree);
+        }
+        sleep(5 * CHECK_PAUSE).await;
+    }
+    code
+}
+
+fn kill(tree: &mut Tree) {
+    if let Err(failure) = tree.kill() {
+        console::eprint(&Text::error(&format!("{failure}, so the lock stays held")));
     }
 }
 

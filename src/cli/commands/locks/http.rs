@@ -1,10 +1,14 @@
 //! The HTTP interface of a node: who may use it, and what each route does.
 
-use super::cluster::{Cluster, SECRET_VARIABLE};
+use super::cluster::{Cluster, NODES, SECRET_VARIABLE};
 use super::command::{Command, Refusal, Response};
 use super::listener::{CONNECTIONS_MAX, Surplus};
 use super::node::Input;
 use super::peers;
+use super::replica::unavailable;
+use super::report::Report;
+use super::site::Site;
+use serde::Serialize;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::uri::Authority;
@@ -13,22 +17,11 @@ use axum::response::{self, IntoResponse};
 use serde::de::DeserializeOwned;
 use std::net::IpAddr;
 use std::sync::Arc;
-use std::sync::mpsc::SyncSender;
 use std::time::Duration;
-use synod::base::NodeId;
 use tokio::sync::oneshot;
 
 const BODY_MAX: usize = 4_096;
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
-
-/// A response, or the node to ask instead.
-pub type Outcome = Result<Response, Option<NodeId>>;
-
-pub struct Site {
-    pub cluster: Cluster,
-    pub id: NodeId,
-    pub inbox: SyncSender<Input>,
-}
 
 pub fn router(site: Arc<Site>) -> Router {
     Router::new().fallback(respond).with_state(site)
@@ -50,42 +43,57 @@ async fn route(
     request: Request,
     is_surplus: bool,
 ) -> Result<response::Response, Response> {
-    admit(&site.cluster, request.headers())?;
     let uri = request.uri().clone();
+    if uri.path() == peers::PATH {
+        return peers::accept(site, request);
+    }
+    admit(&site.cluster, request.headers())?;
+    check_list(&site.cluster, text_of(request.headers(), NODES))?;
     let command = match (request.method(), uri.path()) {
-        (&Method::GET, peers::PATH) => return peers::accept(site, request),
         _ if is_surplus => {
             let message = format!(
                 "this node has reached its limit of connections, at most {CONNECTIONS_MAX}"
             );
-            return Err(Response::refused(Refusal::Unavailable, message));
+            return Err(unavailable(&message));
         }
         (&Method::POST, "/acquire") => Command::Acquire(read(request).await?),
         (&Method::POST, "/renew") => Command::Renew(read(request).await?),
         (&Method::POST, "/release") => Command::Release(read(request).await?),
         (&Method::GET, "/status") => Command::Status,
+        (&Method::GET, "/node") => {
+            let report = ask(&site, |it| Input::Report(it, uri.query() == Some("details"))).await?;
+            let (nodes, refusals) = (site.cluster.nodes.clone(), site.refusals());
+            return Ok(json(StatusCode::OK, &Report { nodes, refusals, ..report }));
+        }
         _ => {
             let message =
-                "the routes are POST /acquire, POST /renew, POST /release and GET /status";
+                "the routes are POST /acquire, POST /renew, POST /release, GET /status and GET /node";
             return Err(Response::refused(Refusal::NotFound, message));
         }
     };
     command.check().map_err(|message| Response::refused(Refusal::BadRequest, message))?;
+    if site.was_paused() {
+        return Err(unavailable("this node was paused, so the request may be old"));
+    }
+    Ok(encode(&ask(&site, |caller| Input::Request(caller, command)).await?))
+}
+
+/// Asks the thread that has the core.
+async fn ask<T>(site: &Site, input: impl FnOnce(oneshot::Sender<T>) -> Input) -> Result<T, Response> {
     let (caller, outcome) = oneshot::channel();
     // If the inbox is full, this drops the caller.
-    let _ = site.inbox.try_send(Input::Request(caller, command));
-    match outcome.await {
-        Ok(Ok(response)) => Ok(encode(&response)),
-        Ok(Err(Some(leader))) => {
-            let leader = site.cluster.nodes[leader.index()];
-            let refusal =
-                Response::refused(Refusal::NotLeader, format!("the leader is at {leader}"));
-            let location = [(header::LOCATION, format!("http://{leader}{}", uri.path()))];
-            Ok((location, encode(&refusal)).into_response())
-        }
-        Ok(Err(None)) => Err(Response::refused(Refusal::Unavailable, "this node knows no leader")),
-        Err(_) => Err(Response::refused(Refusal::Unavailable, "this node takes no requests now")),
+    let _ = site.inbox.try_send(input(caller));
+    outcome.await.map_err(|_| unavailable("this node takes no requests now"))
+}
+
+/// Refuses a client that lists nodes of this cluster beside others. Behind a tunnel, it lists none of them.
+fn check_list(cluster: &Cluster, list: &str) -> Result<(), Response> {
+    let is_member = |it: &str| it.parse().is_ok_and(|address| cluster.nodes.contains(&address));
+    if list.split(',').any(is_member) && !list.split(',').all(is_member) {
+        let message = format!("its nodes are {}, but the client lists {list}", cluster.list());
+        return Err(Response::refused(Refusal::BadRequest, message));
     }
+    Ok(())
 }
 
 pub fn text_of(headers: &HeaderMap, name: HeaderName) -> &str {
@@ -93,7 +101,7 @@ pub fn text_of(headers: &HeaderMap, name: HeaderName) -> &str {
 }
 
 /// Refuses web pages, and callers without the secret.
-fn admit(cluster: &Cluster, headers: &HeaderMap) -> Result<(), Response> {
+pub fn admit(cluster: &Cluster, headers: &HeaderMap) -> Result<(), Response> {
     let forbidden = |message| Err(Response::refused(Refusal::Forbidden, message));
     if headers.contains_key(header::ORIGIN) {
         return forbidden("web pages may not use this service, and this request has an Origin");
@@ -158,7 +166,11 @@ fn encode(response: &Response) -> response::Response {
         Response::Refused { error, .. } => status_of(*error),
         _ => StatusCode::OK,
     };
-    let json = serde_json::to_string(response).unwrap_or_default() + "\n";
+    json(status, response)
+}
+
+fn json(status: StatusCode, body: &impl Serialize) -> response::Response {
+    let json = serde_json::to_string(body).unwrap_or_default() + "\n";
     (status, [(header::CONTENT_TYPE, "application/json")], json).into_response()
 }
 
@@ -173,7 +185,6 @@ fn status_of(refusal: Refusal) -> StatusCode {
         Refusal::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
         Refusal::WrongSecret => StatusCode::UNAUTHORIZED,
         Refusal::Forbidden => StatusCode::FORBIDDEN,
-        Refusal::NotLeader => StatusCode::TEMPORARY_REDIRECT,
         Refusal::Unavailable => StatusCode::SERVICE_UNAVAILABLE,
     }
 }

@@ -3,22 +3,26 @@
 //! Each line is a record: its length and the CRC-32 of its JSON, both as eight hexadecimal digits, and then the JSON. The
 //! first record is a [`Start`], and each later one a [`Change`]. A node syncs after each record, so a crash can tear only
 //! the last one. With each snapshot the node writes a new file, and renames it to the old one.
+//!
+//! Version 1 has no identity, and its requests have no parent.
 
 use super::super::host::change::Change;
 use super::super::host::wire::StoredSnapshot;
 use super::command::Command;
+use super::identity::Identity;
 use super::service::Service;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::io;
-use synod::base::NodeId;
+use synod::base::{Micros, NodeId};
 use synod::protocol::raft::Disk;
 
 /// The version of the records, and of the messages between nodes.
-pub const VERSION: u32 = 1;
+pub const VERSION: u32 = 2;
 /// The bytes before a record's JSON.
 const HEAD: usize = 18;
-const REPAIR: &str = "You may delete the file while all other nodes run and have a leader.";
+pub const REPAIR: &str = "Keep this node stopped until `synod locks run repair true` succeeds, and `synod locks status` \
+    then shows all other nodes in one term. Only then move the file away, and start the node.";
 
 /// What a journal needs of the file system.
 pub trait Storage {
@@ -33,6 +37,8 @@ pub trait Storage {
     fn rename_draft(&mut self) -> io::Result<()>;
     /// Waits until the device has the new name.
     fn sync_folder(&mut self) -> io::Result<()>;
+    /// How long a sync takes at present.
+    fn sync_time(&self) -> Micros;
 }
 
 /// A node's place in its cluster.
@@ -46,6 +52,8 @@ pub struct Seat {
 struct Start {
     version: u32,
     seat: Seat,
+    /// It is here once the node knows that it is committed.
+    identity: Option<Identity>,
     snapshot: Option<StoredSnapshot<Service>>,
     state: Change<Command>,
 }
@@ -60,17 +68,41 @@ pub struct Journal<S> {
     storage: S,
     seat: Seat,
     saved: Disk<Service>,
+    identity: Option<Identity>,
+}
+
+/// What a file holds.
+#[derive(Default)]
+struct Stored {
+ disk: Disk<Service>,
+ identity: Option<Identity>,
+ /// The length of a torn last record.
+ torn: usize,
 }
 
 impl<S: Storage> Journal<S> {
-    /// Opens the journal, or creates it.
-    pub fn open(mut storage: S, seat: Seat) -> io::Result<Journal<S>> {
+    /// Opens the journal, or creates it. It calls `warn` before it drops anything, and if there is no journal.
+    pub fn open(mut storage: S, seat: Seat, warn: impl FnOnce(String)) -> io::Result<Journal<S>> {
         let stored = storage.read()?.map(|bytes| replay(&bytes, seat)).transpose();
-        let saved = stored.map_err(io::Error::other)?.unwrap_or_default();
-        let mut journal = Journal { storage, seat, saved: Disk::default() };
+        let stored = stored.map_err(io::Error::other)?;
+        match stored.as_ref().map(|stored| stored.torn) {
+            None => warn("has no journal, and starts empty".to_owned()),
+            Some(0) => {}
+            Some(torn) => warn(format!("drops the last {torn} bytes of its journal, which are no whole record")),
+        }
+        let Stored { disk, identity, .. } = stored.unwrap_or_default();
+        let mut journal = Journal { storage, seat, saved: Disk::default(), identity };
         // This drops a torn record. It also syncs a record that a killed process has written but not synced.
-        journal.rewrite(saved)?;
+        journal.rewrite(disk)?;
         Ok(journal)
+    }
+
+    pub fn identity(&self) -> Option<Identity> {
+        self.identity
+    }
+
+    pub fn sync_time(&self) -> Micros {
+        self.storage.sync_time()
     }
 
     /// What the device has.
@@ -79,9 +111,11 @@ impl<S: Storage> Journal<S> {
     }
 
     /// Returns when the device has `disk`. After an error the file's end is unknown, so the node must stop.
-    pub fn save(&mut self, disk: Disk<Service>) -> io::Result<()> {
+    pub fn save(&mut self, disk: Disk<Service>, identity: Option<Identity>) -> io::Result<()> {
         let covered = |disk: &Disk<Service>| disk.snapshot.as_ref().map(|snapshot| snapshot.last);
-        if covered(&disk) != covered(&self.saved) {
+        let is_named = self.identity.is_none() && identity.is_some();
+        if is_named || covered(&disk) != covered(&self.saved) {
+ self.identity = self.identity.or(identity);
             return self.rewrite(disk);
         }
         if let Some(change) = Change::between(&self.saved, &disk) {
@@ -97,6 +131,7 @@ impl<S: Storage> Journal<S> {
         self.write(&Start {
             version: VERSION,
             seat: self.seat,
+ identity: self.identity,
             snapshot,
             state: Change::whole(&disk),
         })?;
@@ -114,7 +149,7 @@ impl<S: Storage> Journal<S> {
     }
 }
 
-fn replay(bytes: &[u8], seat: Seat) -> Result<Disk<Service>, String> {
+fn replay(bytes: &[u8], seat: Seat) -> Result<Stored, String> {
     let mut records = Vec::new();
     let mut rest = bytes;
     while let Some((json, after)) = first_record(rest) {
@@ -126,9 +161,9 @@ fn replay(bytes: &[u8], seat: Seat) -> Result<Disk<Service>, String> {
         return Err(format!("line {} is damaged. {REPAIR}", records.len() + 1));
     };
     let Versioned { version } = parse(first)?;
-    if version != VERSION {
+    if !(1..=VERSION).contains(&version) {
         return Err(format!(
-            "the file has version {version}, and this program reads version {VERSION}"
+            "the file has version {version}, and this program reads versions up to {VERSION}"
         ));
     }
     let start: Start = parse(first)?;
@@ -141,7 +176,11 @@ fn replay(bytes: &[u8], seat: Seat) -> Result<Disk<Service>, String> {
     }
     let changes = [Ok(start.state)].into_iter().chain(later.iter().map(|json| parse(json)));
     let snapshot = start.snapshot.map(StoredSnapshot::into_snapshot);
-    Ok(Change::replay(snapshot, changes.collect::<Result<_, _>>()?))
+    let changes = changes.collect::<Result<Vec<_>, _>>()?;
+    if let Some(before) = changes.windows(2).position(|pair| !pair[0].leads_to(&pair[1])) {
+        return Err(format!("the file is damaged: a record is missing before line {}. {REPAIR}", before + 2));
+    }
+    Ok(Stored { disk: Change::replay(snapshot, changes), identity: start.identity, torn: rest.len() })
 }
 
 fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, String> {
@@ -162,10 +201,10 @@ fn first_record(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
 
 /// Whether a crash can have made `rest` of one record: its end is missing, or zeros stand for a part of it.
 fn is_torn(rest: &[u8]) -> bool {
-    let rest = &rest[..rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)];
     let length = number_at(rest, 0).map_or(usize::MAX, |length| length as usize);
+    let fits = rest.len() <= length;
+    let rest = &rest[..rest.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)];
     let is_cut = rest.len() < length && !rest.ends_with(b"\n");
-    let has_hole = rest.len() <= length && rest.contains(&0);
     let is_one_line = !rest.strip_suffix(b"\n").unwrap_or(rest).contains(&b'\n');
-    is_one_line && (is_cut || has_hole)
+    fits && is_one_line && (is_cut || rest.contains(&0))
 }

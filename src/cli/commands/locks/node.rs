@@ -3,12 +3,13 @@
 use super::super::console;
 use super::super::host::driver::Clock;
 use super::cluster::Cluster;
-use super::command::Command;
+use super::command::{Command, Response};
 use super::files::Files;
-use super::http::{self, Outcome, Site};
+use super::report::Report;
+use super::site::Site;
 use super::journal::Seat;
 use super::replica::{self, Message, OPEN_MAX, Output, Replica};
-use super::{listener, peers};
+use super::{http, listener, peers};
 use std::hash::{BuildHasher, RandomState};
 use std::net::SocketAddr;
 use std::path::Path;
@@ -20,7 +21,9 @@ use tokio::sync::oneshot;
 
 pub enum Input {
     Message(NodeId, Message),
-    Request(oneshot::Sender<Outcome>, Command),
+    Request(oneshot::Sender<Response>, Command),
+    /// Asks for a report, with or without details.
+    Report(oneshot::Sender<Report>, bool),
 }
 
 /// Returns only with an error.
@@ -35,25 +38,30 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
         .map_err(|error| format!("node {id} cannot listen at {address}: {error}"))?;
     let (files, seed) = (Files::open(&path).map_err(stop)?, RandomState::new().hash_one(()));
     let seat = Seat { node: id, nodes };
-    let mut replica = Replica::start(replica::options(), files, seat, seed).map_err(stop)?;
-
-    // Scripts wait for this line, so it comes before anything that the links log.
-    log(&format!("Node {id} listens at {address}, as process {}.", std::process::id()));
+    let mut warning = None;
+    let replica = Replica::start(replica::options(), files, seat, seed, |it| warning = Some(it));
+    if replica.is_ok() {
+        // Scripts wait for this line, so it comes first.
+        log(&format!("Node {id} listens at {address}, as process {}.", std::process::id()));
+    }
+    warning.inspect(|warning| log(&format!("Node {id} {warning}: {}", path.display())));
+    let mut replica = replica.map_err(stop)?;
 
     let (sender, inbox) = mpsc::sync_channel(OPEN_MAX);
-    let site = Arc::new(Site { cluster, id, inbox: sender });
+    let site = Site::start(cluster, id, sender);
     let link = |to| (to != id).then(|| peers::link(Arc::clone(&site), to));
     let links: Vec<_> = NodeId::first(nodes).map(link).collect();
-    thread::spawn(move || runtime.block_on(listener::serve(socket, http::router(site))));
+    let router = http::router(Arc::clone(&site));
+    thread::spawn(move || runtime.block_on(listener::serve(socket, router)));
 
-    let emit = |output: Output<oneshot::Sender<Outcome>>| match output {
+    let emit = |output: Output<oneshot::Sender<Response>>| match output {
         Output::Send(to, message) => {
             if let Some(link) = &links[to.index()] {
                 let _ = link.try_send(message);
             }
         }
-        Output::Respond(caller, response) => drop(caller.send(Ok(response))),
-        Output::Redirect(caller, leader) => drop(caller.send(Err(leader))),
+        Output::Respond(caller, response) => drop(caller.send(response)),
+        Output::Refuse(other, why) => site.note_refusal(id, other, &why),
         Output::Log(line) => log(&line),
     };
     let clock = Clock::start();
@@ -61,7 +69,10 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
         let first = clock.wait(&inbox, replica.next_deadline());
         for input in first.into_iter().chain(inbox.try_iter()).take(OPEN_MAX) {
             match input {
-                Input::Message(from, message) => replica.receive(from, message, clock.now()),
+                Input::Message(from, message) => replica.receive(from, message, clock.now()).map_err(stop)?,
+                Input::Report(caller, details) => drop(caller.send(replica.report(details))),
+                // The client has gone while this thread waited for the disk.
+                Input::Request(caller, Command::Acquire(_)) if caller.is_closed() => {}
                 Input::Request(caller, command) => replica.request(caller, command, clock.now()),
             }
         }

@@ -2,13 +2,16 @@
 //! message. Raft repeats what is lost, so a link that is down or full drops messages.
 
 use super::command::{Refusal, Response};
-use super::http::{Site, text_of};
+use super::client::decode;
+use super::cluster::NODES;
+use super::http::{admit, text_of};
+use super::site::Site;
 use super::journal::VERSION;
-use super::node::{Input, log};
-use super::replica::Message;
+use super::node::Input;
+use super::replica::{Message, OPEN_MAX};
 use axum::body::Body;
 use axum::extract::Request;
-use axum::http::{HeaderName, StatusCode, header};
+use axum::http::{HeaderMap, HeaderName, StatusCode, header};
 use axum::response::{self, IntoResponse};
 use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
@@ -22,9 +25,9 @@ use tokio::time::{sleep, timeout};
 
 pub const PATH: &str = "/peer";
 const FROM: HeaderName = HeaderName::from_static("synod-from");
-const NODES: HeaderName = HeaderName::from_static("synod-nodes");
 
-const QUEUE_MAX: usize = 256;
+/// A follower may pass on all its requests at once.
+const QUEUE_MAX: usize = OPEN_MAX;
 /// The limits on clients and locks keep a snapshot below this size.
 const LINE_MAX: u64 = 128 << 20;
 const RETRY_PAUSE: Duration = Duration::from_millis(50);
@@ -40,14 +43,10 @@ fn protocol() -> String {
 pub fn link(site: Arc<Site>, to: NodeId) -> mpsc::Sender<Message> {
     let (sender, mut queue) = mpsc::channel(QUEUE_MAX);
     tokio::spawn(async move {
-        let mut last_refusal = String::new();
         loop {
             match timeout(SILENCE_MAX, connect(&site, to)).await {
                 Ok(Ok(Ok(stream))) => drop(send_all(stream, &mut queue).await),
-                Ok(Ok(Err(refusal))) if refusal != last_refusal => {
-                    log(&format!("Node {to} refuses node {}: {refusal}.", site.id));
-                    last_refusal = refusal;
-                }
+                Ok(Ok(Err(refusal))) => site.note_refusal(to, site.id, &refusal),
                 _ => {}
             }
             sleep(RETRY_PAUSE).await;
@@ -63,17 +62,13 @@ async fn connect(site: &Site, to: NodeId) -> io::Result<Result<Upgraded, String>
         .header(header::CONNECTION, "upgrade")
         .header(header::UPGRADE, protocol())
         .header(FROM, site.id.0)
-        .header(NODES, site.cluster.list())
         .body(Body::empty());
     let address = site.cluster.nodes[to.index()];
     let response = site.cluster.send(address, request.map_err(io::Error::other)?).await?;
     if response.status() == StatusCode::SWITCHING_PROTOCOLS {
         return hyper::upgrade::on(response).await.map(Ok).map_err(io::Error::other);
     }
-    Ok(Err(match super::client::decode(response).await? {
-        Some(Response::Refused { message, .. }) => message,
-        _ => format!("another program listens at {address}"),
-    }))
+    Ok(Err(decode::<()>(response).await.err().map(|trouble| trouble.message).unwrap_or_default()))
 }
 
 /// Returns when the link breaks.
@@ -95,17 +90,26 @@ async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Message>) -> io::
     tokio::select! { () = pulses => Ok(()), result = messages => result }
 }
 
-/// Turns a request of another node into a link.
-pub fn accept(site: Arc<Site>, request: Request) -> Result<response::Response, Response> {
+/// Returns the sender of a request for a link, if it is a node of this cluster.
+fn check(site: &Site, from: Option<NodeId>, headers: &HeaderMap) -> Result<NodeId, Response> {
+    admit(&site.cluster, headers)?;
     let refusal = |message: String| Response::refused(Refusal::Forbidden, message);
-    let headers = request.headers();
     if text_of(headers, header::UPGRADE) != protocol() {
         return Err(refusal(format!("its links speak {}", protocol())));
     }
-    let from = text_of(headers, FROM).parse().ok().map(NodeId);
-    let from = from.filter(|from| from.index() < site.cluster.nodes.len());
     let from = from.filter(|_| text_of(headers, NODES) == site.cluster.list());
-    let from = from.ok_or_else(|| refusal(format!("its nodes are {}", site.cluster.list())))?;
+    from.ok_or_else(|| refusal(format!("its nodes are {}", site.cluster.list())))
+}
+
+/// Turns a request of another node into a link.
+pub fn accept(site: Arc<Site>, request: Request) -> Result<response::Response, Response> {
+    let from = text_of(request.headers(), FROM).parse().ok().map(NodeId);
+    let from = from.filter(|from| from.index() < site.cluster.nodes.len());
+    let from = check(&site, from, request.headers()).inspect_err(|refusal| {
+        if let (Some(from), Response::Refused { message, .. }) = (from, refusal) {
+            site.note_refusal(site.id, from, message);
+        }
+    })?;
     tokio::spawn(async move {
         let stream = hyper::upgrade::on(request).await.map_err(io::Error::other)?;
         receive_all(stream, from, &site).await

@@ -3,6 +3,8 @@
 //! The command stays in the user's process group, so that it can read the terminal. So no single signal reaches all its
 //! descendants, and this module looks for them: by their parents, and by a variable that they inherit.
 
+use super::super::console;
+use super::super::text::Text;
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::io::{self, Write};
@@ -17,39 +19,64 @@ use sysinfo::{
 pub const WATCHDOG: &str = "watchdog";
 /// The command gets the name of its client in this variable.
 pub const CLIENT_VARIABLE: &str = "SYNOD_LOCK_CLIENT";
-/// The exit code that a shell reports after Ctrl+C.
-pub const INTERRUPTED: u8 = 130;
-const CHECK_PAUSE: Duration = Duration::from_millis(10);
+/// This one also has the clients of all commands around it.
+pub const MARKS_VARIABLE: &str = "SYNOD_LOCK_CLIENTS";
+pub const CHECK_PAUSE: Duration = Duration::from_millis(10);
+/// A killed process that is still there after this time hangs in the kernel.
+const KILL_MAX: Duration = Duration::from_secs(3);
 
 /// A process and its descendants.
 pub struct Tree {
     system: System,
+    root: Option<Pid>,
     members: BTreeSet<Pid>,
-    mark: OsString,
+    client: String,
 }
 
 impl Tree {
     pub fn of(id: Option<u32>, client: &str) -> Tree {
-        let members = id.into_iter().map(Pid::from_u32).collect();
-        Tree { system: System::new(), members, mark: format!("{CLIENT_VARIABLE}={client}").into() }
+        let root = id.map(Pid::from_u32);
+        Tree { system: System::new(), root, members: root.into_iter().collect(), client: client.to_owned() }
     }
 
-    /// Asks the processes to end.
-    pub fn terminate(&mut self) {
+    pub fn is_empty(&mut self) -> bool {
+        self.running().is_empty()
+    }
+
+    /// Sends a signal to the processes that have not had it. A user-defined one is only for the command itself.
+    pub fn pass(&mut self, signal: Signal, group_has_it: bool) {
+        let only = self.root.filter(|_| matches!(signal, Signal::User1 | Signal::User2));
         for process in self.running() {
-            process.kill_with(Signal::Term);
+            if only.is_none_or(|id| id == process.pid()) && !(group_has_it && is_in_group(process)) {
+                process.kill_with(signal);
+            }
         }
     }
 
-    /// Kills the processes that still run after `grace`.
-    pub fn kill_after(mut self, grace: Duration) {
-        let deadline = Instant::now() + grace;
-        while Instant::now() < deadline && !self.running().is_empty() {
+    /// Asks the processes to end, and kills those that still run after `grace`.
+    pub fn stop(&mut self, grace: Duration) -> Result<(), String> {
+        let start = Instant::now();
+        self.pass(Signal::Term, false);
+        while start.elapsed() < grace && !self.is_empty() {
             thread::sleep(CHECK_PAUSE);
         }
-        for process in self.running() {
-            process.kill();
+        self.kill()
+    }
+
+    /// Kills until no process is left. The error names those that survive.
+    pub fn kill(&mut self) -> Result<(), String> {
+        let start = Instant::now();
+        loop {
+            // A stopped process starts no child that the next list would miss.
+            self.pass(Signal::Stop, false);
+            let killed = self.running().into_iter().filter(|process| process.kill()).count();
+            if killed == 0 || start.elapsed() > KILL_MAX {
+                break;
+            }
+            thread::sleep(CHECK_PAUSE);
         }
+        let left = Vec::from_iter(self.running().iter().map(|process| process.pid().to_string()));
+        if left.is_empty() { Ok(()) } else { Err(format!("could not stop process {}", left.join(", "))) }
     }
 
     /// A process stays a member after its parent has ended.
@@ -59,7 +86,10 @@ impl Tree {
         self.system.refresh_processes_specifics(ProcessesToUpdate::All, true, fields);
         let all = self.system.processes();
         self.members.retain(|id| all.contains_key(id));
-        let marked = all.values().filter(|process| process.environ().contains(&self.mark));
+        let is_mark = |variable: &OsString| {
+            variable.to_str().is_some_and(|it| it.starts_with(CLIENT_VARIABLE) && it.contains(&self.client))
+        };
+        let marked = all.values().filter(|process| process.environ().iter().any(is_mark));
         self.members.extend(marked.map(Process::pid));
         let mut known = 0;
         while known < self.members.len() {
@@ -83,7 +113,7 @@ impl Watchdog {
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
         command.args(["locks", WATCHDOG, "--", client]).stdin(Stdio::piped()).stdout(Stdio::null());
-        command.stderr(Stdio::null()).spawn().map(Watchdog)
+        command.spawn().map(Watchdog)
     }
 
     pub fn watch(&mut self, id: Option<u32>) {
@@ -93,46 +123,29 @@ impl Watchdog {
         }
     }
 
-    pub fn dismiss(mut self) {
+    pub fn dismiss(&mut self) {
         let _ = self.0.kill().and_then(|()| self.0.wait());
     }
 
     /// The watchdog's own work. Its input ends with its parent.
     pub fn run(client: &str) {
+        // A `run` around its parent passes signals to it too.
+        #[cfg(unix)]
+        let _ = nix::sys::signal::SigSet::all().thread_block();
         let id = io::read_to_string(io::stdin()).ok().and_then(|id| id.parse().ok());
-        Tree::of(id, client).kill_after(Duration::ZERO);
+        if let Err(failure) = Tree::of(id, client).kill() {
+            console::eprint(&Text::error(&format!("nobody renews the lock, and Synod {failure}")));
+        }
     }
 }
 
-/// The signals that ask this process to end.
-#[cfg(unix)]
-pub struct Signals([tokio::signal::unix::Signal; 2]);
-
-#[cfg(unix)]
-impl Signals {
-    pub fn listen() -> io::Result<Signals> {
-        use tokio::signal::unix::{SignalKind, signal};
-        Ok(Signals([signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?]))
+/// Whether a process is in the process group of this one.
+fn is_in_group(process: &Process) -> bool {
+    #[cfg(unix)]
+    {
+        use nix::unistd::{Pid, getpgid, getpgrp};
+        getpgid(Some(Pid::from_raw(process.pid().as_u32() as i32))) == Ok(getpgrp())
     }
-
-    /// Returns the exit code that a shell reports for the next signal.
-    pub async fn next(&mut self) -> u8 {
-        let [interrupt, terminate] = &mut self.0;
-        tokio::select! { _ = interrupt.recv() => INTERRUPTED, _ = terminate.recv() => 143 }
-    }
-}
-
-#[cfg(windows)]
-pub struct Signals(tokio::signal::windows::CtrlC);
-
-#[cfg(windows)]
-impl Signals {
-    pub fn listen() -> io::Result<Signals> {
-        tokio::signal::windows::ctrl_c().map(Signals)
-    }
-
-    pub async fn next(&mut self) -> u8 {
-        self.0.recv().await;
-        INTERRUPTED
-    }
+    #[cfg(not(unix))]
+    process.exists()
 }

@@ -1,47 +1,79 @@
 //! One node of the service, without sockets and without a clock: the core, its journal, and the requests that wait.
 //!
 //! The caller passes all inputs that have arrived, and then calls [`Replica::flush`]. So they share one sync.
+//! A follower passes its clients' requests to the leader, and the responses back.
 
 use super::super::host::driver::{Driver, Effects};
 use super::super::host::wire::RaftMessage;
 use super::command::{Command, Refusal, Response};
-use super::journal::{Journal, Seat, Storage};
+use super::identity::{self, Claim};
+use super::journal::{Journal, REPAIR, Seat, Storage};
+use super::pace::Pace;
+use super::report::Report;
+use serde::{Deserialize, Serialize};
 use super::service::Service;
 use std::collections::BTreeMap;
 use std::io;
 use synod::base::{Effect, Micros, Milestone as _, NodeId, RequestId};
 use synod::protocol::locks;
-use synod::protocol::raft::{Milestone, Options, Reply};
+use synod::protocol::raft::{self, Milestone, Options, Reply};
 
 /// The longest time until a client in a queue is told to repeat its request.
 pub const POLL: Micros = Micros::from_ms(1_000);
 /// The requests without a response.
 pub const OPEN_MAX: usize = 10_000;
 
-pub type Message = RaftMessage<Service>;
+#[derive(Serialize, Deserialize)]
+pub struct Message {
+    claim: Claim,
+    /// How long the sender's disk needs for a sync.
+    sync_us: u64,
+    body: Body,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Body {
+    /// An append comes with the digest of the log before its entries.
+    Raft(RaftMessage<Service>, u64),
+    /// A follower passes on a request, with its own serial number.
+    Request(u64, Command),
+    Response(u64, Response),
+}
 
 /// `C` is the connection of a client.
 pub enum Output<C> {
     Send(NodeId, Message),
     Respond(C, Response),
-    /// The node does not lead. It names the node that does, if it knows one.
-    Redirect(C, Option<NodeId>),
+    /// The node refuses another one, for this reason.
+    Refuse(NodeId, String),
     Log(String),
 }
 
+enum Caller<C> {
+    Client(C),
+    Follower(NodeId, u64),
+}
+
 struct Open<C> {
-    caller: C,
-    /// When the node tells the client that it still waits.
-    poll_at: Micros,
+    caller: Caller<C>,
+    /// When a leader tells the client that it still waits, or a follower gives up.
+    due: Micros,
     is_queued: bool,
 }
 
 pub struct Replica<S, C> {
     driver: Driver<Service>,
     journal: Journal<S>,
-    /// The requests without a response, by their serial numbers.
+    pace: Pace,
+    /// The identity that this node proposes if the cluster has none.
+    random: u64,
+    /// The requests without a response, by their serial numbers, and the leader that has them.
     open: BTreeMap<u64, Open<C>>,
+    leader: Option<NodeId>,
     output: Vec<Output<C>>,
+    /// What a follower only passes on. It need not wait for the disk.
+    passed: Vec<Output<C>>,
 }
 
 /// The options of a real node.
@@ -69,53 +101,134 @@ impl<S: Storage, C> Replica<S, C> {
         storage: S,
         seat: Seat,
         seed: u64,
+        warn: impl FnOnce(String),
     ) -> io::Result<Replica<S, C>> {
-        let journal = Journal::open(storage, seat)?;
-        let driver = Driver::boot(options, seat.node, seat.nodes, journal.saved().clone(), seed);
-        Ok(Replica { driver, journal, open: BTreeMap::new(), output: Vec::new() })
+        let journal = Journal::open(storage, seat, warn)?;
+        Ok(Replica {
+            driver: Driver::boot(options, seat.node, seat.nodes, journal.saved().clone(), seed),
+            journal,
+            pace: Pace::default(),
+            random: seed,
+            open: BTreeMap::new(),
+            leader: None,
+            output: Vec::new(),
+            passed: Vec::new(),
+        })
     }
 
     pub fn next_deadline(&self) -> Option<Micros> {
         self.driver.next_deadline()
     }
 
-    pub fn receive(&mut self, from: NodeId, message: Message, now: Micros) {
-        let effects = self.driver.receive(from, message, now);
-        self.perform(effects);
+    pub fn report(&self, details: bool) -> Report {
+        Report::of(self.driver.raft(), self.journal.identity(), details)
+    }
+
+    /// Fails if the message proves that the journal is not from the cluster that runs at these addresses.
+    pub fn receive(&mut self, from: NodeId, message: Message, now: Micros) -> io::Result<()> {
+        let leads = matches!(&message.body, Body::Raft(it, _) if identity::is_from_leader(it));
+        let has_majority = leads && matches!(message.claim, Claim::Committed(_));
+        match self.accept(from, message, now) {
+            Ok(()) => {}
+            Err(why) if has_majority && self.leader.is_none() => {
+                let cause = format!("the file is from another cluster. Node {from} leads, but {why}");
+                return Err(io::Error::other(format!("{cause}. {REPAIR}")));
+            }
+            Err(why) => self.output.push(Output::Refuse(from, why)),
+        }
+        Ok(())
+    }
+
+    /// The error says why the sender belongs to another cluster.
+    fn accept(&mut self, from: NodeId, message: Message, now: Micros) -> Result<(), String> {
+        let (own, Message { claim, sync_us, body }) = (self.claim(), message);
+        own.conflict(claim, self.driver.raft()).map_or(Ok(()), Err)?;
+        self.note_sync(from, Micros(sync_us), now);
+        match body {
+            Body::Raft(message, _) if own.bars(claim, &message) => {}
+            Body::Raft(message, chain) => {
+                let message = message.into();
+                if !matches!(own, Claim::Committed(_)) {
+                    identity::log_conflict(self.driver.raft(), &message, chain).map_or(Ok(()), Err)?;
+                }
+                let effects = self.driver.receive(from, message, now);
+                self.perform(effects, now);
+            }
+            Body::Request(serial, command) => self.admit(Caller::Follower(from, serial), command, now),
+            Body::Response(serial, response) => {
+                let open = self.open.remove(&serial);
+                self.passed.extend(open.map(|open| self.response(open.caller, response)));
+            }
+        }
+        Ok(())
     }
 
     pub fn request(&mut self, caller: C, command: Command, now: Micros) {
+        self.admit(Caller::Client(caller), command, now);
+    }
+
+    fn admit(&mut self, caller: Caller<C>, command: Command, now: Micros) {
+        let (leads, is_client) = (self.driver.raft().is_leader(), matches!(caller, Caller::Client(_)));
+        // A request is passed on only once.
+        let Some(leader) = self.leader.filter(|_| leads || is_client) else {
+            return self.output.push(self.response(caller, unavailable("this node knows no leader")));
+        };
         if self.open.len() >= OPEN_MAX {
             let message = format!("{OPEN_MAX} requests are under way already");
-            let refusal = Response::refused(Refusal::Unavailable, message);
-            return self.output.push(Output::Respond(caller, refusal));
+            return self.output.push(self.response(caller, unavailable(&message)));
         }
         // A client counts its lease from its request, so most of the lease must be left when the grant arrives.
-        let poll = match &command {
+        let time = match &command {
+            _ if !leads => Micros(POLL.0 * (1 + self.driver.patience)),
             Command::Acquire(wish) => POLL.min(Micros::from_ms(wish.ttl_ms / 3)),
             _ => POLL,
         };
-        let id = RequestId { client: self.id().0.into(), serial: self.driver.next_serial() };
-        self.open.insert(id.serial, Open { caller, poll_at: now + poll, is_queued: false });
+        let serial = self.driver.next_serial();
+        self.open.insert(serial, Open { caller, due: now + time, is_queued: false });
+        if leads {
+            self.propose(serial, command, now);
+        } else {
+            self.passed.push(self.message(leader, Body::Request(serial, command)));
+        }
+    }
+
+    fn propose(&mut self, serial: u64, command: Command, now: Micros) {
+        let id = RequestId { client: self.id().0.into(), serial };
         let effects = self.driver.request(id, command, now);
-        self.perform(effects);
+        self.perform(effects, now);
     }
 
     pub fn fire_timers(&mut self, now: Micros) {
+        self.note_sync(self.id(), self.journal.sync_time(), now);
+        // A link may have dropped a request or its response.
+        while !self.driver.raft().is_leader()
+            && let Some((&serial, _)) = self.open.first_key_value().filter(|(_, it)| it.due <= now)
+        {
+            self.respond(serial, unavailable("the leader has not responded"));
+        }
         if self.next_deadline().is_none_or(|due| due > now) {
             return;
         }
         let effects = self.driver.fire_timers(now);
-        self.perform(effects);
-        let is_due = |open: &Open<C>| open.is_queued && open.poll_at <= now;
+        self.perform(effects, now);
+        let is_due = |open: &Open<C>| open.is_queued && open.due <= now;
         let due = self.open.iter().filter(|(_, open)| is_due(open)).map(|(serial, _)| *serial);
         for serial in due.collect::<Vec<_>>() {
-            self.respond(serial, |caller| Output::Respond(caller, Response::WAITING));
+            self.respond(serial, Response::WAITING);
+        }
+    }
+
+    fn note_sync(&mut self, node: NodeId, sync: Micros, now: Micros) {
+        self.pace.note(node, sync, now);
+        if self.driver.patience != self.pace.factor() {
+            self.driver.patience = self.pace.factor();
+            self.output.push(Output::Log(self.pace.sentence(self.id())));
         }
     }
 
     /// Saves the node's state, and passes on the output. Nothing leaves before the state that it promises is on the device.
     pub fn flush(&mut self, mut emit: impl FnMut(Output<C>)) -> io::Result<()> {
+        self.passed.drain(..).for_each(&mut emit);
         let (raft, saved) = (self.driver.raft(), self.journal.saved());
         // A leader's new entries promise nothing until it commits them, and it hears no follower before its own sync has
         // ended. So all nodes can sync at the same time (thesis, 10.2.1).
@@ -123,7 +236,7 @@ impl<S: Storage, C> Replica<S, C> {
         if raft.is_leader() && is_saved {
             self.output.drain(..).for_each(&mut emit);
         }
-        self.journal.save(self.driver.disk())?;
+        self.journal.save(self.driver.disk(), raft.machine().identity)?;
         self.output.drain(..).for_each(emit);
         Ok(())
     }
@@ -132,10 +245,29 @@ impl<S: Storage, C> Replica<S, C> {
         self.driver.raft().id()
     }
 
-    fn perform(&mut self, effects: Effects<Service>) {
+    fn claim(&self) -> Claim {
+        Claim::of(self.driver.raft(), self.journal.identity())
+    }
+
+    fn message(&self, to: NodeId, body: Body) -> Output<C> {
+        Output::Send(to, Message { claim: self.claim(), sync_us: self.journal.sync_time().0, body })
+    }
+
+    fn send(&mut self, to: NodeId, message: raft::Message<Service>) {
+        let chain = match &message {
+            raft::Message::AppendEntries(append) => {
+                // A snapshot may just have replaced that entry. Raft repeats what is lost.
+                self.driver.raft().log().chain_at(append.prev.index)
+            }
+            _ => Some(0),
+        };
+        self.output.extend(chain.map(|chain| self.message(to, Body::Raft(message.into(), chain))));
+    }
+
+    fn perform(&mut self, effects: Effects<Service>, now: Micros) {
         for effect in effects {
             match effect {
-                Effect::Send { to, message } => self.output.push(Output::Send(to, message.into())),
+                Effect::Send { to, message } => self.send(to, message),
                 Effect::Reply { id, reply } if id.client == u32::from(self.id().0) => {
                     self.on_reply(id.serial, reply);
                 }
@@ -147,10 +279,17 @@ impl<S: Storage, C> Replica<S, C> {
                 _ => {}
             }
         }
-        // The next leader may still commit these requests. Their clients repeat them there.
-        if !self.driver.raft().is_leader() {
-            let callers = std::mem::take(&mut self.open).into_values().map(|open| open.caller);
-            self.output.extend(callers.map(|caller| Output::Redirect(caller, None)));
+        if self.leader == self.driver.raft().leader() {
+            return;
+        }
+        self.leader = self.driver.raft().leader();
+        // The next leader may still commit these requests. Their clients repeat them.
+        while let Some((&serial, _)) = self.open.first_key_value() {
+            self.respond(serial, unavailable("this node has lost its leader"));
+        }
+        if self.driver.raft().is_leader() && self.claim() == Claim::Unknown {
+            let serial = self.driver.next_serial();
+            self.propose(serial, Command::Name(self.random), now);
         }
     }
 
@@ -159,17 +298,25 @@ impl<S: Storage, C> Replica<S, C> {
             Reply::Done(Response::Waiting { .. }) => {
                 self.open.entry(serial).and_modify(|open| open.is_queued = true);
             }
-            Reply::Done(response) => {
-                self.respond(serial, |caller| Output::Respond(caller, response))
-            }
-            Reply::NotLeader(leader) => {
-                self.respond(serial, |caller| Output::Redirect(caller, leader))
-            }
+            Reply::Done(response) => self.respond(serial, response),
+            Reply::NotLeader(_) => self.respond(serial, unavailable("the leader has changed")),
             Reply::Changed | Reply::Refused(_) => unreachable!("the members never change"),
         }
     }
 
-    fn respond(&mut self, serial: u64, output: impl FnOnce(C) -> Output<C>) {
-        self.output.extend(self.open.remove(&serial).map(|open| output(open.caller)));
+    fn respond(&mut self, serial: u64, response: Response) {
+        let open = self.open.remove(&serial);
+        self.output.extend(open.map(|open| self.response(open.caller, response)));
     }
+
+    fn response(&self, caller: Caller<C>, response: Response) -> Output<C> {
+        match caller {
+            Caller::Client(client) => Output::Respond(client, response),
+            Caller::Follower(node, serial) => self.message(node, Body::Response(serial, response)),
+        }
+    }
+}
+
+pub fn unavailable(message: &str) -> Response {
+    Response::refused(Refusal::Unavailable, message)
 }

@@ -1,15 +1,17 @@
 //! The replicated state of the real service: the simulator's lock table, and the names of its clients.
 //!
 //! The table decides about grants, queues, deadlocks and leases. It knows a fixed set of clients by number, and they
-//! number their requests. Real clients come and go, so this layer adds two things:
+//! number their requests. Real clients come and go, so this layer adds three things:
 //!
 //! - A client has a number only while it holds a lock or waits for one. Then the next client gets that number.
 //! - A repeated request has no second effect. So nothing needs to remember the responses to clients that have gone.
+//! - A client can have a parent, which waits for it. The table does not see deadlocks that pass through such a wait.
 
 use super::command::{Command, Grant, LockStatus, Name, Party, Refusal, Response, Wish};
+use super::identity::Identity;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use synod::base::{ClientId, Draws, Micros, RequestId};
 use synod::protocol::locks::{
@@ -36,6 +38,7 @@ pub struct Service {
     numbers: Arc<BTreeMap<Name, ClientId>>,
     /// The client of each number. The last number is in use.
     clients: Arc<Vec<Option<Client>>>,
+    pub identity: Option<Identity>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -43,9 +46,28 @@ struct Client {
     name: Name,
     /// Its latest request for a lock. The end of its wait answers that.
     request: RequestId,
+    parent: Option<Name>,
 }
 
 impl Service {
+    pub fn lock_count(&self) -> usize {
+ self.table.lock_count()
+}
+
+    /// Up to `most` of the held locks, sorted by name.
+    pub fn locks(&self, most: usize) -> Vec<LockStatus> {
+        let party = |client, mode, token| Party { client: self.name(client), mode, token };
+        let holder = |hold: &Hold| party(hold.client, hold.mode, Some(hold.token));
+        let waiter = |waiter: &Waiter| party(waiter.client, waiter.mode, None);
+        let mut locks = Vec::from_iter(self.table.locks().take(most).map(|(name, lock)| LockStatus {
+            lock: Arc::clone(name),
+            holders: lock.holders.iter().map(holder).collect(),
+            queue: lock.queue.values().map(waiter).collect(),
+        }));
+        locks.sort_by(|a, b| a.lock.cmp(&b.lock));
+locks
+}
+
     fn client(&self, number: ClientId) -> Option<&Client> {
         self.clients.get(number as usize)?.as_ref()
     }
@@ -65,7 +87,8 @@ impl Service {
     }
 
     /// Returns the number of a client. A new client gets the lowest free one.
-    fn admit(&mut self, name: &Name, request: RequestId) -> Option<ClientId> {
+    fn admit(&mut self, wish: &Wish, request: RequestId) -> Option<ClientId> {
+        let name = &wish.client;
         let known = self.numbers.get(name).map(|number| *number as usize);
         let free = || self.clients.iter().position(Option::is_none);
         let number = known.or_else(free).unwrap_or(self.clients.len());
@@ -74,7 +97,7 @@ impl Service {
         }
         let clients = Arc::make_mut(&mut self.clients);
         clients.resize(clients.len().max(number + 1), None);
-        clients[number] = Some(Client { name: Arc::clone(name), request });
+        clients[number] = Some(Client { name: Arc::clone(name), request, parent: wish.parent.clone() });
         Arc::make_mut(&mut self.numbers).insert(Arc::clone(name), number as ClientId);
         Some(number as ClientId)
     }
@@ -101,17 +124,71 @@ impl Service {
         self.table.session(client).map_or(Micros::ZERO, |session| session.ttl)
     }
 
+    /// Renews the lease for a repeated request, which may ask for a longer one.
+    fn extend(&mut self, step: &mut TableStep, client: ClientId, wish: &Wish) -> Micros {
+        // Entries before the identity are from version 1, and must keep their effect.
+        if self.identity.is_some() {
+            self.table.extend_lease(client, Micros::from_ms(wish.ttl_ms));
+        }
+        self.renew(step, client)
+    }
+
+    /// Ends a client's wait if it closes a cycle through a parent.
+    fn wait_unless_stuck(&mut self, step: &mut TableStep, client: ClientId) -> Response {
+        let (Some(wait), Some(cycle)) = (self.table.wait_of(client), self.cycle_from(client)) else {
+            return Response::WAITING;
+        };
+        self.table.apply(step, INTERNAL, &LockOp::EndWait { client, serial: wait.serial });
+        step.answers.retain(|(id, _)| id.client != client);
+        Response::refused(Refusal::Deadlock, format!("deadlock: {cycle}"))
+    }
+
+    /// The shortest cycle of waits through `start`, in words. Like the table's search, it skips the queues.
+    fn cycle_from(&self, start: ClientId) -> Option<String> {
+        if self.client(start)?.parent.is_none() && self.table.session(start)?.holds.is_empty() {
+            return None;
+        }
+        let mut children: BTreeMap<&Name, Vec<ClientId>> = BTreeMap::new();
+        for (number, client) in (0..).zip(self.clients.iter()) {
+            if let Some(Client { parent: Some(parent), .. }) = client {
+                children.entry(parent).or_default().push(number);
+            }
+        }
+        // For each client that is reached: who waits for it, and for which of its locks.
+        let mut reached = BTreeMap::new();
+        let mut queue = VecDeque::from([start]);
+        while !reached.contains_key(&start) {
+            let client = queue.pop_front().filter(|_| !children.is_empty())?;
+            let lock = self.table.wait_of(client).map(|wait| &wait.lock);
+            let holds = lock.and_then(|it| self.table.lock(it)).into_iter().flat_map(|it| &it.holders);
+            let nested = children.get(&self.name(client)).into_iter().flatten();
+            for (next, lock) in holds.map(|it| (it.client, lock)).chain(nested.map(|it| (*it, None))) {
+                if next != client && !reached.contains_key(&next) {
+                    reached.insert(next, (client, lock));
+                    queue.push_back(next);
+                }
+            }
+        }
+        let back = std::iter::successors(Some(start), |it| Some(reached[it].0).filter(|it| *it != start));
+        let mut waits = Vec::from_iter(back.map(|client| match reached[&client].1 {
+            Some(lock) => format!("waits for the lock {lock} of {}", self.name(client)),
+            None => format!("waits for its child {}", self.name(client)),
+        }));
+        waits.reverse();
+        Some(format!("{} {}", self.name(start), waits.join(", which ")))
+    }
+
     fn acquire(&mut self, step: &mut TableStep, client: ClientId, wish: &Wish) -> Response {
         let Wish { ref lock, mode, .. } = *wish;
         let hold = self.hold(client, lock);
         if let Some(hold) = hold.filter(|it| it.mode == Mode::Exclusive || mode == Mode::Shared) {
-            return Response::held(hold.token, self.renew(step, client));
+            return Response::held(hold.token, self.extend(step, client, wish));
         }
         let waits = wish.wait_ms != Some(0);
         if waits && self.table.wait_of(client).is_some_and(|it| (&it.lock, it.mode) == (lock, mode))
         {
-            self.renew(step, client);
-            return Response::WAITING;
+            self.extend(step, client, wish);
+            return self.wait_unless_stuck(step, client);
         }
         let holds = self.table.session(client).map_or(0, |session| session.holds.len());
         if hold.is_none() && holds >= HOLDS_MAX {
@@ -131,7 +208,7 @@ impl Service {
         let op = op(Arc::clone(lock), Terms { mode, timeout, ttl: Some(ttl) });
         match self.table.apply(step, RequestId { client, serial: step.index }, &op) {
             Answer::Now(output) => self.response(output),
-            Answer::Later { .. } => Response::WAITING,
+            Answer::Later { .. } => self.wait_unless_stuck(step, client),
         }
     }
 
@@ -152,7 +229,7 @@ impl Service {
     ) -> (Response, Option<ClientId>) {
         let (client, timeout) = match *command {
             Command::Acquire(ref wish) => {
-                let client = self.admit(&wish.client, id);
+                let client = self.admit(wish, id);
                 let full = || {
                     Response::refused(
                         Refusal::Limit,
@@ -175,6 +252,10 @@ impl Service {
                 return (Response::Released { released: hold.is_some() }, hold.map(|it| it.client));
             }
             Command::Status => return (self.query(command), None),
+            Command::Name(random) => {
+                self.identity.get_or_insert(Identity { random, index: step.index });
+                return (Response::WAITING, None);
+            }
             Command::Expire { client, renewed } => (client, LockOp::Expire { client, renewed }),
             Command::EndWait { client, serial } => (client, LockOp::EndWait { client, serial }),
         };
@@ -238,16 +319,7 @@ impl StateMachine for Service {
     }
 
     fn query(&self, _: &Command) -> Response {
-        let party = |client, mode, token| Party { client: self.name(client), mode, token };
-        let holder = |hold: &Hold| party(hold.client, hold.mode, Some(hold.token));
-        let waiter = |waiter: &Waiter| party(waiter.client, waiter.mode, None);
-        let mut locks = Vec::from_iter(self.table.locks().map(|(name, lock)| LockStatus {
-            lock: Arc::clone(name),
-            holders: lock.holders.iter().map(holder).collect(),
-            queue: lock.queue.values().map(waiter).collect(),
-        }));
-        locks.sort_by(|a, b| a.lock.cmp(&b.lock));
-        Response::Status { locks }
+        Response::Status { locks: self.locks(usize::MAX) }
     }
 
     fn take_office(last: u64) -> Clocks {

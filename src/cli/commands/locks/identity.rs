@@ -1,0 +1,98 @@
+//! Tells the nodes of one cluster from those of another.
+//!
+//! Raft takes two entries with the same index and term as equal, which is true only within one cluster. So a leader whose
+//! log has no identity appends a random one, before any request. The first that is committed names the cluster for ever.
+//! A node that has not seen that commit, such as one with a journal of version 1, compares the digests of the logs instead.
+
+use super::super::host::wire::RaftMessage;
+use super::command::Command;
+use super::service::Service;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use synod::protocol::raft::{Log, Message, Payload, Raft};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct Identity {
+    pub random: u64,
+    /// The index of its entry.
+    pub index: u64,
+}
+
+impl fmt::Display for Identity {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}", self.random)
+    }
+}
+
+/// What a node knows about its cluster. It sends this with each message.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Claim {
+    Unknown,
+    /// The identity is in its log, and another leader may still replace it.
+    Proposed(Identity),
+    Committed(Identity),
+}
+
+impl Claim {
+    /// `stored` is the identity that the node has seen committed before its last start.
+    pub fn of(raft: &Raft<Service>, stored: Option<Identity>) -> Claim {
+        if let Some(identity) = stored.or(raft.machine().identity) {
+            return Claim::Committed(identity);
+        }
+        let proposed = |index| match raft.log().entry(index)?.payload() {
+            &Payload::Command { op: Command::Name(random), .. } => Some(Identity { random, index }),
+            _ => None,
+        };
+        let mut indexes = raft.applied() + 1..=raft.log().last_index();
+        indexes.find_map(proposed).map_or(Claim::Unknown, Claim::Proposed)
+    }
+
+    /// Why a sender with the claim `theirs` belongs to another cluster, if the claims prove that.
+    pub fn conflict(self, theirs: Claim, raft: &Raft<Service>) -> Option<String> {
+        let Claim::Committed(theirs) = theirs else { return None };
+        match self {
+            Claim::Committed(own) => (own != theirs)
+                .then(|| format!("it belongs to cluster {theirs}, and this node to cluster {own}")),
+            _ => (theirs.index <= raft.applied()).then(|| other_entry(theirs.index)),
+        }
+    }
+
+    /// Whether a sender lacks the committed identity, and yet wants to lead. It is behind, or foreign.
+    pub fn bars(self, theirs: Claim, message: &RaftMessage<Service>) -> bool {
+        let campaigns = matches!(message, RaftMessage::PreVote(_) | RaftMessage::RequestVote(_));
+        let lacks = |own| theirs != self && theirs != Claim::Proposed(own);
+        (campaigns || is_from_leader(message)) && matches!(self, Claim::Committed(own) if lacks(own))
+    }
+}
+
+pub fn is_from_leader(message: &RaftMessage<Service>) -> bool {
+    matches!(message, RaftMessage::AppendEntries { .. } | RaftMessage::InstallSnapshot { .. })
+}
+
+/// Why a leader's message cannot come from this node's cluster. `chain` is the digest of the log before its entries.
+pub fn log_conflict(raft: &Raft<Service>, message: &Message<Service>, chain: u64) -> Option<String> {
+    let (term, theirs) = match message {
+        Message::AppendEntries(it) => {
+            (it.term, Log::restored(it.prev, chain, it.entries.as_slice().iter().cloned()))
+        }
+        Message::InstallSnapshot { term, snapshot } => {
+            (*term, Log::restored(snapshot.last, snapshot.chain, []))
+        }
+        _ => return None,
+    };
+    let own = raft.log();
+    // These are Log Matching and Leader Completeness (Raft, figure 3).
+    let must_match = |index| {
+        own.term_at(index) == theirs.term_at(index) || (index <= raft.commit() && term >= raft.term())
+    };
+    let first = own.base().index.max(theirs.base().index);
+    (first..=own.last_index().min(theirs.last_index()))
+        .find(|index| must_match(*index) && own.chain_at(*index) != theirs.chain_at(*index))
+        .map(other_entry)
+}
+
+fn other_entry(index: u64) -> String {
+    format!("its log up to entry {index} comes from another cluster than this node's log")
+}

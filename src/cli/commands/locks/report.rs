@@ -1,0 +1,77 @@
+//! What a node says about itself. It asks no other node, so a report may be out of date.
+
+use super::command::{Command, LockStatus};
+use super::identity::Identity;
+use super::service::Service;
+use serde::{Deserialize, Serialize};
+use std::net::SocketAddr;
+use synod::base::NodeId;
+use synod::protocol::raft::{Payload, Raft, RoleName};
+
+/// A report has at most this many of the newest entries, and of the locks.
+const ENTRIES_MAX: u64 = 16;
+const LOCKS_MAX: usize = 32;
+
+#[derive(Default, Serialize, Deserialize)]
+pub struct Report {
+    pub node: NodeId,
+    pub nodes: Vec<SocketAddr>,
+    pub cluster: Option<String>,
+    pub role: String,
+    pub term: u64,
+    pub leader: Option<NodeId>,
+    /// The last index of the snapshot, of the applied entries, and of the log.
+    pub snapshot: u64,
+    pub applied: u64,
+    pub last: u64,
+    /// Whom it refuses and who refuses it, as sentences.
+    pub refusals: Vec<String>,
+    pub lock_count: usize,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub entries: Vec<Entry>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub locks: Vec<LockStatus>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Entry {
+    index: u64,
+    term: u64,
+    /// A new leader's no-op has none.
+    command: Option<Command>,
+}
+
+impl Report {
+    /// The part that the core knows. Only a report with `details` has entries and locks.
+    pub fn of(raft: &Raft<Service>, identity: Option<Identity>, details: bool) -> Report {
+        let (log, service) = (raft.log(), raft.machine());
+        let entry = |index| {
+            let entry = log.entry(index).filter(|_| details)?;
+            let command = match entry.payload() {
+                Payload::Command { op, .. } => Some(op.clone()),
+                _ => None,
+            };
+            Some(Entry { index, term: entry.term(), command })
+        };
+        let role = match raft.role() {
+            RoleName::Leader => "leader",
+            RoleName::Candidate | RoleName::PreCandidate => "candidate",
+            RoleName::Follower | RoleName::Learner => "follower",
+        };
+        let last = log.last_index();
+        Report {
+            node: raft.id(),
+            cluster: identity.map(|identity| identity.to_string()),
+            role: role.to_owned(),
+            term: raft.term(),
+            leader: raft.leader(),
+            snapshot: log.base().index,
+            applied: raft.applied(),
+            last,
+            lock_count: service.lock_count(),
+            entries: (last.saturating_sub(ENTRIES_MAX) + 1..=last).filter_map(entry).collect(),
+            locks: service.locks(if details { LOCKS_MAX } else { 0 }),
+            ..Report::default()
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! Journals and nodes of other clusters.
+
+use super::{Cluster, SECRET, line_with};
+use serde_json::{Value, json};
+use std::fs;
+
+/// Starts a stopped node with the journal of another cluster, and then repairs it as its message says.
+pub fn swap_and_repair(cluster: &mut Cluster, id: usize, journal: &[u8]) {
+    let file = cluster.folder.path().join(format!("data/node-{id}.journal"));
+    fs::write(&file, journal).unwrap();
+    cluster.start(id);
+    let (mut process, mut log) = cluster.nodes[id].take().unwrap();
+    let said = line_with("stops", &mut log);
+    assert!(said.contains(&format!("node-{id}.journal: the file is from another cluster")), "{said}");
+    assert_eq!(process.0.wait().unwrap().code(), Some(2));
+
+    let [repair, status] = [1, 3].map(|place| {
+        let words = Vec::from_iter(said.split('`').nth(place).unwrap().split(' ').skip(2));
+        crate::run(&mut cluster.locks("", &words), "")
+    });
+    assert_eq!((repair.0, status.0, status.1.matches(" term ").count()), (0, 0, 2), "{status:?}");
+    fs::rename(&file, file.with_extension("old")).unwrap();
+    cluster.start(id);
+    line_with("starts empty", &mut cluster.nodes[id].as_mut().unwrap().1);
+}
+
+/// The journal of node `id` in a cluster that has needed it for its grants.
+pub fn foreign_journal(id: usize) -> Vec<u8> {
+    let mut trial = Cluster::stopped(3, "");
+    [id, (id + 1) % 3].into_iter().for_each(|id| trial.start(id));
+    trial.api.acquire("stranger", "a");
+    trial.api.acquire("stranger", "b");
+    fs::read(trial.folder.path().join(format!("data/node-{id}.journal"))).unwrap()
+}
+
+#[test]
+fn a_foreign_journal_is_refused_and_the_repair_loses_no_grant() {
+    let mut cluster = Cluster::running(3, SECRET);
+    // Only the nodes 0 and 1 store this grant.
+    cluster.nodes[2] = None;
+    assert_eq!(cluster.api.acquire("ann", "a")["token"], 1);
+    cluster.nodes[0] = None;
+    cluster.start(2);
+    swap_and_repair(&mut cluster, 0, &foreign_journal(0));
+    cluster.nodes[1] = None;
+    let wish = json!({ "client": "bob", "lock": "a", "wait_ms": 0 });
+    assert_eq!(cluster.api.call("/acquire", &wish)["error"], "busy");
+}
+
+/// The folder of three nodes that a release has written, without an identity.
+fn released() -> Cluster {
+    let cluster = Cluster::stopped(3, "");
+    let archive = fs::canonicalize("tests/data/released/4fefe6d5/locks/data.tar.gz").unwrap();
+    crate::run(crate::command("tar").arg("-xzf").arg(archive).current_dir(&cluster.folder), "");
+    cluster
+}
+
+#[test]
+fn released_journals_get_one_identity_and_fit_no_other_cluster() {
+    let mut old = released();
+    let journal = fs::read(old.folder.path().join("data/node-0.journal")).unwrap();
+    (0..2).for_each(|id| old.start(id));
+    old.api.acquire("ann", "first");
+    old.start(2);
+    line_with("drops the last", &mut old.nodes[2].as_mut().unwrap().1);
+    old.nodes[0] = None;
+    for lock in ["second", "third"] {
+        old.api.acquire("ann", lock);
+    }
+    let [one, two] = [1, 2].map(|id| old.api.call_at(id, "/node", &Value::Null).1["cluster"].take());
+    assert!(one.is_string() && one == two, "{one} {two}");
+
+    let mut cluster = Cluster::stopped(3, "");
+    (1..3).for_each(|id| cluster.start(id));
+    cluster.api.acquire("ann", "a");
+    cluster.api.acquire("ann", "b");
+    swap_and_repair(&mut cluster, 0, &journal);
+}
+
+#[test]
+fn a_node_with_another_list_serves_no_client_and_is_shown() {
+    let mut cluster = Cluster::stopped(3, "");
+    cluster.launch(0, "SYNOD_LOCKS_NODES=${SYNOD_LOCKS_NODES%%,*}");
+    cluster.api.call("/status", &Value::Null);
+    cluster.start(1);
+    line_with("refuses", &mut cluster.nodes[1].as_mut().unwrap().1);
+    assert_eq!(crate::run(&mut cluster.locks("", &["run", "--wait", "0", "a", "true"]), "").0, 75);
+    let (code, shown, _) = crate::run(&mut cluster.locks("", &["status"]), "");
+    for words in ["refuses this client", "term 0", "Node 0 refuses node 1", "does not respond"] {
+        assert_eq!((code, shown.contains(words)), (2, true), "{shown}");
+    }
+}

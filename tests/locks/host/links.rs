@@ -1,0 +1,70 @@
+//! What the nodes of a pair learn from each other's messages.
+
+use super::commands::locks::journal::Seat;
+use super::commands::locks::replica::{Output, Replica, options};
+use super::device::Device;
+use super::{Command, wish};
+use synod::base::{Digest, Micros, NodeId};
+
+/// Runs two nodes until `is_over` holds for the time and the first node. Returns what they have logged or refused.
+fn run(devices: [&Device; 2], seed: u64, is_over: fn(u64, &Replica<Device, ()>) -> bool) -> String {
+    let mut nodes = [0, 1].map(|id| {
+        let seat = Seat { node: NodeId(id), nodes: 2 };
+        Replica::start(options(), devices[usize::from(id)].clone(), seat, seed + u64::from(id), drop).unwrap()
+    });
+    let mut said = String::new();
+    for turn in 0..2_000 {
+        let (id, now, mut outputs) = (turn as usize % 2, Micros::from_ms(10 * turn), Vec::new());
+        nodes[id].fire_timers(now);
+        nodes[id].flush(|output| outputs.push(output)).unwrap();
+        if id == 0 && is_over(10 * turn, &nodes[0]) {
+            let left = nodes[0].next_deadline().unwrap().since(now);
+            return format!("{said} Its timer is {}.", if left > Micros::from_ms(400) { "long" } else { "short" });
+        }
+        for output in outputs {
+            match output {
+                Output::Send(to, message) => nodes[to.index()].receive(NodeId(id as u16), message, now).unwrap(),
+                Output::Log(words) | Output::Refuse(_, words) => said += &words,
+                Output::Respond(..) => {}
+            }
+        }
+    }
+    panic!("the run has no end: {said}");
+}
+
+#[test]
+fn logs_without_a_committed_identity_are_compared() {
+    // Each of these has its first entries in term 1, and has not seen them committed.
+    let [ours, theirs] = [10, 20].map(|seed| {
+        let device = Device::default();
+        run([&device, &Device::default()], seed, |_, node| node.report(false).last == 2);
+        device
+    });
+    let text = String::from_utf8(theirs.journal()).unwrap();
+    let (first, rest) = text.split_once('\n').unwrap();
+    let json = first[18..].replace(r#""node":0"#, r#""node":1"#);
+    let moved = format!("{} {:08x} {json}\n{rest}", &first[..8], crc32fast::hash(json.as_bytes()));
+    let said = run([&ours, &Device::with(moved.as_bytes())], 30, |ms, node| {
+        assert_eq!(node.report(false).applied, 0);
+        ms > 3_000
+    });
+    assert!(said.contains("its log up to entry 2 comes from another cluster"), "{said}");
+}
+
+#[test]
+fn the_slow_disk_of_another_node_lengthens_the_timeouts() {
+    for (ms, timer) in [(5, "short"), (250, "long")] {
+        let other = Device::default();
+        other.0.borrow_mut().sync_time = Micros::from_ms(ms);
+        let said = run([&Device::default(), &other], 1, |_, node| node.report(false).term == 1);
+        assert_eq!(said.contains("the disk of node 1 is slow"), ms == 250, "{said}");
+        assert!(said.ends_with(&format!("Its timer is {timer}.")), "{said}");
+    }
+}
+
+#[test]
+fn a_request_of_version_1_keeps_its_hash() {
+    let wish = wish("ann", "a");
+    let fields = (0_isize, "ann", "a", wish.mode, wish.ttl_ms, wish.wait_ms);
+    assert_eq!(Digest::of(&Command::Acquire(wish)), Digest::of(&fields));
+}

@@ -1,0 +1,83 @@
+// Feeds the playground's picture of the lock manager from reports. They have no messages, timers or leases, so it shows none.
+
+import { drawLockRows } from "../../protocols/locks/board-locks.js";
+import { Drawing, colourOf } from "../../run/picture/drawing.js";
+import { drawRing } from "../../run/ring/ring.js";
+import { roleOf, speakerOf } from "./reports.js";
+
+/** @import { Party, Row } from "./reports.js" */
+
+/**
+ * @param {Row[]} rows
+ * @param {Size} size
+ */
+export function paintReports(rows, size) {
+  const drawing = new Drawing(size);
+  /** The part of a `Moment` that the ring and the locks read. @type {any} */
+  const moment = {
+    nodes: rows.map(({ role, term = 0 }, id) => ({ id, epoch: term, status: role ? "up" : "silent" })),
+    scenario: {},
+    cuts: [],
+    pausedClients: new Set(),
+    mark: { focus: { leases: false } },
+    memo: (/** @type {(moment: Moment) => unknown} */ compute) => compute(moment),
+  };
+  const speaker = rows[speakerOf(rows)];
+  drawRing(drawing, moment, {
+    hasClients: false,
+    disc: ({ id, epoch }) => ({
+      role: roleOf(rows[id]),
+      epoch: epoch > 0 ? [`term ${epoch}`, `t${epoch}`] : [],
+      leads: rows[id].role === "leader",
+      active: rows[id].role !== "follower",
+      colour: rows[id].message ? "bad" : undefined,
+    }),
+    log: logOf(rows),
+    block: {
+      height: [64, 230],
+      draw: (box) => speaker.locks && drawLockRows(drawing, sceneOf(moment, speaker), box),
+    },
+  });
+  return drawing;
+}
+
+/**
+ * @param {Row[]} rows
+ * @returns {import("../../run/ring/types").Log}
+ */
+const logOf = (rows) => ({
+  noun: "entry",
+  last: Math.max(...rows.map(({ last = 0 }) => last)),
+  letters: 10,
+  cell(id, index) {
+    const { entries = [], applied = 0 } = rows[id];
+    const entry = entries.find((each) => each.index === index);
+    if (!entry) return {};
+    const [[verb, { lock }]] = Object.entries(entry.command ?? { "no-op": {} });
+    const text = verb === "name" ? "identity" : verb.replace("_", " ");
+    return { text, sub: lock, colour: colourOf(entry.term), look: index <= applied ? "solid" : "dashed" };
+  },
+  row: (id) => ({
+    last: rows[id].last ?? 0,
+    part: `node ${id} log`,
+    snapshot: { index: rows[id].snapshot ?? 0, part: `node ${id} snapshot` },
+  }),
+});
+
+/**
+ * @param {Moment} moment
+ * @param {Row} row
+ * @returns {any} the part of a scene that the locks read
+ */
+function sceneOf(moment, { locks = [], lock_count }) {
+  const names = [...new Set(locks.flatMap(({ holders, queue }) => [...holders, ...queue].map(({ client }) => client)))];
+  const numbered = (/** @type {Party} */ party) => ({ ...party, client: names.indexOf(party.client) });
+  const held = locks.map(({ lock, holders, queue }) => ({
+    name: lock,
+    holders: holders.map(numbered),
+    queue: queue.map(numbered),
+    waiting: queue.length,
+  }));
+  const used = locks.map(({ lock }) => lock);
+  return { moment, names, used, table: { locks: held, lock_count }, points: [], blamed: new Set() };
+}
