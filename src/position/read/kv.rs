@@ -22,7 +22,7 @@ const GRAMMAR: Grammar = Grammar {
 
 /// Returns the position, and notes on what was left out or assumed.
 pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), PositionError> {
-    let mut lines = lines(text, None)?;
+    let mut lines = Vec::from_iter(lines(text, None)?.into_iter().flat_map(equations));
     let sizes: Vec<Size> = lines.iter().filter_map(sizes_in).flatten().collect();
     lines.retain(|line| sizes_in(line).is_none());
     let mut table = Table::read(&lines, &GRAMMAR)?;
@@ -45,6 +45,24 @@ pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), P
     };
     let position = Position::named(table.names(), r.map_or(1, |r| r.number), replicas);
     Ok((position.map_err(locate)?, table.notes))
+}
+
+/// Gives each equation of `V(a) = [1, 0], V(b) = [0, 1]` a line of its own, such as `a = [1, 0]`.
+fn equations(line: Line) -> Vec<Line> {
+    let equation = |rest: &mut &str| {
+        let (left, right) = rest.split_once('=')?;
+        let (vector, after) = right.split_at(right.find(CLOSING)? + 1);
+        let name = match first_word(left.trim()) {
+            (name, "") => name,
+            (_, argument) => argument.strip_prefix('(')?.strip_suffix(')')?,
+        };
+        *rest = after.trim_start_matches([' ', TAB, ',', ';', '.']).trim_start_matches("and ");
+        let text = format!("{name} ={vector}");
+        vector.trim_start().starts_with(OPENING).then_some(Line { text, ..line })
+    };
+    let mut rest = line.text.as_str();
+    let all: Option<Vec<Line>> = std::iter::from_fn(|| (!rest.is_empty()).then(|| equation(&mut rest))).collect();
+    all.filter(|all| !all.is_empty()).unwrap_or(vec![line])
 }
 
 /// Gives a vector without a name that of its line. Equal vectors are one version.

@@ -5,7 +5,7 @@
 //! note, and all else is refused.
 //!
 //! Text with two readings is refused, with its line and what to write instead. Examples are `112` (one term or three), a blank
-//! line between unnamed logs, `A@2` without a promise, the ballots `2` and `2.1` together, and nodes as columns.
+//! line between unnamed logs, the ballots `2` and `2.1` together, and nodes as columns.
 
 mod events;
 pub(super) mod kv;

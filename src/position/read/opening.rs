@@ -5,7 +5,8 @@
 
 use super::lines::TAB;
 use super::name::{Grammar, Row, Style};
-use super::words::{INDEX, NODE, ROLE, TITLE, counts_up, has_digit, is_number, words};
+use super::signs;
+use super::words::{DOWN, INDEX, NODE, NOTHING, ROLE, TITLE, counts_up, has_digit, is_number, words};
 use crate::position::limits::quoted;
 
 pub(super) enum Opening {
@@ -48,6 +49,7 @@ impl Candidate<'_> {
                 Style::Marked => is_prose(self.text) && (has_title_word || !has_node_word(row)),
                 _ => is_prose(self.text) || has_title_word,
             };
+            let is_title = is_title && (has_title_word || !self.may_have_data(grammar));
             return Ok(if is_title { Opening::Title } else { Opening::Node });
         }
         if is_heading(row) || has_title_word && row.style != Style::Marked {
@@ -59,6 +61,25 @@ impl Candidate<'_> {
             false if self.may_be_header() => Err(title_or_node(self.text, grammar)),
             false => Ok(Opening::Node),
         }
+    }
+
+    /// Whether a line that cannot be read may be a node with a remark. One number is not enough, as `Aufgabe 3` shows.
+    fn may_have_data(&self, grammar: &Grammar) -> bool {
+        let Candidate { row, below, .. } = *self;
+        let parts = signs::items(&row.body);
+        let is_datum = |it: &&&str| {
+            it.starts_with(|sign: char| sign.is_ascii_digit()) && !is_date(it) || NOTHING.has(it) || DOWN.has(it)
+        };
+        let is_alike = below.iter().any(|other| other.style == row.style);
+        let is_series = |it: &Row| shares_stem(it, below) && !shares_stem(row, below);
+        let counts_nodes = parts.get(1).is_some_and(|it| NODE.has(it.trim_end_matches('s')));
+        let data = match row.style {
+            Style::Marked if is_alike && !is_number(&row.name) => parts.iter().filter(is_datum).count(),
+            _ => parts.iter().filter(|it| !(grammar.is_key)(it)).take_while(is_datum).count(),
+        };
+        let numbers = parts.iter().filter(|it| has_digit(it)).count();
+        let belongs = has_node_word(row) || is_alike && !below.iter().all(is_series);
+        data > 1 && numbers > 1 || data > 0 && belongs && !counts_nodes
     }
 
     /// Whether the line lists nodes, as in `index S1 S2 S3`, above rows that name none.
@@ -172,8 +193,11 @@ fn is_heading(row: &Row) -> bool {
 fn is_prose(text: &str) -> bool {
     let parts = text.split([' ', TAB, ',', ';']);
     let is_word = |part: &&str| part.chars().filter(|it| it.is_alphabetic()).count() > 1;
-    let is_date = |part: &str| words(part).any(|it| it.len() == 4 && is_number(it));
     let is_figure = |part: &&str| words(part).next().is_some_and(is_number) && !is_date(part);
     parts.clone().filter(is_word).count() > parts.filter(is_figure).count()
         && !text.contains(['@', '{'])
+}
+
+fn is_date(text: &str) -> bool {
+    words(text).any(|it| it.len() == 4 && is_number(it))
 }

@@ -38,7 +38,7 @@ const LABELS: [(Field, Vocabulary); 3] = [
     (
         Field::Promise,
         Vocabulary(
-            "promise promised promisedballot minproposal np nh maxbal nextbal rnd ballotnum",
+            "promise promised prepare prepared promisedballot minproposal np nh maxbal nextbal rnd ballotnum",
         ),
     ),
     (
@@ -55,6 +55,13 @@ impl Field {
         let label = label.split(['(', ':']).next()?;
         LABELS.iter().find(|(_, labels)| labels.has_label(label)).map(|(field, _)| *field)
     }
+
+    /// A column's label may have more words, as “highest ballot promised” does.
+    fn of_column(label: &str) -> Option<Field> {
+        const FILLERS: Vocabulary = Vocabulary("highest last latest ballot proposal round number no");
+        let rest = words(label.split('(').next()?).filter(|word| !FILLERS.has(word));
+        Field::named(label).or_else(|| Field::named(&String::from_iter(rest)))
+    }
 }
 
 /// Returns the position, and notes on what was left out or assumed.
@@ -65,11 +72,16 @@ pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), P
     }
     let mut table = Table::read(&lines, &GRAMMAR)?;
     table.refuse_later_indexes()?;
-    let columns = columns_of(&mut table)?;
+    let columns = columns_of(&table)?;
     let acceptors = table.map(|row| match words(&row.remark).any(|word| DOWN.has(word)) {
         true => Err(NEVER_DOWN.to_owned()),
         false => acceptor(&with_labels(row, &columns), &columns),
     })?;
+    for (row, acceptor) in table.rows.iter().zip(&acceptors) {
+        if !row.body.contains('?') && Ok(acceptor.promise) == promise_of(&["?"], None) {
+            table.notes.push(format!("Line {} has no promise, so it is taken as “?”.", row.line));
+        }
+    }
     table.note_remarks();
     let position = Position::named(table.names(), acceptors).map_err(|it| table.locate(it))?;
     Ok((position, table.notes))
@@ -86,34 +98,32 @@ impl FromStr for Position {
 const NEVER_DOWN: &str =
     "A position of Paxos does not say who is down. Its answers cover every quorum.";
 
-/// The labels of the header, in their order. An unknown one gets a note, or is refused if the order of the columns matters.
-fn columns_of(table: &mut Table) -> Result<Vec<Field>, PositionError> {
+/// The labels of the header, in their order. An unknown one is refused.
+fn columns_of(table: &Table) -> Result<Vec<Field>, PositionError> {
     let header = table.header.as_deref().unwrap_or_default();
     let has_cells = header.contains(SEPARATORS);
     let cells = header.split(|it| SEPARATORS.contains(&it) || it == ' ' && !has_cells);
     let cells: Vec<&str> = cells.map(str::trim).filter(|cell| !cell.is_empty()).collect();
-    let columns: Vec<Field> = cells.iter().filter_map(|cell| Field::named(cell)).collect();
+    let columns: Vec<Field> = cells.iter().filter_map(|cell| Field::of_column(cell)).collect();
     let is_for_names = |cell: &str| words(cell).all(|word| NODE.has(word) || INDEX.has(word));
-    let mut unknown = cells.iter().filter(|it| Field::named(it).is_none() && !is_for_names(it));
+    let mut unknown = cells.iter().filter(|it| Field::of_column(it).is_none() && !is_for_names(it));
     let labels = cells.iter().filter(|it| !is_for_names(it)).count();
     // In `2 A 3`, either number can be the promise.
     let is_ambiguous = |row: &&Row| {
         let is_marked = row.body.contains(['@', '=', '(', '<', '[']);
         labels == 3 && !TITLE.has(cells[0]) && !is_marked && signs::items(&row.body).len() == 3
     };
-    let unknown = unknown.next();
-    if let Some((label, row)) = unknown.zip(table.rows.iter().find(is_ambiguous)) {
+    // `3 A@2` and `promised=3` in one column say themselves what they are.
+    let own = table.labels();
+    let is_bare = |row: &Row| own.len() > 1 && !row.body.contains('=') || signs::items(&row.body).len() == 1;
+    let column = own.iter().find(|it| Field::of_column(it).is_none() && table.rows.iter().all(is_bare));
+    let unknown = unknown.next().zip(table.rows.iter().find(is_ambiguous));
+    if let Some((label, row)) = unknown.or(column.zip(table.rows.first())) {
         let cause = format!(
             "The label {} is not known. Call the columns “promised”, “accepted” and “value”.",
             quoted(label)
         );
         return Err(PositionError::at_line(row.line, cause));
-    }
-    if let Some(label) = unknown.filter(|_| has_cells || !columns.is_empty()) {
-        let label = quoted(label);
-        table
-            .notes
-            .push(format!("The label {label} is not known. Check the order of the columns."));
     }
     let is_title = !has_cells && cells.iter().skip(1).any(|cell| Field::named(cell).is_none());
     Ok(if is_title { Vec::new() } else { columns })
@@ -181,9 +191,7 @@ fn acceptor(body: &str, columns: &[Field]) -> Result<Acceptor, String> {
 
 fn promise_of(items: &[&str], vote: Option<&Vote>) -> Result<Option<Promise>, String> {
     match (items, vote) {
-        ([], Some(Vote { value, ballot })) => Err(format!(
-            "The promise is missing. Write “? {value}@{ballot}” if it is not known, or else put it before the vote."
-        )),
+        ([], Some(_)) => promise_of(&["?"], vote),
         ([], None) => Ok(None),
         ([item], _) if NOTHING.has(item) => Ok(None),
         ([item], _) => Promise::try_from((*item).to_owned()).map(Some),

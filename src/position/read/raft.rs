@@ -5,7 +5,7 @@ use super::log::{GRAMMAR, Log, has_term_letter, hole, is_variable};
 use super::name::{Row, Style};
 use super::signs::SEPARATORS;
 use super::table::Table;
-use super::words::{DOWN, ROLE, counts_up, words};
+use super::words::{DOWN, ROLE, Vocabulary, counts_up, has_digit, words};
 use crate::base::words::joined;
 use crate::position::error::PositionError;
 use crate::position::limits::{ENTRIES_MAX, NODES_MIN, quoted};
@@ -17,7 +17,7 @@ use std::str::FromStr;
 pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), PositionError> {
     let mut table = Table::read(&lines(text, Some(";"))?, &GRAMMAR)?;
     let mut logs = table.map(|row| Log::read(&row.body))?;
-    check_header(&table).and_then(|()| check_rows(&logs, &table)).map_err(|it| table.locate(it))?;
+    check_header(&table).and_then(|()| check_columns(&logs, &table)).and_then(|()| check_rows(&logs, &table)).map_err(|it| table.locate(it))?;
     let down = read_remarks(&mut logs, &mut table);
     let hidden = hidden_entries(&logs, &mut table)?;
     let mut terms = terms_of(&logs, hidden, &mut table).map_err(|error| table.locate(error))?;
@@ -77,6 +77,35 @@ fn check_header(table: &Table) -> Result<(), PositionError> {
         );
         Err(PositionError::at_node(0, cause))
     })
+}
+
+/// Refuses numbers that the lines above them call something else than the terms of a log.
+fn check_columns(logs: &[Log], table: &Table) -> Result<(), PositionError> {
+    const LOG: Vocabulary = Vocabulary("log logs entries entry term terms of the");
+    const NO_NUMBERS: Vocabulary = Vocabulary("role state status ...");
+    let mut labels = table.labels();
+    labels.retain(|label| !NO_NUMBERS.has(label));
+    labels.dedup();
+    let have = |count: usize| {
+        let is_such = |log: &Log| log.entries.len() == count && log.entries.iter().all(|it| it.is_number());
+        logs.iter().all(|log| is_such(log) || log.entries.is_empty())
+    };
+    let is_unknown = |label: &&&str| match labels.len() {
+        _ if has_digit(label) || label.chars().count() == 1 => false,
+        1 => have(1) && !words(label).all(|word| LOG.has(word)),
+        _ => !label.eq_ignore_ascii_case("log"),
+    };
+    let says = |word| table.titles.contains(word);
+    let names_pair = says("term") && (says("index") || says("length")) && !says("index 1");
+    let doubt = match labels.iter().find(is_unknown) {
+        Some(label) => format!("The column {} is not known.", quoted(label)),
+        None if have(2) && (names_pair || says("last entr") || says("last log")) => {
+            "Each pair may be a log of two entries, or a term and an index.".to_owned()
+        }
+        None => return Ok(()),
+    };
+    let form = "Write whole logs, with the term of each entry, as in “S1: 1 1 2”.";
+    Err(PositionError::at_node(0, format!("{doubt} {form}")))
 }
 
 /// Reads and notes what the lines say besides their entries. Returns the nodes that are down.

@@ -3,7 +3,8 @@
 use super::lines::{Kind, Line, TAB};
 use super::name::{Grammar, Row, Style};
 use super::opening::{Candidate, Opening, is_sentence, is_stray, title_or_node};
-use super::words::{DOWN, NODE, OTHER_STATE, ROLE, counts_up, first_word, has_digit, words};
+use super::signs;
+use super::words::{DOWN, NODE, OTHER_STATE, ROLE, TITLE, counts_up, first_word, has_digit, words};
 use crate::position::error::PositionError;
 use crate::position::limits::{NODES_MIN, quoted};
 use crate::position::names::Names;
@@ -17,6 +18,8 @@ pub(super) struct Table {
     pub rows: Vec<Row>,
     /// The last line above the nodes. It may label the columns.
     pub header: Option<String>,
+    /// All lines above the nodes, in lowercase.
+    pub titles: String,
     /// The line that numbers the columns, and its numbers, if they begin above 1.
     pub later_indexes: Option<(usize, Vec<u32>)>,
     /// What was left out or assumed, in sentences.
@@ -55,6 +58,25 @@ impl Table {
             (!row.name.is_empty() && row.name != format!("Node {node}")).then(|| row.name.clone())
         });
         Names(typed.collect())
+    }
+
+    /// The labels of the columns after the names. A title has none: it has no cells that match those of the rows.
+    pub(super) fn labels(&self) -> Vec<&str> {
+        let header = self.header.as_deref().unwrap_or_default();
+        let separator = ["\t", ";", ",", "  "].into_iter().find(|it| header.trim().contains(it));
+        let mut cells = Vec::from_iter(header.split(separator.unwrap_or(" ")).map(str::trim));
+        let corner = if self.rows[0].style == Style::Unnamed { "" } else { cells.remove(0) };
+        cells.retain(|cell| !cell.is_empty());
+        let is_for_names = NODE.has(corner) || ["name", "id"].contains(&&*corner.to_lowercase());
+        let has_as_many = |row: &Row| signs::items(&row.body).len() == cells.len();
+        let is_table = match separator {
+            _ if words(corner).next().is_some_and(|word| TITLE.has(word)) => false,
+            Some("\t") => true,
+            Some(_) => is_for_names || !corner.contains(' ') && self.rows.iter().all(has_as_many),
+            None if cells.last().is_some_and(|it| it.eq_ignore_ascii_case("log")) => is_for_names,
+            None => is_for_names && self.rows.iter().all(has_as_many) && !cells.contains(&"logs"),
+        };
+        if is_table { cells } else { Vec::new() }
     }
 
     /// Reads each row with `read`, and gives an error its line.
@@ -112,6 +134,7 @@ impl Table {
                 }
             };
             self.notes.push(format!("Line {number} is taken as {role}."));
+            self.titles += &(text.to_lowercase() + "\n");
             self.header = Some(text.to_owned());
         }
         Ok(texts.len())

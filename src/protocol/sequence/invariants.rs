@@ -21,8 +21,10 @@ numbered!(PROPERTIES {
 });
 
 /// Reading a node's text takes long. So the monitor follows the changes that the node reports, and may skip one reading for
-/// each so many bytes of the text. It reads at once if those changes do not give the expected text.
+/// each so many bytes of the text. It reads at once if a change does not give the expected length, or letters around it.
 const BYTES_PER_SKIP: usize = 512;
+/// How many letters on each side of a change are compared.
+const AROUND: usize = 16;
 
 /// The last observed state of a node.
 #[derive(Clone, Debug, Default)]
@@ -34,6 +36,10 @@ struct Held {
     wrong: bool,
     /// How often the text was taken from the node's changes since it was last read.
     skipped: usize,
+    /// The number of letters in the text.
+    len: usize,
+    /// Whether the node has found itself even with another since its last edit.
+    is_even: bool,
 }
 
 /// The monitor of a run.
@@ -65,21 +71,23 @@ impl Monitor<Sequence> for Invariants {
         if self.ambiguous {
             return;
         }
-        let before = self.held.get(&node).map(Arc::clone).unwrap_or_default();
+        let mut before = self.held.remove(&node).unwrap_or_default();
         let mut watch = Watch { node, all: self, found };
         match milestone {
             Milestone::Wrote { how, changes, edits, .. } => {
                 watch.check_intention(*how, changes, edits, &before);
                 watch.record_edits(edits, &before.version);
-                watch.check_text(core, changes, &before);
+                watch.check_text(core, changes, &mut before);
             }
-            Milestone::Took { changes, .. } => watch.check_text(core, changes, &before),
+            Milestone::Took { changes, .. } => watch.check_text(core, changes, &mut before),
             Milestone::Waits { .. } => self.early += 1,
             Milestone::Knew { .. } => self.again += 1,
             // No further edit may follow.
-            Milestone::Even { .. } if before.skipped > 0 => watch.check_text(core, &[], &before),
+            Milestone::Even { .. } if before.skipped > 0 && before.is_even => watch.check_text(core, &[], &mut before),
+            Milestone::Even { .. } if before.skipped > 0 => Arc::make_mut(&mut before).is_even = true,
             Milestone::Even { .. } | Milestone::Reborn { .. } => {}
         }
+        self.held.insert(node, before);
     }
 
     fn tallies(&self) -> Vec<u64> {
@@ -181,20 +189,22 @@ impl Watch<'_> {
     }
 
     /// Checks that the node's new text matches its version.
-    fn check_text(&mut self, core: &Sequence, changes: &[Change], before: &Held) {
+    fn check_text(&mut self, core: &Sequence, changes: &[Change], before: &mut Arc<Held>) {
         if self.all.ambiguous {
             return;
         }
         let version = core.known().clone();
+        if let [change] = changes
+            && before.skipped < before.text.len() / BYTES_PER_SKIP
+            && self.follow(change, &version, Arc::make_mut(before)).is_some()
+        {
+            return self.check_version(before);
+        }
         let (expected, told) =
             (self.all.oracle.text(&version), apply_changes(changes, &before.text));
-        let may_skip = !changes.is_empty() && before.skipped < expected.len() / BYTES_PER_SKIP;
-        let (text, skipped) = match may_skip && told.as_ref() == Some(&expected) {
-            true => (expected.clone(), before.skipped + 1),
-            false => (core.document().text(), 0),
-        };
+        let text = core.document().text();
         let wrong = expected != text || before.wrong;
-        let held = Arc::new(Held { version, text, wrong, skipped });
+        let held = Arc::new(Held { version, len: text.chars().count(), text, wrong, ..Held::default() });
         if told.as_ref() != Some(&held.text) {
             let (old, new) = (short(&before.text), short(&held.text));
             let text = format!("reports changes that do not turn “{old}” into “{new}”");
@@ -206,7 +216,26 @@ impl Watch<'_> {
         } else {
             self.check_version(&held);
         }
-        self.all.held.insert(self.node, held);
+        *before = held;
+    }
+
+    /// Applies a change to the known text, if it agrees with the oracle. Returns `None` if it does not.
+    fn follow(&self, change: &Change, version: &Version, held: &mut Held) -> Option<()> {
+        let (at, end) = (change.at as usize, change.at as usize + change.deleted as usize);
+        let (first, is_ascii) = (at.saturating_sub(AROUND), held.len == held.text.len());
+        let byte = |index| if is_ascii { Some(index) } else { byte_of(&held.text, index) };
+        let len = held.len.checked_sub(end)? + at + change.text.chars().count();
+        let range = byte(at)?..byte(end)?;
+        let told = held.text[byte(first)?..range.start].chars().chain(change.text.chars());
+        let told = told.chain(held.text[range.end..].chars().take(AROUND));
+        let oracle = &self.all.oracle;
+        let mut pairs = told.zip(oracle.visible(version, first));
+        (len == oracle.len(version) && pairs.all(|(told, it)| told == oracle.letter(it).letter)).then_some(())?;
+        drop(pairs);
+        held.text.replace_range(range, &change.text);
+        held.version.clone_from(version);
+        (held.len, held.skipped, held.is_even) = (len, held.skipped + 1, false);
+        Some(())
     }
 
     /// Checks that a version covers only edits that exist.

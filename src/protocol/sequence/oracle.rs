@@ -51,12 +51,14 @@ pub(super) struct Letter {
     /// Children to the left and to the right, each in order.
     children: [Vec<u32>; 2],
     deletions: Vec<Deletion>,
+    /// The id of its block.
     block: usize,
 }
 
 /// Letters that follow each other. An edit concerns few blocks, so the others need not be read letter by letter.
 #[derive(Clone, Debug, Default)]
 struct Block {
+    id: usize,
     letters: Vec<u32>,
     /// The time of the last operation on these letters.
     changed: usize,
@@ -73,6 +75,8 @@ pub(super) struct Oracle {
     letters: Vec<Letter>,
     /// The letters in order, without the root.
     blocks: Vec<Block>,
+    /// The place of each block, by its id.
+    places: Vec<usize>,
     /// The time of each operation on a letter: how many of them were recorded before it.
     times: BTreeMap<(ReplicaId, u32), usize>,
     /// Covers all these operations.
@@ -86,6 +90,7 @@ impl Default for Oracle {
             made: BTreeMap::new(),
             letters: vec![letter(root, ' ', ROOT, None)],
             blocks: vec![Block::default()],
+            places: vec![0],
             times: BTreeMap::new(),
             latest: Version::new(),
         }
@@ -218,7 +223,7 @@ impl Oracle {
             .unwrap_or(siblings.len());
         let (block, place) = self.place_of_child(parent, side, at);
         let id = new.id;
-        self.letters.push(Letter { block, ..new });
+        self.letters.push(Letter { block: self.blocks[block].id, ..new });
         self.letters[parent as usize].children[side].insert(at, number);
         self.blocks[block].letters.insert(place, number);
         self.note_edit(number, id);
@@ -230,7 +235,7 @@ impl Oracle {
 
     /// The operation `by` has changed a letter.
     fn note_edit(&mut self, number: u32, by: ElementId) {
-        let block = self.letter(number).block;
+        let block = self.places[self.letter(number).block];
         self.blocks[block].changed = self.times.len();
         self.times.insert((by.replica, by.seq), self.times.len());
         self.latest.set(by.replica, by.seq.saturating_add(1));
@@ -254,9 +259,12 @@ impl Oracle {
     fn split(&mut self, place: usize) {
         let first = &mut self.blocks[place];
         let (letters, changed) = (first.letters.split_off(BLOCK_MAX / 2), first.changed);
-        self.blocks.insert(place + 1, Block { letters, changed, ..Block::default() });
+        let id = self.places.len();
+        letters.iter().for_each(|number| self.letters[*number as usize].block = id);
+        self.places.push(0);
+        self.blocks.insert(place + 1, Block { id, letters, changed, ..Block::default() });
         for (later, block) in self.blocks.iter().enumerate().skip(place + 1) {
-            block.letters.iter().for_each(|number| self.letters[*number as usize].block = later);
+            self.places[block.id] = later;
         }
         self.refresh(place);
         self.refresh(place + 1);
@@ -275,7 +283,7 @@ impl Oracle {
     /// The place of a letter in the order; its end for `None`.
     fn place(&self, number: Option<u32>) -> Place {
         let last = self.blocks.len() - 1;
-        let block = number.map_or(last, |number| self.letter(number).block);
+        let block = number.map_or(last, |number| self.places[self.letter(number).block]);
         let letters = &self.blocks[block].letters;
         (block, letters.iter().position(|it| Some(*it) == number).unwrap_or(letters.len()))
     }
@@ -313,14 +321,21 @@ impl Oracle {
     pub fn visible(&self, version: &Version, mut at: usize) -> impl Iterator<Item = u32> {
         let (mut blocks, unknown) = (&self.blocks[..], self.first_unknown(version));
         while let [block, later @ ..] = blocks {
-            let len = match block.changed < unknown {
-                true => block.len,
-                false => self.visible_in(block, version).count(),
-            };
-            let Some(rest) = at.checked_sub(len) else { break };
+            let Some(rest) = at.checked_sub(self.len_of(block, version, unknown)) else { break };
             (blocks, at) = (later, rest);
         }
         blocks.iter().flat_map(|block| self.visible_in(block, version)).skip(at)
+    }
+
+    /// The number of letters that are visible at `version`.
+    pub fn len(&self, version: &Version) -> usize {
+        let unknown = self.first_unknown(version);
+        self.blocks.iter().map(|block| self.len_of(block, version, unknown)).sum()
+    }
+
+    #[inline]
+    fn len_of(&self, block: &Block, version: &Version, unknown: usize) -> usize {
+        if block.changed < unknown { block.len } else { self.visible_in(block, version).count() }
     }
 
     fn letters_in(&self, block: &Block, version: &Version) -> impl Iterator<Item = char> {

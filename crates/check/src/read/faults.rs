@@ -1,7 +1,6 @@
 //! Pairs the events of a Jepsen test's nemesis: one starts a fault, and a later one ends it.
 
 use super::record::{Fault, Moment};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// An event that is not of a client.
 #[derive(Debug)]
@@ -17,25 +16,35 @@ pub(crate) struct Disturbance {
     pub after: u32,
 }
 
-/// For each kind of fault, the words that start it and the words that end it.
-const KINDS: [(&[&str], &[&str]); 4] = [
-    (&["kill", "crash"], &["start", "restart", "heal"]),
-    (&["pause"], &["resume", "heal"]),
-    (&["bump", "strobe"], &["reset"]),
-    (&["start", "partition", "isolate"], &["stop", "heal"]),
+impl Disturbance {
+    pub(crate) fn is_of_nemesis(&self) -> bool {
+        self.process.ends_with("nemesis")
+    }
+}
+
+/// The steps that start and end a fault, as `jepsen.nemesis`, its `combined` and its `time` define them. Tests add their
+/// own steps, whose names say nothing certain: `start-node` is a repair, and `start-partition` a fault.
+const PAIRS: [(&str, &str); 7] = [
+    ("start", "stop"),
+    ("start-partition", "stop-partition"),
+    ("start-packet", "stop-packet"),
+    ("kill", "start"),
+    ("pause", "resume"),
+    ("bump-clock", "reset-clock"),
+    ("bump", "reset"),
 ];
 
-/// A new fault of this kind replaces the open one. The others add up.
-const NETWORK: usize = 3;
-
-/// Splits a name such as `start-partition` or `partition-start` into its action and its subject.
-fn split(verb: &str) -> (&str, &str) {
-    match (verb.rsplit_once('-'), verb.split_once('-')) {
-        (Some((subject, action @ ("start" | "stop"))), _) | (_, Some((action, subject))) => {
-            (action, subject)
-        }
-        _ => (verb, ""),
-    }
+/// The pairs that a history uses in Jepsen's sense. If a pair's end never comes, a step of the test's own may be its end.
+fn pairs_in(events: &[Disturbance]) -> Vec<(&'static str, &'static str)> {
+    let first = |verb: &str| events.iter().position(|it| it.verb == verb);
+    let is_known = |it: &Disturbance| PAIRS.iter().any(|(start, end)| it.verb == *start || it.verb == *end);
+    let is_plain = events.iter().all(is_known);
+    // `start` also restarts nodes, after `kill` or `stop`. The combined nemesis gives it `:all`.
+    let restarts = first("kill").is_some()
+        || first("stop").is_some_and(|stop| Some(stop) < first("start"))
+        || first("start").is_some_and(|start| events[start].value == ":all");
+    let is_used = |(start, end): &(&str, &str)| (is_plain || first(end).is_some()) && !(*start == "start" && restarts);
+    PAIRS.into_iter().filter(is_used).collect()
 }
 
 /// A step with a list of nodes, such as `resume ["n1"]`, does not end a fault that names only other nodes.
@@ -56,24 +65,21 @@ pub(crate) fn pair(
     events: &[Disturbance],
     at: impl Fn(&Disturbance) -> Moment,
 ) -> (Vec<Fault>, Vec<&Disturbance>) {
-    let actions = events.iter().map(|event| split(&event.verb));
-    let killed: BTreeSet<&str> =
-        actions.filter(|(action, _)| KINDS[0].0.contains(action)).map(|(_, it)| it).collect();
+    let pairs = pairs_in(events);
     let (mut faults, mut others) = (Vec::<Fault>::new(), Vec::new());
-    let mut open: [BTreeMap<&str, Vec<usize>>; KINDS.len()] = Default::default();
+    let mut open: [Vec<usize>; PAIRS.len()] = Default::default();
     // Jepsen logs the call and the end of each step. This has the last call, and the faults that it ended.
     let (mut call, mut ended) = (None::<&Disturbance>, Vec::<usize>::new());
     for (place, event) in events.iter().enumerate() {
-        let (now, (action, subject)) = (at(event), split(&event.verb));
-        let is_restart = action == "start" && killed.contains(subject);
-        let starts = KINDS.iter().position(|(starts, _)| starts.contains(&action) && !is_restart);
+        let now = at(event);
+        let starts = pairs.iter().position(|(start, _)| event.verb == *start);
+        let ends = pairs.iter().position(|(_, end)| event.verb == *end);
         // Two results in a row are two steps, in a history that has no calls of the nemesis.
         let is_result = |it: &Disturbance| it.value.starts_with("[:") || it.value.starts_with('{');
         let is_end_of_call = call
             .take()
             .is_some_and(|it| it.verb == event.verb && !(is_result(it) && is_result(event)));
-        let is_known = starts.is_some() || KINDS.iter().any(|(_, ends)| ends.contains(&action));
-        if !is_known || has_failed(&events[place..]) || !event.process.ends_with("nemesis") {
+        if starts.or(ends).is_none() || has_failed(&events[place..]) || !event.is_of_nemesis() {
             others.push(event);
         } else if is_end_of_call {
             ended.drain(..).for_each(|number| faults[number].to = Some(now));
@@ -85,32 +91,15 @@ pub(crate) fn pair(
             }
         } else {
             (call, ended) = (Some(event), Vec::new());
-            for (kind, open) in open.iter_mut().enumerate() {
-                let is_change = kind == NETWORK && starts == Some(NETWORK);
-                if is_change || starts.is_none() && KINDS[kind].1.contains(&action) {
-                    // The end may name its subject in another way: `heal-network`, or `stop-partition` after `partition`.
-                    match open.remove(subject) {
-                        Some(mut numbers) => {
-                            let ends = |it: &mut usize| is_change || is_about(event, &faults[*it]);
-                            ended.extend(numbers.extract_if(.., ends));
-                            open.extend((!numbers.is_empty()).then_some((subject, numbers)));
-                        }
-                        None if is_change => {}
-                        None if subject.is_empty() || action == "heal" => {
-                            ended.extend(std::mem::take(open).into_values().flatten());
-                        }
-                        None if open.contains_key("") && subject == "partition" => {
-                            ended.extend(open.remove("").into_iter().flatten());
-                        }
-                        None => {}
-                    }
-                }
+            // A new fault of the network replaces the open one. The others add up.
+            if let Some(kind) = ends.or(starts.filter(|_| event.verb.starts_with("start"))) {
+                ended.extend(open[kind].extract_if(.., |it| ends.is_none() || is_about(event, &faults[*it])));
             }
             for number in &ended {
                 (faults[*number].to, faults[*number].in_force.1) = (Some(now), Some(now));
             }
             if let Some(kind) = starts {
-                open[kind].entry(subject).or_default().push(faults.len());
+                open[kind].push(faults.len());
                 let (name, detail) = (event.verb.clone(), event.value.clone());
                 faults.push(Fault { name, detail, from: now, to: None, in_force: (now, None) });
             }

@@ -64,7 +64,8 @@ fn read_with_stray_bytes(
     match &mut parsed {
         Parsed::Operations(Record { operations, title, about, unit, context, .. }) => {
             let faults = context.faults.iter_mut().flat_map(|it| [&mut it.name, &mut it.detail]);
-            faults.chain(&mut context.node_names).for_each(remove_marks);
+            let steps = context.steps.iter_mut().map(|(_, name, _)| name);
+            faults.chain(steps).chain(&mut context.node_names).for_each(remove_marks);
             let ids = operations.iter_mut().filter_map(|shown| shown.id.as_mut());
             ids.chain(title).chain(about).chain([unit]).for_each(remove_marks);
         }

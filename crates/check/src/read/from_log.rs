@@ -96,8 +96,10 @@ fn context(log: &mut Log, in_lines: bool, by_times: bool) -> Context {
     let node = |event: u32| *log.nodes.get(event as usize)?;
     let with_nodes = log.operations.iter().take_while(|it| (it.call as usize) < log.nodes.len());
     let with_lines = log.operations.iter().take_while(|_| by_times || !in_lines);
+    let steps = log.disturbances.iter().filter(|it| !by_times && it.is_of_nemesis());
     Context {
         faults,
+        steps: steps.map(|it| (at(it), shortened(&it.verb), it.line)).collect(),
         lines: with_lines.map(|it| log.line(it.end.unwrap_or(it.call)) as u64).collect(),
         nodes: with_nodes.map(|it| it.end.and_then(node).or(node(it.call))).collect(),
         node_names: log.node_names.names.iter().map(|name| shortened(name)).collect(),

@@ -7,7 +7,11 @@ use synod_types::InvalidValue;
 
 /// The content of a file, which may be packed.
 pub(crate) fn unpacked(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, [u8]>, InvalidValue> {
-    unpacked_within(bytes, TEXT_MAX)
+    let content = unpacked_within(bytes, TEXT_MAX)?;
+    if matches!(content.get(257..263), Some(b"ustar\0" | b"ustar ")) && content[..257].contains(&0) {
+        return Err(InvalidValue::new("", "a tar archive", "a history: unpack the archive first"));
+    }
+    Ok(content)
 }
 
 fn unpacked_within(bytes: Cow<'_, [u8]>, limit: usize) -> Result<Cow<'_, [u8]>, InvalidValue> {
@@ -17,9 +21,13 @@ fn unpacked_within(bytes: Cow<'_, [u8]>, limit: usize) -> Result<Cow<'_, [u8]>, 
         Some((_, Err(error))) if error.kind() != io::ErrorKind::OutOfMemory => {
             (format!("a damaged gzip file ({error})"), "a complete one".to_owned())
         }
+        Some((content, Err(_))) => (
+            format!("that the memory ran out after {} MB were unpacked", content.len() >> 20),
+            "enough memory for the whole history".to_owned(),
+        ),
         Some((content, _)) => (
             format!("more than {} MB after unpacking", content.len() >> 20),
-            format!("{} MB at the most, and enough memory for them", limit >> 20),
+            format!("{} MB at the most", limit >> 20),
         ),
     };
     Err(InvalidValue::new("", found, expected))

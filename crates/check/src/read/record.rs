@@ -20,6 +20,7 @@ use crate::search::sessions::Access;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Number, Value};
 use std::cmp::Ordering;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 use synod_types::Micros;
@@ -179,6 +180,8 @@ pub(crate) struct Record {
     pub places: Vec<usize>,
     /// The descriptions of interned values. `None` if the calls hold the values themselves.
     pub values: Option<Vec<String>>,
+    /// The JSON of each value that is no integer, with its index in `values`.
+    pub originals: BTreeMap<String, u32>,
     /// The operations that are marked as final. `None` if the format has no such mark.
     pub finals: Option<Vec<usize>>,
     /// What the reader skipped or assumed.
@@ -213,6 +216,8 @@ pub struct Fault {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Context {
     pub faults: Vec<Fault>,
+    /// Each event of the nemesis: its time, its name and its line.
+    pub steps: Vec<(Moment, String, usize)>,
     /// The line of each operation. Empty if the times are lines, or if the format has none.
     pub lines: Vec<u64>,
     /// The node of each operation, as an index into `node_names`. The list may end early.

@@ -49,6 +49,8 @@ pub(crate) struct Excerpt {
     /// The update that produced what the last response shows, and the next update in the excerpt.
     pub source: Option<usize>,
     pub successor: Option<usize>,
+    /// Whether other updates came between the two. The successor is then the last confirmed write.
+    pub is_distant: bool,
     /// The elements of a collection that the excerpt keeps.
     pub elements: Option<BTreeSet<i64>>,
 }
@@ -219,13 +221,18 @@ impl<M: Cuttable> Cutter<'_, M> {
     fn by_states(&self) -> Option<Excerpt> {
         let replay = self.replay()?;
         let Replay { updates, changes, met, possible_after } = &replay;
-        let Call { op, returned, .. } = &self.history[self.blame.operation];
+        let Call { op, called, returned, .. } = &self.history[self.blame.operation];
         if possible_after.is_none() && self.model.needs(op, &returned.as_ref()?.1).is_some() {
             return None; // The order leaves out the write of this value, because that write was still open.
         }
         let source = possible_after.and_then(|count| count.checked_sub(1));
         let changes_before = |end: usize| changes.partition_point(|number| *number < end);
-        let next = possible_after.and_then(|count| changes.get(changes_before(count))).copied();
+        let later = possible_after.map_or(&[][..], |count| &changes[changes_before(count)..]);
+        let confirmed = later.iter().rfind(|number| {
+            let Call { op, returned, .. } = &self.history[updates[**number]];
+            self.model.is_blind(op) && returned.as_ref().is_some_and(|(end, _)| end < called)
+        });
+        let next = confirmed.or(later.first()).copied();
         // A response that has changed the state needs its own effect in each replay.
         let is_own =
             |place: &usize| *place != self.blame.operation && self.responses.contains(place);
@@ -242,8 +249,7 @@ impl<M: Cuttable> Cutter<'_, M> {
         let mut candidates =
             (0..=EXCERPT_MAX).map(around).take_while(|it| it.len() <= 3 * EXCERPT_MAX);
         let mut kept = candidates.find(|kept| self.shows(&replay, kept))?;
-        // The latest go first, so the update that replaced the source stays if it is enough. An update may have to go with
-        // the one before it, as a release with its acquire.
+        // An update may have to go with the one before it, as a release with its acquire.
         for count in [1, 2, 1] {
             for last in kept.clone().into_iter().rev() {
                 let dropped = BTreeSet::from_iter(kept.range(..=last).rev().take(count).copied());
@@ -259,6 +265,7 @@ impl<M: Cuttable> Cutter<'_, M> {
             calls: self.with_responses(&replay, &kept),
             source: source.map(|number| updates[number]),
             successor: successor.map(|number| updates[*number]),
+            is_distant: successor == confirmed && successor != later.first(),
             elements: None,
         })
     }

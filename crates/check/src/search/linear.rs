@@ -585,6 +585,7 @@ impl<'a, M: Model> Searcher<'a, M> {
 
 mod ahead;
 mod explain;
+mod stale;
 #[cfg(test)]
 mod tests;
 mod turns;

@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod faults;
+mod losses;
 mod store;
 
 use fastrand::Rng;

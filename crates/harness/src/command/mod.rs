@@ -123,7 +123,8 @@ impl Test<'_> {
         if let Some(stop) = is_hunt_over {
             (tested, simplify) = self.hunt(tested, waited(), &stop)?;
         }
-        self.say(summary::result(&tested));
+        let will_shrink = self.wants_shrinking(&tested) && tested.why_not_shrinkable().is_none();
+        self.say(summary::result(&tested, will_shrink));
         let facts = self.conclude(&mut tested, simplify).map_err(cannot_store)?;
         if is_interrupted() && !tested.has_failed() {
             self.say([plain(""), summary::interrupted(self.valid_runs, self.hunted_runs)]);
@@ -144,6 +145,7 @@ impl Test<'_> {
             self.options.launch.is_virtual = false;
             self.say([(Tone::Warning, format!("This test runs in real time, because {reason}."))]);
         }
+        self.say(self.options.idle_flags().iter().map(|it| (Tone::Warning, format!("Warning: {it}"))));
         let words = self.options.launch.arguments.iter().map(|word| word.to_string_lossy());
         for word in words.filter(|word| word.starts_with(['–', '—'])) {
             self.say([(Tone::Warning, format!("Warning: {word} starts with a long dash, so it is no flag and goes to the program."))]);
@@ -268,13 +270,18 @@ impl Test<'_> {
         Ok(facts)
     }
 
-    fn shrink(&self, tested: &Tested, simplify: Option<Simplify>) -> Option<Tested> {
-        let Options { arguments, shrink_limit, jobs, .. } = &self.options;
+    fn wants_shrinking(&self, tested: &Tested) -> bool {
+        let Options { arguments, shrink_limit, .. } = &self.options;
         let only_replays = arguments.contains_id("replay")
             && arguments.value_source("shrink-limit")
                 != Some(clap::parser::ValueSource::CommandLine);
         let has_requests = !tested.run.recording.operations.is_empty();
-        if shrink_limit.is_zero() || only_replays || !tested.has_failed() || !has_requests {
+        !shrink_limit.is_zero() && !only_replays && tested.has_failed() && has_requests
+    }
+
+    fn shrink(&self, tested: &Tested, simplify: Option<Simplify>) -> Option<Tested> {
+        let Options { shrink_limit, jobs, .. } = &self.options;
+        if !self.wants_shrinking(tested) {
             return None;
         }
         if let Some(reason) = tested.why_not_shrinkable() {
@@ -299,7 +306,7 @@ impl Test<'_> {
             let test = |plan: &Plan| self.test(plan, Watch::quiet(&stop));
             shrink::shrink(tested, start, &test, *jobs, &stop)
         });
-        self.say(summary::shrunk(&shrunk));
+        self.say(summary::shrunk(&shrunk, tested));
         shrunk.smallest
     }
 
@@ -316,7 +323,7 @@ impl Test<'_> {
             .results
             .lines()
             .map(plain)
-            .chain(summary::result(tested))
+            .chain(summary::result(tested, false))
             .chain(summary::ending(tested, tested.warnings.len()));
         let log = [plain("Command line:"), plain(command)].into_iter().chain(history).chain(end);
         store::write(folder, tested, log.filter_map(|line| self.format(line)).map(|(_, text)| text))

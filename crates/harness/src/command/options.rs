@@ -4,6 +4,7 @@ use crate::plan::flags::{self, flag, switch};
 use crate::plan::{Plan, Settings};
 use crate::run::Launch;
 use crate::shell;
+use clap::parser::ValueSource;
 use clap::builder::ArgPredicate;
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::ffi::OsString;
@@ -26,6 +27,9 @@ Examples:
 
 Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the test broke.
 This is no sandbox: the program runs with your rights.";
+
+/// Maelstrom inherits these from Jepsen, and has no use for them either. The first three take a value.
+const SSH_FLAGS: [&str; 6] = ["username", "password", "ssh-private-key", "strict-host-key-checking", "no-ssh", "leave-db-running"];
 
 /// The arguments of `synod test`.
 pub fn command() -> Command {
@@ -86,15 +90,8 @@ pub fn command() -> Command {
         )
         .next_help_heading("Logging")
         .args(logging())
-        // Maelstrom inherits these from Jepsen, and has no use for them either.
-        .args(
-            ["username", "password", "ssh-private-key"]
-                .map(|name| flag(name, "TEXT", "").hide(true)),
-        )
-        .args(
-            ["strict-host-key-checking", "no-ssh", "leave-db-running"]
-                .map(|name| switch(name, "").hide(true)),
-        )
+        .args(SSH_FLAGS[..3].iter().map(|name| flag(name, "TEXT", "").hide(true)))
+        .args(SSH_FLAGS[3..].iter().map(|name| switch(name, "").hide(true)))
 }
 
 fn logging() -> [Arg; 5] {
@@ -130,6 +127,27 @@ pub struct Options<'a> {
 }
 
 impl<'a> Options<'a> {
+    /// A sentence for each flag of the user that changes nothing.
+    pub fn idle_flags(&self) -> Vec<String> {
+        let all = |holds: fn(&Settings) -> bool| self.first.iter().all(|it| holds(&it.settings));
+        let lacks_transactions = all(|it| !it.workload.name().starts_with("txn"));
+        let lacks_keys = lacks_transactions && all(|it| it.workload.name() != "kafka");
+        let rules: [(&[&str], bool, &str); 7] = [
+            (&["nemesis-interval"], all(|it| it.nemesis.is_empty()), "without --nemesis"),
+            (&["latency-dist"], all(|it| it.latency_ms == 0), "without --latency"),
+            (&["topology"], all(|it| it.workload.name() != "broadcast"), "in this workload"),
+            (&["consistency-models", "max-txn-length"], lacks_transactions, "in this workload"),
+            (&["key-count", "max-writes-per-key"], lacks_keys, "in this workload"),
+            (&["shrink-limit"], !self.launch.is_virtual, "in real time"),
+            (&SSH_FLAGS, true, "in Synod"),
+        ];
+        let is_given = |name: &&&str| self.arguments.value_source(name) == Some(ValueSource::CommandLine);
+        let idle = rules.iter().filter(|(_, is_idle, _)| *is_idle).flat_map(|(names, _, when)| {
+            names.iter().filter(is_given).map(move |name| format!("--{name} has no effect {when}."))
+        });
+        idle.collect()
+    }
+
     pub fn read(arguments: &'a ArgMatches) -> Result<Options<'a>, String> {
         let mut test_count: u64 = arguments.get_one("test-count").copied().unwrap_or(1);
         let shard @ (part, parts) = arguments.get_one("shard").copied().unwrap_or((1, 1));

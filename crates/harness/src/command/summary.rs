@@ -34,12 +34,12 @@ pub fn title(plan: &Plan, is_virtual: bool) -> Line {
     ))
 }
 
-/// The problems, the warnings and the figures.
-pub fn result(tested: &Tested) -> Vec<Line> {
+/// The problems, the warnings and the figures. Before shrinking, the problems have only their headlines.
+pub fn result(tested: &Tested, will_shrink: bool) -> Vec<Line> {
     let mut lines = Vec::new();
     let tone = if is_cut_short(tested) { Tone::Warning } else { Tone::Bad };
     for problem in tested.problems.iter().take(PROBLEMS_SHOWN) {
-        lines.extend(paragraph(tone, "", &problem.failure));
+        lines.extend(paragraph(tone, "", &problem.failure).take(if will_shrink { 2 } else { usize::MAX }));
     }
     for problem in tested.problems.iter().skip(PROBLEMS_SHOWN) {
         lines.push(plain(format!("Also: {}", problem.failure.headline)));
@@ -95,7 +95,7 @@ pub fn size(plan: &Plan) -> String {
     ])
 }
 
-pub fn shrunk(shrunk: &Shrunk) -> Vec<Line> {
+pub fn shrunk(shrunk: &Shrunk, whole: &Tested) -> Vec<Line> {
     let runs = counted(shrunk.runs, "run");
     let mut lines = Vec::new();
     if let Some(smallest) = &shrunk.smallest {
@@ -105,12 +105,13 @@ pub fn shrunk(shrunk: &Shrunk) -> Vec<Line> {
         lines.extend(
             [&problem.failure.headline]
                 .into_iter()
-                .chain(&problem.causes)
+                .chain(&problem.failure.details)
                 .map(|it| plain(format!("  {it}"))),
         );
     } else {
         lines.push(plain(format!("No smaller run failed in the same way, in {runs}.")));
         lines.extend(shrunk.needs.iter().map(plain));
+        lines.extend(paragraph(Tone::Plain, "", &whole.problems[0].failure));
     }
     if !shrunk.is_complete {
         lines.push(plain(match is_interrupted() {

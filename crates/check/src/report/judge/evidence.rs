@@ -66,9 +66,8 @@ impl Checker<'_> {
         {
             let (wrong, who) = (self.describe(blame.operation), self.who(place));
             let update = brief(&operations[place].op);
-            blame.text = format!(
-                "No order explains that {wrong}: {who}’s {update} had replaced that value."
-            );
+            let effect = if excerpt.is_distant { "was confirmed before it" } else { "had replaced that value" };
+            blame.text = format!("No order explains that {wrong}: {who}’s {update} {effect}.");
         }
         let calls = self.shown(excerpt.calls.iter().copied());
         let mut places = Vec::from_iter(BTreeSet::from_iter(calls.into_iter().chain(failed)));
@@ -80,6 +79,7 @@ impl Checker<'_> {
             _ if place == blame.operation => Some("fits no order"),
             it if it == source && is_late(place) => Some("wrote the value only later"),
             it if it == source => Some("wrote the value"),
+            it if it == successor && excerpt.is_distant => Some("is the last confirmed write"),
             it if it == successor && source.is_none() => Some("replaced the initial value"),
             it if it == successor => Some("replaced the value"),
             it if it == failed => Some("had no effect"),
@@ -123,24 +123,20 @@ impl Checker<'_> {
         self.record.context.faults.iter().rev().filter(overlaps)
     }
 
-    /// Names the node that gave a response, and the faults that were open or had ended last.
+    /// Names the node that gave a response, and the faults that were open, or else the nemesis's last step.
     fn circumstances(&self, place: usize) -> Option<String> {
-        let (faults, node) = (&self.record.context.faults, self.node(place));
+        let (steps, node) = (&self.record.context.steps, self.node(place));
         let answered =
             node.map_or("The response came".to_owned(), |it| format!("Node {it} answered"));
         let open =
             Vec::from_iter(self.open_faults(place).take(FAULTS_MAX).map(|it| self.fault(it)));
-        let Shown { call, status, .. } = self.record.operations[place];
-        let ended = faults.iter().filter(|fault| fault.to.is_some_and(|to| to < call));
-        let last = ended.reduce(|one, other| if other.to < one.to { one } else { other });
-        match last {
+        let Shown { end, status, .. } = self.record.operations[place];
+        match steps.iter().rfind(|(at, ..)| Some(*at) < end) {
             _ if status != Status::Ok => None,
-            _ if faults.is_empty() => node.map(|_| format!("{answered}.")),
+            _ if steps.is_empty() => node.map(|_| format!("{answered}.")),
             _ if !open.is_empty() => Some(format!("{answered} during {}.", listed(open))),
-            Some(last) => {
-                Some(format!("{answered} while no fault was open, after {}.", self.fault(last)))
-            }
-            None => Some(format!("{answered} before the first fault.")),
+            Some((_, step, line)) => Some(format!("{answered} after the nemesis’s step `{step}`, in line {line}.")),
+            None => Some(format!("{answered} before the nemesis’s first step.")),
         }
     }
 

@@ -1,10 +1,11 @@
 //! Writes an excerpt as a history of its own.
 //!
-//! JSON Lines can name the model and the initial value, and keep the original times. A record has only the descriptions of
-//! values, so this module parses them. It then checks that the result is still not linearizable.
+//! JSON Lines can name the model and the initial value, and keep the original times. Values come from the record's table of
+//! them. This module checks that the result is still not linearizable.
 
 use super::{CheckOptions, Checker, Extras};
 use crate::model::grow_only::GrowOnly;
+use crate::model::register::KvCall;
 use crate::read::formats::{Parsed, read_any};
 use crate::read::overrides::Overrides;
 use crate::read::record::{Calls, Shown, Status};
@@ -28,7 +29,7 @@ impl Checker<'_> {
         let (record, model) = (self.record, self.record.kind?);
         let initial = match (&record.calls, assumed) {
             (Calls::Bank(Some(total), _), _) => total.to_string(),
-            (_, Some(words)) => parsed(words).to_string(),
+            (_, Some(words)) => self.value(words).to_string(),
             _ => record.initial.to_string(),
         };
         let texts = [("model", model.name()), ("title", EXCERPT_TITLE), ("unit", &record.unit)];
@@ -41,8 +42,7 @@ impl Checker<'_> {
             fields.extend((model.only_key() != Some(key)).then(|| ("key", json!(key))));
             match shown.op.split_once(' ') {
                 Some(("cas", both)) => {
-                    let (from, to) = both.split_once(" to ")?;
-                    fields.extend([("from", self.value(from)), ("to", self.value(to))]);
+                    fields.extend(["from", "to"].into_iter().zip(self.swap(place, both)?));
                 }
                 Some((_, value)) => fields.push(("value", self.value(value))),
                 None => {}
@@ -59,7 +59,22 @@ impl Checker<'_> {
     fn value(&self, words: &str) -> Value {
         let text = words.strip_prefix('“').and_then(|text| text.strip_suffix('”'));
         let text = text.filter(|_| matches!(self.record.calls, Calls::Texts(_)));
-        text.map_or_else(|| parsed(words), Value::from)
+        let known = self.record.values.iter().flatten().position(|it| it == words);
+        text.map(Value::from).or(known.map(|it| self.original(it as i64))).unwrap_or_else(|| parsed(words))
+    }
+
+    fn original(&self, number: i64) -> Value {
+        let json = self.record.originals.iter().find(|(_, it)| i64::from(**it) == number);
+        json.and_then(|(json, _)| json.parse().ok()).unwrap_or_else(|| parsed(&self.record.value(number)))
+    }
+
+    /// The two values of a `cas`. One that has failed has no call, so its words must have only one reading.
+    fn swap(&self, place: usize, words: &str) -> Option<[Value; 2]> {
+        let Calls::Registers(_, calls) = &self.record.calls else { return None };
+        match self.record.places.iter().position(|it| *it == place).map(|call| &calls[call].op) {
+            Some(&KvCall::Cas(_, from, to)) => Some([from, Some(to)].map(|it| it.map_or(Value::Null, |it| self.original(it)))),
+            _ => Vec::from_iter(words.split(" to ").map(|it| self.value(it))).try_into().ok(),
+        }
     }
 
     /// The result of an operation, if it has one. A collection has only the elements that the excerpt keeps.
@@ -67,7 +82,7 @@ impl Checker<'_> {
         let shown = &self.record.operations[place];
         let words = shown.result.as_deref()?;
         let mut own = excerpt.calls.iter().filter(|call| self.record.places[**call] == place);
-        let element = |element: i64| parsed(&self.record.value(element));
+        let element = |element: i64| self.original(element);
         Some(match (shown.verb(), &self.record.calls) {
             ("read", Calls::GrowOnly(_, calls)) => {
                 let (_, read) = calls[*own.next()?].returned.as_ref()?;
@@ -94,7 +109,7 @@ impl Checker<'_> {
     }
 }
 
-/// The value with this description.
+/// The value with this description, for numbers and for `nothing`.
 fn parsed(words: &str) -> Value {
     let exact = |words: &str| words.parse::<Value>().ok().filter(|it| *it.to_string() == *words);
     match (words.strip_prefix("the text "), words.strip_prefix("the number ")) {

@@ -126,7 +126,7 @@ impl<M: Model> Searcher<'_, M> {
     }
 
     /// Runs searches with at most this many of the remaining steps.
-    fn within<T>(&mut self, steps: u64, searches: impl FnOnce(&mut Self) -> T) -> T {
+    pub(super) fn within<T>(&mut self, steps: u64, searches: impl FnOnce(&mut Self) -> T) -> T {
         let kept = self.left.saturating_sub(steps);
         self.left -= kept;
         let found = searches(self);

@@ -1,5 +1,6 @@
 //! Runs a search within the limits of steps, memory and time.
 
+use super::stale::first_stale;
 use super::{Search, Searcher};
 use crate::search::guided::{Guided, Progress};
 use crate::search::model::Model;
@@ -11,6 +12,9 @@ const TURN: u64 = 256;
 /// The steps of the first general search before the second one starts. Most histories need no more.
 const HEAD_START: u64 = 32 * TURN;
 
+/// A search that needs more steps for each operation is stuck. Beside them, the test for a stale response costs little.
+const USUAL_STEPS_EACH: u64 = 32;
+
 impl<M: Model> Searcher<'_, M> {
     /// Runs the general search. With pending operations there are two, which try them in different orders.
     pub(super) fn search_in_general(
@@ -20,16 +24,23 @@ impl<M: Model> Searcher<'_, M> {
     ) -> Search {
         let mut walks = vec![Walk::new(self.model, asked, false)];
         if walks[0].has_opens() {
-            let later = self.left.saturating_sub(HEAD_START);
-            self.left -= later;
-            let found = self.search(&mut walks, places);
-            self.left += later;
+            let found = self.within(HEAD_START, |searcher| searcher.search(&mut walks, places));
             if self.ended || !matches!(found, Search::OutOfBudget) {
                 return found;
             }
             walks.push(Walk::new(self.model, asked, true));
         }
-        self.search(&mut walks, places)
+        let usual = HEAD_START + USUAL_STEPS_EACH * asked.len() as u64;
+        let found = self.within(usual, |searcher| searcher.search(&mut walks, places));
+        if self.ended || !matches!(found, Search::OutOfBudget) {
+            return found;
+        }
+        self.suspect = first_stale(self.model, asked);
+        match self.suspect {
+            Some(_) => Search::None(0),
+            None if self.full => found,
+            None => self.search(&mut walks, places),
+        }
     }
 
     /// Runs general searches in turns, until one of them ends.
