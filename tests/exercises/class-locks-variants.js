@@ -147,12 +147,12 @@ export const WRONG = {
   ],
   "looks at its own locks after a lost command": [
     "Every race",
-    /only after Raft has committed it.*The harm: Both \w+ and \w+ were told/,
+    /only after Raft has committed it.*Later in this run: Both \w+ and \w+ were told/,
     WAITS,
   ],
   "logs a plain grant if the lock seems free": [
     "A leader that lags",
-    /just been elected.*The harm: Both \w+ and \w+ were told/,
+    /just been elected.*Later in this run: Both \w+ and \w+ were told/,
     [
       SUBMITS,
       `is_free = lock_id not in self.locks and not self.results

@@ -55,7 +55,7 @@ test("paxos: success is reported although another value has won", () => {
     lineIn(code, "propose", /return/),
   );
   const { failure } = shrinkFailure(run, EXERCISES.paxos.classes, check, verdict, () => true);
-  assert.match(failure.text, /The harm: .*was "blue"/);
+  assert.match(failure.text, /Later in this run: .*was "blue"/);
 });
 
 test("paxos: all proposers use the same numbers", () => {
@@ -77,7 +77,7 @@ test("raft: success is reported before the commit", () => {
     lineIn(code, "replicate_command", /return/),
   );
   const small = shrinkFailure(run, EXERCISES.raft.classes, check, verdict, () => true);
-  assert.match(small.failure.text, /The harm: .*get x: nothing/);
+  assert.match(small.failure.text, /Later in this run: .*get x: nothing/);
   assert.equal(small.failure.line, verdict.failure.line);
 });
 

@@ -25,7 +25,7 @@ async function shownFor(id, name, ...texts) {
 test("raft: an entry of an older term is committed, and then overwritten", async () => {
   const change = ["self.term_at(stored) == self.current_term", "True"];
   const { failure, scenario } = await shownFor("raft", "Entries of older terms", ...change);
-  assert.match(failure.text, /The harm: Node 0 had committed entry 1, from term 1\. .* term 2 in its place/);
+  assert.match(failure.text, /Later in this run: Node 0 had committed entry 1, from term 1\. .* term 2 in its place/);
   assert.ok(failure.at_ms < failure.harm.at_ms && failure.harm.at_ms <= scenario.until_ms);
 });
 
@@ -46,13 +46,13 @@ async function sequelTo(id, name, ...texts) {
 test("paxos: a proposer ignores the promises' values, and a second value is chosen", async () =>
   assert.match(
     await sequelTo("paxos", "Another value has won", "last.value if last else value", "value"),
-    /The harm: Client \d+ was told that .* is chosen, but an earlier/,
+    /Later in this run: Client \d+ was told that .* is chosen, but an earlier/,
   ));
 
 test("locks: a lease ends early, and two clients hold the lock", async () =>
   assert.match(
     await sequelTo("locks", "Lock expiry", "self.clock + timeout", "self.clock + timeout / 10"),
-    /The harm: Both \w+ and \w+ were told/,
+    /Later in this run: Both \w+ and \w+ were told/,
   ));
 
 test("a search shrinks a plan together with its sequel", async () => {

@@ -120,7 +120,7 @@ test("a run that fails a check is made small, and still shows the mistake", asyn
   const verdict = runCheck(run, exercise, check, "javascript", code);
   const small = shrinkFailure(run, exercise, check, verdict);
   assert.ok(small.failure && small.scenario && verdict.scenario);
-  assert.match(small.failure.text, /^Broken rule: A proposer takes .* The harm: Client \d received/);
+  assert.match(small.failure.text, /^Broken rule: A proposer takes .* Later in this run: Client \d received/);
   assert.ok(small.scenario.script.length < verdict.scenario.script.length);
   assert.ok(small.scenario.script.length <= 4, JSON.stringify(small.scenario.script));
 });

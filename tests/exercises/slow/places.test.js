@@ -8,7 +8,7 @@ import { mutantsOf } from "../mutants.js";
 import { SOLUTIONS } from "../solutions.js";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { exerciseFor } from "../../../www/exercises/judge/format.js";
-import { hasPlaces, methodsOf, placesOf } from "../../../www/exercises/judge/rules/places.js";
+import { hasPlaces, placesOf } from "../../../www/exercises/judge/rules/places.js";
 import { Random } from "../../../www/exercises/judge/search/random.js";
 import { inStages, isExtra } from "../../../www/exercises/judge/stages.js";
 
@@ -25,11 +25,17 @@ function firstFailure(exercise, language, code) {
   return null;
 }
 
+/** The name of the function that each line belongs to. */
+function methodsOf(lines) {
+  let name = "";
+  return lines.map((text) => (name = /^\s*(?:async )?(?:def|function) (\w+)/.exec(text)?.[1] ?? name));
+}
+
 const random = new Random(1);
 for (const id of EXERCISES)
   test(`${id}: the places name the changed method more often than the line does`, LONG, async (context) => {
     await startPython();
-    const counts = { failures: 0, line: 0, first: 0, among: 0 };
+    const counts = { failures: 0, line: 0, listed: 0, among: 0 };
     for (const { name, language, code, harmless } of SOLUTIONS.filter((it) => it.id === id)) {
       if (name !== "handlers" && name !== "class") continue;
       const exercise = exerciseFor(await exerciseOf(id), language, code);
@@ -46,7 +52,7 @@ for (const id of EXERCISES)
           : [noticed];
         counts.failures++;
         counts.line += Number(noticed === changed);
-        counts.first += Number(found[0] === changed);
+        counts.listed += new Set(found).size;
         counts.among += Number(found.includes(changed));
       }
     }

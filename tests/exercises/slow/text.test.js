@@ -97,7 +97,7 @@ test("words that mix fail only the extra part", () => {
 test("the adversary finds a short run in which a client sees the mistake", LONG, () => {
   const code = replaced(JAVASCRIPT, "save({ letters, count })", "save({ letters: visible(), count })");
   const { failure, plan } = verdictOf(code, "Any order", { language: "javascript", shrinks: true });
-  assert.match(failure.text, /but its edits give .* The harm: Client \d was shown this text/);
+  assert.match(failure.text, /but its edits give .* Later in this run: Client \d was shown this text/);
   assert.ok(plan.moves.length <= 5, JSON.stringify(plan));
 });
 

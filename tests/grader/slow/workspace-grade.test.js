@@ -57,7 +57,7 @@ test("the first broken rule is printed with its harm", () => {
     "--check",
     "Entries of older terms",
   );
-  assert.match(text, /Broken rule: .* The harm: Node 0 had committed entry 1, .* in its place/);
+  assert.match(text, /Broken rule: .* Later in this run: Node 0 had committed entry 1, .* in its place/);
 });
 
 test("success says what it covered, and which lines never ran", () => {

@@ -95,7 +95,7 @@ test("a failing run stops at the broken rule and its line, and Next plays the ha
   const line = page.locator(".cm-line:is(.wrong, .noticed)");
   await expect(line).toContainText('"type": "accept"');
   await expect(line).toBeInViewport();
-  await scene(page).getByRole("button", { name: "Play the harm" }).click();
+  await scene(page).getByRole("button", { name: "Play on" }).click();
   await expect(sentence(page)).toContainText(/^Client \d received/);
   await expect(line).toHaveCount(0);
   await page.getByRole("button", { name: "Open with all tools" }).click();

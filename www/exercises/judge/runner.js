@@ -13,8 +13,8 @@ import { playScript } from "./search/waits.js";
 /** @typedef {import("../runtime/program.js").Program} Program */
 /**
  * How to play a scenario live. Without a plan, it is a script that waits for conditions.
- * `sequel` is the seed of a sequel that takes over at a broken rule.
- * @typedef {{ rules?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number }} Play
+ * `sequel` is the seed of a sequel that takes over at a broken rule. With `heals`, a wait in vain counts only after the faults.
+ * @typedef {{ rules?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number, heals?: boolean }} Play
  */
 /** What a run has reached of the learner's code, and the lines that could run. @typedef {{ branches: number[], lines: number[], runnable: number[] }} Covered */
 /**
@@ -64,7 +64,7 @@ function withoutVariables(program, act) {
 export const coveredBy = (program) => ({ ...program.covered(), runnable: program.runnableLines() });
 
 /** @param {Program} program @param {CodeScenario} scenario @param {Play} play */
-function playLive(program, scenario, { rules, search, hunt, plan, sequel = plan?.sequel }) {
+function playLive(program, scenario, { rules, search, hunt, plan, heals, sequel = plan?.sequel }) {
   const live = new LiveRun(program, scenario, rules);
   try {
     /** @type {number[]} */
@@ -72,6 +72,7 @@ function playLive(program, scenario, { rules, search, hunt, plan, sequel = plan?
     const play = () =>
       plan ? playPlan(live, strategyOf(String(search), hunt), plan, ends) : playScript(live, scenario);
     const trouble = troubleOf(live, sequel ? () => playWithSequel(live, play, String(rules), sequel) : play);
+    if (heals && live.symptom?.kind === "progress") troubleOf(live, () => live.heal());
     const { report, scenario: plain } = live.end();
     const { symptom, reached, figures } = live;
     return { ...report, played: { scenario: plain, symptom, reached, ends, figures, trouble } };

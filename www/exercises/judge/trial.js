@@ -8,6 +8,7 @@ import { FLOOD, failureOf, lockFigures } from "./judge.js";
 import { audit, explainBroken } from "./rules/index.js";
 import { explainSymptom } from "./rules/symptom.js";
 import { clusterOf } from "./search/plan.js";
+import { sequelSeeds } from "./search/sequels.js";
 import { strategyOf } from "./search/strategies.js";
 import { hasWaits, withoutWaits } from "./search/waits.js";
 
@@ -37,6 +38,13 @@ import { hasWaits, withoutWaits } from "./search/waits.js";
  */
 /** @typedef {TrialResult & import("./runner.js").Covered} Outcome */
 
+/** What a symptom says about a changed rule. @type {Record<string, string>} */
+const ANSWERS = {
+  answer: "The change is unsafe.",
+  error: "The changed code has an error.",
+  progress: "The change stalls the cluster.",
+  limit: "The change stalls the cluster.",
+};
 /** In a budget, the start of a node counts as so many steps. */
 const START_STEPS = 10;
 /** A failing run of a search ends so long after its broken rule, in milliseconds. */
@@ -48,7 +56,7 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
   const { hunt } = exercise;
   const planned = plan && { scenario: clusterOf(strategyOf(String(check.search), hunt), plan) };
   const draft = draftOf(exercise, { ...check, ...planned }, language, code, plan?.seed ?? seed);
-  const { report, scenario, failure, harm, reached } = judgeRun(run, draft, check, {
+  const { report, scenario, failure, harm, reached } = check.judges && plan ? judgeOutcome(run, draft, attempt, plan) : judgeRun(run, draft, check, {
     code: explains ? code : undefined,
     showsHarm: plan !== undefined,
     ...(plan && { play: { search: check.search, hunt, plan }, reference: referenceOf(attempt) }),
@@ -68,6 +76,31 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
     return { ...outcome, failure, harm: harm?.kind, ...(explains && { scenario: shown }) };
   }
   return isFirst && report ? { ...outcome, ...figuresOf(check, report, scenario) } : outcome;
+}
+
+/**
+ * Judges a run of changed code by what comes of it. A broken rule only leads the search.
+ * @param {Run} run
+ * @param {CodeScenario} draft
+ * @param {Attempt} attempt
+ * @param {import("./search/plan.js").Plan} plan
+ * @returns {ReturnType<typeof judgeRun>}
+ */
+function judgeOutcome(run, draft, attempt, plan) {
+  const { exercise, check, language } = attempt;
+  const heals = check.judges === "progress";
+  const hasSequel = !heals && plan.seed % 3 > 0 && sequelSeeds(check.expect.rules).length > 0;
+  const play = { search: check.search, hunt: exercise.hunt, plan, heals, ...(hasSequel && { sequel: plan.seed }) };
+  const { failure, symptom, ...judged } = judgeRun(run, draft, check, { play, reference: referenceOf(attempt) });
+  if (failure?.kind === "rule") judged.reached.push(["a broken rule", String(failure.rule), Infinity]);
+  if (failure?.kind === "error" || failure?.unfinished) return { ...judged, failure };
+  const options = { ...draft.options, code: textOf(exercise.source[language], "solution") + exercise.library[language] };
+  const counts =
+    symptom?.kind === "answer" || symptom?.kind === "error" ||
+    (symptom && heals && !judgeRun(run, { ...draft, options }, check, { play }).symptom);
+  if (!symptom || !counts) return { ...judged, failure: null };
+  const { kind, text, at_ms } = symptom;
+  return { ...judged, harm: undefined, failure: { kind, rule: ANSWERS[kind], text, detail: text, at_ms, line: null } };
 }
 
 /** The options that run the reference solution, if a hunt compares the answers with it. @param {Attempt} attempt */
@@ -116,7 +149,7 @@ function figuresOf({ expect }, report, scenario) {
  * @param {boolean} [how.showsHarm] whether a broken rule's text goes on with its harm
  * @param {import("./runner.js").Play} [how.play]
  * @param {{ language: Language, code: string }} [how.reference] code whose answers in the same run are expected
- * @returns {{ report?: Report, scenario: CodeScenario, failure: Failure | null, harm?: Symptom, reached: import("./search/live-run.js").Reached[] }}
+ * @returns {{ report?: Report, scenario: CodeScenario, failure: Failure | null, symptom?: Symptom | null, harm?: Symptom, reached: import("./search/live-run.js").Reached[] }}
  */
 export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, play, reference } = {}) {
   /** @type {Report} */
@@ -133,7 +166,7 @@ export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, pla
   const isAlways = expect.rules !== undefined || play !== undefined;
   const judged = { ...expect, ...(results && { results }), linearizable: expect.linearizable || isAlways };
   const symptom = symptomOf(judged, report, scenario, watcher);
-  const found = { report, scenario, reached: [...(played?.reached ?? []), ...reached] };
+  const found = { report, scenario, symptom, reached: [...(played?.reached ?? []), ...reached] };
   if (!broken) {
     if (!symptom && played?.trouble) throw played.trouble;
     const failure =
@@ -142,8 +175,9 @@ export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, pla
   }
   const failure = explainBroken(broken, states, code);
   if (!symptom || report.isUnfinished) return { ...found, failure };
+  // The code may have another bug, so the words claim no cause.
   const harm = { text: symptom.text, at_ms: Math.max(failure.at_ms, symptom.at_ms) };
-  const withHarm = { ...failure, text: `${failure.text} The harm: ${harm.text}`, harm };
+  const withHarm = { ...failure, text: `${failure.text} Later in this run: ${harm.text}`, harm };
   return { ...found, failure: showsHarm ? withHarm : failure, harm: symptom };
 }
 

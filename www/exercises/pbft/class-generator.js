@@ -51,8 +51,16 @@ function voteLie(script, honest, views) {
   ]);
 }
 
+/** One node gets the votes of all backups before the proposal. @param {Script} script */
+function lateProposal(script) {
+  at(script, 1, { do: "link", from: 0, to: 3, latency_ms: [30, 30] });
+  at(script, 10, { node: 0, op: { write: "a" } });
+  return scenarioWith(script, 4, range(4), 120);
+}
+
 /** Liars vote for other requests, repeat themselves and forge votes, while messages overtake each other. @param {Script} script */
 function pbftClassVotes(script) {
+  if (script.seed % 7 === 0) return lateProposal(script);
   const nodes = script.inTurn([4, 4, 4, 4, 7]);
   const liars = script.shuffled(range(nodes)).slice(0, script.chance(20) ? 0 : faultyOf(nodes));
   const honest = range(nodes).filter((it) => !liars.includes(it));

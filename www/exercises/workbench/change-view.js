@@ -11,7 +11,7 @@ import { NOT_STARTED, confirmCode, trustCode } from "../runtime/trust.js";
 import { Change } from "./change.js";
 import { drawLink } from "./homework.js";
 import { diffView } from "./solution.js";
-import { hasSolution } from "./styles.js";
+import { hasSolution, languageOf } from "./styles.js";
 
 /** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
@@ -36,7 +36,7 @@ export async function openChange(page, id, field) {
     if (!hasSolution(exercise, "python")) throw new Error(`“${exercise.title}” has no working code.`);
     const change = isLinked
       ? await Change.unpack(exercise, field)
-      : new Change(exercise, Change.latestStyle(exercise) ?? page.preferred);
+      : new Change(exercise, Change.latestStyle(exercise) ?? languageOf(page.preferred));
     if (isLinked && !left.signal.aborted) await confirmCode(runOf(change), left.signal);
     if (left.signal.aborted) return;
     // A reload must not bring the link's code back over later edits.
@@ -63,7 +63,7 @@ async function share(change) {
       () =>
         html`<h1>Share this change</h1>
           <p class="soft">
-            The link holds the whole working code, with your change. Its receiver's page runs the same checks.
+            The link holds the whole working code, with your change. Its receiver's page runs the same search.
           </p>
           <section>
             ${drawLink(link)}
@@ -81,7 +81,7 @@ export const drawChangeTask = ({ exercise: { id, title } }) =>
   html`<h1 tabindex="-1">${title}: change a rule</h1>
     <div class="exercise-text">
       <p>
-        Change a line of the working code, and the checks look for a run that goes wrong. This earns no mark,
+        Change a line of the working code, and Synod runs whole clusters of it to see what breaks. This earns no mark,
         and leaves <a href=${routeHash("exercises", { lesson: id })}>your own work</a> as it is.
       </p>
     </div>`;

@@ -1,24 +1,37 @@
 // "Change a rule": an exercise's working code, with the user's change. Only the tab keeps it, apart from the learner's work.
 // It keeps one change for each exercise and style, until it is closed or a link replaces that change.
 
-import { megabytes } from "../../lib/format.js";
+import { counted, megabytes } from "../../lib/format.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { pack, unpack } from "../../run/links/share.js";
 import { textOf } from "../judge/format.js";
+import { HUNT } from "../judge/search/strategies.js";
 import { CODE_BYTES_MAX } from "./opened-files.js";
 import { languageOf, stylesOf } from "./styles.js";
 
 /** @typedef {import("./styles.js").Style} Style */
 
-/** An exercise without parts and target, in which every check counts. @param {Exercise} exercise @returns {Exercise} */
-const withoutTasks = (exercise) => ({
-  ...exercise,
-  tasks: undefined,
-  target: undefined,
-  checks: exercise.checks.map((check) => ({ ...check, extra: false })),
-  classes: exercise.classes && withoutTasks(exercise.classes),
-});
+/** The search for a stall is short, and comes first. */
+const STALL_STEPS = 3000;
+
+/**
+ * Replaces an exercise's checks, which demand the unchanged rules, by searches that judge only outcomes.
+ * @param {Exercise} exercise
+ * @returns {Exercise}
+ */
+function forOutcomes(exercise) {
+  const own = exercise.checks.filter(({ deep, steps, extra, search }) => deep && steps && (!extra || search === HUNT));
+  // That adversary of Raft infers the logs of handlers from the rules.
+  const searches = own.map((it) => (it.expect.rules === "raft" ? { ...it, search: "raft-turns", expect: {} } : it));
+  const stalling = searches.find(({ search }) => search?.endsWith("progress"));
+  const checks = [
+    { ...(stalling ?? searches[0]), name: "Progress", judges: "progress", steps: STALL_STEPS },
+    ...searches.filter((it) => it !== stalling).map((it) => ({ ...it, judges: "safety" })),
+  ].flatMap((check) => (check.search ? /** @type {Check} */ ({ ...check, extra: false }) : []));
+  const classes = exercise.classes && forOutcomes(exercise.classes);
+  return { ...exercise, tasks: undefined, target: undefined, requirements: undefined, checks, classes };
+}
 
 /** @param {string} code */
 function checkSize(code) {
@@ -32,7 +45,8 @@ export class Change {
    * @param {string} [code] by default, the tab's latest change, or else the working code
    */
   constructor(exercise, style, code) {
-    this.exercise = withoutTasks(exercise);
+    this.original = exercise;
+    this.exercise = forOutcomes(exercise);
     const form = style === "class" ? exercise.classes : undefined;
     this.language = languageOf(style);
     this.style = form ? style : this.language;
@@ -101,9 +115,13 @@ const styleKey = ({ id }) => `synod.exercises-change ${id}`;
 const styleIn = (exercise, name) => stylesOf(exercise).find(([style]) => style === name)?.[0];
 
 /**
- * How well a failure tells what a change breaks; the best has 0. A harmed client tells most, and a script with test nodes least.
- * @param {Check} check
- * @param {Failure} [failure]
+ * The answer so far, and the verdict whose run shows it. A wrong answer weighs more than a stall.
+ * @param {Verdict[]} verdicts
  */
-export const rankOfFailure = ({ scenario }, failure) =>
-  scenario.parts ? 2 : failure?.harm || failure?.kind === "answer" ? 0 : 1;
+export function answerOf(verdicts) {
+  const failed = verdicts.find(({ failure }) => failure?.kind === "answer") ?? verdicts.find(({ failure }) => failure);
+  const runs = verdicts.reduce((sum, { coverage }) => sum + (coverage?.runs ?? 0), 0);
+  const { kind, rule = "The search could not finish." } = failed?.failure ?? {};
+  const words = kind === "error" ? "The changed code has an error." : rule;
+  return { failed, words: failed ? words : `No harm found in ${counted(runs, "run")}.` };
+}

@@ -29,11 +29,6 @@ function drawFinding(exercise, { grader, panes, host }) {
  */
 export function drawDone(exercise, page) {
   const { id, title } = exercise;
-  if (page.change)
-    return html`<div class="exercise-card">
-      <h3>${page.change.isMade ? "Nothing went wrong with this change" : "The working code passes"}</h3>
-      ${drawFinding(exercise, page)}
-    </div>`;
   const next = page.list[page.list.findIndex((it) => it.id === id) + 1];
   return html`<div class="exercise-done">
     ${icon(CircleCheck)}

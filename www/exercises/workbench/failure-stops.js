@@ -26,8 +26,8 @@ export function stopsOf(player, { rule, step, harm, text, detail, at_ms }) {
   if (!first) return [symptomStop(player, "The check fails here", text, at_ms)];
   if (!harm) return [first];
   const second = {
-    ...symptomStop(player, "The harm that follows", harm.text, harm.at_ms),
-    label: "Play the harm",
+    ...symptomStop(player, "Later in this run", harm.text, harm.at_ms),
+    label: "Play on",
   };
   return second.place.now > first.place.now ? [first, second] : [first];
 }
@@ -48,7 +48,7 @@ export function storyOf(director, failure) {
     { ...failed, name: failure.kind === "error" ? "Error" : "Broken rule", why: why.join(" ").trim() },
   ];
   if (!harm) return stops;
-  return [...stops, ...leadUp.between(position, harm.place.position, BETWEEN_MAX), { ...harm, name: "Harm" }];
+  return [...stops, ...leadUp.between(position, harm.place.position, BETWEEN_MAX), { ...harm, name: "Later" }];
 }
 
 const ruleHeadline = (/** @type {string} */ rule) => `Broken rule: ${rule.replace(/\.$/, "")}`;

@@ -100,7 +100,7 @@ export class Grader {
     this.onVerdict();
   }
 
-  /** Adds the places to look at to a failure of the current code. The quick checks come first. @param {Failure} failure */
+  /** Adds the calls of its step to a failure of the current code. The quick checks come first. @param {Failure} failure */
   async findPlaces(failure) {
     const { scenario } = this.verdicts.find((it) => it.failure === failure) ?? {};
     if (this.state !== "done" || !scenario || failure.places || !hasPlaces(failure)) return;

@@ -1,7 +1,6 @@
 // Chooses the part that the page shows. The part follows the checks, but never moves away while the learner works on it.
 
 import { textOf } from "../judge/format.js";
-import { rankOfFailure } from "./change.js";
 import { outlineOf } from "./outline.js";
 import { firstOpenPart, partsOf } from "./parts.js";
 import { HUNT } from "../judge/search/strategies.js";
@@ -111,8 +110,6 @@ export class Guide {
     const failing = [...own.filter((it) => !it.deep), ...deep, ...own].filter(
       ({ name }) => page.grader.verdictOf(name)?.failure,
     );
-    const rankOf = (/** @type {Check} */ it) => rankOfFailure(it, page.grader.verdictOf(it.name)?.failure);
-    if (page.change) failing.sort((a, b) => rankOf(a) - rankOf(b));
     return [...new Set([...failing, ...(part?.isTarget ? [] : own)])];
   }
 

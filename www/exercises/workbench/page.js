@@ -132,7 +132,12 @@ export class ExercisesPage {
         await openChange(this, id, route.change);
         return this.preview();
       }
-      if (id !== this.exercise?.id || this.change) await this.open(id);
+      const wantsClass = new URLSearchParams(route.query).get("style") === "class";
+      // Stored work keeps its language.
+      const stored = /** @type {const} */ ([this.language, "python", "javascript"]).find((it) => this.shelf.workOn(id, it));
+      if (wantsClass && !stored) this.preferred = "class";
+      if (wantsClass) await this.open(id, stored);
+      else if (id !== this.exercise?.id || this.change) await this.open(id);
       if (route.part !== null && route.lesson === this.exercise?.id) this.openPart(route.part);
       const isSet = new URLSearchParams(route.query).has("homework") && !this.host.hidden;
       if (isSet && this.exercise?.id === route.lesson) openHomework(this.exercise);
@@ -206,7 +211,7 @@ export class ExercisesPage {
   /** Switches to a language, or between the two styles of Python. @param {Style} style */
   chooseStyle(style) {
     const { whole, shelf } = this;
-    if (this.change) return this.showChange(new Change(this.change.exercise, style));
+    if (this.change) return this.showChange(new Change(this.change.original, style));
     const language = languageOf(style);
     const saved = whole && shelf.workOn(whole.id, language);
     if (saved) shelf.keep(whole.id, language, inStyle(whole, saved, style));

@@ -5,6 +5,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { capital, counted, inMs, lowerFirst } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { withPlaces } from "../runtime/bundle.js";
+import { answerOf } from "./change.js";
 import { drawCoverage } from "./covered.js";
 import { drawDone } from "./done.js";
 import { repetitionOf } from "../judge/faults.js";
@@ -32,8 +33,8 @@ const drawProgress = (share, label) =>
   html`<progress max="100" value=${Math.floor(share * 100)} aria-label=${label}></progress>`;
 
 /** The line below the editor, which stays in view whichever pane is open. @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawStatus(exercise, { grader, hunter, panes, change }) {
-  const { phase, words } = standingOf(exercise, grader, hunter, !change);
+export function drawStatus(exercise, { grader, hunter, panes }) {
+  const { phase, words } = standingOf(exercise, grader, hunter);
   return html`<div class="exercise-status ${phase}">
     ${icon(phase === "done" ? CircleCheck : phase === "fails" ? CircleX : Hourglass)}
     <p role="status">${words}</p>
@@ -43,11 +44,11 @@ export function drawStatus(exercise, { grader, hunter, panes, change }) {
   </div>`;
 }
 
-/** Sets apart the broken rule, what the nodes did, and the harm. @param {Failure} failure @param {string} code */
+/** Sets apart the broken rule, what the nodes did, and what came later. @param {Failure} failure @param {string} code */
 function drawFailure({ text, rule }, code) {
   const headline = `Broken rule: ${rule}`;
   return withPlaces(text, code)
-    .split(/(?=Broken rule: |The harm: )/)
+    .split(/(?=Broken rule: |Later in this run: )/)
     .flatMap((part) =>
       part.startsWith(headline)
         ? [html`<strong>${headline}</strong>`, html`<span>${part.slice(headline.length)}</span>`]
@@ -68,11 +69,11 @@ function drawPlaces(verdict, page) {
     return html`<p>
       <button class="link" title="Show the step of node ${node} at ${inMs(at_ms)}" @click=${show}>
         ${method}</button
-      >, ${lowerFirst(page.lineWords(line))}: ${reason}
+      >, ${lowerFirst(page.lineWords(line))}: <code>${reason}</code>
     </p>`;
   };
   return html`<section class="exercise-places">
-    <h4>Where to look</h4>
+    <h4>What ran</h4>
     ${places.map(drawPlace)}
   </section>`;
 }
@@ -115,7 +116,7 @@ function drawSearch({ hunter, change }) {
   const { isBusy, isShrinking, check, runs } = hunter;
   const doing = isShrinking ? "has found a fault, and shortens its run" : "is trying to break your code";
   const idle = change
-    ? "Some mistakes show only in the deep search."
+    ? "It may still find harm."
     : "The exercise is done only after the deep search.";
   return html`<div class="exercise-card exercise-search">
     <h3>The deep search ${isBusy ? doing : "has stopped"}</h3>
@@ -132,8 +133,29 @@ function drawSearch({ hunter, change }) {
   </div>`;
 }
 
+/**
+ * Says what a changed rule breaks.
+ * @param {Exercise} exercise
+ * @param {ExercisesPage} page
+ */
+function drawAnswer({ checks }, page) {
+  const { verdicts } = page.grader;
+  const { failed, words } = answerOf(verdicts);
+  const { kind, text = "" } = failed?.failure ?? {};
+  const isOver = verdicts.length === checks.length || kind === "answer";
+  const stall = kind === "progress" ? " All faults had ended, and the working code finishes this run." : "";
+  const details = failed
+    ? html`<p class="failure bad">${kind === "answer" ? "The harm: " : ""}${withPlaces(text, page.code)}${stall}</p>
+        <button @click=${() => void page.panel.watch(failed.name)}>Watch it fail</button>`
+    : html`<p>No client got a wrong answer, and no run stalled. That is no proof.</p>`;
+  return html`<h2 class="hidden">What breaks</h2>
+    ${failed || isOver ? html`<div class="exercise-card first-failure"><h3>${words}</h3>${details}</div>` : nothing}
+    ${isOver ? nothing : drawSearch(page)}`;
+}
+
 /** What matters most comes first: the first failure, or how far the code has come. @param {Exercise} exercise @param {ExercisesPage} page */
 export function drawResults(exercise, page) {
+  if (page.change) return drawAnswer(exercise, page);
   const { grader, hunter, guide, meter } = page;
   const { phase } = standingOf(exercise, grader, hunter);
   const { checks, part } = guide;

@@ -16,7 +16,7 @@ import {
   drawRunActions,
   drawWaiting,
 } from "./drawing.js";
-import { scenarioOf } from "../judge/format.js";
+import { exerciseFor, scenarioOf } from "../judge/format.js";
 import { Stage } from "./stage.js";
 import { PrintsList } from "./walk/prints-list.js";
 import { WalkPanel } from "./walk/walk-panel.js";
@@ -88,7 +88,9 @@ export class StagePanel {
 
   /** Fills an empty stage with a paused run. It prefers a check in which several nodes run the learner's code. */
   async preview() {
-    const { exercise, language } = this.page;
+    const { change, language, code } = this.page;
+    // A search has no run of its own.
+    const exercise = change ? exerciseFor(change.original, language, code) : this.page.exercise;
     if (!exercise || this.name) return;
     const check =
       exercise.checks.find(({ scenario }) => scenario.nodes > 1 && !scenario.parts) ?? exercise.checks[0];

@@ -1,5 +1,6 @@
 // Says how far the learner's code has come. Only verdicts on the current code can make an exercise done.
 
+import { answerOf } from "./change.js";
 import { counted } from "../../lib/format.js";
 import { isExtra } from "../judge/stages.js";
 
@@ -10,10 +11,9 @@ import { isExtra } from "../judge/stages.js";
  * @param {Exercise} exercise
  * @param {import("./grader.js").Grader} grader
  * @param {{ isBusy: boolean }} hunter
- * @param {boolean} [leads] whether the words name the check to work on next
  * @returns {{ phase: Phase, words: string }}
  */
-export function standingOf(exercise, grader, hunter, leads = true) {
+export function standingOf(exercise, grader, hunter) {
   const checks = exercise.checks
     .filter((check) => !isExtra(exercise, check))
     .sort((a, b) => (a.part ?? 0) - (b.part ?? 0));
@@ -25,13 +25,18 @@ export function standingOf(exercise, grader, hunter, leads = true) {
       `${grader.loaded < 100 ? "Loading" : "Starting"} Python. You can read and type meanwhile.`,
     );
   if (grader.syntaxError) return standing("fails", "The code has a syntax error.");
+  if (checks[0]?.judges) {
+    const { failed, words } = answerOf(grader.verdicts);
+    if (failed || grader.verdicts.length === count) return standing(failed ? "fails" : "done", words);
+    return hunter.isBusy || grader.state !== "done" ? standing("searching", "The search is running.") : standing("stopped", "The search has stopped.");
+  }
   // A failure of a quick check stands until the check has run again. The deep search may take a minute to get there.
   const known = checks.flatMap(({ name, deep }) =>
     deep && grader.isPending(name) ? [] : (grader.verdictOf(name) ?? []),
   );
   const passed = known.filter((verdict) => verdict.passed).length;
   const failed = known.find((verdict) => !verdict.passed);
-  const next = failed && leads ? ` Next: ${failed.name}.` : "";
+  const next = failed ? ` Next: ${failed.name}.` : "";
   const pending = checks.filter(({ name }) => grader.isPending(name));
   // A count of the checks that pass would take those that still run for failing ones.
   if (failed && grader.state !== "done" && pending.some(({ deep }) => !deep))

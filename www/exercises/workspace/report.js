@@ -65,12 +65,9 @@ export function failureLines(
     [["strong", `${source.place(line)}:`], ` ${text}`],
     ...row("code", line ? source.textAt(line) : undefined),
     ...row("check", check.demands),
-    ...places.flatMap((place, at) => [
-      ...row(`look ${at + 1}`, `${source.place(place.line)} in ${place.method}: ${place.reason}`),
-      ...row(
-        "",
-        `node ${place.node} at ${inMs(place.at_ms)}: ${place.link ?? `add &look=${at + 1} to the link below`}`,
-      ),
+    ...places.flatMap(({ line: called, node, at_ms, reason, link }, at) => [
+      ...row("ran", at_ms === places[at - 1]?.at_ms ? undefined : `at node ${node}, ${inMs(at_ms)}: ${link ?? `add &look=${at + 1} to the link below`}`),
+      ...row("", `${source.place(called)} ${reason}`),
     ]),
     ...row(
       "prints",
@@ -96,7 +93,8 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
     isChoice || exercise.checks.some((check) => check.name === name && !isExtra(exercise, check));
   const main = verdicts.filter(counts);
   const passed = main.filter((verdict) => verdict.passed).length;
-  const first = main.find(({ failure }) => failure);
+  const partOf = (/** @type {Verdict} */ { name }) => exercise.checks.find((it) => it.name === name)?.part ?? 0;
+  const [first] = main.filter(({ failure }) => failure).sort((a, b) => partOf(a) - partOf(b));
   const { runs, steps, reached, missed, linesNotRun, extra } = summaryOf(exercise, verdicts);
   const tally = `${passed} of ${main.length} ${isChoice ? "chosen " : ""}checks pass`;
   const sentence = (/** @type {unknown} */ isWanted, /** @type {string} */ text) =>

@@ -141,12 +141,14 @@ function lead() {
 
 function send_entries(node) {
   const prev_index = next_index[node] - 1;
+  // One append has the entries of one term.
+  const batch = entries.slice(prev_index).filter((it) => it.term === entries[prev_index].term);
   send(node, {
     type: "append",
     term,
     prev_index,
     prev_term: term_at(prev_index),
-    entries: entries.slice(prev_index),
+    entries: batch,
     commit,
   });
 }

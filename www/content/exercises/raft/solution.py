@@ -155,12 +155,14 @@ def lead():
 
 def send_entries(node):
     previous = next_index[node] - 1
+    # One append has the entries of one term.
+    batch = [it for it in entries[previous:] if it["term"] == entries[previous]["term"]]
     send(node, {
         "type": "append",
         "term": term,
         "prev_index": previous,
         "prev_term": term_at(previous),
-        "entries": entries[previous:],
+        "entries": batch,
         "commit": commit,
     })
 

@@ -27,6 +27,8 @@ const SLICE_MS = 1;
 const HOLD_MS = 1e9;
 /** The longest latency of a scenario that states none. */
 const LATENCY_MS = 15;
+/** How long a request may take after all faults have ended. */
+const HEALED_MS = 5000;
 
 export class LiveRun {
   /** Decides the fate of each new message between nodes. @type {((packet: Packet) => Fate) | null} */
@@ -192,6 +194,18 @@ export class LiveRun {
     for (const node of [...this.#down]) this.restart(node);
   }
 
+  /** Ends the faults after a wait in vain. The symptom stays only if its request still gets no answer. */
+  heal() {
+    const { client, call_ms } = this.symptom?.operation ?? {};
+    const request = this.requests.find((it) => it.client === client && it.call_ms === call_ms);
+    if (!this.route && !this.#hasCuts && this.#down.size + this.#paused.size === 0) return;
+    this.calm();
+    // Its first copy may have been lost.
+    const again = request && this.request(request.node, request.op);
+    if (!again || this.until(() => again.isAnswered, HEALED_MS)) this.symptom = null;
+    else if (this.symptom) this.symptom.at_ms = this.now;
+  }
+
   // How it lets time pass.
 
   /** @param {number} ms */
@@ -249,12 +263,12 @@ export class LiveRun {
   /**
    * Ends the run with a failure, because of what a client was told.
    * @param {string} rule @param {string} text
-   * @param {{ request?: Request, clue?: import("../rules/monitor.js").Clue }} [where]
+   * @param {{ request?: Request, kind?: "answer" | "progress", clue?: import("../rules/monitor.js").Clue }} [where]
    * @returns {never}
    */
-  fail(rule, text, { request, clue } = {}) {
+  fail(rule, text, { request, clue, kind = "answer" } = {}) {
     const at_ms = request?.return_ms ?? clue?.step?.at_ms ?? this.now;
-    this.symptom = { kind: "answer", rule, text, at_ms, operation: operationOf(request), clue };
+    this.symptom = { kind, rule, text, at_ms, operation: operationOf(request), clue };
     throw new RunEnded();
   }
 

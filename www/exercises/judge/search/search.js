@@ -29,7 +29,10 @@ const SHRINK_RUNS_MAX = 200;
  */
 export function* search({ exercise, check }, seed, tally, { shrinks = true, onProgress }) {
   const strategy = strategyOf(String(check.search), exercise.hunt);
-  const corpus = new Corpus(strategy, new Random(seed));
+  /** @type {typeof strategy.setup} */
+  const setup = (random, index) =>
+    check.judges && strategy.harmSetup && random.chance(40) ? strategy.harmSetup(random, index) : strategy.setup(random, index);
+  const corpus = new Corpus({ ...strategy, setup }, new Random(seed));
   const { steps = Infinity, runs = Infinity } = check;
   const report = (/** @type {"searching" | "shrinking"} */ phase) => {
     const [done, total] = tally.work / steps >= tally.runs / runs ? [tally.work, steps] : [tally.runs, runs];
@@ -54,7 +57,7 @@ export function* search({ exercise, check }, seed, tally, { shrinks = true, onPr
   const missed = strategy.situations.filter((name) => !corpus.has(name));
   if (!find || find.outcome.failure?.unfinished) return { find, reached, missed };
   if (shrinks) {
-    const share = EXTRA_SHARE * (check.steps ?? tally.work);
+    const share = check.judges ? 0 : EXTRA_SHARE * (check.steps ?? tally.work);
     const onRun = () => report("shrinking");
     const sequels = sequelSeeds(check.expect.rules);
     find = yield* withSequel(find, sequels, new Allowance(SEQUEL_STEPS, Infinity, onRun));

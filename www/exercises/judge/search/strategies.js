@@ -10,6 +10,7 @@ import { PBFT_STRATEGIES } from "../../pbft/adversary/index.js";
 import { raft, raftRepairs, raftRules } from "../../raft/adversary/index.js";
 import { raftLongLogs, raftOutages } from "../../raft/adversary/outages.js";
 import { raftHeartbeats, raftTimeouts, raftTimers } from "../../raft/adversary/timers.js";
+import { raftTurns } from "../../raft/adversary/turns.js";
 import { LONG_TEXTS } from "../../text/adversary/long.js";
 import { text, textClass, textWords } from "../../text/adversary/index.js";
 
@@ -24,6 +25,7 @@ export const STRATEGIES = {
   ...PAXOS_STRATEGIES,
   ...PBFT_STRATEGIES,
   raft,
+  "raft-turns": raftTurns,
   "raft-rules": raftRules,
   "raft-repairs": raftRepairs,
   "raft-timeouts": raftTimeouts,

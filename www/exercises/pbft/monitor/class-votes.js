@@ -7,7 +7,6 @@ import { entryOf } from "../../judge/rules/monitor.js";
 export const RULES = {
   genuine: "A message counts only if the node that it names has signed it.",
   signature: "A signature covers all that a message says, so that it fits no other message.",
-  digest: "Votes count together only if they are for the same request, with the same digest.",
   primary: "Only the primary of a view proposes requests in it.",
   proposal: "A node prepares only what the primary of that view has proposed.",
   oneRequest: "A node prepares only one request for a number in a view.",

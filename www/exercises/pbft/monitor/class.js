@@ -326,7 +326,7 @@ class PbftWatcher {
   }
 
   /**
-   * Says why a node has counted more votes than it had.
+   * Says which votes a node had, when it acted on too few.
    * @param {HonestNode} node @param {Step} step @param {Json} vote @param {string} action @param {number} count @param {Clue} clue
    */
   tooFew(node, step, vote, action, count, clue) {
@@ -336,14 +336,8 @@ class PbftWatcher {
     const others = node.votes
       .all(type)
       .filter((it) => slotOf(it) === slotOf(vote) && it.digest !== vote.digest);
-    const otherVoters = new Set(others.flatMap((it) => [...node.votes.voters(type, it)]));
-    const all = new Set([...otherVoters, ...node.votes.voters(type, vote)]).size;
-    if (others.length > 0 && all >= this.quorum && message.type === type) {
-      const [voter] = node.votes.voters(type, others[0]);
-      const reason = `${had}. Node ${voter} had voted for ${formatRequest(others[0].request)}`;
-      return this.broken(step, RULES.digest, `${action}. ${reason}`, { ...clue, at: [`self.${type}_log`] });
-    }
     const notes = [
+      ...(others.length > 0 ? [`It had also received ${type}s for ${formatRequest(others[0].request)}`] : []),
       ...(type === "prepare" && count > 1
         ? ["The primary counts once, though it sends a pre-prepare and a prepare"]
         : []),

@@ -202,7 +202,7 @@ export class Cluster {
       const { role, term } = this.state(node);
       const text = `Node ${node} is a ${role} in term ${term}, and has sent nothing for ${duration(TIMER_MS)}. The other nodes wait for it.`;
       const step = run.steps.findLast((it) => it.node === node);
-      run.fail(rule, text, { clue: { step, within: this.progress.jobs.timer } });
+      run.fail(rule, text, { kind: "progress", clue: { step, within: this.progress.jobs.timer } });
     }
     this.setDrift(node, drift_ppm);
     run.route = route;

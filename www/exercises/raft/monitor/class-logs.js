@@ -19,7 +19,7 @@ const RULES = {
   confirmed: "A leader counts only the copies that its followers have confirmed in its term.",
   stale: "A leader counts only replies to the appends of its current term.",
   apply: "A node applies only committed entries, and each of them once.",
-  discard: "A node discards only committed entries.",
+  start: "A log has no gap at its start: it begins with entry 1, or after committed entries.",
 };
 
 /** If logs share more entries than this, a message leaves out their beginning. */
@@ -51,7 +51,7 @@ export class Logs {
   changed(old, { kept, log, discarded: [count, lastTerm] = [0] }, note) {
     if (count > 0 && this.safe[count - 1]?.[0] !== lastTerm) {
       const action = `has a log that begins with index ${count} and term ${lastTerm}, but no such entry is committed. The first entry has index 1`;
-      throw new BrokenRule(RULES.discard, action, { note, at: ["self.log"] });
+      throw new BrokenRule(RULES.start, action, { note, at: ["self.log"] });
     }
     return [...this.safe.slice(0, count), ...old.slice(count, kept), ...log];
   }

@@ -23,12 +23,12 @@ export function walkStep({ inputs, commands }, onBeat = () => {}) {
       node.handle(input);
     }
     const outcome = handleFollowed(node, last, walker);
-    const { lines, isCut } = walker;
+    const { lines, calls, isCut } = walker;
     const failed = /^failed (.*)$/m.exec(commands)?.[1];
     if (failed)
       lines.at(-1)?.effects.push({ verb: "The node fails:", text: JSON.parse(failed), isError: true });
     const differs = outputOf(outcome.commands) !== outputOf(commands);
-    return { node: start.node, input: inputWords(last, style), lines, isCut, differs };
+    return { node: start.node, input: inputWords(last, style), lines, calls, isCut, differs };
   } finally {
     node.end?.();
   }

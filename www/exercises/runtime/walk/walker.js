@@ -7,6 +7,7 @@ import { commandEffect } from "./words.js";
 /** @import { Change, Effect, Reading, Shown, Variable, WalkedLine } from "./types" */
 /**
  * @typedef {object} Call
+ * @property {import("./types").Walk["calls"][number]} [listed]
  * @property {unknown} frame by which the tracer finds its variables
  * @property {string} name
  * @property {number} line of its current statement
@@ -30,11 +31,18 @@ const CALLS_SHOWN = 4;
 const EFFECTS_MAX = 8;
 /** What a driver or hidden code does in the learner's name after their function has returned. */
 const OUTPUTS = ["send", "broadcast", "reply"];
+/** The longest value in the list of calls. */
+const BRIEF_MAX = 32;
+
+/** @param {import("./types").Shown} value */
+const brief = (value) => (textOf(value).length > BRIEF_MAX ? "…" : textOf(value));
 
 export class Walker {
   /** @type {WalkedLine[]} */
   lines = [];
   isCut = false;
+  /** @type {import("./types").Walk["calls"]} */
+  calls = [];
   /** @type {Call[]} */
   #calls = [];
   /** @type {Running | null} */
@@ -92,6 +100,9 @@ export class Walker {
       // Between the learner's calls, only Synod changes fields.
       if (this.#calls.length === 0 && how !== "replayed") this.#takeFields(fields);
     }
+    const given = [...((how === "called" && call.locals) || [])].filter(([key]) => key !== "self");
+    const words = how === "called" ? given.map(([key, value]) => `${key}=${brief(value)}`).join(", ") : "…";
+    this.calls.push((call.listed = { name, line, text: `${name}(${words})` }));
     this.#calls.push(call);
     if (how !== "called") this.#open({ optional: true, isResumed: how !== "iterated" });
     return true;
@@ -102,6 +113,7 @@ export class Walker {
     const call = this.#calls.at(-1);
     if (++this.#statements > STATEMENTS_MAX) return false;
     if (!call || (this.#running?.call === call && call.line === line)) return true;
+    if (call.listed) call.listed.line ||= line;
     const isSkipped = !this.#visit(line);
     const gap = isSkipped && this.#running?.skipped ? this.#running : null;
     if (!gap) this.#close();
@@ -120,7 +132,8 @@ export class Walker {
     if (isTold) this.#add({ verb, text: textOf(value) });
     const staysOpen = running?.skipped && (this.#calls.length > 1 || this.#isFull);
     if (!staysOpen) this.#close();
-    this.#calls.pop();
+    const { listed } = this.#calls.pop() ?? {};
+    if (listed && verb === "Returns" && value !== "") listed.text += ` → ${brief(value)}`;
     const call = this.#calls.at(-1);
     if (call && staysOpen) Object.assign(running, { call, calls: [...this.#calls] });
     else if (call) this.#open({ optional: true });

@@ -2,6 +2,7 @@
 
 import { html, render } from "../../../lib/dom.js";
 import { listenForKeys } from "../../../lib/keys.js";
+import { menuButton } from "../../../lib/menu.js";
 import { readDoor } from "./tasks.js";
 import { errorWords, notice } from "../../../lib/notices.js";
 import { ownHash, routeHash } from "../../../run/links/route.js";
@@ -20,6 +21,16 @@ const SYSTEMS = [
   ["sequence", "Replicated text", "everybody types at once"],
 ];
 
+/** The exercises whose ids differ from those of their systems. @type {Record<string, string>} */
+const EXERCISES = { kv: "clocks", sequence: "text" };
+
+/** Each system's exercise, as a Python class. */
+const exerciseItems = () =>
+  SYSTEMS.map(([page, label]) => ({
+    label,
+    run: () => void (location.hash = routeHash("exercises", { lesson: EXERCISES[page] ?? page, style: "class" })),
+  }));
+
 export class HomePage {
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -37,6 +48,7 @@ export class HomePage {
           <nav class="door-ways" aria-label="Ways into Synod">
             <p>
               <a href=${routeHash("learn")}>Take the course</a>,
+              ${menuButton("write a protocol", exerciseItems, { kind: "link", title: "Exercises" })},
               <a href=${routeHash("position")}>set up a position</a>, or play with a cluster of your own:
             </p>
             <ul>

@@ -279,6 +279,8 @@ class Driver:
             text = f"“{missing[1]}” belongs to the demonstration, which Synod skips. {_ADVICE}"
         elif (missing and missing[1] in _WITHHELD) or _GUESSED.search(text):
             text = f"{text.removesuffix('.')}{'' if text[-1] == '?' else '.'} {_ADVICE}"
+        elif re.match(r"KeyError: 'node\d+'", text) and "call_peer" in self._supplied:
+            text += f". Each node runs alone, so no dictionary has the other nodes' objects. {_ADVICE}"
         elif "'NoneType' object" in text and "call_peer" in self._supplied and not self.ONE_WAY:
             text += ". call_peer returns None if no reply comes in time, or if the method returns nothing"
         return text, line or self.line_of(self._called)
