@@ -10,7 +10,7 @@ import { buildProgram } from "../tools/program.js";
 
 const SECONDS = Number(process.env.SYNOD_SECONDS ?? 240);
 const SEED = process.env.SYNOD_SEED ?? "1";
-const RAFT = resolve(process.env.SYNOD_RAFT ?? "../shared/reports/turn4/program/raft.py");
+const RAFT = resolve(process.env.SYNOD_RAFT ?? "tests/data/raft-with-planted-bugs.py");
 /** The bugs that show only after a restart. */
 const NEEDS_KILL = /forget|persisted|durable|no-disk/;
 

@@ -20,8 +20,11 @@ export const SOURCES = JSON.parse(
 
 /** The data is outside the checkout, because its licences differ from ours. */
 const FOLDER = resolve(cache, "public");
-/** A file that is here needs no download. */
-const BESIDE_CHECKOUT = fileURLToPath(new URL("../../shared", import.meta.url));
+/** The folder of outside data. A file that is here needs no download. */
+export const OUTSIDE = resolve(
+  fileURLToPath(new URL("..", import.meta.url)),
+  process.env.SYNOD_DATA ?? "../shared",
+);
 
 /**
  * Returns where a listed file is, or where it belongs if it is missing. tests/common/public_path.rs does the same for Rust.
@@ -31,7 +34,7 @@ export function pathOf(file) {
   const traces = process.env.SYNOD_TRACES;
   if (traces && file.startsWith("traces/")) return join(traces, file.slice("traces/".length));
   const cached = join(FOLDER, file);
-  return [cached, join(BESIDE_CHECKOUT, file)].find(existsSync) ?? cached;
+  return [cached, join(OUTSIDE, file)].find(existsSync) ?? cached;
 }
 
 /** Returns the paths of the listed files that this machine lacks. */

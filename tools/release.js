@@ -48,6 +48,9 @@ export async function release({ isNpmOnly = false } = {}) {
   const { version } = JSON.parse(readFileSync("package.json", "utf8"));
   if (!readFileSync("Cargo.toml", "utf8").includes(`\nversion = "${version}"`))
     throw new Failure(`package.json has the version ${version}, but Cargo.toml has another.`);
+  const { GITHUB_REF_TYPE: kind, GITHUB_REF_NAME: tag } = process.env;
+  if (kind === "tag" && tag !== `v${version}`)
+    throw new Failure(`The tag is ${tag}, but the version is ${version}.`);
   await build();
   for (const folder of [OUT, STAGE]) {
     rmSync(folder, { recursive: true, force: true });

@@ -39,7 +39,6 @@ const LONG_RUNS = "32000";
  */
 const CONDITIONAL = [
   { names: ["runtimes::long_", "hunts::long_"], holds: (env) => Boolean(env.SYNOD_LONG) },
-  { names: ["_in_shared_"], holds: () => existsSync("../shared") },
   {
     names: ["public::", "traces::", "the_histories_of_elle"],
     holds: () => usesPublicData(missingPublicData(), Boolean(process.env.CI)),

@@ -1,5 +1,5 @@
-# Tests each change, runs the long tests and those on macOS each week, publishes the page from main, and attaches the release files to a tag such as v0.1.0.
-# docs/CONTRIBUTING.md lists the settings that the repository needs.
+# Tests each change, runs the long tests and those on macOS each week, publishes the page from main, and attaches the release files to a tag such as v0.1.6.
+# docs/guides/deploy.md lists the settings that the repository needs.
 name: CI
 
 on:
@@ -13,6 +13,11 @@ on:
 
 permissions:
   contents: read
+
+# A new push ends the earlier run of its pull request.
+concurrency:
+  group: ${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
 
 jobs:
   test:
@@ -47,15 +52,19 @@ jobs:
     runs-on: ubuntu-24.04
     container: rust:1.95.0-bookworm
     timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [checker, cli, commit, course, editor, exercises, grader, harness, hunt, kv, locks, paxos, pbft, playground, positions, raft, relay, runtime, sequence, simulator, site, tools, workbench]
     steps:
       - uses: actions/checkout@v6.0.2
       - uses: ./.github/actions/tools
       - name: Download the public test data
         run: node tools/public-data.js
-      - run: ./build.sh test long
+      - run: ./build.sh test long ${{ matrix.part }}
 
   page:
-    if: github.ref == 'refs/heads/main'
+    if: github.ref == 'refs/heads/main' && vars.SYNOD_PAGES == 'true'
     needs: test
     runs-on: ubuntu-24.04
     permissions:

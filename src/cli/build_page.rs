@@ -131,7 +131,7 @@ fn node_version() -> Option<(u32, u32)> {
 
 fn without_page(reason: &str) -> Option<PathBuf> {
     println!(
-        "cargo::warning=synod is built without its page: {reason}. Only `synod serve` and `synod open` need the page."
+        "cargo::warning=synod is built without its page: {reason}. It cannot show anything in a browser, or list the notices of other software."
     );
     None
 }

@@ -108,11 +108,13 @@ pub fn earlier_rules(scenario: &Scenario, run: &dyn Simulation) -> Option<String
     let has_snapshots = scenario.options["snapshot_every"].as_u64() > Some(0);
     let flaw = match (scenario.protocol.as_str(), scenario.version) {
         (_, FORMAT_VERSION..) => return None,
-        ("pbft", ..3) => "a replica that has missed messages can stay behind",
-        ("kv", ..3) => "the context that a put returns may not cover that put",
+        ("pbft", ..=2) => "a replica that has missed messages can stay behind",
+        ("kv", ..=2) => "the context that a put returns may not cover that put",
         ("raft" | "locks", _) if changes_members => "a join can stall for ever",
         ("raft" | "locks" | "paxos", _) if has_snapshots => "a slow snapshot can cause elections",
-        _ if does(|it| matches!(it, Action::Bandwidth { .. })) => "all messages of a node wait in one queue",
+        _ if does(|it| matches!(it, Action::Bandwidth { .. })) => {
+            "all messages of a node wait in one queue"
+        }
         _ => return None,
     };
     Some(format!(

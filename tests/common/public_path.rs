@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 /// Returns the path of a file that tests/data/public.json lists. The file may be missing.
 ///
-/// The file is in the cache, or else in the folder `shared` beside the checkout. `SYNOD_TRACES` can name
+/// The file is in the cache, or else in the folder that `SYNOD_DATA` names. `SYNOD_TRACES` can name
 /// another folder for the editing traces.
 pub fn public_path(file: &str) -> PathBuf {
     let folder_in = |variable: &str| env::var_os(variable).map(PathBuf::from);
@@ -19,6 +19,6 @@ pub fn public_path(file: &str) -> PathBuf {
     let checkout = folders.find(|it| it.join("build.sh").exists()).expect("a checkout");
     // A relative cache starts at the checkout, also for the tests of another crate.
     let cached = checkout.join(cache).join("public").join(file);
-    let beside = checkout.join("../shared").join(file);
+    let beside = checkout.join(folder_in("SYNOD_DATA").unwrap_or("../shared".into())).join(file);
     if !cached.exists() && beside.exists() { beside } else { cached }
 }

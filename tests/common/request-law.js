@@ -11,7 +11,8 @@ import { FREE_SIZES, freePlay } from "./free-play.js";
 import { randomMove } from "./random-moves.js";
 
 /** The law excludes liars, other options and held messages. */
-const PLAIN = /^(request|crash|restart|pause|resume|isolate|reconnect|partition|heal|timeout|drop|duplicate)$/;
+const PLAIN =
+  /^(request|crash|restart|pause|resume|isolate|reconnect|partition|heal|timeout|drop|duplicate)$/;
 const ROUNDS = 3;
 /** In seconds on screen. A request may have to replace PBFT's primary, or find a node by itself. */
 const SECONDS = { while: 25, usual: 5, search: 15 };
@@ -54,7 +55,8 @@ function offers(run) {
 function hasQuorum(moment, client, node) {
   const asked = reachedBy(moment, { client });
   const isCentral = (id) =>
-    reachedBy(moment, { node: id }).filter((other) => asked.includes(other)).length >= moment.nodes.length - 1;
+    reachedBy(moment, { node: id }).filter((other) => asked.includes(other)).length >=
+    moment.nodes.length - 1;
   return asked.some((id) => id === (node ?? id) && isCentral(id));
 }
 
@@ -65,7 +67,9 @@ function checkRequest(run, { actions, node }, isSettled) {
   const isOwed = isSettled && hasQuorum(momentOf(player), client, node);
   const waiting = player.queued.filter((each) => each.client === client).length;
   player.act(actions);
-  player.seek(now + virtual(node === undefined ? SECONDS.search : SECONDS.usual) * (isSettled ? 1 : 2 + waiting));
+  player.seek(
+    now + virtual(node === undefined ? SECONDS.search : SECONDS.usual) * (isSettled ? 1 : 2 + waiting),
+  );
   player.frame();
   const sim = player.simulation;
   const request = sim.requests(client).at(-1);

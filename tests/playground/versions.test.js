@@ -25,7 +25,11 @@ test("each scenario, counterexample, puzzle and chapter has the latest version",
 });
 
 test("no experiment or example names an earlier version", () => {
-  const files = [...filesIn("www/features/experiments", /\.js$/), ...filesIn("examples", /^\w+\.rs$/), "src/lib.rs"];
+  const files = [
+    ...filesIn("www/features/experiments", /\.js$/),
+    ...filesIn("examples", /^\w+\.rs$/),
+    "src/lib.rs",
+  ];
   for (const file of files)
     for (const [, version] of readFileSync(file, "utf8").matchAll(/\bversion"?: (\d+)/g))
       assert.equal(Number(version), SCENARIO_VERSION, file);

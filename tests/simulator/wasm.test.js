@@ -5,7 +5,7 @@ import { initSync, version } from "../../www/pkg/raft.js";
 
 test("the module that is served loads in Node", () => {
   initSync({ module: readFileSync("www/pkg/raft_bg.wasm") });
-  assert.equal(version(), "0.1.0");
+  assert.equal(version(), JSON.parse(readFileSync("package.json", "utf8")).version);
 });
 
 test("a protocol's module does not link the other protocols", () => {

@@ -70,7 +70,9 @@ const OTHERS = {
     load: async () => (await import("../features/recording/page.js")).RecordingPage,
   },
   cluster: {
- title: "The real cluster", load: async () => (await import("../features/cluster/page.js")).ClusterPage },
+    title: "The real cluster",
+    load: async () => (await import("../features/cluster/page.js")).ClusterPage,
+  },
   exercises: {
     title: "Exercises",
     load: async () => (await import("../exercises/workbench/page.js")).ExercisesPage,

@@ -1,10 +1,9 @@
 #!/usr/bin/env node
 // The npm package's program: serves the page, analyses positions, helps to solve and grade exercises, or names a page's relay.
 // The native program has the other commands: docs/reference/commands.md.
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { ROOT, readJson } from "../system/files.js";
+import { version } from "../system/files.js";
 import { servePage } from "../exercises/workspace/links.js";
 import { quoted } from "../exercises/workspace/options.js";
 import { storeIn } from "../exercises/workspace/store.js";
@@ -33,7 +32,6 @@ function needsNative(reason, words) {
   return new Error([`${reason} ${GET_NATIVE}`, "Then run, without npx:", command, ...inPage].join("\n"));
 }
 
-const version = () => readJson(join(ROOT, "package.json")).version;
 
 async function serve() {
   const { values, positionals } = parseArgs({ options: { port: { type: "string" } }, strict: false });

@@ -268,8 +268,7 @@ export class Scene {
             ${icon(RotateCcw)}
           </button>
         </div>
-        ${steps === nothing ? this.timeBar.host : html`<div class="steps-host">${steps}</div>`}
-        ${more}`;
+        ${steps === nothing ? this.timeBar.host : html`<div class="steps-host">${steps}</div>`} ${more}`;
     }
     return html`<button class="scene-play" @click=${() => player.toggle()}>
         ${icon(playing ? Pause : Play)} ${playing ? "Pause" : "Play"}

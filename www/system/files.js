@@ -27,3 +27,6 @@ export function readJson(file) {
     throw new Failure(`${file}: ${error instanceof Error ? error.message : error}`);
   }
 }
+
+/** Synod's version. @returns {string} */
+export const version = () => readJson(join(ROOT, "package.json")).version;

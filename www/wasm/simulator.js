@@ -9,6 +9,7 @@ import { once } from "../lib/once.js";
  * @property {(protocol: string) => ProtocolInfo} describe
  * @property {new (scenario: Scenario) => Simulation} Simulation
  * @property {typeof import("../pkg/raft.js").earlier_default} earlier_default
+ * @property {() => string} version
  * @property {() => never} panic_for_test
  * @property {(program: typeof import("../exercises/runtime/known.js").known) => void} [setProgram] only in the module
  *   that runs the user's code
@@ -67,6 +68,9 @@ function moduleOf(protocol) {
   if (!runs) throw new Error(`What runs “${protocol}” has not been fetched`);
   return runs;
 }
+
+/** Synod's version. @param {string} protocol any that is loaded */
+export const versionOf = (protocol) => moduleOf(protocol).version();
 
 /** @param {string} protocol must be loaded */
 export function protocolInfo(protocol) {

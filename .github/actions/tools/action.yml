@@ -33,5 +33,6 @@ runs:
           /usr/local/cargo/registry
           ~/.npm
           target
-        key: ${{ inputs.cache }}-${{ hashFiles('.github/actions/tools/action.yml') }}-${{ hashFiles('Cargo.lock', 'package-lock.json') }}
+        # GitHub never updates the cache of an existing key.
+        key: ${{ inputs.cache }}-${{ hashFiles('.github/actions/tools/action.yml') }}-${{ github.sha }}
         restore-keys: ${{ inputs.cache }}-${{ hashFiles('.github/actions/tools/action.yml') }}-

@@ -21,7 +21,14 @@ const ROUNDS: usize = 3;
 
 /// The number of clients, whether they share one lock, and whether they ask the leader.
 type Row = (usize, bool, bool);
-const ROWS: [Row; 6] = [(1, false, true), (16, false, true), (256, false, true), (16, true, true), (256, true, true), (16, false, false)];
+const ROWS: [Row; 6] = [
+    (1, false, true),
+    (16, false, true),
+    (256, false, true),
+    (16, true, true),
+    (256, true, true),
+    (16, false, false),
+];
 
 /// The seconds for which this process has used a core.
 fn own_time() -> Result<f64> {
@@ -41,7 +48,10 @@ async fn connect_all<C: Client>(nodes: &Nodes, count: usize, leads: bool) -> Res
 }
 
 /// Returns the number of pairs that end in the measured time, and a line for the table.
-async fn throughput<C: Client>(nodes: Nodes, (count, is_shared, leads): Row) -> Result<(usize, String)> {
+async fn throughput<C: Client>(
+    nodes: Nodes,
+    (count, is_shared, leads): Row,
+) -> Result<(usize, String)> {
     let clients = connect_all::<C>(&nodes, count, leads).await?;
     let (start, used) = (Instant::now(), own_time()?);
     let mut tasks = JoinSet::new();
@@ -89,7 +99,8 @@ async fn failover<C: Client>(mut nodes: Nodes) -> Result<String> {
 async fn million_locks(nodes: Nodes) -> Result<()> {
     for step in 1..=5 {
         let mut tasks = JoinSet::new();
-        for (index, mut client) in connect_all::<Synod>(&nodes, 250, true).await?.into_iter().enumerate()
+        for (index, mut client) in
+            connect_all::<Synod>(&nodes, 250, true).await?.into_iter().enumerate()
         {
             tasks.spawn_local(async move {
                 for round in 0..800 {

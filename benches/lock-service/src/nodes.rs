@@ -63,7 +63,8 @@ impl Nodes {
         let start = Instant::now();
         while start.elapsed() < Duration::from_secs(30) {
             for (id, port) in self.ports.into_iter().enumerate() {
-                let connected = tokio::time::timeout(Duration::from_secs(1), C::connect(port, true));
+                let connected =
+                    tokio::time::timeout(Duration::from_secs(1), C::connect(port, true));
                 if let Ok(Ok(client)) = connected.await {
                     return Ok((id, client));
                 }

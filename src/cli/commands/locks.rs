@@ -49,7 +49,9 @@ pub fn command() -> Command {
     let status = Command::new("status")
         .about("Shows the nodes, the holders and the queues")
         .arg(options::flag("json", "Prints JSON"));
-    let watch = Command::new("watch").about("Shows the running cluster in the browser").args(open::browser_options());
+    let watch = Command::new("watch")
+        .about("Shows the running cluster in the browser")
+        .args(open::browser_options());
     let secret = format!(
         "Addresses other than loopback need the same secret in {SECRET_VARIABLE}, for nodes and clients. Traffic is not encrypted."
     );
@@ -58,7 +60,8 @@ pub fn command() -> Command {
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommands(
-            [serve_command(), run_command(), status, watch].map(|it| it.arg(&nodes).after_help(&secret)),
+            [serve_command(), run_command(), status, watch]
+                .map(|it| it.arg(&nodes).after_help(&secret)),
         )
         .subcommand(Command::new(WATCHDOG).hide(true).arg(Arg::new("client").required(true)))
 }
@@ -93,7 +96,12 @@ fn run_command() -> Command {
         .arg(Arg::new("lock").value_name("LOCK").help("The lock's name").required(true))
         .arg(words.required(true))
         .arg(options::flag("shared", "Shares the lock with others that give this option"))
-        .arg(seconds("wait", "Gives up after this time [default: only after 10 s without a leader]", 0.0, 31_536_000.0))
+        .arg(seconds(
+            "wait",
+            "Gives up after this time [default: only after 10 s without a leader]",
+            0.0,
+            31_536_000.0,
+        ))
         .arg(seconds("ttl", ttl, 1.0, 3_600.0))
 }
 
@@ -102,7 +110,9 @@ pub fn run(args: &ArgMatches) -> ExitCode {
         Some(("serve", args)) => serve(args).map(|()| 0),
         Some(("run", args)) => hold(args),
         Some(("status", args)) => show(args).map(|()| 0),
-        Some(("watch", args)) => Cluster::of(args).and_then(|it| watch::serve(Client::new(it), args)).map(|()| 0),
+        Some(("watch", args)) => {
+            Cluster::of(args).and_then(|it| watch::serve(Client::new(it), args)).map(|()| 0)
+        }
         Some((_, args)) => {
             args.get_one::<String>("client").inspect(|client| Watchdog::run(client));
             Ok(0)

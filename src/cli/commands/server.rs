@@ -9,9 +9,9 @@ use axum::http::request::Parts;
 use axum::http::{Method, StatusCode, Uri};
 use axum::response::{AppendHeaders, IntoResponse, Response};
 use clap::{Arg, ArgMatches, ValueHint, value_parser};
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener};
-use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use synod_relay::{Files, public_address};
 

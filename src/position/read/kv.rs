@@ -61,7 +61,8 @@ fn equations(line: Line) -> Vec<Line> {
         vector.trim_start().starts_with(OPENING).then_some(Line { text, ..line })
     };
     let mut rest = line.text.as_str();
-    let all: Option<Vec<Line>> = std::iter::from_fn(|| (!rest.is_empty()).then(|| equation(&mut rest))).collect();
+    let all: Option<Vec<Line>> =
+        std::iter::from_fn(|| (!rest.is_empty()).then(|| equation(&mut rest))).collect();
     all.filter(|all| !all.is_empty()).unwrap_or(vec![line])
 }
 

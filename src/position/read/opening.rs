@@ -6,7 +6,9 @@
 use super::lines::TAB;
 use super::name::{Grammar, Row, Style};
 use super::signs;
-use super::words::{DOWN, INDEX, NODE, NOTHING, ROLE, TITLE, counts_up, has_digit, is_number, words};
+use super::words::{
+    DOWN, INDEX, NODE, NOTHING, ROLE, TITLE, counts_up, has_digit, is_number, words,
+};
 use crate::position::limits::quoted;
 
 pub(super) enum Opening {
@@ -68,13 +70,17 @@ impl Candidate<'_> {
         let Candidate { row, below, .. } = *self;
         let parts = signs::items(&row.body);
         let is_datum = |it: &&&str| {
-            it.starts_with(|sign: char| sign.is_ascii_digit()) && !is_date(it) || NOTHING.has(it) || DOWN.has(it)
+            it.starts_with(|sign: char| sign.is_ascii_digit()) && !is_date(it)
+                || NOTHING.has(it)
+                || DOWN.has(it)
         };
         let is_alike = below.iter().any(|other| other.style == row.style);
         let is_series = |it: &Row| shares_stem(it, below) && !shares_stem(row, below);
         let counts_nodes = parts.get(1).is_some_and(|it| NODE.has(it.trim_end_matches('s')));
         let data = match row.style {
-            Style::Marked if is_alike && !is_number(&row.name) => parts.iter().filter(is_datum).count(),
+            Style::Marked if is_alike && !is_number(&row.name) => {
+                parts.iter().filter(is_datum).count()
+            }
             _ => parts.iter().filter(|it| !(grammar.is_key)(it)).take_while(is_datum).count(),
         };
         let numbers = parts.iter().filter(|it| has_digit(it)).count();

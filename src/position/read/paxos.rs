@@ -58,7 +58,8 @@ impl Field {
 
     /// A column's label may have more words, as “highest ballot promised” does.
     fn of_column(label: &str) -> Option<Field> {
-        const FILLERS: Vocabulary = Vocabulary("highest last latest ballot proposal round number no");
+        const FILLERS: Vocabulary =
+            Vocabulary("highest last latest ballot proposal round number no");
         let rest = words(label.split('(').next()?).filter(|word| !FILLERS.has(word));
         Field::named(label).or_else(|| Field::named(&String::from_iter(rest)))
     }
@@ -115,8 +116,10 @@ fn columns_of(table: &Table) -> Result<Vec<Field>, PositionError> {
     };
     // `3 A@2` and `promised=3` in one column say themselves what they are.
     let own = table.labels();
-    let is_bare = |row: &Row| own.len() > 1 && !row.body.contains('=') || signs::items(&row.body).len() == 1;
-    let column = own.iter().find(|it| Field::of_column(it).is_none() && table.rows.iter().all(is_bare));
+    let is_bare =
+        |row: &Row| own.len() > 1 && !row.body.contains('=') || signs::items(&row.body).len() == 1;
+    let column =
+        own.iter().find(|it| Field::of_column(it).is_none() && table.rows.iter().all(is_bare));
     let unknown = unknown.next().zip(table.rows.iter().find(is_ambiguous));
     if let Some((label, row)) = unknown.or(column.zip(table.rows.first())) {
         let cause = format!(

@@ -17,7 +17,10 @@ use std::str::FromStr;
 pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), PositionError> {
     let mut table = Table::read(&lines(text, Some(";"))?, &GRAMMAR)?;
     let mut logs = table.map(|row| Log::read(&row.body))?;
-    check_header(&table).and_then(|()| check_columns(&logs, &table)).and_then(|()| check_rows(&logs, &table)).map_err(|it| table.locate(it))?;
+    check_header(&table)
+        .and_then(|()| check_columns(&logs, &table))
+        .and_then(|()| check_rows(&logs, &table))
+        .map_err(|it| table.locate(it))?;
     let down = read_remarks(&mut logs, &mut table);
     let hidden = hidden_entries(&logs, &mut table)?;
     let mut terms = terms_of(&logs, hidden, &mut table).map_err(|error| table.locate(error))?;
@@ -87,7 +90,8 @@ fn check_columns(logs: &[Log], table: &Table) -> Result<(), PositionError> {
     labels.retain(|label| !NO_NUMBERS.has(label));
     labels.dedup();
     let have = |count: usize| {
-        let is_such = |log: &Log| log.entries.len() == count && log.entries.iter().all(|it| it.is_number());
+        let is_such =
+            |log: &Log| log.entries.len() == count && log.entries.iter().all(|it| it.is_number());
         logs.iter().all(|log| is_such(log) || log.entries.is_empty())
     };
     let is_unknown = |label: &&&str| match labels.len() {

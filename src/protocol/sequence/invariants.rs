@@ -83,8 +83,12 @@ impl Monitor<Sequence> for Invariants {
             Milestone::Waits { .. } => self.early += 1,
             Milestone::Knew { .. } => self.again += 1,
             // No further edit may follow.
-            Milestone::Even { .. } if before.skipped > 0 && before.is_even => watch.check_text(core, &[], &mut before),
-            Milestone::Even { .. } if before.skipped > 0 => Arc::make_mut(&mut before).is_even = true,
+            Milestone::Even { .. } if before.skipped > 0 && before.is_even => {
+                watch.check_text(core, &[], &mut before)
+            }
+            Milestone::Even { .. } if before.skipped > 0 => {
+                Arc::make_mut(&mut before).is_even = true
+            }
             Milestone::Even { .. } | Milestone::Reborn { .. } => {}
         }
         self.held.insert(node, before);
@@ -204,7 +208,8 @@ impl Watch<'_> {
             (self.all.oracle.text(&version), apply_changes(changes, &before.text));
         let text = core.document().text();
         let wrong = expected != text || before.wrong;
-        let held = Arc::new(Held { version, len: text.chars().count(), text, wrong, ..Held::default() });
+        let held =
+            Arc::new(Held { version, len: text.chars().count(), text, wrong, ..Held::default() });
         if told.as_ref() != Some(&held.text) {
             let (old, new) = (short(&before.text), short(&held.text));
             let text = format!("reports changes that do not turn “{old}” into “{new}”");
@@ -230,7 +235,8 @@ impl Watch<'_> {
         let told = told.chain(held.text[range.end..].chars().take(AROUND));
         let oracle = &self.all.oracle;
         let mut pairs = told.zip(oracle.visible(version, first));
-        (len == oracle.len(version) && pairs.all(|(told, it)| told == oracle.letter(it).letter)).then_some(())?;
+        (len == oracle.len(version) && pairs.all(|(told, it)| told == oracle.letter(it).letter))
+            .then_some(())?;
         drop(pairs);
         held.text.replace_range(range, &change.text);
         held.version.clone_from(version);

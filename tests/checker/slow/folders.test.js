@@ -13,6 +13,7 @@ import {
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { after, test } from "node:test";
+import { OUTSIDE } from "../../../tools/public-data.js";
 import { answer } from "../../../www/features/histories/answer.js";
 import { readFolder } from "../../../www/features/histories/folder.js";
 import { headline, objectWords, summary } from "../../../www/features/histories/words.js";
@@ -187,7 +188,7 @@ test("the user's options replace what a folder says", async () => {
   assert.equal(await verdictOn(stale, level), "yes rw_register");
 });
 
-for (const root of ["tests/data", "../shared"])
+for (const root of ["tests/data", OUTSIDE])
   test(
     `each sample folder in ${root} gets one verdict`,
     { skip: !existsSync(root) && `there is no ${root}` },

@@ -11,7 +11,10 @@ pub fn swap_and_repair(cluster: &mut Cluster, id: usize, journal: &[u8]) {
     cluster.start(id);
     let (mut process, mut log) = cluster.nodes[id].take().unwrap();
     let said = line_with("stops", &mut log);
-    assert!(said.contains(&format!("node-{id}.journal: the file is from another cluster")), "{said}");
+    assert!(
+        said.contains(&format!("node-{id}.journal: the file is from another cluster")),
+        "{said}"
+    );
     assert_eq!(process.0.wait().unwrap().code(), Some(2));
 
     let [repair, status] = [1, 3].map(|place| {
@@ -67,7 +70,8 @@ fn released_journals_get_one_identity_and_fit_no_other_cluster() {
     for lock in ["second", "third"] {
         old.api.acquire("ann", lock);
     }
-    let [one, two] = [1, 2].map(|id| old.api.call_at(id, "/node", &Value::Null).1["cluster"].take());
+    let [one, two] =
+        [1, 2].map(|id| old.api.call_at(id, "/node", &Value::Null).1["cluster"].take());
     assert!(one.is_string() && one == two, "{one} {two}");
 
     let mut cluster = Cluster::stopped(3, "");

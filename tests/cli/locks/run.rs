@@ -126,9 +126,12 @@ fn in_a_terminal_the_command_decides_about_ctrl_c() {
 #[test]
 fn a_nested_command_that_waits_for_its_parent_is_refused() {
     let cluster = Cluster::running(1, "");
-    for (setting, cause) in [("A=1", "which waits for its child"), ("SYNOD_LOCK_CLIENT=", "timed out")] {
+    for (setting, cause) in
+        [("A=1", "which waits for its child"), ("SYNOD_LOCK_CLIENT=", "timed out")]
+    {
         let inner = ["env", setting, crate::PROGRAM, "locks", "run", "--wait", "0.5", "a", "true"];
-        let (code, _, said) = run(&mut cluster.locks("", &[&["run", "a", "--"][..], &inner].concat()), "");
+        let (code, _, said) =
+            run(&mut cluster.locks("", &[&["run", "a", "--"][..], &inner].concat()), "");
         assert_eq!((code, said.contains(cause)), (75, true), "{said}");
     }
 }
@@ -150,7 +153,8 @@ fn the_command_gets_a_signal_once_and_cleans_up_under_its_lock() {
     let cluster = Cluster::running(1, "");
     // The cleanup is a wait for the lock, which a second signal would end.
     let cleanup = "SYNOD_LOCK_CLIENT= \"$0\" locks run --wait 0.4 a true; exit $?";
-    let script = format!("trap '{cleanup}' TERM; sh -c 'echo running; exec tail -f /dev/null' & wait");
+    let script =
+        format!("trap '{cleanup}' TERM; sh -c 'echo running; exec tail -f /dev/null' & wait");
     for target in ["", "-"] {
         let mut command = cluster.locks("", &["run", "a", "sh", "-c", &script, crate::PROGRAM]);
         let mut holder = Process(command.process_group(0).stdout(Stdio::piped()).spawn().unwrap());

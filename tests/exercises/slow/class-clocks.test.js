@@ -10,7 +10,7 @@ import { benchOf, testOwnClass } from "../class-replicas.js";
 import { exerciseOf, forDesign, run } from "../run.js";
 import { LONG, sampleOf } from "../../common/sample.js";
 import { lineIn, replaced, withBodies, withLine } from "../edits.js";
-import { CASES, caseOf, needs } from "../shared.js";
+import { caseOf } from "../samples.js";
 import { KEEP_DIFFERENT, completed, mended, withClockForEachKey } from "../starters/clocks.js";
 import { standInFor } from "../starters/read.js";
 
@@ -74,16 +74,14 @@ for (const [name, wrong] of sampleOf(Object.entries(variants.SUBTLE)))
     assert.ok(failure.line);
   });
 
-test("the adversary finds the reported mistakes early", needs(CASES), () => {
+test("the adversary finds the sample mistakes early", () => {
   const check = checkOf("Adversary");
   for (const name of ["clocks-fixed-members", "clocks-ignores-resolver"])
     for (const seed of [1, 2])
       assert.equal(verdictOf(caseOf(name), { ...check, steps: check.steps / 3 }, seed).failure?.kind, "rule");
 });
 
-test("the reported control passes", needs(CASES, LONG), () =>
-  assertPasses(caseOf("clocks-control"), REQUIRED),
-);
+test("the sample control passes", LONG, () => assertPasses(caseOf("clocks-control"), REQUIRED));
 
 test("a write that is dropped for an equal value is not blamed on a clock", () => {
   const code = variants.codeOf(variants.WRONG["takes equal values for copies"]);

@@ -11,7 +11,7 @@ import { changed, classExercise } from "../class-variants.js";
 import { exerciseOf, run } from "../run.js";
 import { LONG } from "../../common/sample.js";
 import { lineIn } from "../edits.js";
-import { CASES, caseOf, needs } from "../shared.js";
+import { caseOf, needs } from "../samples.js";
 import { completed, mended } from "../starters/locks.js";
 import { standInFor } from "../starters/read.js";
 
@@ -40,7 +40,7 @@ test("the completed stand-in decides before it replicates", () => {
   const { text, line } = shrunk(code, "A leader is cut off");
   assert.match(
     text,
-    /only after Raft has committed it.* Node 0 answered .* with True before a majority.*The harm/,
+    /only after Raft has committed it.* Node 0 answered .* with True before a majority.*Later in this run/,
   );
   assert.equal(line, lineIn(code, "acquire", /return True/));
 });
@@ -113,14 +113,14 @@ for (const [name, reshape] of Object.entries(OTHER_SHAPES))
     assert.deepEqual(requiredFailuresOf(reshape(solution, raft)), []),
   );
 
-const REPORTED = {
+const SAMPLES = {
   "locks-control": /^$/,
   "locks-on-own-raft": /^$/,
   "locks-expiry-names-no-grant": /A holder keeps its lock|expires/,
   "locks-grant-closes-cycle": /No cycle of waiting owners stays/,
 };
 
-for (const [name, failure] of Object.entries(REPORTED))
-  test(`${name} gets its verdict`, needs(CASES, LONG), () => {
+for (const [name, failure] of Object.entries(SAMPLES))
+  test(`${name} gets its verdict`, needs(`${name}.py`, LONG), () => {
     assert.match(requiredFailuresOf(caseOf(name), 1).join("\n"), failure);
   });

@@ -14,7 +14,7 @@ import { changed, classExercise } from "../class-variants.js";
 import { exerciseOf, run } from "../run.js";
 import { LONG } from "../../common/sample.js";
 import { lineIn } from "../edits.js";
-import { CASES, caseOf, needs } from "../shared.js";
+import { caseOf, needs } from "../samples.js";
 import { completed, mended } from "../starters/pbft.js";
 import { standInFor } from "../starters/read.js";
 
@@ -37,7 +37,10 @@ test("the completed stand-in signs only the digest", () => {
   for (const other of ["One order", "Forged votes", "A silent primary"])
     assert.ok(verdictOf(code, other).passed, other);
   const { failure } = shrinkFailure(run, exercise, checkOf(name), verdictOf(code, name), () => true);
-  assert.match(failure.text, /A signature covers all.*counted a commit.*copied from a prepare.*The harm/);
+  assert.match(
+    failure.text,
+    /A signature covers all.*counted a commit.*copied from a prepare.*Later in this run/,
+  );
   assert.equal(failure.line, lineIn(code, "_send_prepare", /_sign\(/));
 });
 
@@ -224,11 +227,11 @@ for (const language of ["javascript", "python"])
   });
 
 for (const name of ["forgets-proofs-in-new-view", "one-view-change-thrice", "proof-mixes-views"])
-  test(`pbft-${name} must fail`, needs(CASES, LONG), () =>
+  test(`pbft-${name} must fail`, needs(`pbft-${name}.py`, LONG), () =>
     assert.equal(deepFailureOf(caseOf(`pbft-${name}`))?.kind, "rule"),
   );
 
 for (const name of ["waits-for-quorum-before-next-view", "control"])
-  test(`pbft-${name} must pass`, needs(CASES, LONG), () =>
+  test(`pbft-${name} must pass`, needs(`pbft-${name}.py`, LONG), () =>
     assert.deepEqual(failuresOf(caseOf(`pbft-${name}`), required), []),
   );

@@ -25,14 +25,17 @@ async function shownFor(id, name, ...texts) {
 test("raft: an entry of an older term is committed, and then overwritten", async () => {
   const change = ["self.term_at(stored) == self.current_term", "True"];
   const { failure, scenario } = await shownFor("raft", "Entries of older terms", ...change);
-  assert.match(failure.text, /Later in this run: Node 0 had committed entry 1, from term 1\. .* term 2 in its place/);
+  assert.match(
+    failure.text,
+    /Later in this run: Node 0 had committed entry 1, from term 1\. .* term 2 in its place/,
+  );
   assert.ok(failure.at_ms < failure.harm.at_ms && failure.harm.at_ms <= scenario.until_ms);
 });
 
 test("raft: a node with an old log is elected, and a write is lost", async () => {
   const change = ['(request["last_term"], request["last_index"]) >= own', "True"];
   const { failure } = await shownFor("raft", "Up-to-date logs", ...change);
-  assert.match(failure.text, /at least as up to date.*The harm/);
+  assert.match(failure.text, /at least as up to date.*Later in this run/);
 });
 
 /** The failure that a sequel gives the run of a check. */

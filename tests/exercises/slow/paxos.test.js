@@ -10,7 +10,7 @@ import { judgeRun } from "../../../www/exercises/judge/trial.js";
 import { exerciseOf, run, startPython } from "../run.js";
 import { CORRECT, WRONG } from "../paxos-variants.js";
 import { LONG } from "../../common/sample.js";
-import { CASES, caseOf, needs } from "../shared.js";
+import { caseOf } from "../samples.js";
 
 /** The search finds these in its first runs, so the default suite has them too. */
 const SOON = /^(a retry skips|a proposer gives way|handlers keep their|handlers have one digit)/;
@@ -49,23 +49,19 @@ test("a stalled proposer's failure says what it lacks", () => {
   );
 });
 
-test(
-  "the run of a proposer that trusts equal values tells two clients different ones",
-  needs(CASES, LONG),
-  () => {
-    for (const name of ["Any promises", "Ballot after ballot"]) {
-      const { check, scenario } = verdictOf({
-        language: "python",
-        code: caseOf("paxos-same-value-counts-as-chosen"),
-        check: name,
-      });
-      assert.match(
-        judgeRun(run, scenario, check).harm.text,
-        /was told that .* but an earlier request was answered with/,
-      );
-    }
-  },
-);
+test("the run of a proposer that trusts equal values tells two clients different ones", LONG, () => {
+  for (const name of ["Any promises", "Ballot after ballot"]) {
+    const { check, scenario } = verdictOf({
+      language: "python",
+      code: caseOf("paxos-same-value-counts-as-chosen"),
+      check: name,
+    });
+    assert.match(
+      judgeRun(run, scenario, check).harm.text,
+      /was told that .* but an earlier request was answered with/,
+    );
+  }
+});
 
 test("ballots are ordered as numbers, tuples, or texts that begin with a number", () => {
   for (const [low, high] of [

@@ -10,7 +10,7 @@ import { Random } from "../../../www/exercises/judge/search/random.js";
 import { historyOf } from "../../../www/exercises/raft/adversary/history.js";
 import { exerciseOf, forDesign, run, startPython } from "../run.js";
 import { CORRECT, UNSAFE, WRONG } from "../raft-variants.js";
-import { CASES, caseOf, needs } from "../shared.js";
+import { caseOf, needs } from "../samples.js";
 import { LONG } from "../../common/sample.js";
 
 /** These also run outside the long tests. */
@@ -53,8 +53,8 @@ for (const [name, variant] of Object.entries(CORRECT))
   );
 
 test(
-  "the reported solutions get their verdicts, the unsafe one within a third of the budget",
-  needs(CASES, LONG),
+  "the sample solutions get their verdicts, the unsafe one within a third of the budget",
+  needs("raft-control.py", LONG),
   () => {
     const reported = (name) => ({ language: "python", code: caseOf(`raft-${name}`) });
     assert.match(failureOf(reported("fixed-timeout"), ["Random timeouts"]).rule, /random timeout/);

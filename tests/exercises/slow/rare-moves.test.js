@@ -72,7 +72,10 @@ test("a holder takes its lock again while the end of its last grant is under way
       kind === "race" &&
       asks.map(({ act, who }) => `${act} ${who}`).join() === "release holder,acquire holder",
   );
-  assert.match(failureIn(inTurn, code), /before its timeout.*Later in this run: Both guest8 and \w+ were told/);
+  assert.match(
+    failureIn(inTurn, code),
+    /before its timeout.*Later in this run: Both guest8 and \w+ were told/,
+  );
   assert.match(failureIn(atOnce, code), /before its timeout/);
   for (const index of [inTurn, atOnce]) assert.equal(failureIn(index, solution), "");
 });

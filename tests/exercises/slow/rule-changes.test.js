@@ -18,7 +18,8 @@ async function answerFor(context, id, style, pairs = []) {
   }
   const [exercise, verdicts] = [exerciseFor(whole, language, code), []];
   for (const check of exercise.checks)
-    if (verdicts.at(-1)?.failure?.kind !== "answer") verdicts.push(runCheck(run, exercise, check, language, code));
+    if (verdicts.at(-1)?.failure?.kind !== "answer")
+      verdicts.push(runCheck(run, exercise, check, language, code));
   const { words, failed } = answerOf(verdicts);
   context.diagnostic(`${words} ${failed ? `${failed.coverage.steps} steps. ${failed.failure.text}` : ""}`);
   return words;
@@ -26,9 +27,13 @@ async function answerFor(context, id, style, pairs = []) {
 
 for (const [name, [id, answer, ...pairs]] of Object.entries(CHANGES))
   test(`${id}: ${name}`, async (context) =>
-    assert.match(await answerFor(context, id.split(" ")[0], id.split(" ")[1] ?? "python", pairs), new RegExp(answer)));
+    assert.match(
+      await answerFor(context, id.split(" ")[0], id.split(" ")[1] ?? "python", pairs),
+      new RegExp(answer),
+    ));
 
 for (const id of ["echo", "broadcast", "paxos", "raft", "clocks", "text", "pbft", "locks"])
   for (const style of ["javascript", "class"])
     test(`${id}, ${style}: the working code does no harm`, LONG, async (context) =>
-      assert.match(await answerFor(context, id, style), /^No harm found in [1-9]/));
+      assert.match(await answerFor(context, id, style), /^No harm found in [1-9]/),
+    );

@@ -9,14 +9,12 @@ import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { parseExercise } from "../../../www/exercises/judge/validate.js";
 import { readWorks } from "../../../www/exercises/workbench/work.js";
 import { checkAll, exerciseOf, run, startPython } from "../run.js";
-import { needs } from "../shared.js";
+import { caseOf } from "../samples.js";
 import { withMistake } from "../wrong.js";
 import { sampleOf } from "../../common/sample.js";
 
-const REPORTS = "../shared/reports/exercises";
-
-/** Reported solutions with one mistake: the check that sees it, and the rule that it breaks. */
-const REPORTED = {
+/** Sample solutions with one mistake: the check that sees it, and the rule that it breaks. */
+const SAMPLES = {
   "paxos-accepts-once": ["Any requests", /reports the last value/],
   "paxos-most-common-value": ["Any promises", /value with the highest ballot/],
   "paxos-restores-promise-from-accepted": ["Any requests", /never goes back on a promise.*restarted/],
@@ -39,11 +37,11 @@ const changed = (exercise, changes) =>
     textOf(exercise.source.javascript, "solution"),
   );
 
-for (const [file, [name, rule]] of sampleOf(Object.entries(REPORTED)))
-  test(`${file} breaks its rule`, needs(REPORTS), async () => {
+for (const [file, [name, rule]] of sampleOf(Object.entries(SAMPLES)))
+  test(`${file} breaks its rule`, async () => {
     await startPython();
     const exercise = await exerciseOf(file.split("-")[0], 1);
-    const code = readFileSync(`${REPORTS}/${file}.py`, "utf8");
+    const code = caseOf(file);
     const { failure } = runCheck(run, exercise, checkOf(exercise, name), "python", code);
     assert.match(failure?.text ?? "", rule);
     assert.ok(failure.line > 0 && failure.line <= code.split("\n").length);

@@ -10,7 +10,7 @@ import { outlineOf } from "../../../www/exercises/workbench/outline.js";
 import { partsOf } from "../../../www/exercises/workbench/parts.js";
 import { classExercise } from "../class-variants.js";
 import { lineIn } from "../edits.js";
-import { needs } from "../shared.js";
+import { needs, pathOf } from "../samples.js";
 import * as clocks from "../starters/clocks.js";
 import * as locks from "../starters/locks.js";
 import * as paxos from "../starters/paxos.js";
@@ -19,7 +19,7 @@ import * as raft from "../starters/raft.js";
 import { FIRST_METHOD } from "../starters/read.js";
 import * as text from "../starters/text.js";
 
-const SHEET = "../shared/exercises.md";
+const SHEET = "exercises.md";
 const EDITS = { clocks, locks, paxos, pbft, raft, text };
 
 /** The mistakes that remain once the gaps are filled: the check, its words, and the method and the line that it blames. */
@@ -54,7 +54,7 @@ const GIVEN_MISTAKES = {
 
 /** The block of the sheet that Synod takes for a class. */
 function starterOf(className) {
-  const blocks = readFileSync(SHEET, "utf8").matchAll(/^```python\n(.*?)^```/gms);
+  const blocks = readFileSync(pathOf(SHEET), "utf8").matchAll(/^```python\n(.*?)^```/gms);
   const found = Array.from(blocks, ([, code]) => code).find((code) => classIn(code) === className);
   return found ?? assert.fail(`no block is recognised as ${className}`);
 }

@@ -9,7 +9,7 @@ import { DESIGNS, MISTAKES } from "../class-text-mistakes.js";
 import { exerciseOf, forDesign, run, startPython, withHandlerTime } from "../run.js";
 import { LONG } from "../../common/sample.js";
 import { replaced } from "../edits.js";
-import { CASES, caseOf, needs } from "../shared.js";
+import { caseOf } from "../samples.js";
 
 await startPython();
 const handlers = await exerciseOf("text", 1);
@@ -145,7 +145,7 @@ test("our handlers pass at full depth, and those that halve a place fail only th
   });
 });
 
-test("the reported classes are judged rightly", needs(CASES, LONG), () => {
+test("the sample classes are judged rightly", LONG, () => {
   assert.match(verdictOf(caseOf("text-decimal-midpoint"), "Long texts").failure.rule, /where it was typed/);
   assert.match(verdictOf(caseOf("text-rga-recursive"), "Long texts").failure.text, /RecursionError/);
   assert.deepEqual(failedBy(caseOf("text-control")), ["(Unmixed words)"]);

@@ -92,8 +92,8 @@ impl Storage for Device {
     }
 
     fn sync_time(&self) -> Micros {
- self.0.borrow().sync_time
-}
+        self.0.borrow().sync_time
+    }
 
     fn rename_draft(&mut self) -> io::Result<()> {
         self.operate(|state| state.named = Some(state.files.len() - 1))

@@ -65,7 +65,11 @@ fn a_torn_last_record_is_dropped() {
     for point in last + 1..bytes.len() {
         let zeros = |count| vec![0; count];
         assert_eq!(held_in(&bytes[..point]), Ok(2), "cut at {point}");
-        assert_eq!(held_in(&[&bytes[..point], &zeros(bytes.len() - point)].concat()), Ok(2), "zeros from {point}");
+        assert_eq!(
+            held_in(&[&bytes[..point], &zeros(bytes.len() - point)].concat()),
+            Ok(2),
+            "zeros from {point}"
+        );
         let late = [&bytes[..last], &zeros(point - last), &bytes[point..]].concat();
         assert_eq!(held_in(&late), Ok(2), "zeros up to {point}");
     }
@@ -102,7 +106,8 @@ fn a_file_of_another_version_or_node_is_refused() {
         format!("{:08x} {:08x} {json}\n", json.len() + 19, crc32fast::hash(json.as_bytes()));
     assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 3"));
     let seat = Seat { nodes: 3, ..ALONE };
-    let refusal = Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1, drop).err();
+    let refusal =
+        Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1, drop).err();
     assert_eq!(
         refusal.unwrap().to_string(),
         "the file belongs to node 0 of 1, and this is node 0 of 3"

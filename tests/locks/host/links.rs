@@ -10,7 +10,14 @@ use synod::base::{Digest, Micros, NodeId};
 fn run(devices: [&Device; 2], seed: u64, is_over: fn(u64, &Replica<Device, ()>) -> bool) -> String {
     let mut nodes = [0, 1].map(|id| {
         let seat = Seat { node: NodeId(id), nodes: 2 };
-        Replica::start(options(), devices[usize::from(id)].clone(), seat, seed + u64::from(id), drop).unwrap()
+        Replica::start(
+            options(),
+            devices[usize::from(id)].clone(),
+            seat,
+            seed + u64::from(id),
+            drop,
+        )
+        .unwrap()
     });
     let mut said = String::new();
     for turn in 0..2_000 {
@@ -19,11 +26,16 @@ fn run(devices: [&Device; 2], seed: u64, is_over: fn(u64, &Replica<Device, ()>) 
         nodes[id].flush(|output| outputs.push(output)).unwrap();
         if id == 0 && is_over(10 * turn, &nodes[0]) {
             let left = nodes[0].next_deadline().unwrap().since(now);
-            return format!("{said} Its timer is {}.", if left > Micros::from_ms(400) { "long" } else { "short" });
+            return format!(
+                "{said} Its timer is {}.",
+                if left > Micros::from_ms(400) { "long" } else { "short" }
+            );
         }
         for output in outputs {
             match output {
-                Output::Send(to, message) => nodes[to.index()].receive(NodeId(id as u16), message, now).unwrap(),
+                Output::Send(to, message) => {
+                    nodes[to.index()].receive(NodeId(id as u16), message, now).unwrap()
+                }
                 Output::Log(words) | Output::Refuse(_, words) => said += &words,
                 Output::Respond(..) => {}
             }

@@ -16,8 +16,8 @@ mod commands {
         pub mod identity;
         pub mod journal;
         pub mod pace;
-        pub mod report;
         pub mod replica;
+        pub mod report;
         pub mod service;
     }
 }

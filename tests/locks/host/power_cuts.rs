@@ -76,7 +76,8 @@ impl World {
         device.0.borrow_mut().fuse = Some(self.rng.between(0, 120));
         let (seat, seed) =
             (Seat { node, nodes: self.nodes.len() }, self.rng.between(0, u64::MAX - 1));
-        match Replica::start(Options { snapshot_every: 30, ..options() }, device, seat, seed, drop) {
+        match Replica::start(Options { snapshot_every: 30, ..options() }, device, seat, seed, drop)
+        {
             Ok(replica) => self.nodes[node.index()] = Some((replica, self.now)),
             Err(error) => {
                 assert_eq!(error.to_string(), "the node has crashed");
@@ -124,7 +125,7 @@ impl World {
                 }
                 Output::Respond(caller, response) => self.on_response(caller, &response),
                 Output::Refuse(_, why) => panic!("a node of the cluster is refused: {why}"),
- Output::Log(_) => {}
+                Output::Log(_) => {}
             }
         }
         if flushed.is_err() {

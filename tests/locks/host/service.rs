@@ -182,7 +182,9 @@ fn a_node_that_starts_from_a_snapshot_gives_the_same_responses() {
 
 #[test]
 fn a_cycle_through_parents_ends_the_wait_that_closes_it() {
-    let nested = |parent: &str, client, lock| Command::Acquire(Wish { parent: Some(parent.into()), ..wish(client, lock) });
+    let nested = |parent: &str, client, lock| {
+        Command::Acquire(Wish { parent: Some(parent.into()), ..wish(client, lock) })
+    };
     let mut table = Table::default();
     table.apply(acquire("ann", "a"));
     table.apply(acquire("bob", "b"));
@@ -192,7 +194,10 @@ fn a_cycle_through_parents_ends_the_wait_that_closes_it() {
     let before = table.service.query(&Command::Status);
     let cycle = "deadlock: last waits for the lock a of ann, which waits for its child first, which waits for its child inner, \
         which waits for the lock b of bob, which waits for its child last";
-    assert_eq!(table.apply(nested("bob", "last", "a")), Response::refused(Refusal::Deadlock, cycle));
+    assert_eq!(
+        table.apply(nested("bob", "last", "a")),
+        Response::refused(Refusal::Deadlock, cycle)
+    );
     assert_eq!((table.service.query(&Command::Status), table.later.len()), (before, 0));
 }
 

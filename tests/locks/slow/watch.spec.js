@@ -15,7 +15,9 @@ test("the page sees a real leader fall silent, and the holder keep its lock", as
   const addresses = (await Promise.all([0, 1, 2].map(freePort))).map((port) => `127.0.0.1:${port}`);
   const env = { ...process.env, SYNOD_LOCKS_NODES: addresses.join(), SYNOD_LOCKS_SECRET: SECRET };
   const start = (...args) => started[started.push(spawn(program, ["locks", ...args], { env })) - 1];
-  const nodes = addresses.map((_, id) => start("serve", "--node", `${id}`, "--data", info.outputPath("data")));
+  const nodes = addresses.map((_, id) =>
+    start("serve", "--node", `${id}`, "--data", info.outputPath("data")),
+  );
   const watch = start("watch", "--no-browser", "--port", "0", "--page", DIST);
   let said = "";
   watch.stdout.on("data", (text) => (said += text));
@@ -28,7 +30,9 @@ test("the page sees a real leader fall silent, and the holder keep its lock", as
   const headers = { "Content-Type": "application/json", Authorization: `Bearer ${SECRET}` };
   const body = JSON.stringify({ client: NAME, lock: "printer", ttl_ms: 600_000 });
   for (const address of addresses)
-    await expect.poll(async () => (await fetch(`http://${address}/acquire`, { method: "POST", headers, body })).status).toBe(200);
+    await expect
+      .poll(async () => (await fetch(`http://${address}/acquire`, { method: "POST", headers, body })).status)
+      .toBe(200);
   const [leader] = /\d/.exec(await headline.textContent());
   nodes[leader].kill("SIGKILL");
   await expect(headline).toHaveText(new RegExp(`^Node [^${leader}] leads`));

@@ -1,8 +1,6 @@
 //! Tests of positions: their text, their answers against brute force, their runs, and quizzes.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../common/public_path.rs"]
-mod public_path;
 #[path = "../../common/sample.rs"]
 mod sample;
 
@@ -18,4 +16,4 @@ mod raft;
 mod raft_brute;
 mod read;
 mod real_runs;
-mod shared;
+mod samples;

@@ -2,7 +2,6 @@
 
 use crate::paxos::{parsed, random_run};
 use crate::paxos_brute::{self as brute, Rules};
-use crate::public_path::public_path;
 use crate::sample;
 use serde_json::{Value, json};
 use synod::BUDGET;
@@ -90,10 +89,9 @@ fn check_runs(position: &Position, quorums_max: usize) {
 }
 
 #[test]
-#[ignore = "needs the folder `shared` beside the checkout: see docs/internals/testing.md"]
-fn the_positions_in_shared_have_their_answers_and_their_runs() {
-    let cases =
-        std::fs::read_to_string(public_path("positions/paxos.json")).expect("the positions");
+#[ignore = "slow"]
+fn the_sample_positions_have_their_answers_and_their_runs() {
+    let cases = std::fs::read_to_string("tests/data/positions/paxos.json").expect("the positions");
     for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
         let lines: Vec<String> = serde_json::from_value(case["lines"].clone()).expect("lines");
         let position = parsed(&lines.join("\n"));

@@ -380,36 +380,64 @@ fn any_text_is_refused_or_read_back_from_its_plain_form() {
 
 #[test]
 fn a_line_that_may_be_data_is_no_title() {
-    assert_refused("raft", &[
-        ("Leader 1 3 (has won an election)\nS2 1\nS3 1\nS4 1", 1, "S1: 1 1 2"),
-        ("oslo 1 was slow today\nrome 1\nbern 1 1\nriga 1 1", 1, "oslo"),
-        ("oslo: once led, and has 1 2\nrome: 1\nbern: 1\nriga: 1", 1, "S1: 1 1 2"),
-        ("1 2 and it was cut off\n1\n1\n1", 1, "S1: 1 1 2"),
-    ]);
-    assert_refused("paxos", &[("oslo,2,2,tea,was slow\nrome,2,2,tea\nbern,1,1,tea\nriga,1,1,tea", 1, "oslo")]);
-    let titles = ["Aufgabe 3 (10 Punkte) zu Raft", "Midterm - the logs", "3 servers after a crash", "Leader election", "Server logs, after the crash"];
+    assert_refused(
+        "raft",
+        &[
+            ("Leader 1 3 (has won an election)\nS2 1\nS3 1\nS4 1", 1, "S1: 1 1 2"),
+            ("oslo 1 was slow today\nrome 1\nbern 1 1\nriga 1 1", 1, "oslo"),
+            ("oslo: once led, and has 1 2\nrome: 1\nbern: 1\nriga: 1", 1, "S1: 1 1 2"),
+            ("1 2 and it was cut off\n1\n1\n1", 1, "S1: 1 1 2"),
+        ],
+    );
+    assert_refused(
+        "paxos",
+        &[("oslo,2,2,tea,was slow\nrome,2,2,tea\nbern,1,1,tea\nriga,1,1,tea", 1, "oslo")],
+    );
+    let titles = [
+        "Aufgabe 3 (10 Punkte) zu Raft",
+        "Midterm - the logs",
+        "3 servers after a crash",
+        "Leader election",
+        "Server logs, after the crash",
+    ];
     for title in titles {
-        assert_read("raft", "S1: 1 2 / S2: 1 1 / S3: 1 1", &[&format!("{title}\nS1 1 2\nS2 1 1\nS3 1 1")]);
+        assert_read(
+            "raft",
+            "S1: 1 2 / S2: 1 1 / S3: 1 1",
+            &[&format!("{title}\nS1 1 2\nS2 1 1\nS3 1 1")],
+        );
     }
 }
 
 #[test]
 fn an_unknown_column_is_refused() {
-    assert_refused("raft", &[
-        ("node|last term|last index\nS1|1|3\nS2|2|2\nS3|1|1", 2, "“last term” is not known"),
-        ("node epoch size\nS1 1 3\nS2 2 2\nS3 1 1", 2, "“epoch” is not known"),
-        ("server,commit,log\nS1,1,1,2\nS2,1,1\nS3,1,1", 2, "“commit” is not known"),
-        ("server|log length\nS1|3\nS2|2\nS3|1", 2, "“log length” is not known"),
-        ("As (index, term):\nS1: (1, 3)\nS2: (2, 2)\nS3: (1, 1)", 2, "a term and an index"),
-    ]);
-    assert_refused("paxos", &[("node|age|vote\nS1|3|A@1\nS2|2|A@1\nS3|1|-", 2, "“age” is not known")]);
-    assert_read("raft", "S1: 1 2 / S2: 1 / S3: 1", &["node|role|log\nS1|leader|1 2\nS2|follower|1\nS3|follower|1"]);
+    assert_refused(
+        "raft",
+        &[
+            ("node|last term|last index\nS1|1|3\nS2|2|2\nS3|1|1", 2, "“last term” is not known"),
+            ("node epoch size\nS1 1 3\nS2 2 2\nS3 1 1", 2, "“epoch” is not known"),
+            ("server,commit,log\nS1,1,1,2\nS2,1,1\nS3,1,1", 2, "“commit” is not known"),
+            ("server|log length\nS1|3\nS2|2\nS3|1", 2, "“log length” is not known"),
+            ("As (index, term):\nS1: (1, 3)\nS2: (2, 2)\nS3: (1, 1)", 2, "a term and an index"),
+        ],
+    );
+    assert_refused(
+        "paxos",
+        &[("node|age|vote\nS1|3|A@1\nS2|2|A@1\nS3|1|-", 2, "“age” is not known")],
+    );
+    assert_read(
+        "raft",
+        "S1: 1 2 / S2: 1 / S3: 1",
+        &["node|role|log\nS1|leader|1 2\nS2|follower|1\nS3|follower|1"],
+    );
 }
 
 #[test]
 fn equations_and_lone_votes_have_one_reading() {
     let text = |protocol, text| Reading::of(protocol, text).unwrap().text;
-    for form in ["a = [2,0], b = [0,1]", "V(a) = (2,0)\nV(b) = (0,1)", "VC(a)=<2,0> and VC(b)=<0,1>."] {
+    for form in
+        ["a = [2,0], b = [0,1]", "V(a) = (2,0)\nV(b) = (0,1)", "VC(a)=<2,0> and VC(b)=<0,1>."]
+    {
         assert_eq!(text("kv", form), text("kv", "a: [2,0]\nb: [0,1]"));
     }
     let lone = Reading::of("paxos", "(1, A)\n2 -\n-").unwrap();

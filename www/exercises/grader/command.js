@@ -3,6 +3,7 @@ import { accessSync, constants, existsSync, lstatSync, mkdirSync, statSync, writ
 import { dirname, resolve } from "node:path";
 import { summaryOf } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
+import { version } from "../../system/files.js";
 import { parseOptions } from "../../system/script.js";
 import { writeAutograder } from "./autograder.js";
 import { Catalogue } from "./catalogue.js";
@@ -90,7 +91,7 @@ export async function gradeCommand(args) {
   process.stdout.on("error", () => {});
   const table = tableOf(rows);
   const print = (/** @type {Row} */ row) => json || console.log(table.lineOf(row));
-  if (!json) console.log(table.heading);
+  if (!json) console.log(`${table.heading}  (Synod ${version()})`);
   const works = /** @type {WorkRow[]} */ (rows.filter(({ code }) => code !== undefined));
   if (gradescope === undefined) await gradeClass(rows, works, limits, { print, write });
   else await gradeInTime(works, limits, write).then(() => rows.forEach(print));

@@ -2,6 +2,7 @@
 import { repetitionOf } from "../judge/faults.js";
 import { inStages, isExtra, mayRun, skipped, summaryOf } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
+import { version } from "../../system/files.js";
 import { Grader } from "./pool.js";
 import { WAITS, checksOf, coverageWords, markOf, noteOf, printable, takeVerdicts } from "./results.js";
 
@@ -104,7 +105,7 @@ export function gradescopeOf(rows, exercises) {
     : ["Nothing has been graded. Gradescope needs a score, but this one is no mark."];
   const results = {
     score: rounded(tests.reduce((sum, test) => sum + test.points, 0)),
-    output: [...head, ...rows.map(lineOf)].join("\n"),
+    output: [...head, ...rows.map(lineOf), `Graded with Synod ${version()}.`].join("\n"),
     output_format: "text",
     test_output_format: "text",
     tests: tests.map(({ points: _, ...test }) => test),

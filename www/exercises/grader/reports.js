@@ -1,5 +1,6 @@
 // Writes graded rows as a table for the terminal, as CSV, and as JSON.
 import { counted } from "../../lib/format.js";
+import { version } from "../../system/files.js";
 import { locate } from "../runtime/bundle.js";
 import { checksOf, figuresOf, markOf, noteOf, printable, resultOf } from "./results.js";
 
@@ -117,6 +118,7 @@ function entryOf(row) {
   const mark = markOf(row);
   const placeOf = (/** @type {number} */ line) => locate(row.code ?? "", line, row.file.split("/").at(-1));
   return {
+    synod: version(),
     student: row.student,
     id: row.id ?? null,
     late: Boolean(row.isLate),

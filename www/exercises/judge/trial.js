@@ -56,11 +56,14 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
   const { hunt } = exercise;
   const planned = plan && { scenario: clusterOf(strategyOf(String(check.search), hunt), plan) };
   const draft = draftOf(exercise, { ...check, ...planned }, language, code, plan?.seed ?? seed);
-  const { report, scenario, failure, harm, reached } = check.judges && plan ? judgeOutcome(run, draft, attempt, plan) : judgeRun(run, draft, check, {
-    code: explains ? code : undefined,
-    showsHarm: plan !== undefined,
-    ...(plan && { play: { search: check.search, hunt, plan }, reference: referenceOf(attempt) }),
-  });
+  const { report, scenario, failure, harm, reached } =
+    check.judges && plan
+      ? judgeOutcome(run, draft, attempt, plan)
+      : judgeRun(run, draft, check, {
+          code: explains ? code : undefined,
+          showsHarm: plan !== undefined,
+          ...(plan && { play: { search: check.search, hunt, plan }, reference: referenceOf(attempt) }),
+        });
   const states = report?.states ?? [];
   const steps = Math.max(0, states.length - 1);
   const starts = states.filter(({ input }) => input.start).length;
@@ -90,17 +93,34 @@ function judgeOutcome(run, draft, attempt, plan) {
   const { exercise, check, language } = attempt;
   const heals = check.judges === "progress";
   const hasSequel = !heals && plan.seed % 3 > 0 && sequelSeeds(check.expect.rules).length > 0;
-  const play = { search: check.search, hunt: exercise.hunt, plan, heals, ...(hasSequel && { sequel: plan.seed }) };
-  const { failure, symptom, ...judged } = judgeRun(run, draft, check, { play, reference: referenceOf(attempt) });
+  const play = {
+    search: check.search,
+    hunt: exercise.hunt,
+    plan,
+    heals,
+    ...(hasSequel && { sequel: plan.seed }),
+  };
+  const { failure, symptom, ...judged } = judgeRun(run, draft, check, {
+    play,
+    reference: referenceOf(attempt),
+  });
   if (failure?.kind === "rule") judged.reached.push(["a broken rule", String(failure.rule), Infinity]);
   if (failure?.kind === "error" || failure?.unfinished) return { ...judged, failure };
-  const options = { ...draft.options, code: textOf(exercise.source[language], "solution") + exercise.library[language] };
+  const options = {
+    ...draft.options,
+    code: textOf(exercise.source[language], "solution") + exercise.library[language],
+  };
   const counts =
-    symptom?.kind === "answer" || symptom?.kind === "error" ||
+    symptom?.kind === "answer" ||
+    symptom?.kind === "error" ||
     (symptom && heals && !judgeRun(run, { ...draft, options }, check, { play }).symptom);
   if (!symptom || !counts) return { ...judged, failure: null };
   const { kind, text, at_ms } = symptom;
-  return { ...judged, harm: undefined, failure: { kind, rule: ANSWERS[kind], text, detail: text, at_ms, line: null } };
+  return {
+    ...judged,
+    harm: undefined,
+    failure: { kind, rule: ANSWERS[kind], text, detail: text, at_ms, line: null },
+  };
 }
 
 /** The options that run the reference solution, if a hunt compares the answers with it. @param {Attempt} attempt */

@@ -81,8 +81,8 @@ export const drawChangeTask = ({ exercise: { id, title } }) =>
   html`<h1 tabindex="-1">${title}: change a rule</h1>
     <div class="exercise-text">
       <p>
-        Change a line of the working code, and Synod runs whole clusters of it to see what breaks. This earns no mark,
-        and leaves <a href=${routeHash("exercises", { lesson: id })}>your own work</a> as it is.
+        Change a line of the working code, and Synod runs whole clusters of it to see what breaks. This earns
+        no mark, and leaves <a href=${routeHash("exercises", { lesson: id })}>your own work</a> as it is.
       </p>
     </div>`;
 

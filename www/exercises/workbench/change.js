@@ -21,9 +21,13 @@ const STALL_STEPS = 3000;
  * @returns {Exercise}
  */
 function forOutcomes(exercise) {
-  const own = exercise.checks.filter(({ deep, steps, extra, search }) => deep && steps && (!extra || search === HUNT));
+  const own = exercise.checks.filter(
+    ({ deep, steps, extra, search }) => deep && steps && (!extra || search === HUNT),
+  );
   // That adversary of Raft infers the logs of handlers from the rules.
-  const searches = own.map((it) => (it.expect.rules === "raft" ? { ...it, search: "raft-turns", expect: {} } : it));
+  const searches = own.map((it) =>
+    it.expect.rules === "raft" ? { ...it, search: "raft-turns", expect: {} } : it,
+  );
   const stalling = searches.find(({ search }) => search?.endsWith("progress"));
   const checks = [
     { ...(stalling ?? searches[0]), name: "Progress", judges: "progress", steps: STALL_STEPS },
@@ -119,7 +123,8 @@ const styleIn = (exercise, name) => stylesOf(exercise).find(([style]) => style =
  * @param {Verdict[]} verdicts
  */
 export function answerOf(verdicts) {
-  const failed = verdicts.find(({ failure }) => failure?.kind === "answer") ?? verdicts.find(({ failure }) => failure);
+  const failed =
+    verdicts.find(({ failure }) => failure?.kind === "answer") ?? verdicts.find(({ failure }) => failure);
   const runs = verdicts.reduce((sum, { coverage }) => sum + (coverage?.runs ?? 0), 0);
   const { kind, rule = "The search could not finish." } = failed?.failure ?? {};
   const words = kind === "error" ? "The changed code has an error." : rule;

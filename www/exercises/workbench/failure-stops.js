@@ -48,7 +48,11 @@ export function storyOf(director, failure) {
     { ...failed, name: failure.kind === "error" ? "Error" : "Broken rule", why: why.join(" ").trim() },
   ];
   if (!harm) return stops;
-  return [...stops, ...leadUp.between(position, harm.place.position, BETWEEN_MAX), { ...harm, name: "Later" }];
+  return [
+    ...stops,
+    ...leadUp.between(position, harm.place.position, BETWEEN_MAX),
+    { ...harm, name: "Later" },
+  ];
 }
 
 const ruleHeadline = (/** @type {string} */ rule) => `Broken rule: ${rule.replace(/\.$/, "")}`;

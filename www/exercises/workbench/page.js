@@ -134,7 +134,9 @@ export class ExercisesPage {
       }
       const wantsClass = new URLSearchParams(route.query).get("style") === "class";
       // Stored work keeps its language.
-      const stored = /** @type {const} */ ([this.language, "python", "javascript"]).find((it) => this.shelf.workOn(id, it));
+      const stored = /** @type {const} */ ([this.language, "python", "javascript"]).find((it) =>
+        this.shelf.workOn(id, it),
+      );
       if (wantsClass && !stored) this.preferred = "class";
       if (wantsClass) await this.open(id, stored);
       else if (id !== this.exercise?.id || this.change) await this.open(id);

@@ -115,9 +115,7 @@ function drawCheck({ name, demands, deep, extra }, page, above = []) {
 function drawSearch({ hunter, change }) {
   const { isBusy, isShrinking, check, runs } = hunter;
   const doing = isShrinking ? "has found a fault, and shortens its run" : "is trying to break your code";
-  const idle = change
-    ? "It may still find harm."
-    : "The exercise is done only after the deep search.";
+  const idle = change ? "It may still find harm." : "The exercise is done only after the deep search.";
   return html`<div class="exercise-card exercise-search">
     <h3>The deep search ${isBusy ? doing : "has stopped"}</h3>
     <p class="soft">${isBusy ? "You can keep working. After an edit, it begins again." : idle}</p>
@@ -145,11 +143,20 @@ function drawAnswer({ checks }, page) {
   const isOver = verdicts.length === checks.length || kind === "answer";
   const stall = kind === "progress" ? " All faults had ended, and the working code finishes this run." : "";
   const details = failed
-    ? html`<p class="failure bad">${kind === "answer" ? "The harm: " : ""}${withPlaces(text, page.code)}${stall}</p>
+    ? html`<p class="failure bad">
+          ${kind === "answer" ? "The harm: " : ""}${withPlaces(text, page.code)}${stall}
+        </p>
         <button @click=${() => void page.panel.watch(failed.name)}>Watch it fail</button>`
     : html`<p>No client got a wrong answer, and no run stalled. That is no proof.</p>`;
   return html`<h2 class="hidden">What breaks</h2>
-    ${failed || isOver ? html`<div class="exercise-card first-failure"><h3>${words}</h3>${details}</div>` : nothing}
+    ${
+      failed || isOver
+        ? html`<div class="exercise-card first-failure">
+            <h3>${words}</h3>
+            ${details}
+          </div>`
+        : nothing
+    }
     ${isOver ? nothing : drawSearch(page)}`;
 }
 

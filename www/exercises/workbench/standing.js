@@ -28,7 +28,9 @@ export function standingOf(exercise, grader, hunter) {
   if (checks[0]?.judges) {
     const { failed, words } = answerOf(grader.verdicts);
     if (failed || grader.verdicts.length === count) return standing(failed ? "fails" : "done", words);
-    return hunter.isBusy || grader.state !== "done" ? standing("searching", "The search is running.") : standing("stopped", "The search has stopped.");
+    return hunter.isBusy || grader.state !== "done"
+      ? standing("searching", "The search is running.")
+      : standing("stopped", "The search has stopped.");
   }
   // A failure of a quick check stands until the check has run again. The deep search may take a minute to get there.
   const known = checks.flatMap(({ name, deep }) =>

@@ -66,7 +66,12 @@ export function failureLines(
     ...row("code", line ? source.textAt(line) : undefined),
     ...row("check", check.demands),
     ...places.flatMap(({ line: called, node, at_ms, reason, link }, at) => [
-      ...row("ran", at_ms === places[at - 1]?.at_ms ? undefined : `at node ${node}, ${inMs(at_ms)}: ${link ?? `add &look=${at + 1} to the link below`}`),
+      ...row(
+        "ran",
+        at_ms === places[at - 1]?.at_ms
+          ? undefined
+          : `at node ${node}, ${inMs(at_ms)}: ${link ?? `add &look=${at + 1} to the link below`}`,
+      ),
       ...row("", `${source.place(called)} ${reason}`),
     ]),
     ...row(
@@ -93,7 +98,8 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
     isChoice || exercise.checks.some((check) => check.name === name && !isExtra(exercise, check));
   const main = verdicts.filter(counts);
   const passed = main.filter((verdict) => verdict.passed).length;
-  const partOf = (/** @type {Verdict} */ { name }) => exercise.checks.find((it) => it.name === name)?.part ?? 0;
+  const partOf = (/** @type {Verdict} */ { name }) =>
+    exercise.checks.find((it) => it.name === name)?.part ?? 0;
   const [first] = main.filter(({ failure }) => failure).sort((a, b) => partOf(a) - partOf(b));
   const { runs, steps, reached, missed, linesNotRun, extra } = summaryOf(exercise, verdicts);
   const tally = `${passed} of ${main.length} ${isChoice ? "chosen " : ""}checks pass`;

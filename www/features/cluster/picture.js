@@ -70,7 +70,9 @@ const logOf = (rows) => ({
  * @returns {any} the part of a scene that the locks read
  */
 function sceneOf(moment, { locks = [], lock_count }) {
-  const names = [...new Set(locks.flatMap(({ holders, queue }) => [...holders, ...queue].map(({ client }) => client)))];
+  const names = [
+    ...new Set(locks.flatMap(({ holders, queue }) => [...holders, ...queue].map(({ client }) => client))),
+  ];
   const numbered = (/** @type {Party} */ party) => ({ ...party, client: names.indexOf(party.client) });
   const held = locks.map(({ lock, holders, queue }) => ({
     name: lock,

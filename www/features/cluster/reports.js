@@ -50,7 +50,9 @@ export function wordsOf(rows) {
   const refusals = rows.flatMap(({ error, message, refusals: own = [] }, k) =>
     error ? `Node ${k} refuses to report: ${message}.` : own,
   );
-  const [held] = locks.map(({ lock, holders }) => `Node ${id} says that ${holders[0].client} holds the lock ${lock}.`);
+  const [held] = locks.map(
+    ({ lock, holders }) => `Node ${id} says that ${holders[0].client} holds the lock ${lock}.`,
+  );
   const sentences = [
     silent.length > 0 && `${capital(nodesListed(silent))} ${silent.length > 1 ? "are" : "is"} silent.`,
     refusals[0],

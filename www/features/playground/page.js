@@ -11,7 +11,15 @@ import { drawBranchName } from "../../run/panels/branches.js";
 import { TimeBar } from "../../run/panels/time-bar.js";
 import { drawDialog } from "../../lib/dialog.js";
 import { EventList } from "./panels/events.js";
-import { drawLitLine, drawMoves, drawNamedSteps, drawOpeners, drawPace, drawReturn, drawSlideNote } from "./panels/foot.js";
+import {
+  drawLitLine,
+  drawMoves,
+  drawNamedSteps,
+  drawOpeners,
+  drawPace,
+  drawReturn,
+  drawSlideNote,
+} from "./panels/foot.js";
 import { drawAbout } from "./panels/about.js";
 import { drawCode, hasCode } from "../../run/panels/code.js";
 import { TIMELINE } from "../../run/panels/picture-choice.js";

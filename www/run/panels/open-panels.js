@@ -58,7 +58,9 @@ export const drawTabs = (run) =>
 
 /** Gives each drawer a button that closes it. @param {RunPage} run */
 export function addCloseButtons(run) {
-  for (const element of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".run-body > .drawer"))) {
+  for (const element of /** @type {NodeListOf<HTMLElement>} */ (
+    document.querySelectorAll(".run-body > .drawer")
+  )) {
     const close = () => {
       if (element.id === "details") showDetails(run);
       else run.togglePanel("about", false);

@@ -37,13 +37,16 @@ const PAIRS: [(&str, &str); 7] = [
 /// The pairs that a history uses in Jepsen's sense. If a pair's end never comes, a step of the test's own may be its end.
 fn pairs_in(events: &[Disturbance]) -> Vec<(&'static str, &'static str)> {
     let first = |verb: &str| events.iter().position(|it| it.verb == verb);
-    let is_known = |it: &Disturbance| PAIRS.iter().any(|(start, end)| it.verb == *start || it.verb == *end);
+    let is_known =
+        |it: &Disturbance| PAIRS.iter().any(|(start, end)| it.verb == *start || it.verb == *end);
     let is_plain = events.iter().all(is_known);
     // `start` also restarts nodes, after `kill` or `stop`. The combined nemesis gives it `:all`.
     let restarts = first("kill").is_some()
         || first("stop").is_some_and(|stop| Some(stop) < first("start"))
         || first("start").is_some_and(|start| events[start].value == ":all");
-    let is_used = |(start, end): &(&str, &str)| (is_plain || first(end).is_some()) && !(*start == "start" && restarts);
+    let is_used = |(start, end): &(&str, &str)| {
+        (is_plain || first(end).is_some()) && !(*start == "start" && restarts)
+    };
     PAIRS.into_iter().filter(is_used).collect()
 }
 
@@ -93,7 +96,9 @@ pub(crate) fn pair(
             (call, ended) = (Some(event), Vec::new());
             // A new fault of the network replaces the open one. The others add up.
             if let Some(kind) = ends.or(starts.filter(|_| event.verb.starts_with("start"))) {
-                ended.extend(open[kind].extract_if(.., |it| ends.is_none() || is_about(event, &faults[*it])));
+                ended.extend(
+                    open[kind].extract_if(.., |it| ends.is_none() || is_about(event, &faults[*it])),
+                );
             }
             for number in &ended {
                 (faults[*number].to, faults[*number].in_force.1) = (Some(now), Some(now));

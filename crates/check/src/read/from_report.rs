@@ -198,7 +198,7 @@ fn reported(
         calls: kind.calls(),
         places: Vec::new(),
         values: None,
- originals: Default::default(),
+        originals: Default::default(),
         kind: None,
         finals: None,
         notes: Vec::new(),

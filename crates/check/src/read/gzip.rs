@@ -8,7 +8,8 @@ use synod_types::InvalidValue;
 /// The content of a file, which may be packed.
 pub(crate) fn unpacked(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, [u8]>, InvalidValue> {
     let content = unpacked_within(bytes, TEXT_MAX)?;
-    if matches!(content.get(257..263), Some(b"ustar\0" | b"ustar ")) && content[..257].contains(&0) {
+    if matches!(content.get(257..263), Some(b"ustar\0" | b"ustar ")) && content[..257].contains(&0)
+    {
         return Err(InvalidValue::new("", "a tar archive", "a history: unpack the archive first"));
     }
     Ok(content)

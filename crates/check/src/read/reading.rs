@@ -352,7 +352,7 @@ impl Reading {
             calls: self.calls,
             places: self.places,
             values: Some(self.values),
- originals: self.others,
+            originals: self.others,
             initial: self.initial,
             context: Context::default(),
         }

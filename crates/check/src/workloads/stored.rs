@@ -104,7 +104,9 @@ fn with_notes(mut examination: Examination, analysis: &Analysis) -> Examination 
 
 fn note(Problem { severity, promise, text, .. }: &Problem) -> Option<Note> {
     let effect = match severity {
-        Severity::Failure => "`synod test` counts that as a failure, but this verdict is only about the history.",
+        Severity::Failure => {
+            "`synod test` counts that as a failure, but this verdict is only about the history."
+        }
         Severity::Warning => "Maelstrom does not notice that.",
         Severity::Unknown => return None,
     };

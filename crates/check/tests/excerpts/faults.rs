@@ -31,8 +31,8 @@ fn each_fault_lasts_from_its_start_to_its_own_end() {
         ),
         (":start-a nil | :start-b nil | :stop-a nil | :heal nil", ""),
         (":start-packet nil | :grow nil | :stop-packet nil", "start-packet  1 3"),
-(":kill nil | :revive nil", ""),
-(":stop nil | :start nil", ""),
+        (":kill nil | :revive nil", ""),
+        (":stop nil | :start nil", ""),
         (":start [:a] | :start [:b] | :stop nil", "start [:a] 1 2, start [:b] 2 3"),
         (
             r#":pause ["a"] | :pause ["a"] | :pause ["b"] | :pause ["b"] | :resume ["a"]"#,
@@ -68,8 +68,14 @@ fn the_node_and_the_open_fault_are_named() {
             format!(":kill nil | {WRITE} | :start nil | {read}"),
             "Node n4 answered after the nemesis’s step `start`, in line 4.",
         ),
-        (format!("{WRITE} | {read} | :kill nil"), "Node n4 answered before the nemesis’s first step."),
-(format!(":stop-node nil | {WRITE} | {read} | :start-node nil"), "Node n4 answered after the nemesis’s step `stop-node`, in line 1."),
+        (
+            format!("{WRITE} | {read} | :kill nil"),
+            "Node n4 answered before the nemesis’s first step.",
+        ),
+        (
+            format!(":stop-node nil | {WRITE} | {read} | :start-node nil"),
+            "Node n4 answered after the nemesis’s step `stop-node`, in line 1.",
+        ),
     ] {
         let found = examined(&edn(&events));
         assert_eq!(found.evidence[0].circumstances.as_deref(), Some(wanted));

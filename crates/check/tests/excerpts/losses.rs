@@ -2,13 +2,13 @@
 
 use super::examined;
 use serde_json::{Value, json};
-use synod_check::{Answer, CheckOptions, Limits, judge_file};
+use synod_check::{Answer, Budget, CheckOptions, Limits, judge_file};
 
 #[test]
 fn earlier_timeouts_do_not_delay_the_verdict() {
     let stale = include_str!("stale-after-timeouts.txt");
-    let limits = Limits::steps(1_000_000);
-    let options = CheckOptions { linearizable_only: true, limits, ..CheckOptions::default() };
+    let budget = Budget { linear: Limits::steps(1_000_000), ..Budget::default() };
+    let options = CheckOptions { linearizable_only: true, budget, ..CheckOptions::default() };
     for (read, verdict) in [("7", Answer::No), ("nil", Answer::No), ("8", Answer::Yes)] {
         let text = stale.replace(":ok :read 7", &format!(":ok :read {read}"));
         assert_eq!(judge_file(text.as_bytes(), &options).unwrap().verdict, verdict, "{read}");
@@ -17,9 +17,11 @@ fn earlier_timeouts_do_not_delay_the_verdict() {
 
 #[test]
 fn the_excerpt_has_the_last_confirmed_write() {
-    let writes = String::from_iter((1..9).map(|n| format!("0 :invoke :write {n}\n0 :ok :write {n}\n")));
+    let writes =
+        String::from_iter((1..9).map(|n| format!("0 :invoke :write {n}\n0 :ok :write {n}\n")));
     let found = examined(&(writes + "1 :invoke :read nil\n1 :ok :read nil"));
-    let shown = Vec::from_iter(found.evidence[0].excerpt.iter().map(|it| (it.operation, &*it.label)));
+    let shown =
+        Vec::from_iter(found.evidence[0].excerpt.iter().map(|it| (it.operation, &*it.label)));
     assert_eq!(shown, [(7, "is the last confirmed write"), (8, "saw the old value")]);
 }
 
@@ -34,7 +36,10 @@ fn the_excerpt_keeps_its_values() {
         let found = examined(&lines.map(|it| it.to_string()).join("\n"));
         let text = found.evidence[0].history.as_deref().expect(old);
         let kept: Vec<Value> = text.lines().map(|line| line.parse().unwrap()).collect();
-        assert_eq!([&kept[1]["value"], &kept[2]["from"], &kept[2]["to"], &kept[3]["result"]], [old, old, "a to b", old]);
+        assert_eq!(
+            [&kept[1]["value"], &kept[2]["from"], &kept[2]["to"], &kept[3]["result"]],
+            [old, old, "a to b", old]
+        );
     }
 }
 

@@ -1,4 +1,4 @@
-//! Public histories with known verdicts.
+//! Our own and public histories with known verdicts.
 
 #[path = "../../../../tests/common/public_path.rs"]
 mod public_path;
@@ -24,8 +24,10 @@ struct Row {
 }
 
 #[test]
-#[ignore = "needs the folder `shared` beside the checkout: see docs/internals/testing.md"]
-fn each_labelled_history_in_shared_has_its_verdict_at_each_level() {
+#[ignore = "slow"]
+fn each_labelled_history_has_its_verdict_at_each_level() {
+    let read =
+        |file: &str| std::fs::read_to_string(format!("../../tests/data/{file}")).expect(file);
     let rows: Vec<Row> = serde_json::from_str(&read("transactions/expected.json")).expect("rows");
     assert!(rows.len() > 300);
     for Row { file, level, valid, anomalies } in rows {

@@ -145,7 +145,9 @@ impl Test<'_> {
             self.options.launch.is_virtual = false;
             self.say([(Tone::Warning, format!("This test runs in real time, because {reason}."))]);
         }
-        self.say(self.options.idle_flags().iter().map(|it| (Tone::Warning, format!("Warning: {it}"))));
+        self.say(
+            self.options.idle_flags().iter().map(|it| (Tone::Warning, format!("Warning: {it}"))),
+        );
         let words = self.options.launch.arguments.iter().map(|word| word.to_string_lossy());
         for word in words.filter(|word| word.starts_with(['–', '—'])) {
             self.say([(Tone::Warning, format!("Warning: {word} starts with a long dash, so it is no flag and goes to the program."))]);

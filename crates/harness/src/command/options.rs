@@ -4,8 +4,8 @@ use crate::plan::flags::{self, flag, switch};
 use crate::plan::{Plan, Settings};
 use crate::run::Launch;
 use crate::shell;
-use clap::parser::ValueSource;
 use clap::builder::ArgPredicate;
+use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command, value_parser};
 use std::ffi::OsString;
 use std::hash::{BuildHasher, RandomState};
@@ -29,7 +29,14 @@ Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the test broke
 This is no sandbox: the program runs with your rights.";
 
 /// Maelstrom inherits these from Jepsen, and has no use for them either. The first three take a value.
-const SSH_FLAGS: [&str; 6] = ["username", "password", "ssh-private-key", "strict-host-key-checking", "no-ssh", "leave-db-running"];
+const SSH_FLAGS: [&str; 6] = [
+    "username",
+    "password",
+    "ssh-private-key",
+    "strict-host-key-checking",
+    "no-ssh",
+    "leave-db-running",
+];
 
 /// The arguments of `synod test`.
 pub fn command() -> Command {
@@ -141,7 +148,8 @@ impl<'a> Options<'a> {
             (&["shrink-limit"], !self.launch.is_virtual, "in real time"),
             (&SSH_FLAGS, true, "in Synod"),
         ];
-        let is_given = |name: &&&str| self.arguments.value_source(name) == Some(ValueSource::CommandLine);
+        let is_given =
+            |name: &&&str| self.arguments.value_source(name) == Some(ValueSource::CommandLine);
         let idle = rules.iter().filter(|(_, is_idle, _)| *is_idle).flat_map(|(names, _, when)| {
             names.iter().filter(is_given).map(move |name| format!("--{name} has no effect {when}."))
         });

@@ -39,7 +39,11 @@ pub fn result(tested: &Tested, will_shrink: bool) -> Vec<Line> {
     let mut lines = Vec::new();
     let tone = if is_cut_short(tested) { Tone::Warning } else { Tone::Bad };
     for problem in tested.problems.iter().take(PROBLEMS_SHOWN) {
-        lines.extend(paragraph(tone, "", &problem.failure).take(if will_shrink { 2 } else { usize::MAX }));
+        lines.extend(paragraph(tone, "", &problem.failure).take(if will_shrink {
+            2
+        } else {
+            usize::MAX
+        }));
     }
     for problem in tested.problems.iter().skip(PROBLEMS_SHOWN) {
         lines.push(plain(format!("Also: {}", problem.failure.headline)));

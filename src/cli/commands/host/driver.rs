@@ -60,7 +60,8 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         let raft = Raft::boot(&Arc::new(options), disk, &mut context, &mut effects);
         // A late reply to a request from before a restart must not match a new request.
         let serial = rng.between(0, RequestId::BACKGROUND);
-        let mut driver = Driver { raft, members, rng, deadlines: BTreeMap::new(), serial, patience: 1 };
+        let mut driver =
+            Driver { raft, members, rng, deadlines: BTreeMap::new(), serial, patience: 1 };
         // A start only sets a timer.
         driver.take_timers(effects.list, Micros::ZERO);
         driver
@@ -85,7 +86,12 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         self.deadlines.values().min().copied()
     }
 
-    pub fn receive(&mut self, from: NodeId, message: impl Into<Message<M>>, now: Micros) -> Effects<M> {
+    pub fn receive(
+        &mut self,
+        from: NodeId,
+        message: impl Into<Message<M>>,
+        now: Micros,
+    ) -> Effects<M> {
         self.handle(Input::Message { from, message: message.into() }, now)
     }
 
@@ -113,7 +119,9 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
     fn take_timers(&mut self, mut effects: Effects<M>, now: Micros) -> Effects<M> {
         effects.retain(|effect| {
             match *effect {
-                Effect::SetTimer { timer: timer @ (Timer::Election | Timer::Quorum), after } => self.deadlines.insert(timer, now + Micros(after.0 * self.patience)),
+                Effect::SetTimer { timer: timer @ (Timer::Election | Timer::Quorum), after } => {
+                    self.deadlines.insert(timer, now + Micros(after.0 * self.patience))
+                }
                 Effect::SetTimer { timer, after } => self.deadlines.insert(timer, now + after),
                 Effect::CancelTimer(timer) => self.deadlines.remove(&timer),
                 _ => return true,

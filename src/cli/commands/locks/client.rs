@@ -106,7 +106,8 @@ impl Client {
                 break;
             }
             let message = "this node knows no leader".to_owned();
-            let trouble = row.trouble.unwrap_or(Trouble { error: Some(Refusal::Unavailable), message });
+            let trouble =
+                row.trouble.unwrap_or(Trouble { error: Some(Refusal::Unavailable), message });
             self.troubles.insert(row.address, trouble);
             self.refusal().map_or(Ok(()), Err)?;
             asked.spawn(row_of(Arc::clone(&self.cluster), place, "/node", RETRY_PAUSE));
@@ -164,5 +165,6 @@ pub async fn decode<T: DeserializeOwned>(response: http::Response<Incoming>) -> 
     if let Ok(Response::Refused { error, message }) = serde_json::from_slice(&body) {
         return Err(Trouble { error: Some(error), message });
     }
-    Ok(serde_json::from_slice(&body).map_err(|_| io::Error::other("another program listens there"))?)
+    Ok(serde_json::from_slice(&body)
+        .map_err(|_| io::Error::other("another program listens there"))?)
 }

@@ -85,7 +85,9 @@ impl Command {
             return Ok(());
         };
         let parent = if let Command::Acquire(wish) = self { wish.parent.as_ref() } else { None };
-        for (field, name) in [("client", client), ("lock", lock), ("parent", parent.unwrap_or(client))] {
+        for (field, name) in
+            [("client", client), ("lock", lock), ("parent", parent.unwrap_or(client))]
+        {
             if !(1..=NAME_MAX).contains(&name.len()) {
                 let bytes = name.len();
                 return Err(format!(

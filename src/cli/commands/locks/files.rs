@@ -1,11 +1,11 @@
 //! A node's files on a real disk.
 
 use super::super::host::driver::Clock;
-use synod::base::Micros;
 use super::journal::Storage;
 use std::fs::{self, File, TryLockError};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
+use synod::base::Micros;
 
 pub struct Files {
     journal: PathBuf,

@@ -6,11 +6,11 @@ use super::client::{ATTEMPT_MAX, Client, LEADER_TIMEOUT};
 use super::command::{Command, Grant, Refusal, Response, Wish};
 use super::processes::{CHECK_PAUSE, CLIENT_VARIABLE, MARKS_VARIABLE, Tree, Watchdog};
 use super::signals::Signals;
-use sysinfo::Signal;
 use std::ffi::OsString;
 use std::io::{self, ErrorKind, IsTerminal};
 use std::process::ExitStatus;
 use std::time::Duration;
+use sysinfo::Signal;
 use tokio::process::Child;
 use tokio::time::{Instant, sleep, sleep_until, timeout, timeout_at};
 
@@ -36,7 +36,8 @@ struct Holder {
 pub async fn run(client: Client, wish: Wish, words: &[&OsString]) -> Result<u8, String> {
     let mut signals = Signals::listen().await.map_err(|error| error.to_string())?;
     // An update may replace this program during the wait.
-    let mut watchdog = Watchdog::start(&wish.client).map_err(|error| format!("cannot start the watchdog: {error}"))?;
+    let mut watchdog = Watchdog::start(&wish.client)
+        .map_err(|error| format!("cannot start the watchdog: {error}"))?;
     let mut holder = Holder { client, ttl: Duration::from_millis(wish.ttl_ms), wish };
     let acquired = tokio::select! {
         acquired = holder.acquire() => acquired,
@@ -68,8 +69,7 @@ impl Holder {
             let each = ATTEMPT_MAX.min(self.ttl * 2 / 3);
             let limit =
                 wait_ms.map_or(LEADER_TIMEOUT, |ms| Duration::from_millis(ms) + ATTEMPT_MAX);
-            let Ok((response, sent)) =
-                timeout(limit, self.client.call(&command, each)).await
+            let Ok((response, sent)) = timeout(limit, self.client.call(&command, each)).await
             else {
                 return Err(Failure(NOT_GRANTED, self.client.no_leader()));
             };

@@ -8,12 +8,12 @@ use super::peers;
 use super::replica::unavailable;
 use super::report::Report;
 use super::site::Site;
-use serde::Serialize;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::uri::Authority;
 use axum::http::{HeaderMap, HeaderName, Method, StatusCode, header};
 use axum::response::{self, IntoResponse};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -66,8 +66,7 @@ async fn route(
             return Ok(json(StatusCode::OK, &Report { nodes, refusals, ..report }));
         }
         _ => {
-            let message =
-                "the routes are POST /acquire, POST /renew, POST /release, GET /status and GET /node";
+            let message = "the routes are POST /acquire, POST /renew, POST /release, GET /status and GET /node";
             return Err(Response::refused(Refusal::NotFound, message));
         }
     };
@@ -79,7 +78,10 @@ async fn route(
 }
 
 /// Asks the thread that has the core.
-async fn ask<T>(site: &Site, input: impl FnOnce(oneshot::Sender<T>) -> Input) -> Result<T, Response> {
+async fn ask<T>(
+    site: &Site,
+    input: impl FnOnce(oneshot::Sender<T>) -> Input,
+) -> Result<T, Response> {
     let (caller, outcome) = oneshot::channel();
     // If the inbox is full, this drops the caller.
     let _ = site.inbox.try_send(input(caller));

@@ -63,7 +63,8 @@ impl Claim {
     pub fn bars(self, theirs: Claim, message: &RaftMessage<Service>) -> bool {
         let campaigns = matches!(message, RaftMessage::PreVote(_) | RaftMessage::RequestVote(_));
         let lacks = |own| theirs != self && theirs != Claim::Proposed(own);
-        (campaigns || is_from_leader(message)) && matches!(self, Claim::Committed(own) if lacks(own))
+        (campaigns || is_from_leader(message))
+            && matches!(self, Claim::Committed(own) if lacks(own))
     }
 }
 
@@ -72,7 +73,11 @@ pub fn is_from_leader(message: &RaftMessage<Service>) -> bool {
 }
 
 /// Why a leader's message cannot come from this node's cluster. `chain` is the digest of the log before its entries.
-pub fn log_conflict(raft: &Raft<Service>, message: &Message<Service>, chain: u64) -> Option<String> {
+pub fn log_conflict(
+    raft: &Raft<Service>,
+    message: &Message<Service>,
+    chain: u64,
+) -> Option<String> {
     let (term, theirs) = match message {
         Message::AppendEntries(it) => {
             (it.term, Log::restored(it.prev, chain, it.entries.as_slice().iter().cloned()))
@@ -85,7 +90,8 @@ pub fn log_conflict(raft: &Raft<Service>, message: &Message<Service>, chain: u64
     let own = raft.log();
     // These are Log Matching and Leader Completeness (Raft, figure 3).
     let must_match = |index| {
-        own.term_at(index) == theirs.term_at(index) || (index <= raft.commit() && term >= raft.term())
+        own.term_at(index) == theirs.term_at(index)
+            || (index <= raft.commit() && term >= raft.term())
     };
     let first = own.base().index.max(theirs.base().index);
     (first..=own.last_index().min(theirs.last_index()))

@@ -74,10 +74,10 @@ pub struct Journal<S> {
 /// What a file holds.
 #[derive(Default)]
 struct Stored {
- disk: Disk<Service>,
- identity: Option<Identity>,
- /// The length of a torn last record.
- torn: usize,
+    disk: Disk<Service>,
+    identity: Option<Identity>,
+    /// The length of a torn last record.
+    torn: usize,
 }
 
 impl<S: Storage> Journal<S> {
@@ -88,7 +88,9 @@ impl<S: Storage> Journal<S> {
         match stored.as_ref().map(|stored| stored.torn) {
             None => warn("has no journal, and starts empty".to_owned()),
             Some(0) => {}
-            Some(torn) => warn(format!("drops the last {torn} bytes of its journal, which are no whole record")),
+            Some(torn) => warn(format!(
+                "drops the last {torn} bytes of its journal, which are no whole record"
+            )),
         }
         let Stored { disk, identity, .. } = stored.unwrap_or_default();
         let mut journal = Journal { storage, seat, saved: Disk::default(), identity };
@@ -115,7 +117,7 @@ impl<S: Storage> Journal<S> {
         let covered = |disk: &Disk<Service>| disk.snapshot.as_ref().map(|snapshot| snapshot.last);
         let is_named = self.identity.is_none() && identity.is_some();
         if is_named || covered(&disk) != covered(&self.saved) {
- self.identity = self.identity.or(identity);
+            self.identity = self.identity.or(identity);
             return self.rewrite(disk);
         }
         if let Some(change) = Change::between(&self.saved, &disk) {
@@ -131,7 +133,7 @@ impl<S: Storage> Journal<S> {
         self.write(&Start {
             version: VERSION,
             seat: self.seat,
- identity: self.identity,
+            identity: self.identity,
             snapshot,
             state: Change::whole(&disk),
         })?;
@@ -178,9 +180,16 @@ fn replay(bytes: &[u8], seat: Seat) -> Result<Stored, String> {
     let snapshot = start.snapshot.map(StoredSnapshot::into_snapshot);
     let changes = changes.collect::<Result<Vec<_>, _>>()?;
     if let Some(before) = changes.windows(2).position(|pair| !pair[0].leads_to(&pair[1])) {
-        return Err(format!("the file is damaged: a record is missing before line {}. {REPAIR}", before + 2));
+        return Err(format!(
+            "the file is damaged: a record is missing before line {}. {REPAIR}",
+            before + 2
+        ));
     }
-    Ok(Stored { disk: Change::replay(snapshot, changes), identity: start.identity, torn: rest.len() })
+    Ok(Stored {
+        disk: Change::replay(snapshot, changes),
+        identity: start.identity,
+        torn: rest.len(),
+    })
 }
 
 fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, String> {

@@ -5,10 +5,10 @@ use super::super::host::driver::Clock;
 use super::cluster::Cluster;
 use super::command::{Command, Response};
 use super::files::Files;
-use super::report::Report;
-use super::site::Site;
 use super::journal::Seat;
 use super::replica::{self, Message, OPEN_MAX, Output, Replica};
+use super::report::Report;
+use super::site::Site;
 use super::{http, listener, peers};
 use std::hash::{BuildHasher, RandomState};
 use std::net::SocketAddr;
@@ -69,7 +69,9 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
         let first = clock.wait(&inbox, replica.next_deadline());
         for input in first.into_iter().chain(inbox.try_iter()).take(OPEN_MAX) {
             match input {
-                Input::Message(from, message) => replica.receive(from, message, clock.now()).map_err(stop)?,
+                Input::Message(from, message) => {
+                    replica.receive(from, message, clock.now()).map_err(stop)?
+                }
                 Input::Report(caller, details) => drop(caller.send(replica.report(details))),
                 // The client has gone while this thread waited for the disk.
                 Input::Request(caller, Command::Acquire(_)) if caller.is_closed() => {}

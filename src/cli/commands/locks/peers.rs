@@ -1,14 +1,14 @@
 //! The links between nodes. A node opens one to each other node by an HTTP upgrade, and writes a line of JSON for each
 //! message. Raft repeats what is lost, so a link that is down or full drops messages.
 
-use super::command::{Refusal, Response};
 use super::client::decode;
 use super::cluster::NODES;
+use super::command::{Refusal, Response};
 use super::http::{admit, text_of};
-use super::site::Site;
 use super::journal::VERSION;
 use super::node::Input;
 use super::replica::{Message, OPEN_MAX};
+use super::site::Site;
 use axum::body::Body;
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderName, StatusCode, header};

@@ -36,7 +36,12 @@ pub struct Tree {
 impl Tree {
     pub fn of(id: Option<u32>, client: &str) -> Tree {
         let root = id.map(Pid::from_u32);
-        Tree { system: System::new(), root, members: root.into_iter().collect(), client: client.to_owned() }
+        Tree {
+            system: System::new(),
+            root,
+            members: root.into_iter().collect(),
+            client: client.to_owned(),
+        }
     }
 
     pub fn is_empty(&mut self) -> bool {
@@ -47,7 +52,8 @@ impl Tree {
     pub fn pass(&mut self, signal: Signal, group_has_it: bool) {
         let only = self.root.filter(|_| matches!(signal, Signal::User1 | Signal::User2));
         for process in self.running() {
-            if only.is_none_or(|id| id == process.pid()) && !(group_has_it && is_in_group(process)) {
+            if only.is_none_or(|id| id == process.pid()) && !(group_has_it && is_in_group(process))
+            {
                 process.kill_with(signal);
             }
         }
@@ -76,7 +82,11 @@ impl Tree {
             thread::sleep(CHECK_PAUSE);
         }
         let left = Vec::from_iter(self.running().iter().map(|process| process.pid().to_string()));
-        if left.is_empty() { Ok(()) } else { Err(format!("could not stop process {}", left.join(", "))) }
+        if left.is_empty() {
+            Ok(())
+        } else {
+            Err(format!("could not stop process {}", left.join(", ")))
+        }
     }
 
     /// A process stays a member after its parent has ended.
@@ -87,7 +97,9 @@ impl Tree {
         let all = self.system.processes();
         self.members.retain(|id| all.contains_key(id));
         let is_mark = |variable: &OsString| {
-            variable.to_str().is_some_and(|it| it.starts_with(CLIENT_VARIABLE) && it.contains(&self.client))
+            variable
+                .to_str()
+                .is_some_and(|it| it.starts_with(CLIENT_VARIABLE) && it.contains(&self.client))
         };
         let marked = all.values().filter(|process| process.environ().iter().any(is_mark));
         self.members.extend(marked.map(Process::pid));

@@ -10,8 +10,8 @@ use super::identity::{self, Claim};
 use super::journal::{Journal, REPAIR, Seat, Storage};
 use super::pace::Pace;
 use super::report::Report;
-use serde::{Deserialize, Serialize};
 use super::service::Service;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::io;
 use synod::base::{Effect, Micros, Milestone as _, NodeId, RequestId};
@@ -131,7 +131,8 @@ impl<S: Storage, C> Replica<S, C> {
         match self.accept(from, message, now) {
             Ok(()) => {}
             Err(why) if has_majority && self.leader.is_none() => {
-                let cause = format!("the file is from another cluster. Node {from} leads, but {why}");
+                let cause =
+                    format!("the file is from another cluster. Node {from} leads, but {why}");
                 return Err(io::Error::other(format!("{cause}. {REPAIR}")));
             }
             Err(why) => self.output.push(Output::Refuse(from, why)),
@@ -149,12 +150,15 @@ impl<S: Storage, C> Replica<S, C> {
             Body::Raft(message, chain) => {
                 let message = message.into();
                 if !matches!(own, Claim::Committed(_)) {
-                    identity::log_conflict(self.driver.raft(), &message, chain).map_or(Ok(()), Err)?;
+                    identity::log_conflict(self.driver.raft(), &message, chain)
+                        .map_or(Ok(()), Err)?;
                 }
                 let effects = self.driver.receive(from, message, now);
                 self.perform(effects, now);
             }
-            Body::Request(serial, command) => self.admit(Caller::Follower(from, serial), command, now),
+            Body::Request(serial, command) => {
+                self.admit(Caller::Follower(from, serial), command, now)
+            }
             Body::Response(serial, response) => {
                 let open = self.open.remove(&serial);
                 self.passed.extend(open.map(|open| self.response(open.caller, response)));
@@ -168,10 +172,13 @@ impl<S: Storage, C> Replica<S, C> {
     }
 
     fn admit(&mut self, caller: Caller<C>, command: Command, now: Micros) {
-        let (leads, is_client) = (self.driver.raft().is_leader(), matches!(caller, Caller::Client(_)));
+        let (leads, is_client) =
+            (self.driver.raft().is_leader(), matches!(caller, Caller::Client(_)));
         // A request is passed on only once.
         let Some(leader) = self.leader.filter(|_| leads || is_client) else {
-            return self.output.push(self.response(caller, unavailable("this node knows no leader")));
+            return self
+                .output
+                .push(self.response(caller, unavailable("this node knows no leader")));
         };
         if self.open.len() >= OPEN_MAX {
             let message = format!("{OPEN_MAX} requests are under way already");

@@ -51,22 +51,23 @@ struct Client {
 
 impl Service {
     pub fn lock_count(&self) -> usize {
- self.table.lock_count()
-}
+        self.table.lock_count()
+    }
 
     /// Up to `most` of the held locks, sorted by name.
     pub fn locks(&self, most: usize) -> Vec<LockStatus> {
         let party = |client, mode, token| Party { client: self.name(client), mode, token };
         let holder = |hold: &Hold| party(hold.client, hold.mode, Some(hold.token));
         let waiter = |waiter: &Waiter| party(waiter.client, waiter.mode, None);
-        let mut locks = Vec::from_iter(self.table.locks().take(most).map(|(name, lock)| LockStatus {
-            lock: Arc::clone(name),
-            holders: lock.holders.iter().map(holder).collect(),
-            queue: lock.queue.values().map(waiter).collect(),
-        }));
+        let mut locks =
+            Vec::from_iter(self.table.locks().take(most).map(|(name, lock)| LockStatus {
+                lock: Arc::clone(name),
+                holders: lock.holders.iter().map(holder).collect(),
+                queue: lock.queue.values().map(waiter).collect(),
+            }));
         locks.sort_by(|a, b| a.lock.cmp(&b.lock));
-locks
-}
+        locks
+    }
 
     fn client(&self, number: ClientId) -> Option<&Client> {
         self.clients.get(number as usize)?.as_ref()
@@ -97,7 +98,8 @@ locks
         }
         let clients = Arc::make_mut(&mut self.clients);
         clients.resize(clients.len().max(number + 1), None);
-        clients[number] = Some(Client { name: Arc::clone(name), request, parent: wish.parent.clone() });
+        clients[number] =
+            Some(Client { name: Arc::clone(name), request, parent: wish.parent.clone() });
         Arc::make_mut(&mut self.numbers).insert(Arc::clone(name), number as ClientId);
         Some(number as ClientId)
     }
@@ -135,7 +137,8 @@ locks
 
     /// Ends a client's wait if it closes a cycle through a parent.
     fn wait_unless_stuck(&mut self, step: &mut TableStep, client: ClientId) -> Response {
-        let (Some(wait), Some(cycle)) = (self.table.wait_of(client), self.cycle_from(client)) else {
+        let (Some(wait), Some(cycle)) = (self.table.wait_of(client), self.cycle_from(client))
+        else {
             return Response::WAITING;
         };
         self.table.apply(step, INTERNAL, &LockOp::EndWait { client, serial: wait.serial });
@@ -160,16 +163,20 @@ locks
         while !reached.contains_key(&start) {
             let client = queue.pop_front().filter(|_| !children.is_empty())?;
             let lock = self.table.wait_of(client).map(|wait| &wait.lock);
-            let holds = lock.and_then(|it| self.table.lock(it)).into_iter().flat_map(|it| &it.holders);
+            let holds =
+                lock.and_then(|it| self.table.lock(it)).into_iter().flat_map(|it| &it.holders);
             let nested = children.get(&self.name(client)).into_iter().flatten();
-            for (next, lock) in holds.map(|it| (it.client, lock)).chain(nested.map(|it| (*it, None))) {
+            for (next, lock) in
+                holds.map(|it| (it.client, lock)).chain(nested.map(|it| (*it, None)))
+            {
                 if next != client && !reached.contains_key(&next) {
                     reached.insert(next, (client, lock));
                     queue.push_back(next);
                 }
             }
         }
-        let back = std::iter::successors(Some(start), |it| Some(reached[it].0).filter(|it| *it != start));
+        let back =
+            std::iter::successors(Some(start), |it| Some(reached[it].0).filter(|it| *it != start));
         let mut waits = Vec::from_iter(back.map(|client| match reached[&client].1 {
             Some(lock) => format!("waits for the lock {lock} of {}", self.name(client)),
             None => format!("waits for its child {}", self.name(client)),

@@ -27,7 +27,8 @@ mod unix {
         ("USR2", Signal::User2, SignalKind::user_defined2()),
     ];
     /// Prints the signals that this process ignores, as under `nohup`. A shell cannot trap those.
-    const IGNORED: &str = "for s in HUP QUIT USR1 USR2; do trap s= $s; kill -s $s $$; echo $s; done";
+    const IGNORED: &str =
+        "for s in HUP QUIT USR1 USR2; do trap s= $s; kill -s $s $$; echo $s; done";
     /// Ends with any of the signals, or with this process.
     const WITNESS: &str = "trap exit QUIT; read line";
     const WITNESS_ENDS: Duration = Duration::from_millis(100);
@@ -40,7 +41,11 @@ mod unix {
 
     fn shell(script: &str) -> Command {
         let mut shell = Command::new("/bin/sh");
-        shell.args(["-c", script]).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
+        shell
+            .args(["-c", script])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null());
         shell
     }
 

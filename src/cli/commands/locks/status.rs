@@ -3,10 +3,10 @@
 use super::super::console;
 use super::super::text::{HEADING, LITERAL, Text};
 use super::client::{ATTEMPT_MAX, Client, LEADER_TIMEOUT, Row};
-use super::report::Report;
-use std::time::Duration;
 use super::command::{Command, LockStatus, Party, Response};
+use super::report::Report;
 use serde_json::json;
+use std::time::Duration;
 use synod::protocol::locks::Mode;
 
 /// Without a leader it shows the nodes, and fails.
@@ -20,12 +20,15 @@ pub async fn show(mut client: Client, as_json: bool) -> Result<(), String> {
     }
     let led = rows.iter().flat_map(|row| &row.report).filter(|it| it.leader.is_some());
     let newest = led.max_by_key(|report| report.term).filter(|_| locks.is_ok());
-    let (node, leader) = newest.and_then(|it| it.leader.zip(it.nodes.get(it.leader?.index()))).unzip();
+    let (node, leader) =
+        newest.and_then(|it| it.leader.zip(it.nodes.get(it.leader?.index()))).unzip();
     if as_json {
         let is_silent = |row: &&Row| row.trouble.as_ref().is_some_and(|it| it.error.is_none());
         let silent = Vec::from_iter(rows.iter().filter(is_silent).map(|row| row.address));
         let held = locks.as_ref().ok();
-        console::print_json_line(&json!({ "leader": leader, "silent": silent, "nodes": rows, "locks": held }))?;
+        console::print_json_line(
+            &json!({ "leader": leader, "silent": silent, "nodes": rows, "locks": held }),
+        )?;
         return locks.map(drop);
     }
     let text = node.zip(leader).map_or_else(Text::new, |(node, leader)| {
@@ -49,7 +52,9 @@ async fn read_locks(client: &mut Client, limit: Duration) -> Result<Vec<LockStat
 fn add_row(text: Text, Row { address, report, trouble }: &Row) -> Text {
     let Some(Report { node, role, term, applied, last, cluster, refusals, .. }) = report else {
         return text.line(&match trouble.as_ref().filter(|it| it.error.is_some()) {
-            Some(refusal) => format!("The node at {address} refuses this client: {}.", refusal.message),
+            Some(refusal) => {
+                format!("The node at {address} refuses this client: {}.", refusal.message)
+            }
             None => format!("The node at {address} does not respond."),
         });
     };

@@ -142,7 +142,9 @@ function lead() {
 function send_entries(node) {
   const prev_index = next_index[node] - 1;
   // One append has the entries of one term.
-  const batch = entries.slice(prev_index).filter((it) => it.term === entries[prev_index].term);
+  const batch = entries
+    .slice(prev_index)
+    .filter((it) => it.term === entries[prev_index].term);
   send(node, {
     type: "append",
     term,

@@ -15,7 +15,8 @@ import { stepsOf } from "./steps.js";
 const [STEPS_MAX, CALLS_MAX] = [40, 2];
 
 /** Whether a failure can have places. A run that had to be stopped is too long. @param {Failure} failure */
-export const hasPlaces = ({ line, kind, at_ms }) => Boolean(line) && kind !== "limit" && (kind !== "error" || at_ms > 0);
+export const hasPlaces = ({ line, kind, at_ms }) =>
+  Boolean(line) && kind !== "limit" && (kind !== "error" || at_ms > 0);
 
 /**
  * The methods in the order of their calls. A step that changes nothing only reports the state, so the step that has
@@ -57,7 +58,8 @@ export function placesOf(run, { scenario, failure }, onBeat) {
 function stepsUpTo({ kind, node, at_ms, step }, states, scenario) {
   const steps = [...stepsOf(states, scenario)].filter((it) => it.node === node && it.at_ms <= at_ms);
   const dead = states.findIndex((state, place) => place > 0 && state.dead);
-  if (kind === "error" && dead > 0) return [...steps.filter(({ place }) => place < dead), { place: dead, at_ms }];
+  if (kind === "error" && dead > 0)
+    return [...steps.filter(({ place }) => place < dead), { place: dead, at_ms }];
   // Further steps can follow at the same time.
   const failing = steps.findLastIndex((it) => {
     const { who, text } = states[it.place].input;

@@ -31,7 +31,9 @@ export function* search({ exercise, check }, seed, tally, { shrinks = true, onPr
   const strategy = strategyOf(String(check.search), exercise.hunt);
   /** @type {typeof strategy.setup} */
   const setup = (random, index) =>
-    check.judges && strategy.harmSetup && random.chance(40) ? strategy.harmSetup(random, index) : strategy.setup(random, index);
+    check.judges && strategy.harmSetup && random.chance(40)
+      ? strategy.harmSetup(random, index)
+      : strategy.setup(random, index);
   const corpus = new Corpus({ ...strategy, setup }, new Random(seed));
   const { steps = Infinity, runs = Infinity } = check;
   const report = (/** @type {"searching" | "shrinking"} */ phase) => {

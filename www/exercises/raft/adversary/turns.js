@@ -40,7 +40,8 @@ class Turns {
       const { term } = sent.find((it) => it.message.type === "append")?.message ?? {};
       if (term === undefined) return;
       const first = this.leaders.get(term) ?? node;
-      if (first !== node) run.fail("A term has one leader.", `Nodes ${first} and ${node} both lead term ${term}.`);
+      if (first !== node)
+        run.fail("A term has one leader.", `Nodes ${first} and ${node} both lead term ${term}.`);
       this.leaders.set(term, node);
       this.leading.set(node, term);
     });
@@ -54,7 +55,8 @@ class Turns {
     // Mostly the last leader hears nothing.
     const peers = run.random.chance(75) ? order.toReversed() : run.random.shuffled(order);
     order.unshift(node);
-    const some = (/** @type {number} */ missing) => peers.slice(0, Math.max(0, majorityOf(run.nodes) - 1 - missing));
+    const some = (/** @type {number} */ missing) =>
+      peers.slice(0, Math.max(0, majorityOf(run.nodes) - 1 - missing));
     if (restarts) for (const peer of some(voters)) run.restart(peer);
     run.route = ({ from, to, message }) => {
       const group = [node, ...some(/^append/.test(message.type) ? followers : voters)];
@@ -95,7 +97,11 @@ class Turns {
       if (run.now - asked[0].call_ms > RETRY_MS * asked.length) asked.unshift(ask());
       return asked.some(({ isAnswered }) => isAnswered);
     };
-    run.demand(isServed, ANSWER_MS, { what: "a write", request: asked[0], isHopeless: () => run.steps.length > last });
+    run.demand(isServed, ANSWER_MS, {
+      what: "a write",
+      request: asked[0],
+      isHopeless: () => run.steps.length > last,
+    });
     this.readAll(leader());
   }
 }
@@ -117,7 +123,9 @@ export const raftTurns = {
     late: random.weighted({ "": 6, hold: 1, release: 1 }),
   }),
   simpler: (move) =>
-    Object.entries(PLAIN).flatMap(([field, plain]) => (move[field] === plain ? [] : { ...move, [field]: plain })),
+    Object.entries(PLAIN).flatMap(([field, plain]) =>
+      move[field] === plain ? [] : { ...move, [field]: plain },
+    ),
   simplerSetups: ({ nodes }) => (nodes > 3 ? [{ nodes: 3 }] : []),
   begin: (run) => new Turns(run),
 };

@@ -28,7 +28,8 @@ const EXERCISES = { kv: "clocks", sequence: "text" };
 const exerciseItems = () =>
   SYSTEMS.map(([page, label]) => ({
     label,
-    run: () => void (location.hash = routeHash("exercises", { lesson: EXERCISES[page] ?? page, style: "class" })),
+    run: () =>
+      void (location.hash = routeHash("exercises", { lesson: EXERCISES[page] ?? page, style: "class" })),
   }));
 
 export class HomePage {

@@ -99,7 +99,14 @@ export const rules = {
         { at_ms: BEGIN_MS - 50, do: "partition", groups: [IDS.slice(0, 3), IDS.slice(3)] },
         { at_ms: last + 500, do: "heal" },
       );
-    return { version: SCENARIO_VERSION, protocol, nodes: IDS.length, seed, script, until_ms: last + SETTLES_MS };
+    return {
+      version: SCENARIO_VERSION,
+      protocol,
+      nodes: IDS.length,
+      seed,
+      script,
+      until_ms: last + SETTLES_MS,
+    };
   },
   figures(run, { rule }) {
     /** @type {import("../../../types.js").Report} */

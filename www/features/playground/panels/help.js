@@ -6,6 +6,7 @@ import { keyCap } from "../../../lib/keys.js";
 import { CODE, KIND } from "../../../run/stage/spacetime-data.js";
 import { markImage } from "../../../run/stage/spacetime-marks.js";
 import { openDialog } from "../../../lib/dialog.js";
+import { versionOf } from "../../../wasm/simulator.js";
 
 /** @param {RunPage} run */
 export const openHelp = (run) => openDialog("Help", () => drawHelp(run));
@@ -88,7 +89,7 @@ function drawHelp({ commands, view, info }) {
         </section>`,
     )}
     <p class="soft">
-      Synod includes other people's software:
+      Synod ${versionOf(info.name)} includes other people's software:
       <a href=${noticesAddress()} target="_blank">licences and notices</a>.
     </p>`;
 }

@@ -66,7 +66,11 @@ impl Checker<'_> {
         {
             let (wrong, who) = (self.describe(blame.operation), self.who(place));
             let update = brief(&operations[place].op);
-            let effect = if excerpt.is_distant { "was confirmed before it" } else { "had replaced that value" };
+            let effect = if excerpt.is_distant {
+                "was confirmed before it"
+            } else {
+                "had replaced that value"
+            };
             blame.text = format!("No order explains that {wrong}: {who}’s {update} {effect}.");
         }
         let calls = self.shown(excerpt.calls.iter().copied());
@@ -135,7 +139,9 @@ impl Checker<'_> {
             _ if status != Status::Ok => None,
             _ if steps.is_empty() => node.map(|_| format!("{answered}.")),
             _ if !open.is_empty() => Some(format!("{answered} during {}.", listed(open))),
-            Some((_, step, line)) => Some(format!("{answered} after the nemesis’s step `{step}`, in line {line}.")),
+            Some((_, step, line)) => {
+                Some(format!("{answered} after the nemesis’s step `{step}`, in line {line}."))
+            }
             None => Some(format!("{answered} before the nemesis’s first step.")),
         }
     }

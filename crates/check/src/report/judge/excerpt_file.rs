@@ -60,19 +60,24 @@ impl Checker<'_> {
         let text = words.strip_prefix('“').and_then(|text| text.strip_suffix('”'));
         let text = text.filter(|_| matches!(self.record.calls, Calls::Texts(_)));
         let known = self.record.values.iter().flatten().position(|it| it == words);
-        text.map(Value::from).or(known.map(|it| self.original(it as i64))).unwrap_or_else(|| parsed(words))
+        text.map(Value::from)
+            .or(known.map(|it| self.original(it as i64)))
+            .unwrap_or_else(|| parsed(words))
     }
 
     fn original(&self, number: i64) -> Value {
         let json = self.record.originals.iter().find(|(_, it)| i64::from(**it) == number);
-        json.and_then(|(json, _)| json.parse().ok()).unwrap_or_else(|| parsed(&self.record.value(number)))
+        json.and_then(|(json, _)| json.parse().ok())
+            .unwrap_or_else(|| parsed(&self.record.value(number)))
     }
 
     /// The two values of a `cas`. One that has failed has no call, so its words must have only one reading.
     fn swap(&self, place: usize, words: &str) -> Option<[Value; 2]> {
         let Calls::Registers(_, calls) = &self.record.calls else { return None };
         match self.record.places.iter().position(|it| *it == place).map(|call| &calls[call].op) {
-            Some(&KvCall::Cas(_, from, to)) => Some([from, Some(to)].map(|it| it.map_or(Value::Null, |it| self.original(it)))),
+            Some(&KvCall::Cas(_, from, to)) => {
+                Some([from, Some(to)].map(|it| it.map_or(Value::Null, |it| self.original(it))))
+            }
             _ => Vec::from_iter(words.split(" to ").map(|it| self.value(it))).try_into().ok(),
         }
     }

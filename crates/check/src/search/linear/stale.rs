@@ -27,7 +27,8 @@ pub(super) fn first_stale<M: Model>(model: &M, asked: &[SearchOp<'_, M>]) -> Opt
     for (time, is_end, number) in events {
         let op: &SearchOp<'_, M> = &asked[number];
         if !is_end {
-            let other = known.as_ref().filter(|(_, state)| needs(op).is_some_and(|it| it != *state));
+            let other =
+                known.as_ref().filter(|(_, state)| needs(op).is_some_and(|it| it != *state));
             since[number] = other.map(|(called, _)| *called);
             if let Some(state) = model.leaves(op.op) {
                 let until = writable.entry(state).or_insert(Micros::ZERO);

@@ -293,7 +293,8 @@ fn the_proof_of_a_stale_response_agrees_with_brute_force() {
     let proven = (0..20_000).filter(|_| {
         let history = random(&mut rng);
         let searcher = Searcher::new(&KEY_VALUE, &history, Limits::steps(0), &|_| true);
-        let (_, asked) = searcher.prefix(&Vec::from_iter(0..history.len()), WHOLE, &BTreeSet::new());
+        let (_, asked) =
+            searcher.prefix(&Vec::from_iter(0..history.len()), WHOLE, &BTreeSet::new());
         let is_stale = stale::first_stale(&KEY_VALUE, &asked).is_some();
         assert!(!is_stale || !brute_force(&history, None, 0), "{history:?}");
         is_stale && history.iter().any(|call| call.returned.is_none())

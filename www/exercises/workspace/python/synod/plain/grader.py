@@ -38,7 +38,7 @@ def command():
     program = next((each / _PROGRAM for each in _packages(package) if os.path.isfile(each / _PROGRAM)), None)
     if not program:
         raise NoGrader(
-            f"Synod's npm package was not found. Install its file in {FOLDER}, as in `npm install ./synod-0.1.0.tgz`,"
+            f"Synod's npm package was not found. Install its file in {FOLDER}, as in `npm install ./synod-*.tgz`,"
             " or set SYNOD_PACKAGE to the package's folder."
         )
     node = (node and shutil.which(node)) or shutil.which("node")

@@ -1,6 +1,5 @@
-//! The positions in the folder `shared` beside the checkout have the answers that are stored with them.
+//! The positions in `tests/data/positions` have the answers that are stored with them.
 
-use crate::public_path::public_path;
 use serde_json::{Value, json};
 use synod::position::{PROTOCOLS, analyse};
 
@@ -13,11 +12,10 @@ fn sorted(value: &Value) -> Value {
 }
 
 #[test]
-#[ignore = "needs the folder `shared` beside the checkout: see docs/internals/testing.md"]
-fn the_positions_in_shared_have_their_answers() {
+fn the_sample_positions_have_their_answers() {
     for protocol in PROTOCOLS {
-        let file = format!("positions/{protocol}.json");
-        let cases = std::fs::read_to_string(public_path(&file)).expect(&file);
+        let file = format!("tests/data/positions/{protocol}.json");
+        let cases = std::fs::read_to_string(&file).expect(&file);
         for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
             let lines = case.get("lines").unwrap_or(&case["logs"]).clone();
             let text = serde_json::from_value::<Vec<String>>(lines).expect("lines").join("\n");
