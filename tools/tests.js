@@ -1,5 +1,5 @@
 // The kinds of tests: what each needs, and how it is run.
-import { cpSync, existsSync, rmSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, delimiter, dirname, isAbsolute, join } from "node:path";
 import { once } from "../www/lib/once.js";

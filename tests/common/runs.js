@@ -107,3 +107,15 @@ export async function chooseOnNode(page, id, label) {
   if ((await item(label).count()) === 0) await item("More").click();
   await item(label).click();
 }
+
+/** Opens a tab of the drawer "Details". */
+export async function openDetails(page, tab) {
+  if (await page.locator("#details").isHidden()) await chooseMore(page, "Details");
+  await page.locator("#tabs").getByRole("button", { name: tab }).click();
+}
+
+/** Opens the time bar's menu, and returns its switch. */
+export async function stopSwitch(page) {
+  await page.getByRole("button", { name: "Speed" }).click();
+  return page.getByRole("menuitemcheckbox", { name: "Stop at each step" });
+}

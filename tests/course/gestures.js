@@ -47,9 +47,8 @@ export const mouse = {
     await page.getByRole("menuitem", { name: entry, exact: true }).click();
   },
   hurry: async (page, scene) => {
-    const box = await scene.getByRole("slider", { name: "Speed" }).boundingBox();
-    if (!box) throw new Error("the speed cannot be seen");
-    await page.mouse.click(box.x + box.width - 2, box.y + box.height / 2);
+    await scene.getByRole("button", { name: "Speed" }).click();
+    await page.getByRole("menuitemcheckbox", { name: "×16" }).click();
   },
 };
 

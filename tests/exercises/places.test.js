@@ -1,4 +1,4 @@
-// A failure says where it was noticed, and leads back to where it may have gone wrong.
+// A failure says where it was noticed, and lists the calls of its step.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -41,43 +41,26 @@ function on_message() {
   assert.deepEqual(
     places.map(({ line, method, node }) => [line, method, node]),
     [
-      [4, "on_request", 1],
       [7, "on_message", 1],
+      [3, "on_request", 1],
     ],
   );
-  assert.match(places[1].reason, /value, in the last step that changed it/);
-  assert.ok(places[1].at_ms < 100);
+  assert.ok(places[0].at_ms < 100);
 });
 
-test("a wrong answer leads to the sender of the message, on another node", async () => {
-  const { places } = await failureOf(`let reader;
+test("a call has its arguments and its result", async () => {
+  const { places } = await failureOf(`let reads = 0;
 function on_request(client, op) {
-  if (op === "write") return reply(client, "ok");
-  reader = client;
-  send(0, { type: "ask" });
+  reply(client, op === "read" ? twice(++reads) : "ok");
 }
-function on_message(from, message) {
-  if (message.type === "ask") return answer(from);
-  reply(reader, message.value);
-}
-function answer(to) {
-  send(to, { type: "value", value: 2 });
+function twice(count) {
+  return count * 2;
 }`);
-  const { line, node, reason } = places.find(({ method }) => method === "answer");
-  assert.deepEqual([line, node, reason], [12, 0, "This sent a message to node 1 that led to the failure."]);
-});
-
-test("a place is the line that changed a variable, not a later one that read it", async () => {
-  const { places } = await failureOf(`let value = 0;
-function on_request(client, op) {
-  if (op === "write") send(1, { type: "store" });
-  reply(client, op === "read" ? value : "ok");
-}
-function on_message() {
-  value = 2;
-  if (value === 3) send(0, {});
-}`);
-  assert.equal(places[1].line, 7);
+  assert.deepEqual(
+    places.map(({ method }) => method),
+    ["on_request", "twice"],
+  );
+  assert.equal(places[1].reason, "twice(count=1) → 2");
 });
 
 test("only the line that sends a forbidden message is shown as the mistake", async () => {

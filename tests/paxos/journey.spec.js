@@ -16,7 +16,7 @@ test("two proposers that are asked by hand come to one value", async ({ page }) 
   const values = await decided(page);
   expect(new Set(values).size).toBe(1);
   expect(["tea", "coffee"]).toContain(values[0]);
-  await expect(page.locator("#headline")).toHaveText(`“${values[0]}” is chosen`);
+  await expect(page.locator("#headline")).toContainText(`“${values[0]}” is chosen`);
   // Both clients received the same value.
   const history = await page.evaluate(() => window.synod.simulation.report().history);
   expect(history.map((/** @type {any} */ asked) => asked.result)).toEqual([values[0], values[0]]);

@@ -1,7 +1,7 @@
 // Raft in a real browser: one's own cluster, from the first write to a reload.
 import { expect, test } from "@playwright/test";
 import { button } from "../common/controls.js";
-import { chooseMore, chooseOnNode, failOnErrors, openRun } from "../common/runs.js";
+import { chooseMore, chooseOnNode, failOnErrors, openDetails, openRun } from "../common/runs.js";
 import { LAPTOP, node, reload, state, you } from "./page.js";
 
 failOnErrors();
@@ -50,6 +50,6 @@ test("write a value in one's own cluster, follow it, undo a crash, reload and st
 
 test("of two leaders, the table of the logs marks the one with the later term", async ({ page }) => {
   await openRun(page, "raft?lesson=minority-leader&step=second-leader");
-  await chooseMore(page, "Tables");
+  await openDetails(page, "Tables");
   await expect(page.locator('th:has([title="leader"])')).toHaveText("2");
 });

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { readExercise } from "../../www/exercises/judge/read.js";
 import { isExtra } from "../../www/exercises/judge/stages.js";
-import { Change, rankOfFailure } from "../../www/exercises/workbench/change.js";
+import { Change, answerOf } from "../../www/exercises/workbench/change.js";
 import { partsOf } from "../../www/exercises/workbench/parts.js";
 import { styleOf, stylesOf } from "../../www/exercises/workbench/styles.js";
 import { repairLink } from "../../www/run/links/repair.js";
@@ -53,12 +53,11 @@ test("a damaged or oversized change is refused", async () => {
   await assert.rejects(new Change(echo, "python", large).pack(), /larger than/);
 });
 
-test("a run that harms a client comes first, and a script with test nodes last", () => {
-  const [cluster, script] = [{ scenario: {} }, { scenario: { parts: { 1: "probe" } } }];
-  const ranks = [
-    rankOfFailure(cluster, { kind: "rule", harm: {} }),
-    rankOfFailure(cluster, { kind: "rule" }),
-    rankOfFailure(script, { kind: "answer" }),
-  ];
-  assert.deepEqual(ranks, [0, 1, 2]);
+test("a wrong answer comes before a stall, and without either the runs are counted", () => {
+  const stalls = { failure: { kind: "rule", rule: "It stalls." } };
+  const unsafe = { failure: { kind: "answer", rule: "It is unsafe." } };
+  const passes = { coverage: { runs: 20 } };
+  assert.deepEqual(answerOf([stalls, passes, unsafe]), { failed: unsafe, words: "It is unsafe." });
+  assert.equal(answerOf([passes, stalls]).failed, stalls);
+  assert.equal(answerOf([passes, passes]).words, "No harm found in 40 runs.");
 });

@@ -160,10 +160,10 @@ pub(super) fn is_stray(row: &Row, all: &[Row]) -> bool {
         || others().all(|other| other.style != row.style)
 }
 
-/// Whether a line is a sentence, such as the question below the logs of an exam.
-pub(super) fn is_sentence(row: &Row, all: &[Row], text: &str) -> bool {
+/// Whether a line of prose names no node, such as the question below the logs of an exam.
+pub(super) fn is_sentence(row: &Row, all: &[Row]) -> bool {
     let is_node = row.name.chars().count() == 1 || has_node_word(row) || shares_stem(row, all);
-    row.style == Style::Bare && !is_node && is_prose(text)
+    row.style == Style::Bare && !is_node
 }
 
 fn has_node_word(row: &Row) -> bool {
@@ -196,7 +196,7 @@ fn is_heading(row: &Row) -> bool {
 }
 
 /// Whether a text has more words than numbers, and none of the signs of votes and vectors. A date is no number.
-fn is_prose(text: &str) -> bool {
+pub(super) fn is_prose(text: &str) -> bool {
     let parts = text.split([' ', TAB, ',', ';']);
     let is_word = |part: &&str| part.chars().filter(|it| it.is_alphabetic()).count() > 1;
     let is_figure = |part: &&str| words(part).next().is_some_and(is_number) && !is_date(part);

@@ -2,7 +2,7 @@
 
 use super::lines::{Kind, Line, TAB};
 use super::name::{Grammar, Row, Style};
-use super::opening::{Candidate, Opening, is_sentence, is_stray, title_or_node};
+use super::opening::{Candidate, Opening, is_prose, is_sentence, is_stray, title_or_node};
 use super::signs;
 use super::words::{DOWN, NODE, OTHER_STATE, ROLE, TITLE, counts_up, first_word, has_digit, words};
 use crate::position::error::PositionError;
@@ -237,8 +237,11 @@ fn check_row(row: &Row, all: &[Row], text: &str, grammar: &Grammar) -> Result<()
     if OTHER_STATE.has(first) {
         return Err(no_node(&row.name));
     }
-    (grammar.check)(&row.body)
-        .map_err(|cause| if is_sentence(row, all, text) { no_node(text) } else { cause })?;
+    (grammar.check)(&row.body).map_err(|cause| match is_prose(text) {
+        true if is_sentence(row, all) => no_node(text),
+        true => format!("{cause} If the line is no node, begin it with “# ”."),
+        false => cause,
+    })?;
     if is_stray(row, all) { Err(title_or_node(text, grammar)) } else { Ok(()) }
 }
 

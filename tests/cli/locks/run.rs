@@ -153,8 +153,9 @@ fn the_command_gets_a_signal_once_and_cleans_up_under_its_lock() {
     let cluster = Cluster::running(1, "");
     // The cleanup is a wait for the lock, which a second signal would end.
     let cleanup = "SYNOD_LOCK_CLIENT= \"$0\" locks run --wait 0.4 a true; exit $?";
-    let script =
-        format!("trap '{cleanup}' TERM; sh -c 'echo running; exec tail -f /dev/null' & wait");
+    let script = format!(
+        "trap '{cleanup}' TERM; sh -c 'echo running; exec tail -f /dev/null >/dev/null' & wait"
+    );
     for target in ["", "-"] {
         let mut command = cluster.locks("", &["run", "a", "sh", "-c", &script, crate::PROGRAM]);
         let mut holder = Process(command.process_group(0).stdout(Stdio::piped()).spawn().unwrap());

@@ -8,7 +8,7 @@ import { rules } from "../../../www/features/experiments/questions/rules.js";
 import { initialSettings } from "../../../www/features/experiments/settings.js";
 import { started } from "../../common/modules.js";
 import { barriersIn } from "../../common/barriers.js";
-import { chooseMore, failOnErrors, seek } from "../../common/runs.js";
+import { failOnErrors, openDetails, seek } from "../../common/runs.js";
 
 failOnErrors();
 
@@ -61,7 +61,7 @@ test("a setting is changed, the table is read, and a number opens its run", asyn
     return simulation.report().history.filter((/** @type {any} */ { result }) => result === "done").length;
   });
   expect(done).toBe(granted);
-  await chooseMore(page, "Tables");
+  await openDetails(page, "Tables");
   await expect(page.getByRole("region", { name: "The copy of each node" })).toContainText(
     `and ${granted - 3} more`,
   );

@@ -1,6 +1,6 @@
 // In a run without named steps, playback passes the stops, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
-import { openLesson, openOwn, openWithoutSteps, seek } from "../../common/runs.js";
+import { openLesson, openOwn, openWithoutSteps, seek, stopSwitch } from "../../common/runs.js";
 import { drawn } from "../../editor/tabs.js";
 
 /** Plays a ready scenario without its steps. */
@@ -28,7 +28,7 @@ test("a scenario opens with its lead-in, also after one that opens alike", async
 
 test("“Stop at each step” pauses playback until a key is pressed, and is remembered", async ({ page }) => {
   await openWithoutSteps(page, "paxos", "one-proposer");
-  await page.getByLabel("Stop at each step").click();
+  await (await stopSwitch(page)).click();
   for (let presses = 0; presses < 2; presses++) {
     const before = await page.evaluate(() => window.synod.player.position);
     await page.locator("#headline").click();
@@ -40,7 +40,7 @@ test("“Stop at each step” pauses playback until a key is pressed, and is rem
     expect(await page.evaluate(() => window.synod.page.director.free.isAtStop)).toBe(true);
   }
   await page.reload();
-  await expect(page.getByLabel("Stop at each step")).toBeChecked();
+  await expect(await stopSwitch(page)).toBeChecked();
 });
 
 test("a clicker's keys go from headline to headline", async ({ page }) => {
@@ -74,15 +74,15 @@ test("a clicker tells how PBFT changes its view, and the inspector goes along", 
   await expect(page.locator("#inspector h2").first()).toHaveText("Node 1");
 });
 
-test("Next goes to the next stop, which the timeline names and the pseudocode explains", async ({ page }) => {
+test("Next goes to the next stop, which the time bar marks and the pseudocode explains", async ({ page }) => {
   await openOwn(page, "raft");
   await page.getByRole("button", { name: "Write", exact: true }).click();
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
   await page.locator("#transport .next").click();
-  await expect(page.locator("#steps .named")).toHaveCount(2);
   await expect(page.locator("#lit-above")).toContainText("Leader:");
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
-  await page.locator("#steps .named").first().click();
+  const x = await page.evaluate(() => window.synod.page.timeBar.timeline.dots[0].x);
+  await page.locator("#timeline canvas").click({ position: { x, y: 22 } });
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
 });
 
@@ -255,8 +255,4 @@ test("the clicker and the arrow keys work after a click in a diagram, a list or 
     await expect.poll(position, place).toBeGreaterThan(before);
     await expect(page.locator("#headline"), place).not.toHaveText(headline);
   }
-  await page.locator("#clock input[type=range]").click();
-  const before = await position();
-  await page.keyboard.press("ArrowRight");
-  await expect.poll(position).toBeGreaterThan(before);
 });

@@ -48,9 +48,9 @@ test("what is done past the page is drawn too", async ({ page }) => {
     const { simulation } = window.synod;
     Object.assign(window, { advance: () => simulation.advance_ms(100) });
   });
-  await expect(page.locator("#now")).toHaveText("600.0 ms");
+  await expect(page.locator("#timeline .clock")).toHaveText("600 ms");
   await page.evaluate(() => /** @type {any} */ (window).advance());
-  await expect(page.locator("#now")).toHaveText("700.0 ms");
+  await expect(page.locator("#timeline .clock")).toHaveText("700 ms");
 });
 
 test("the selection is marked everywhere, wherever it was chosen", async ({ page }) => {

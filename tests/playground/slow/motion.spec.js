@@ -1,6 +1,6 @@
 // One's own cluster runs by itself, and stands still while the user chooses or aims.
 import { expect, test } from "@playwright/test";
-import { chooseMore, chooseOnNode, failOnErrors, openOwn, openRun } from "../../common/runs.js";
+import { chooseMore, chooseOnNode, failOnErrors, openOwn, openRun, stopSwitch } from "../../common/runs.js";
 import { drawn } from "../../editor/tabs.js";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "no-preference" });
@@ -20,7 +20,7 @@ async function moves(page) {
 test("a cluster runs when it opens, and answers two quick writes without another click", async ({ page }) => {
   await openOwn(page, "raft");
   expect(await moves(page)).toBe(true);
-  await expect(page.locator("#pace-words")).toHaveText(/^\d+ ms · ×1$/);
+  await expect(page.locator("#timeline")).toHaveText(/\d+ ms\s*Speed ×1\s*$/);
   // A screen reader hears decisions, and no heartbeats.
   await expect(page.locator("#story")).toHaveAttribute("aria-live", "off");
   // Both presses fall into one frame.
@@ -80,14 +80,14 @@ test("Next glides to a step of a ready scenario, which the address then names", 
 
 test("of the stored paces, only “Wait for a key” stops at each step", async ({ page }) => {
   await openOwn(page, "raft");
-  await chooseMore(page, "Speed and time");
   for (const [pace, isOn] of [
     ["long", false],
     ["key", true],
   ]) {
     await page.evaluate((value) => localStorage.setItem("synod-pace", value), pace);
     await page.reload();
-    await expect(page.getByLabel("Stop at each step")).toBeChecked({ checked: isOn });
+    await expect(await stopSwitch(page)).toBeChecked({ checked: isOn });
+    await page.keyboard.press("Escape");
   }
   await button(page, "Write").click();
   await expect(button(page, "Play")).toBeVisible();

@@ -5,6 +5,7 @@ import {
   chooseMore,
   chooseProtocol,
   failOnErrors,
+  openDetails,
   openLesson,
   tryIt,
 } from "../../common/runs.js";
@@ -341,8 +342,7 @@ test("a telephone lists branches and the first events, and shows the scenario th
     [...dialog.querySelectorAll("table")].every((each) => getComputedStyle(each).display === "table");
   expect(await page.locator("dialog").evaluate(isWhole)).toBe(true);
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "More" }).click();
-  await page.getByRole("menuitemcheckbox", { name: "Events" }).click();
+  await openDetails(page, "Events");
   const first = page.locator("#events .rows [data-event]").first();
   await page.locator("#events .rows").evaluate((rows) => rows.scrollTo(0, 0));
   await expect(first).toContainText("asks for votes in term 1");

@@ -120,15 +120,14 @@ for (const protocol of PROTOCOLS)
 test("panels open on demand, and stay as the user left them", async ({ page }) => {
   await openRun(page, "raft");
   await expect(page.locator("[data-panel]:visible")).toHaveCount(0);
-  await page.getByRole("button", { name: "More" }).click();
-  await page.getByRole("menuitemcheckbox", { name: "Inspector" }).click();
+  await chooseMore(page, "Details");
   await chooseMore(page, "Speed and time");
   await page.reload();
   await expect(page.locator("#inspector h2").first()).toBeVisible();
-  await expect(page.locator("#clock")).toBeVisible();
-  await page.getByRole("button", { name: "Close: Inspector" }).click();
+  await expect(page.locator("#timeline")).toBeVisible();
+  await page.getByRole("button", { name: "Close: Details" }).click();
   await page.reload();
-  await expect(page.locator("#clock")).toBeVisible();
+  await expect(page.locator("#timeline")).toBeVisible();
   await expect(page.locator("#inspector")).toBeHidden();
 });
 

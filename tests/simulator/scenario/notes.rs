@@ -53,7 +53,7 @@ fn each_entry_without_an_effect_has_a_note_with_its_reason() {
 fn a_join_that_the_cluster_refuses_has_a_note() {
     let join = json!({ "at_ms": 1_000, "do": "join" });
     let notes = report(
-        json!({ "version": 2, "protocol": "raft", "until_ms": 2_000, "script": [join, join] }),
+        json!({ "version": 4, "protocol": "raft", "until_ms": 2_000, "script": [join, join] }),
     )
     .notes;
     assert!(

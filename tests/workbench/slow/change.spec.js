@@ -14,7 +14,6 @@ import {
   headline,
   open,
   searchTo,
-  status,
   type,
 } from "../workbench.js";
 
@@ -38,9 +37,9 @@ test("“Break a rule” leads to the working code, where a change gets its fail
   await type(page, paxos.replace("last ? last.value : proposal.value", "proposal.value"));
   await expect(difference(page).locator(".bad")).toHaveText([/last \? last\.value/]);
   await graded(page);
-  await expect(status(page)).not.toContainText("Next:");
+  await expect(page.getByRole("tabpanel")).toContainText(/unsafe/i, PLAYED);
   await page.locator(".first-failure").getByRole("button", { name: "Watch it fail" }).click();
-  await expect(headline(page)).toContainText("Broken rule", PLAYED);
+  await expect(headline(page)).toContainText("The check fails here", PLAYED);
   expect(await stored(page)).toEqual({});
 });
 
@@ -55,9 +54,7 @@ test("a finished exercise offers a change, which is kept apart and can be shared
   await page.getByRole("link", { name: "Change a rule" }).click();
   await expect(page.getByRole("tabpanel")).toContainText("Nothing is changed yet.");
   await type(page, `// harmless\n${echo}`);
-  await expect(page.getByRole("tabpanel")).toContainText(
-    /Nothing went wrong .* No mistake was found in \d+ runs/s,
-  );
+  await expect(page.getByRole("tabpanel")).toContainText(/No harm found in \d+ runs/);
   await page.reload();
   await button(page, "Share the change").click();
   const link = await page.getByLabel("Link", { exact: true }).inputValue();

@@ -1,4 +1,4 @@
-// The places to look at, in the page.
+// The calls of the failing step, in the page.
 import { expect, test } from "@playwright/test";
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -16,7 +16,7 @@ test("a line that only shows a failure is not red, and a place leads to its step
   await type(page, WRONG);
   await graded(page);
   const places = page.locator(".first-failure .exercise-places").getByRole("button");
-  await expect(places).toHaveCount(3, PLAYED);
+  await expect(places.first()).toBeVisible(PLAYED);
   await expect(page.locator(".first-failure")).toContainText("Noticed at line");
   await expect(page.locator(".cm-lintRange-error")).toHaveCount(0);
   const [, line] = /line (\d+):/.exec(await page.locator(".exercise-places p").last().innerText());
