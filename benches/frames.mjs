@@ -66,13 +66,18 @@ async function openRun(browser, address) {
     const { metrics } = await session.send("Performance.getMetrics");
     return 1000 * (metrics.find(({ name }) => name === "TaskDuration")?.value ?? NaN);
   };
-  const buttons = page.locator("#faces button:not(:last-child)");
+  // A wide page hides this menu in a ready scenario.
+  const menu = page.locator("#faces > button");
+  await menu.dispatchEvent("click");
+  const pictures = (await page.getByRole("menuitem").allInnerTexts()).slice(0, -1);
+  await page.keyboard.press("Escape");
   return {
-    pictures: await buttons.allInnerTexts(),
-    shown: () => page.locator('#faces [aria-pressed="true"]').innerText(),
+    pictures,
+    shown: async () => (await menu.innerText()).trim(),
     /** Shows a picture, at the first step of a ready scenario. @param {string} name */
     async show(name) {
-      await buttons.filter({ hasText: name }).first().click();
+      await menu.dispatchEvent("click");
+      await page.getByRole("menuitem", { name }).first().click();
       await page.evaluate(() => window.synod.page.isOwn || window.synod.page.goToStep(0));
     },
     /** Lets an hour pass, and returns how long a reload takes before and after it. */

@@ -7,7 +7,7 @@ use super::lines::TAB;
 use super::name::{Grammar, Row, Style};
 use super::signs;
 use super::words::{
-    DOWN, INDEX, NODE, NOTHING, ROLE, TITLE, counts_up, has_digit, is_number, words,
+    DOWN, INDEX, NODE, NOTHING, ROLE, TITLE, Vocabulary, counts_up, has_digit, is_number, words,
 };
 use crate::position::limits::quoted;
 
@@ -85,7 +85,7 @@ impl Candidate<'_> {
         };
         let numbers = parts.iter().filter(|it| has_digit(it)).count();
         let belongs = has_node_word(row) || is_alike && !below.iter().all(is_series);
-        data > 1 && numbers > 1 || data > 0 && belongs && !counts_nodes
+        data > 1 && numbers > 1 || data > 0 && belongs && !counts_nodes || tells_state(self.text)
     }
 
     /// Whether the line lists nodes, as in `index S1 S2 S3`, above rows that name none.
@@ -164,6 +164,15 @@ pub(super) fn is_stray(row: &Row, all: &[Row]) -> bool {
 pub(super) fn is_sentence(row: &Row, all: &[Row]) -> bool {
     let is_node = row.name.chars().count() == 1 || has_node_word(row) || shares_stem(row, all);
     row.style == Style::Bare && !is_node
+}
+
+/// Whether a sentence has a row of numbers, or gives a number for a node or a quorum.
+fn tells_state(text: &str) -> bool {
+    const HOLDS: Vocabulary = Vocabulary("has holds stores promised accepted voted");
+    let has = |these: Vocabulary| words(text).any(|word| these.has(word));
+    let numbers = Vec::from_iter(text.split(' ').map(|it| it.parse::<u8>().is_ok()));
+    numbers.windows(2).any(|pair| pair == [true, true])
+        || has_digit(text) && (has(HOLDS) && (has(NODE) || has(ROLE)) || has(Vocabulary("quorum")))
 }
 
 fn has_node_word(row: &Row) -> bool {

@@ -74,15 +74,11 @@ pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), P
     let mut table = Table::read(&lines, &GRAMMAR)?;
     table.refuse_later_indexes()?;
     let columns = columns_of(&table)?;
-    let acceptors = table.map(|row| match words(&row.remark).any(|word| DOWN.has(word)) {
+    let mut acceptors = table.map(|row| match words(&row.remark).any(|word| DOWN.has(word)) {
         true => Err(NEVER_DOWN.to_owned()),
         false => acceptor(&with_labels(row, &columns), &columns),
     })?;
-    for (row, acceptor) in table.rows.iter().zip(&acceptors) {
-        if !row.body.contains('?') && Ok(acceptor.promise) == promise_of(&["?"], None) {
-            table.notes.push(format!("Line {} has no promise, so it is taken as “?”.", row.line));
-        }
-    }
+    open_promises(&mut acceptors, &mut table);
     table.note_remarks();
     let position = Position::named(table.names(), acceptors).map_err(|it| table.locate(it))?;
     Ok((position, table.notes))
@@ -93,6 +89,19 @@ impl FromStr for Position {
 
     fn from_str(text: &str) -> Result<Position, PositionError> {
         Ok(read(text)?.0)
+    }
+}
+
+/// If a vote stands without its promise, a lone `-` says nothing about a promise either.
+fn open_promises(acceptors: &mut [Acceptor], table: &mut Table) {
+    let open = promise_of(&["?"], None).unwrap_or_default();
+    let is_lone = |row: &Row, it: &Acceptor| it.promise == open && !row.body.contains('?');
+    let has_lone = table.rows.iter().zip(&*acceptors).any(|(row, it)| is_lone(row, it));
+    for (row, acceptor) in table.rows.iter().zip(acceptors) {
+        if is_lone(row, acceptor) || has_lone && acceptor.promise.is_none() {
+            acceptor.promise = open;
+            table.notes.push(format!("Line {} has no promise, so it is taken as “?”.", row.line));
+        }
     }
 }
 

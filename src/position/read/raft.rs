@@ -44,12 +44,20 @@ impl FromStr for Position {
     }
 }
 
-/// Refuses a single log, and a name that may be the first entry.
+/// Refuses a single log, an unknown one, and a name that may be the first entry.
 fn check_rows(logs: &[Log], table: &Table) -> Result<(), PositionError> {
     if logs.len() == 1 {
         return Err(PositionError::new(format!(
             "A position has at least {NODES_MIN} nodes. To ask about one log, add two lines with “-”."
         )));
+    }
+    if let Some(node) =
+        table.rows.iter().position(|it| it.is_blank() && it.remark.contains("known"))
+    {
+        return Err(PositionError::at_node(
+            node,
+            "Each log must be known. Write its terms, or “-” if it is empty.",
+        ));
     }
     let may_be_entry = |row: &Row| row.style != Style::Marked && has_term_letter(&row.name);
     match table.rows.iter().position(may_be_entry) {
@@ -95,12 +103,16 @@ fn check_columns(logs: &[Log], table: &Table) -> Result<(), PositionError> {
         logs.iter().all(|log| is_such(log) || log.entries.is_empty())
     };
     let is_unknown = |label: &&&str| match labels.len() {
-        _ if has_digit(label) || label.chars().count() == 1 => false,
+        // A spreadsheet calls its columns A, B and C.
+        _ if has_digit(label) || label.len() == 1 && labels.contains(&"B") => false,
         1 => have(1) && !words(label).all(|word| LOG.has(word)),
         _ => !label.eq_ignore_ascii_case("log"),
     };
     let says = |word| table.titles.contains(word);
-    let names_pair = says("term") && (says("index") || says("length")) && !says("index 1");
+    let names_pair = says("term")
+        && (says("index") || says("length"))
+        && !says("index 1")
+        && !says("each index");
     let doubt = match labels.iter().find(is_unknown) {
         Some(label) => format!("The column {} is not known.", quoted(label)),
         None if have(2) && (names_pair || says("last entr") || says("last log")) => {
@@ -298,6 +310,11 @@ fn primes_of(logs: &[Log], terms: &[Vec<u32>], table: &mut Table) -> Vec<Vec<usi
 
 /// Numbers that label rows or columns can be terms too. They are read as terms, with a note.
 fn note_likely_labels(logs: &[Vec<u32>], table: &mut Table) {
+    if logs.iter().all(|log| log.len() == 2) && table.rows.iter().all(|row| row.body.contains('('))
+    {
+        let note = "Each pair is taken as a log of two entries, not as a term and an index.";
+        table.notes.push(note.to_owned());
+    }
     if table.rows.iter().any(|row| row.style != Style::Unnamed) {
         return;
     }

@@ -384,6 +384,9 @@ fn a_line_that_may_be_data_is_no_title() {
         "raft",
         &[
             ("Leader 1 3 (has won an election)\nS2 1\nS3 1\nS4 1", 1, "S1: 1 1 2"),
+            ("Its whole log is 1 2\nS1: 1\nS2: 1\nS3: 1", 1, "“# ”"),
+            ("Leader holds only entry 1\nS1: 1\nS2: 1\nS3: 1", 1, "“# ”"),
+            ("S0 (log unknown)\nS1: 1\nS2: 1\nS3: 1", 1, "must be known"),
             ("oslo 1 was slow today\nrome 1\nbern 1 1\nriga 1 1", 1, "oslo"),
             ("oslo: once led, and has 1 2\nrome: 1\nbern: 1\nriga: 1", 1, "S1: 1 1 2"),
             ("1 2 and it was cut off\n1\n1\n1", 1, "S1: 1 1 2"),
@@ -398,6 +401,7 @@ fn a_line_that_may_be_data_is_no_title() {
         "Midterm - the logs",
         "3 servers after a crash",
         "Leader election",
+        "Terms at each index",
         "Server logs, after the crash",
     ];
     for title in titles {
@@ -415,6 +419,7 @@ fn an_unknown_column_is_refused() {
         "raft",
         &[
             ("node|last term|last index\nS1|1|3\nS2|2|2\nS3|1|1", 2, "“last term” is not known"),
+            ("node|T|I\nS1|1|3\nS2|2|2\nS3|1|1", 2, "“T” is not known"),
             ("node epoch size\nS1 1 3\nS2 2 2\nS3 1 1", 2, "“epoch” is not known"),
             ("server,commit,log\nS1,1,1,2\nS2,1,1\nS3,1,1", 2, "“commit” is not known"),
             ("server|log length\nS1|3\nS2|2\nS3|1", 2, "“log length” is not known"),
@@ -441,5 +446,5 @@ fn equations_and_lone_votes_have_one_reading() {
         assert_eq!(text("kv", form), text("kv", "a: [2,0]\nb: [0,1]"));
     }
     let lone = Reading::of("paxos", "(1, A)\n2 -\n-").unwrap();
-    assert_eq!((lone.text, lone.notes.len()), (text("paxos", "? A@1\n2 -\n-"), 1));
+    assert_eq!((lone.text, lone.notes.len()), (text("paxos", "? A@1\n2 -\n? -"), 2));
 }

@@ -37,8 +37,11 @@ const PAIRS: [(&str, &str); 7] = [
 /// The pairs that a history uses in Jepsen's sense. If a pair's end never comes, a step of the test's own may be its end.
 fn pairs_in(events: &[Disturbance]) -> Vec<(&'static str, &'static str)> {
     let first = |verb: &str| events.iter().position(|it| it.verb == verb);
-    let is_known =
-        |it: &Disturbance| PAIRS.iter().any(|(start, end)| it.verb == *start || it.verb == *end);
+    let is_known = |it: &Disturbance| {
+        PAIRS
+            .iter()
+            .any(|(start, end)| it.verb == *start || it.verb == *end && first(start).is_some())
+    };
     let is_plain = events.iter().all(is_known);
     // `start` also restarts nodes, after `kill` or `stop`. The combined nemesis gives it `:all`.
     let restarts = first("kill").is_some()

@@ -139,7 +139,10 @@ impl<'a> Options<'a> {
         let all = |holds: fn(&Settings) -> bool| self.first.iter().all(|it| holds(&it.settings));
         let lacks_transactions = all(|it| !it.workload.name().starts_with("txn"));
         let lacks_keys = lacks_transactions && all(|it| it.workload.name() != "kafka");
-        let rules: [(&[&str], bool, &str); 7] = [
+        let is_given =
+            |name: &&&str| self.arguments.value_source(name) == Some(ValueSource::CommandLine);
+        let rules: [(&[&str], bool, &str); 8] = [
+            (&["node", "nodes", "nodes-file"], is_given(&&"node-count"), "with --node-count"),
             (&["nemesis-interval"], all(|it| it.nemesis.is_empty()), "without --nemesis"),
             (&["latency-dist"], all(|it| it.latency_ms == 0), "without --latency"),
             (&["topology"], all(|it| it.workload.name() != "broadcast"), "in this workload"),
@@ -148,8 +151,6 @@ impl<'a> Options<'a> {
             (&["shrink-limit"], !self.launch.is_virtual, "in real time"),
             (&SSH_FLAGS, true, "in Synod"),
         ];
-        let is_given =
-            |name: &&&str| self.arguments.value_source(name) == Some(ValueSource::CommandLine);
         let idle = rules.iter().filter(|(_, is_idle, _)| *is_idle).flat_map(|(names, _, when)| {
             names.iter().filter(is_given).map(move |name| format!("--{name} has no effect {when}."))
         });

@@ -39,9 +39,16 @@ fn a_run_in_real_time_fills_the_store() {
     let flags =
         "-w echo --real-time --time-limit=0.3 --no-ssh --username me --log-net-send --log-net-recv";
     let init = r#"{"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}"#;
-    folder
-        .test_node("–-nemesis", flags)
-        .expect(0, &["real time", "long dash", &format!("send {init}"), &format!("recv {init}")]);
+    folder.test_node("–-nemesis", flags).expect(
+        0,
+        &[
+            "real time",
+            "long dash",
+            "--no-ssh has no effect",
+            &format!("send {init}"),
+            &format!("recv {init}"),
+        ],
+    );
     assert!(folder.read("results.edn").ends_with(":valid? true}\n"));
     assert!(folder.read("history.txt").starts_with("0\t:invoke\t:echo\t\"Please echo "));
     assert!(folder.read("jepsen.log").ends_with("Everything looks good!\n"));

@@ -43,11 +43,12 @@ export function drawCrumbs(run) {
 export function drawFaces(run) {
   const faces = facesOf(run);
   const choose = (/** @type {string} */ face) => run.state.set({ face });
-  // A phone has room only for a menu.
+  // A phone has room only for a menu, and one's own cluster has enough other controls.
   const items = () => faces.map(([face, label]) => ({ label, run: () => choose(face) }));
   const [, shown] = faces.find(([name]) => name === run.picture) ?? faces[0];
-  return html`${drawPictureChoice(run, run.picture, choose, "The run as a space-time diagram (t)")}
-  ${menuButton(shown, items, { kind: "quiet", title: "Pictures" })}`;
+  const menu = menuButton(shown, items, { kind: "quiet", title: "Pictures" });
+  if (run.isOwn) return menu;
+  return [drawPictureChoice(run, run.picture, choose, "The run as a space-time diagram (t)"), menu];
 }
 
 /** @type {Panel} */
