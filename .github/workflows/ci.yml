@@ -55,13 +55,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checker, cli, commit, course, editor, exercises, grader, harness, hunt, kv, locks, paxos, pbft, playground, positions, raft, relay, runtime, sequence, simulator, site, tools, workbench]
+        part: [checker, cli, commit, course, editor, exercises, grader, harness, hunt, kv, locks, paxos, pbft, playground, positions, project, raft, relay, released, runtime, sequence, simulator, site, tools, workbench]
     steps:
       - uses: actions/checkout@v6.0.2
       - uses: ./.github/actions/tools
       - name: Download the public test data
         run: node tools/public-data.js
       - run: ./build.sh test long ${{ matrix.part }}
+      - if: matrix.part == 'project'
+        run: ./build.sh test packages library postgres nginx
 
   page:
     if: github.ref == 'refs/heads/main' && vars.SYNOD_PAGES == 'true'

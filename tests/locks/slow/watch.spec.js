@@ -28,7 +28,7 @@ test("the page sees a real leader fall silent, and the holder keep its lock", as
   await expect(headline).toHaveText(/^Node \d leads/);
 
   const headers = { "Content-Type": "application/json", Authorization: `Bearer ${SECRET}` };
-  const body = JSON.stringify({ client: NAME, lock: "printer", ttl_ms: 600_000 });
+  const body = JSON.stringify({ client: NAME, lock: "printer-room-12", ttl_ms: 600_000 });
   for (const address of addresses)
     await expect
       .poll(async () => (await fetch(`http://${address}/acquire`, { method: "POST", headers, body })).status)
@@ -36,7 +36,8 @@ test("the page sees a real leader fall silent, and the holder keep its lock", as
   const [leader] = /\d/.exec(await headline.textContent());
   nodes[leader].kill("SIGKILL");
   await expect(headline).toHaveText(new RegExp(`^Node [^${leader}] leads`));
-  for (const words of ["Silent", "Leader", NAME, "Token 1"]) await expect(picture).toContainText(words);
+  for (const words of ["Silent", "No report", "Leader", NAME, "Token 1", "printer-room-12"])
+    await expect(picture).toContainText(words);
   await expect(page.locator("#cluster")).toContainText("no simulation");
 
   const reports = `${origin}/.open/files/${file}/nodes`;

@@ -58,7 +58,7 @@ const logOf = (rows) => ({
     return { text, sub: lock, colour: colourOf(entry.term), look: index <= applied ? "solid" : "dashed" };
   },
   row: (id) => ({
-    last: rows[id].last ?? 0,
+    last: rows[id].last,
     part: `node ${id} log`,
     snapshot: { index: rows[id].snapshot ?? 0, part: `node ${id} snapshot` },
   }),

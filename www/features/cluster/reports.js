@@ -51,7 +51,8 @@ export function wordsOf(rows) {
     error ? `Node ${k} refuses to report: ${message}.` : own,
   );
   const [held] = locks.map(
-    ({ lock, holders }) => `Node ${id} says that ${holders[0].client} holds the lock ${lock}.`,
+    ({ lock, holders }) =>
+      `Node ${id} says that ${holders[0].client} ${holders.length > 1 ? "shares" : "holds"} the lock ${lock}.`,
   );
   const sentences = [
     silent.length > 0 && `${capital(nodesListed(silent))} ${silent.length > 1 ? "are" : "is"} silent.`,

@@ -68,8 +68,8 @@ function handedOver({ moment, id, fact: { key, to } }) {
   if (keptOf(moment, id, key) || replicasOf(moment, key).includes(id)) return null;
   return {
     name: "Handoff done",
-    headline: `Node ${id} deletes its copy of ${keyWords(key)}`,
-    why: `Node ${to} has confirmed the handoff. Node ${id} is no replica of this key, so it keeps nothing.`,
+    headline: `Node ${id} has handed ${keyWords(key)} over to node ${to}`,
+    why: `Node ${id} is no replica of this key, and held it only for another node. So it deletes its copy.`,
     mark: { focus: focusOnMove(moment, key) },
     claims: { key, holds: { node: id, ids: [] } },
     repeats: "handed over",

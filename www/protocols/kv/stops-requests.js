@@ -89,7 +89,11 @@ function answered(step) {
       ? `It does not find ${values([missed.write])}, although that write was confirmed.`
       : item?.conflict
         ? "No version replaces another, so it returns them all."
-        : item && fact.values.length === 0 && "The key was deleted.";
+        : item && fact.values.length === 0
+          ? "The key was deleted."
+          : !options.mutant &&
+            options.r + options.w > moment.nodes.length &&
+            "R + W > N, so read and write quorums overlap.";
   const repaired = receiversOf(step, "Repair");
   return {
     name: "Read quorum",
@@ -136,7 +140,7 @@ const got = {
     const [name, why] = found.conflict
       ? [
           "Siblings returned",
-          `The store cannot choose. ${capital(whose(moment, request.client))} next put replaces all of them.`,
+          `The versions are concurrent, so the store cannot choose. ${capital(whose(moment, request.client))} next put replaces all of them.`,
         ]
       : found.values.length > 0
         ? [

@@ -287,7 +287,9 @@ const confirmed = onEnd("answer", (moment, write) => {
   const standing = withValue(readingOf(moment, write.key)?.item.versions ?? []);
   const others = standing.filter(({ id }) => id !== write.id);
   const headline = `${capital(writeWords(moment, write))} is confirmed`;
-  if (others.length === 0) return { name: "Confirmed", headline, why: copiesWords(moment, write) };
+  const merge = write.read.length > 1 && "It replaces the siblings, because its client had read them.";
+  if (others.length === 0)
+    return { name: "Confirmed", headline, why: joined(copiesWords(moment, write), merge) };
   if (others.length < standing.length)
     return {
       name: "Confirmed",

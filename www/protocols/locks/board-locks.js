@@ -16,7 +16,7 @@ import { graphOf } from "./wait-graph.js";
 /** @typedef {import("../../pkg/types.js").LockView} LockView */
 
 const ROW = { min: 36, max: 84, gap: 20, wideGap: 40 };
-/** The width of a lock's name. */
+/** The least width of a lock's name. */
 const NAME = 74;
 /** The room for arrows at the left, and for the words above that name a deadlock or count the other locks. */
 const [MARGIN, TITLE] = [14, 18];
@@ -94,17 +94,18 @@ function drawLock(drawing, scene, { name, holders }, box, graph) {
     ...{ width: isFree ? 1.5 : 2, radius: 12 },
   });
   const isTall = box.height >= 56;
-  const { x, y } = centreOf({ ...box, width: NAME });
-  const hasMenu = drawLockControl(drawing, scene, name, { ...box, width: isFree ? box.width : NAME });
+  const left = clamp(name.length * 9 + 10, NAME, Math.max(NAME, box.width * 0.4));
+  const { x, y } = centreOf({ ...box, width: left });
+  const hasMenu = drawLockControl(drawing, scene, name, { ...box, width: isFree ? box.width : left });
   const shift = hasMenu ? 6 : 0;
-  const style = { size: 15, bold: true, align: /** @type {const} */ ("middle"), room: NAME - 6 - 2 * shift };
+  const style = { size: 15, bold: true, align: /** @type {const} */ ("middle"), room: left - 6 - 2 * shift };
   const title = drawing.text([`Lock ${name}`, name], { x: x - shift + 2, y: isTall ? y + 12 : y }, style);
   if (hasMenu)
     drawing.icon(ChevronDown, { x: title.x + title.width + 8, y: centreOf(title).y + 1 }, 12, "soft");
   if (isTall && holders[0]?.mode === "shared")
     drawing.text("shared", { x, y: y - 12 }, { colour: "soft", align: "middle" });
   else if (isTall) drawing.icon(isFree ? LockOpen : Lock, { x, y: y - 12 }, 20, isFree ? "soft" : "ink");
-  const inside = grown({ ...box, x: box.x + NAME - 2, width: box.width - NAME + 2 }, -5, isTall ? -7 : -4);
+  const inside = grown({ ...box, x: box.x + left - 2, width: box.width - left + 2 }, -5, isTall ? -7 : -4);
   const soft = { size: 15, colour: "soft", align: /** @type {const} */ ("middle"), room: inside.width };
   if (isFree) drawing.text("free", centreOf(inside), soft);
   else if (holders.length > Math.floor(inside.width / 50))
@@ -142,8 +143,9 @@ function drawHolder(drawing, scene, { client, token, count, mode }, box, isStuck
   const hasLine = box.height >= 42;
   const middle = centreOf(box).y;
   const y = middle - (hasLine ? Math.min(18, box.height * 0.24) : 2);
-  const cell = { x: inner.x + inner.width - 62, y: y - 9, width: 62, height: 18 };
-  const hasCell = inner.width >= 124;
+  const width = 53 + 9 * String(token).length;
+  const cell = { x: inner.x + inner.width - width, y: y - 9, width, height: 18 };
+  const hasCell = inner.width >= width + 62;
   const room = hasCell ? inner.width - cell.width - 4 : inner.width;
   drawing.text(titlesOf(drawing, scene, client), { x: inner.x, y }, { size: 15, bold: true, room });
   if (hasCell) drawing.cell(cell, `Token ${token}`, { colour, size: 13 });

@@ -14,13 +14,14 @@ export const play = {
   // Three nodes are the lock service, and the fourth is the storage.
   cluster: {
     nodes: 4,
-    seed: 1,
+    // With seed 1, the first elections are split several times.
+    seed: 2,
     options: {
       design: "separate_storage",
       keep_alive: true,
       pre_vote: true,
       check_quorum: true,
-      machine: { ttl_ms: 170 },
+      machine: { ttl_ms: 140 },
       ...BRISK_LEADER,
     },
     network: { latency_ms: [10, 10] },

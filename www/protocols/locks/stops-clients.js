@@ -57,7 +57,7 @@ function refusalHeard(scene, client, lock, error) {
   if (error.deadlock)
     return {
       name: "Victim is told",
-      headline: `${does("learn")} that ${it} ${verb("are")} the victim`,
+      headline: `${does("learn")} that ${it} ${verb("are")} the deadlock’s victim`,
       why:
         held.length > 0
           ? `The others wait until ${it} ${verb("release")} ${locksWords(held)}. Then ${it} can start again.`
@@ -105,9 +105,11 @@ function responseHeard(scene, client, op, { granted, released, renewed, written,
     return {
       name: "Write confirmed",
       headline: `The storage confirms ${whose} ${lock} = ${op.write[2]}`,
-      why: scene.storage
-        ? "The lock service has seen nothing of this write."
-        : "Here the storage is part of the lock service, so the write went through the log.",
+      why: !scene.isFenced
+        ? "Fencing is off, so even an old token overwrites what a newer holder wrote."
+        : scene.storage
+          ? "The lock service has seen nothing of this write."
+          : "Here the storage is part of the lock service, so the write went through the log.",
     };
   if (released)
     return {

@@ -141,6 +141,22 @@ const isLastToLearn = (moment) =>
       !viewOf(moment, to).decided,
   );
 
+/**
+ * Why the proposer's own value, or that of a rival, has lost.
+ * @param {Moment} moment
+ * @param {string} ballot
+ * @param {string} value
+ * @param {boolean} isOthers whether the proposer wanted another value
+ */
+function whyNoOther(moment, ballot, value, isOthers) {
+  const { rounds, chosen } = historyOf(moment);
+  const at = rounds.findIndex((round) => round.ballot === ballot);
+  const bound = rounds[at]?.proposals[0]?.bound;
+  if (bound) return isOthers && `Node ${bound[1]} had reported ${quoted(value)} in its promise.`;
+  const rival = rounds[at - 1]?.refused.length > 0 && chosen.length === 1 && rounds[at - 1].proposals[0];
+  return rival && rival.value !== value && `${quoted(rival.value)} had a lower ballot, and was refused.`;
+}
+
 /** @param {Step} step @returns {Telling | null} */
 function countedVotes({ moment, id, view, fact: { ballot, value, voters }, sent, reports }) {
   if (!view.wish && !isLastToLearn(moment)) return null;
@@ -155,7 +171,8 @@ function countedVotes({ moment, id, view, fact: { ballot, value, voters }, sent,
     why: joined(
       `It has the ${voters.length === 1 ? "vote" : "votes"} of ${nodesListed(voters)}${isOneBallot ? inBallot(ballot, moment.options) : ""}.`,
       !isTrue && "They are not a quorum in one ballot.",
-      sent().some(({ kind }) => kind === "Chosen") && "It tells the other nodes.",
+      (isTrue && whyNoOther(moment, ballot, value, instead !== "")) ||
+        (sent().some(({ kind }) => kind === "Chosen") && "It tells the other nodes."),
     ),
     mark: proposerMark(moment, id, ballot),
   };

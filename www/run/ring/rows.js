@@ -136,6 +136,8 @@ function drawLog(drawing, log, id, places, row) {
   const { last, part, snapshot, mark } = log.row(id);
   const boxes = places.map((place) => boxOf(place, row));
   const whole = drawing.part(part, boundsOf(boxes));
+  if (last === undefined)
+    return void drawCell(drawing, whole, { text: "No report", look: "empty", colour: "ink" });
   const isBehind = places[0].index > 1 && last < places[0].index;
   const covered = isBehind
     ? places.length

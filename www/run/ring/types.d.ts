@@ -97,7 +97,8 @@ export interface Log {
   count?: number;
   cell(id: number, index: number): Cell;
   row(id: number): {
-    last: number;
+    /** Left out if the log is not known. */
+    last?: number;
     part: string;
     snapshot?: { index: number; part: string };
     /** A small arrow below one cell. */

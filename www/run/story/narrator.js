@@ -54,7 +54,8 @@ export class Narrator {
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
     const { headline, broken, event, mark } = stop;
     const isAtStop = !player.playing && tour.isAtStop;
-    const hasWhy = isAtStop || part === "outcome" || (stop === latest && this.keepsSentence(stop));
+    const isReason = part === "outcome" || (part === "decision" && player.playing);
+    const hasWhy = isAtStop || isReason || (stop === latest && this.keepsSentence(stop));
     const why = hasWhy && !isAtStop ? this.updatedSentence(stop) : stop.why;
     // After a pause the user has time to read how things stand by now.
     const since = hasWhy || player.playing ? undefined : this.standing(focus, hasStops);

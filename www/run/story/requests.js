@@ -132,7 +132,7 @@ export function tellRequest(view, moment, event, requests) {
         name: `${does("give")} up`,
         headline: `${does("give")} up waiting`,
         why: view.play?.card?.(moment.options)?.isLost?.(moment, request)
-          ? `${capital(what)} is lost: no node has it.`
+          ? `${capital(what)} is lost: no node has it, and nobody sends it again.`
           : `${capital(what)} has got no result. Giving up does not cancel it: a node that has it may still carry it out.`,
       };
     case "refused":

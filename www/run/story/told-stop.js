@@ -44,16 +44,25 @@ function isTrue({ stop }, roles) {
  * @param {FreeStop} stop
  * @param {Told | undefined} last the one that was chosen before it
  * @param {Storyline["told"]} told
- * @param {boolean} isLast whether nothing follows it for a while
+ * @param {{ isLast: boolean, isStale: boolean }} pace whether nothing follows it for a while, and whether `last` has led to nothing
  * @returns {Told["part"] | undefined}
  */
-function partOf(stop, last, told, isLast) {
+function partOf(stop, last, told, { isLast, isStale }) {
   const { kind, event, request, place } = stop;
   if (kind === "action") {
     const hasWaited =
       request && last && endsRequest(last.stop) && place.now - last.stop.place.now <= NEXT_REQUEST_MS;
     return hasWaited ? undefined : "act";
   }
+  // Of two responses to one step, the first is told.
+  if (
+    last &&
+    endsRequest(stop) &&
+    endsRequest(last.stop) &&
+    last.stop.place.now === place.now &&
+    !stop.broken
+  )
+    return undefined;
   // That a client still waits, or gives up, says less than the outcome before it.
   if (last?.part === "outcome" && (kind === "stuck" || (event.kind === "give_up" && last.stop.isStuck)))
     return undefined;
@@ -63,6 +72,7 @@ function partOf(stop, last, told, isLast) {
     !last ||
     last.part === "act" ||
     isStuck(last.stop) ||
+    (last.part === "decision" && isStale && event.name !== last.stop.event.name) ||
     (last.part === "outcome" && request && requestOf(stop) !== requestOf(last.stop));
   if (isOwed && told.decisions.includes(event.name)) return "decision";
   return isLast && last?.part !== "outcome" && !last?.stop.request ? "outcome" : undefined;
@@ -89,15 +99,24 @@ export function stopToTell(tour) {
       k < reached
         ? stops[k + 1].place.now > at + read_ms
         : now > at + read_ms || tour.isQuietUntil(at + read_ms);
+    const isStale = at > freeAt() + KEPT_MS * speed;
     const part =
-      partOf(stop, all.at(-1), finder.view.play?.story?.told, isLast) ?? (stop === seen && "decision");
+      partOf(stop, all.at(-1), finder.view.play?.story?.told, { isLast, isStale }) ??
+      (stop === seen && "decision");
     if (!part) continue;
     const isUrgent = part === "act" || stop.broken || stop === seen;
     // The words must not fall behind. An outcome may come late, but a decision must not hold it up.
     if (part === "decision" && !isUrgent && freeAt() > at + read_ms / 2) continue;
     const isOver = (/** @type {Told} */ told) =>
       !isTrue(told, stop.roles) || (told.stop.kind === "stuck" && endsRequest(stop));
-    all = isUrgent ? [] : all.filter((told) => told.since <= at + read_ms && !isOver(told));
+    // A headline that has been replaced does not come back.
+    const current = all.slice(
+      Math.max(
+        0,
+        all.findLastIndex(({ since }) => since <= at),
+      ),
+    );
+    all = isUrgent ? [] : current.filter((told) => told.since <= at + read_ms && !isOver(told));
     all.push({ stop, part, since: Math.max(at, freeAt()) });
   }
   const shown = all.findLast(({ since }) => since <= now);
