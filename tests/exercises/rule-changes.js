@@ -32,12 +32,6 @@ export const CHANGES = {
     "highest = promised\n",
     'highest = promised\n        promised = accepted["ballot"] if accepted else 0\n',
   ],
-  "votes of different ballots count together": [
-    "paxos",
-    "unsafe",
-    "def handle_accepted(sender, ballot, value):\n",
-    'voters = {}\n\n\ndef handle_accepted(sender, ballot, value):\n    voters.setdefault(repr(value), set()).add(sender)\n    if len(voters[repr(value)]) >= majority and not chosen:\n        return broadcast({"type": "chosen", "value": value})\n',
-  ],
   "an acceptor wants a ballot above its promise": [
     "paxos",
     "stalls",

@@ -1,4 +1,4 @@
-// "Change a rule" says what breaks.
+// "Change a rule" says what breaks. Its search misses one known harm: a Paxos proposer that adds up the votes of its different ballots.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";

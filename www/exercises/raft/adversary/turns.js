@@ -29,8 +29,14 @@ class Turns {
   /** The nodes whose last request was an append, and that have heard of no later term. @type {Map<number, number>} */
   leading = new Map();
 
-  /** @param {LiveRun} run */
-  constructor(run) {
+  count = 0;
+
+  /**
+   * @param {LiveRun} run
+   * @param {boolean} isDuel whether two nodes lead in turn. At first nobody hears them, so their logs differ, as in Figure 8.
+   */
+  constructor(run, isDuel) {
+    this.isDuel = isDuel;
     this.run = run;
     /** The node that has acted last comes first. */
     this.order = range(run.nodes);
@@ -49,11 +55,13 @@ class Turns {
   }
 
   /** @param {Turn} turn */
-  play({ next, voters, followers, restarts, reads, writes, late }) {
-    const { run, order } = this;
+  play(turn) {
+    const { run, order, isDuel } = this;
+    const duel = { next: 1, voters: 0, late: "", followers: this.count++ < 2 ? run.nodes : 0 };
+    const { next, voters, followers, restarts, reads, writes, late } = isDuel ? { ...turn, ...duel } : turn;
     const [node] = order.splice(next % run.nodes, 1);
     // Mostly the last leader hears nothing.
-    const peers = run.random.chance(75) ? order.toReversed() : run.random.shuffled(order);
+    const peers = isDuel || run.random.chance(75) ? order.toReversed() : run.random.shuffled(order);
     order.unshift(node);
     const some = (/** @type {number} */ missing) =>
       peers.slice(0, Math.max(0, majorityOf(run.nodes) - 1 - missing));
@@ -111,7 +119,7 @@ export const raftTurns = {
   situations: [],
   length: [4, 6],
   freshPercent: 80,
-  setup: (_, index) => ({ nodes: [3, 3, 3, 5, 3, 3, 3, 4][index % 8] }),
+  setup: (_, index) => ({ nodes: [3, 3, 3, 5, 3, 3, 3, 4][index % 8], isDuel: index % 4 === 1 }),
   cluster: ({ nodes }) => ({ nodes, model: "key_value" }),
   move: (random) => ({
     next: random.pick([0, 1, 1, 1, 1, 2]),
@@ -127,5 +135,5 @@ export const raftTurns = {
       move[field] === plain ? [] : { ...move, [field]: plain },
     ),
   simplerSetups: ({ nodes }) => (nodes > 3 ? [{ nodes: 3 }] : []),
-  begin: (run) => new Turns(run),
+  begin: (run, { isDuel }) => new Turns(run, isDuel),
 };
