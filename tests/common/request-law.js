@@ -63,18 +63,32 @@ function hasQuorum(moment, client, node) {
 /** Returns whether the law demanded success. */
 function checkRequest(run, { actions, node }, isSettled) {
   const { player } = run;
-  const [{ now, position }, { client }] = [player, actions.find((action) => action.do === "request")];
-  const isOwed = isSettled && hasQuorum(momentOf(player), client, node);
-  const waiting = player.queued.filter((each) => each.client === client).length;
+  const { now, position } = player;
+  const asked = actions.find((action) => action.do === "request");
+  // A write under a lock needs the storage.
+  const isOwed =
+    isSettled && hasQuorum(momentOf(player), asked.client ?? 0, asked.op.write ? asked.node : node);
+  const waiting = player.queued.filter((each) => each.client === asked.client).length;
   player.act(actions);
   player.seek(
     now + virtual(node === undefined ? SECONDS.search : SECONDS.usual) * (isSettled ? 1 : 2 + waiting),
   );
   player.frame();
   const sim = player.simulation;
+  // Each proposal of Paxos has a new client.
+  const { client } =
+    asked.client === undefined
+      ? sim.trace(position, player.position).find((it) => it.client !== null)
+      : asked;
   const request = sim.requests(client).at(-1);
   assert.ok(request.event >= position, "The request has not left");
-  const [first] = sim.trace(request.event, request.event + 1)[0].sent;
+  const isOwn = ({ client: from, serial } = {}) => from === client && serial === request.serial;
+  const ids = sim
+    .trace(request.event, player.position)
+    .filter(({ name, message }) => name === "Request" && message !== null)
+    .map(({ message }) => message);
+  const flying = momentOf(player).flights.map(({ id }) => id);
+  const first = Math.min(...[...ids, ...flying].filter((id) => isOwn(sim.message(id).request ?? undefined)));
   if (node !== undefined) assert.equal(sim.message(first).to.node, node, "The request goes elsewhere");
   const isQueued = request.op.acquire && awaitedLock(sceneOf(momentOf(player)), client);
   if (isOwed && !isQueued) assert.equal(request.status, "answered", `Node ${node}: ${request.words}`);

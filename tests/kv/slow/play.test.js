@@ -157,7 +157,7 @@ test("a stand-in holds a write for a crashed replica, and hands it over", async 
   const run = await freePlay("kv");
   assert.match(
     play(run, put("tea"), { do: "join" }),
-    /Node 3 has stored your drink = tea[^]*Node 2 deletes its copy/,
+    /Node 3 has stored your drink = tea[^]*Node 2 has handed .* deletes its copy/,
   );
   assert.match(
     play(run, { do: "crash", node: 0 }, put("milk", 1)),

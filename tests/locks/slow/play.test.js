@@ -57,6 +57,7 @@ test("a healthy holder and a healthy waiter keep their leases, also through the 
   run.act({ do: "crash", node: 0 });
   run.player.seek(run.player.now + 10_000);
   assert.deepEqual(expiries(run), []);
+  run.stops();
   assert.equal(run.story().headline, "You hold lock a, and client 1 waits");
   assert.ok(headlines(follow(run, 0, "Release a")).includes("You release lock a, and client 1 gets it"));
   assert.deepEqual(run.player.violations, []);

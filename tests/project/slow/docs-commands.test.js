@@ -24,6 +24,7 @@ const INSTALL = "tests/packages/install.test.js";
 
 /** Commands that compile, install, watch or need pytest. Each has a file that runs it, and words of that file. */
 const RUN_ELSEWHERE = {
+  "synod locks watch": ["tests/locks/slow/watch.spec.js", 'start("watch"'],
   "./build.sh serve": ["tests/tools/slow/serve-rust.test.js", "the draft is served first"],
   "./build.sh test": [".ci/run", "./build.sh test"],
   "wasm-pack test --headless --chrome": ["tools/tests.js", '"wasm-pack", ["test", "--headless", "--chrome"]'],

@@ -81,7 +81,7 @@ test("only the table of releases names a release's commit", () => {
 
 test("the README's figures are on the page of measurements", () => {
   const numbersIn = (text) => text.match(/\d+(?:[.,]\d+)*/g);
-  const [, figures] = /^## Figures$(.*?)^## /ms.exec(read("README.md"));
+  const [, figures] = /^## Performance$(.*?)^## /ms.exec(read("README.md"));
   const measured = numbersIn(read("docs/internals/measurements.md"));
   assert.deepEqual(
     numbersIn(figures).filter((number) => !measured.includes(number)),

@@ -131,9 +131,9 @@ test("a deletion meets an insertion only if its author has not seen it", async (
 });
 
 test("a replica stays offline while another comes back, and an added one reaches all that are online", async () => {
-  const { player, toggle, intentOf } = await user();
+  const { player, toggle } = await user();
   for (const node of [0, 1, 0]) toggle(node);
-  player.replayWith(intentOf("add node"));
+  player.replayWith({ nodes: 4 });
   const cuts = player.frame().everyCut();
   assert.deepEqual([cuts.length, cuts.every((cut) => cut.includes(1))], [6, true]);
 });

@@ -69,7 +69,7 @@ function handedOver({ moment, id, fact: { key, to } }) {
   return {
     name: "Handoff done",
     headline: `Node ${id} has handed ${keyWords(key)} over to node ${to}`,
-    why: `Node ${id} is no replica of this key, and held it only for another node. So it deletes its copy.`,
+    why: `Node ${id} is no replica of this key. It has kept it until a replica confirmed it, and now deletes its copy.`,
     mark: { focus: focusOnMove(moment, key) },
     claims: { key, holds: { node: id, ids: [] } },
     repeats: "handed over",

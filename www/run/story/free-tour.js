@@ -28,6 +28,8 @@ export class FreeTour extends Tour {
   target = null;
   /** The last stop at which the run has stood still. @type {FreeStop | undefined} */
   seen = undefined;
+  /** The last stop, if Next has gone beyond it to show how things stand. @type {FreeStop | undefined} */
+  left = undefined;
 
   /** @param {Player} player @param {View} view */
   constructor(player, view) {
@@ -131,6 +133,7 @@ export class FreeTour extends Tour {
     player.pause();
     if (stop) player.seekPlace(stop.place);
     else player.seek(now);
+    this.left = stop ? undefined : this.latest;
     player.judgeNow();
   }
 

@@ -50,7 +50,7 @@ export class Narrator {
     const { player, tour } = this;
     const latest = hasStops ? tour.latest : undefined;
     const { stop, part } = (hasStops && this.told) || {};
-    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus };
+    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus, ...stop?.mark.focus };
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
     const { headline, broken, event, mark } = stop;
     const isAtStop = !player.playing && tour.isAtStop;

@@ -16,7 +16,9 @@ const LOOK_BACK = 60;
 
 /** The roles that a headline may name. @param {NodeSummary[]} nodes */
 export const rolesOf = (nodes) =>
-  nodes.map(({ role, status }) => (status === "up" && /leader|primary|candidate/.test(role) ? role : ""));
+  nodes.map(({ role, status, epoch }) =>
+    status === "up" && /leader|primary|candidate|preparing/.test(role) ? `${role} ${epoch}` : "",
+  );
 
 /** @param {FreeStop} stop */
 const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
@@ -75,7 +77,9 @@ function partOf(stop, last, told, { isLast, isStale }) {
     (last.part === "decision" && isStale && event.name !== last.stop.event.name) ||
     (last.part === "outcome" && request && requestOf(stop) !== requestOf(last.stop));
   if (isOwed && told.decisions.includes(event.name)) return "decision";
-  return isLast && last?.part !== "outcome" && !last?.stop.request ? "outcome" : undefined;
+  return isLast && kind === "decision" && last?.part !== "outcome" && !last?.stop.request
+    ? "outcome"
+    : undefined;
 }
 
 /**
@@ -91,7 +95,8 @@ export function stopToTell(tour) {
   /** @type {Told[]} */
   let all = [];
   const freeAt = () => (all.at(-1)?.since ?? -Infinity) + read_ms;
-  for (let k = Math.max(0, reached - LOOK_BACK); k <= reached; k++) {
+  const first = tour.left ? stops.lastIndexOf(tour.left, reached) + 1 : 0;
+  for (let k = Math.max(first, reached - LOOK_BACK); k <= reached; k++) {
     const [stop, at] = [stops[k], stops[k].place.now];
     // What has led up to the opening is no news.
     if (now + 1 >= opens && at < opens && stop !== seen) continue;
@@ -122,7 +127,10 @@ export function stopToTell(tour) {
   const shown = all.findLast(({ since }) => since <= now);
   if (!shown || !isTrue(shown, rolesOf(frameReader.everyNode()))) return undefined;
   // On the way to the next step, the words of the last one stay.
-  if (target || shown.part === "outcome" || now < shown.since + KEPT_MS * speed) return shown;
+  if (target || now < shown.since + KEPT_MS * speed) return shown;
+  // A run with a violation must not end as if all were well. A workload brings news without stops.
+  const hasNews = !shown.stop.broken && (player.violationNow || scenario.clients?.count);
+  if (shown.part === "outcome") return hasNews ? undefined : shown;
   const isAwaited = player.clients.some(({ waiting, is_own }) => waiting && is_own);
   return isAwaited || !tour.isQuietUntil(now + 2 * read_ms) ? shown : undefined;
 }
