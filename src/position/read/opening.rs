@@ -83,7 +83,9 @@ impl Candidate<'_> {
             }
             _ => parts.iter().filter(|it| !(grammar.is_key)(it)).take_while(is_datum).count(),
         };
-        let numbers = parts.iter().filter(|it| has_digit(it)).count();
+        // A title may have its points in brackets.
+        let numbers =
+            parts.iter().filter(|it| has_digit(it)).skip(row.body.contains('(').into()).count();
         let belongs = has_node_word(row) || is_alike && !below.iter().all(is_series);
         data > 1 && numbers > 1 || data > 0 && belongs && !counts_nodes || tells_state(self.text)
     }

@@ -137,7 +137,7 @@ fn columns_of(table: &Table) -> Result<Vec<Field>, PositionError> {
         );
         return Err(PositionError::at_line(row.line, cause));
     }
-    let is_title = !has_cells && cells.iter().skip(1).any(|cell| Field::named(cell).is_none());
+    let is_title = !has_cells && cells.iter().skip(1).any(|cell| Field::of_column(cell).is_none());
     Ok(if is_title { Vec::new() } else { columns })
 }
 

@@ -81,7 +81,7 @@ test("Next goes to the next stop, which the time bar marks and the pseudocode ex
   await page.locator("#transport .next").click();
   await expect(page.locator("#lit-above")).toContainText("Leader:");
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
-  const x = await page.evaluate(() => window.synod.page.timeBar.timeline.dots[0].x);
+  const x = await page.evaluate(() => window.synod.page.timeBar.timeline.dots.at(-2).x);
   await page.locator("#timeline canvas").click({ position: { x, y: 22 } });
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
 });
@@ -133,7 +133,7 @@ test("playback stops at a stale read also if the end comes before the next check
 
 test("the clock speeds up during a long wait, and shows its factor", async ({ page }) => {
   await open(page, "raft", "quiet-election");
-  await expect(page.locator("#pace")).toContainText(/×[2-9]/);
+  await expect(page.locator("#timeline")).toContainText(/×[2-9]/);
 });
 
 test("a run that is played past its steps ends with its recap and one thing to try", async ({ page }) => {

@@ -1,6 +1,6 @@
 // How the page draws: once in an animation frame at most, not at all while nothing changes, and everywhere the same.
 import { expect, test } from "@playwright/test";
-import { failOnErrors, openLesson } from "../../common/runs.js";
+import { failOnErrors, openDetails, openLesson } from "../../common/runs.js";
 
 failOnErrors();
 
@@ -57,7 +57,7 @@ test("the selection is marked everywhere, wherever it was chosen", async ({ page
   // High enough for all facts to be in sight.
   await page.setViewportSize({ width: 1440, height: 1300 });
   await openLesson(page, "raft", undefined, 1000);
-  await page.keyboard.press("e");
+  await openDetails(page, "Events");
   const facts = await page.evaluate(() => {
     const { simulation } = window.synod;
     const all = simulation.trace(0, simulation.length);

@@ -296,7 +296,7 @@ test("the list of events is that of the run that is shown, beside what explains 
   const [id, text] = shown[Math.floor(shown.length / 2)];
   await list.locator(`[data-event="${id}"]`).click();
   await expect(page.locator("#inspector h3")).toHaveText(String(text));
-  await page.getByRole("button", { name: "Close: Events" }).click();
+  await page.getByRole("button", { name: "Close: Details" }).click();
   await expect(list).toBeHidden();
 });
 

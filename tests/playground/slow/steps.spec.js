@@ -84,7 +84,8 @@ test("the first headline after a change is about that change, and the steps can 
   await expect(page.locator("#headline")).toHaveText("You crashed node 2");
   expect(await page.evaluate(() => window.synod.page.shown.node)).toBe(2);
   const slider = page.getByRole("slider", { name: "Steps" });
-  await expect(slider).toHaveAttribute("aria-valuetext", /You crashed node 2/);
+  await expect(slider).toHaveCount(0);
+  await expect(page.locator("#timeline")).toBeVisible();
   await page.getByRole("button", { name: "Back to the steps" }).click();
   await expect(slider).not.toContainText("You crashed");
   const scripts = await page.evaluate(() =>

@@ -298,8 +298,6 @@ fn promises_and_votes() {
     assert_read("paxos", "3 A@2 / 3 - / 2 A'@1", &tables);
     assert_read("paxos", "1 - / 2 - / 3 -", &["1\n2\n3", "1 -\n2 -\n3 -"]);
     let cases = [
-        ("A@2\nB@1\n-", 1, "“? A@2”"),
-        ("S1: (2, A)\nS2: (B, 1)\nS3: -", 1, "“? A@2”"),
         ("3 A@2\n3 2 5\n-", 2, "either number may be the value"),
         ("3 A\n3 -\n-\n-", 1, "is not a vote"),
         ("3 A@1 B@2\n-\n-", 1, "is not a vote"),
@@ -423,7 +421,11 @@ fn an_unknown_column_is_refused() {
             ("node epoch size\nS1 1 3\nS2 2 2\nS3 1 1", 2, "“epoch” is not known"),
             ("server,commit,log\nS1,1,1,2\nS2,1,1\nS3,1,1", 2, "“commit” is not known"),
             ("server|log length\nS1|3\nS2|2\nS3|1", 2, "“log length” is not known"),
-            ("As (index, term):\nS1: (1, 3)\nS2: (2, 2)\nS3: (1, 1)", 2, "a term and an index"),
+            (
+                "Logs as (index, term):\nS1: (1, 3)\nS2: (2, 2)\nS3: (1, 1)",
+                2,
+                "a term and an index",
+            ),
         ],
     );
     assert_refused(

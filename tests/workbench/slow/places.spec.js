@@ -30,8 +30,8 @@ test("a place in the terminal leads to its step too", async ({ page }, info) => 
   const { stdout } = spawnSync(process.execPath, ["www/package/synod.js", "grade", file], {
     encoding: "utf8",
   });
-  const [, line] = /look 3 +\S*paxos\.js:(\d+)/.exec(stdout);
-  await page.goto(`./${new URL(/watch +(\S+)/.exec(stdout)[1]).hash}&look=3`);
+  const [, line] = /ran .*&look=1 .*\n +\S*paxos\.js:(\d+)/.exec(stdout);
+  await page.goto(`./${new URL(/watch +(\S+)/.exec(stdout)[1]).hash}&look=1`);
   await page.getByRole("button", { name: "Run the code", exact: true }).click();
   await expect.poll(linesThatRan(page), PLAYED).toContain(Number(line));
 });

@@ -109,7 +109,7 @@ export function stopToTell(tour) {
       partOf(stop, all.at(-1), finder.view.play?.story?.told, { isLast, isStale }) ??
       (stop === seen && "decision");
     if (!part) continue;
-    const isUrgent = part === "act" || stop.broken || stop === seen;
+    const isUrgent = part === "act" || !finder.view.play?.story?.told || stop.broken || stop === seen;
     // The words must not fall behind. An outcome may come late, but a decision must not hold it up.
     if (part === "decision" && !isUrgent && freeAt() > at + read_ms / 2) continue;
     const isOver = (/** @type {Told} */ told) =>

@@ -98,9 +98,10 @@ pub(crate) fn pair(
         } else {
             (call, ended) = (Some(event), Vec::new());
             // A new fault of the network replaces the open one. The others add up.
-            if let Some(kind) = ends.or(starts.filter(|_| event.verb.starts_with("start"))) {
+            if let Some(kind) = starts.filter(|_| event.verb.starts_with("start")).or(ends) {
                 ended.extend(
-                    open[kind].extract_if(.., |it| ends.is_none() || is_about(event, &faults[*it])),
+                    open[kind]
+                        .extract_if(.., |it| starts.is_some() || is_about(event, &faults[*it])),
                 );
             }
             for number in &ended {

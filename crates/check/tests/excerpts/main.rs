@@ -135,7 +135,7 @@ fn each_operation_is_named_with_its_lines_and_its_role() {
             "write 1 1 | write 2 2 | read nil 2 | write 3 3 | write 4 4 | read nil 2",
             &[
                 "lines 3 and 4: process 1’s write 2 returned ok. It wrote the value.",
-                "lines 7 and 8: process 3’s write 3 returned ok. It replaced the value.",
+                "lines 9 and 10: process 4’s write 4 returned ok. It is the last confirmed write.",
                 "lines 11 and 12: process 5’s read returned 2. It saw the old value.",
             ][..],
         ),
