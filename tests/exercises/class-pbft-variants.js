@@ -24,7 +24,7 @@ export const WRONG = {
   ],
   "mixes the digests of commits": [
     "Commits for another request",
-    /same digest/,
+    /also received commits for/,
     [COMMITS, "self.commit_log[message.view, message.sequence]"],
   ],
   "mixes the views of prepares": [

@@ -51,7 +51,7 @@ test("the completed stand-in counts votes for any digest", () => {
     ["Commits for another request", "handle_commit"],
   ]) {
     const { text, line } = failureOf(code, name);
-    assert.match(text, /with the same digest.*Node 3 had voted for \{write: "x"\}/);
+    assert.match(text, /It had also received \w+ for \{write: "x"\}/);
     assert.equal(line, lineIn(code, method, /add\(message/));
   }
 });

@@ -42,7 +42,7 @@ test("the tables show the votes for each number, and the change of a view", asyn
 test("a replica that has left its view alone says why", async ({ page }) => {
   await open(page, "twins", 600);
   // As in playback, the picture keeps the number of the last step, at which both are stuck.
-  await expect(page.locator("#stage")).toContainText("Number 1");
+  await expect(page.locator("#stage")).toContainText(/(Number|No\.) 1/);
   await expect(page.locator("#headline")).toContainText("Nodes 0 and 1 are behind");
   // Why it left is what it says of that, and not what touched it last.
   await page.evaluate(() => window.synod.page.inspectNode(1));

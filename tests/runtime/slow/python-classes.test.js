@@ -70,6 +70,7 @@ LIMIT = 3`;
     outcomeOf(proposing("first")).error,
     /line 5: “first” belongs to the demonstration.*call_peer/,
   );
+  assert.match(outcomeOf(proposing('{}["node1"]')).error, /KeyError.*runs alone.*call_peer/);
 });
 
 test("a peer gets a copy with the same types", () => {

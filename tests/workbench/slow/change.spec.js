@@ -39,6 +39,7 @@ test("“Break a rule” leads to the working code, where a change gets its fail
   await graded(page);
   await expect(page.getByRole("tabpanel")).toContainText(/unsafe/i, PLAYED);
   await page.locator(".first-failure").getByRole("button", { name: "Watch it fail" }).click();
+  await page.getByRole("slider", { name: "Steps" }).press("End");
   await expect(headline(page)).toContainText("The check fails here", PLAYED);
   expect(await stored(page)).toEqual({});
 });

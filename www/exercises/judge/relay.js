@@ -43,7 +43,8 @@ class Relay {
   constructor({ examine, spare, ...recorder }, attempt) {
     // The examiner gets the attempt with each question, and needs only a part of the exercise.
     const { title, library, parts, hunt, source } = attempt.exercise;
-    const exercise = /** @type {Exercise} */ ({ title, library, parts, hunt, source });
+    const reference = hunt || attempt.check.judges ? { hunt, source } : {};
+    const exercise = /** @type {Exercise} */ ({ title, library, parts, ...reference });
     this.examine = inTurn((/** @type {Evidence} */ evidence) =>
       examine({ ...attempt, exercise, ...evidence }),
     );

@@ -119,7 +119,7 @@ function judgeOutcome(run, draft, attempt, plan) {
   return {
     ...judged,
     harm: undefined,
-    failure: { kind, rule: ANSWERS[kind], text, detail: text, at_ms, line: null },
+    failure: { kind, rule: ANSWERS[kind], text, at_ms, line: null },
   };
 }
 

@@ -45,7 +45,11 @@ export function storyOf(director, failure) {
   const why = [failed.why, leadUp.lateness(leadUp.failing)];
   const stops = [
     ...leadUp.between(0, position, BEFORE_MAX),
-    { ...failed, name: failure.kind === "error" ? "Error" : "Broken rule", why: why.join(" ").trim() },
+    {
+      ...failed,
+      name: failure.kind === "error" ? "Error" : failure.step || failure.detail ? "Broken rule" : "Failure",
+      why: why.join(" ").trim(),
+    },
   ];
   if (!harm) return stops;
   return [

@@ -142,9 +142,8 @@ function lead() {
 function send_entries(node) {
   const prev_index = next_index[node] - 1;
   // One append has the entries of one term.
-  const batch = entries
-    .slice(prev_index)
-    .filter((it) => it.term === entries[prev_index].term);
+  const unsent = entries.slice(prev_index);
+  const batch = unsent.filter((it) => it.term === unsent[0].term);
   send(node, {
     type: "append",
     term,

@@ -156,7 +156,8 @@ def lead():
 def send_entries(node):
     previous = next_index[node] - 1
     # One append has the entries of one term.
-    batch = [it for it in entries[previous:] if it["term"] == entries[previous]["term"]]
+    unsent = entries[previous:]
+    batch = [it for it in unsent if it["term"] == unsent[0]["term"]]
     send(node, {
         "type": "append",
         "term": term,

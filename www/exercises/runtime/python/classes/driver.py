@@ -41,6 +41,8 @@ class Driver:
     BLOCKS = False
     # Whether `call_peer` only sends, and returns None at once.
     ONE_WAY = False
+    # Whether the class itself must reach the other nodes.
+    CALLS_PEERS = True
 
     def __init__(self, node):
         self.node = node
@@ -279,7 +281,7 @@ class Driver:
             text = f"“{missing[1]}” belongs to the demonstration, which Synod skips. {_ADVICE}"
         elif (missing and missing[1] in _WITHHELD) or _GUESSED.search(text):
             text = f"{text.removesuffix('.')}{'' if text[-1] == '?' else '.'} {_ADVICE}"
-        elif re.match(r"KeyError: 'node\d+'", text) and "call_peer" in self._supplied:
+        elif re.match(r"KeyError: 'node\d+'", text) and self.CALLS_PEERS and "call_peer" not in self._supplied:
             text += f". Each node runs alone, so no dictionary has the other nodes' objects. {_ADVICE}"
         elif "'NoneType' object" in text and "call_peer" in self._supplied and not self.ONE_WAY:
             text += ". call_peer returns None if no reply comes in time, or if the method returns nothing"

@@ -19,6 +19,8 @@ def plain(value):
 class ReplicaDriver(Driver):
     """The whole object survives a restart. After each change, the rules get a note with what it shows."""
 
+    CALLS_PEERS = False
+
     def __init__(self, node):
         super().__init__(node)
         # Counts the object's changes. By this number, the rules know which changes a message carries.
