@@ -115,7 +115,9 @@ function judgeOutcome(run, draft, attempt, plan) {
     symptom?.kind === "error" ||
     (symptom && heals && !judgeRun(run, { ...draft, options }, check, { play }).symptom);
   if (!symptom || !counts) return { ...judged, failure: null };
-  const { kind, text, at_ms } = symptom;
+  // The adversary knows better than the checker what a wrong answer means.
+  const own = judged.report?.played?.symptom;
+  const { kind, text, at_ms } = own?.kind === "answer" ? own : symptom;
   return {
     ...judged,
     harm: undefined,

@@ -30,7 +30,7 @@ function forOutcomes(exercise) {
   );
   const stalling = searches.find(({ search }) => search?.endsWith("progress"));
   const checks = [
-    { ...(stalling ?? searches[0]), name: "Progress", judges: "progress", steps: STALL_STEPS },
+    { ...(stalling ?? searches[0]), name: "Faults that end", judges: "progress", steps: STALL_STEPS },
     ...searches.filter((it) => it !== stalling).map((it) => ({ ...it, judges: "safety" })),
   ].flatMap((check) => (check.search ? /** @type {Check} */ ({ ...check, extra: false }) : []));
   const classes = exercise.classes && forOutcomes(exercise.classes);

@@ -69,7 +69,7 @@ function drawPlaces(verdict, page) {
     return html`<p>
       <button class="link" title="Show the step of node ${node} at ${inMs(at_ms)}" @click=${show}>
         ${method}</button
-      >, ${lowerFirst(page.lineWords(line))}: <code>${reason}</code>
+      >, ${lowerFirst(page.lineWords(line))}: <code>${reason.replaceAll(`${method}(`, "(")}</code>
     </p>`;
   };
   return html`<section class="exercise-places">

@@ -12,7 +12,7 @@ import { stepsOf } from "./steps.js";
  */
 
 /** So many of the node's last steps are searched, and so many different calls of one method are shown. */
-const [STEPS_MAX, CALLS_MAX] = [40, 2];
+const [STEPS_MAX, CALLS_MAX] = [40, 4];
 
 /** Whether a failure can have places. A run that had to be stopped is too long. @param {Failure} failure */
 export const hasPlaces = ({ line, kind, at_ms }) =>

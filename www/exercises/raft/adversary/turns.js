@@ -87,8 +87,14 @@ class Turns {
   readAll(node) {
     const { run } = this;
     const written = run.requests.filter(({ op, isAnswered }) => op.put && isAnswered);
-    for (const { op } of written.slice(-3)) run.request(node, { get: op.put[0] });
+    const reads = written.slice(-3).map(({ op }) => run.request(node, { get: op.put[0] }));
     run.settle(EXCHANGE_MS);
+    const request = reads.find(({ isAnswered, result }) => isAnswered && result === null);
+    if (!request) return;
+    const earlier = [...this.leaders].slice(0, -1).map(([term, id]) => `node ${id} in term ${term}`);
+    const leaders = earlier.length > 0 ? ` The earlier leaders were: ${earlier.join(", ")}.` : "";
+    const text = `The cluster confirmed “put ${request.op.get} = 1”, but a later read finds nothing.${leaders}`;
+    run.fail("A confirmed write stays.", text, { request });
   }
 
   /** Ends the faults. The cluster must then confirm a write, and still have the earlier ones. */
