@@ -55,7 +55,34 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checker, cli, commit, course, editor, exercises, grader, harness, hunt, kv, locks, paxos, pbft, playground, positions, project, raft, relay, released, runtime, sequence, simulator, site, tools, workbench]
+        part:
+          [
+            checker,
+            cli,
+            commit,
+            course,
+            editor,
+            exercises,
+            grader,
+            harness,
+            hunt,
+            kv,
+            locks,
+            paxos,
+            pbft,
+            playground,
+            positions,
+            project,
+            raft,
+            relay,
+            released,
+            runtime,
+            sequence,
+            simulator,
+            site,
+            tools,
+            workbench,
+          ]
     steps:
       - uses: actions/checkout@v6.0.2
       - uses: ./.github/actions/tools

@@ -32,7 +32,6 @@ function needsNative(reason, words) {
   return new Error([`${reason} ${GET_NATIVE}`, "Then run, without npx:", command, ...inPage].join("\n"));
 }
 
-
 async function serve() {
   const { values, positionals } = parseArgs({ options: { port: { type: "string" } }, strict: false });
   const { port = process.env.PORT || "8080", ...unknown } = values;
