@@ -471,7 +471,7 @@ test("a long packed history opens on the operations that prove its violation", a
   await page.locator("#histories input[type=file]").setInputFiles({ name: "h.gz", mimeType: "", buffer });
   await expect(page.locator(".history-evidence li")).toHaveText([
     /write 285 .* It wrote the value/,
-    /write 286 .* It replaced the value/,
+    /write 299 .* It is the last confirmed write/,
     /read returned 285, during kill/,
   ]);
   const seen = await page.evaluate(() => {
@@ -484,5 +484,5 @@ test("a long packed history opens on the operations that prove its violation", a
       return [row, isInView && right - left > 10];
     });
   });
-  expect(seen).toEqual([0, 1, 2].map((row) => [row, true]));
+  expect(seen).toEqual([0, 1, 1].map((row) => [row, true]));
 });
