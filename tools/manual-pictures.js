@@ -171,7 +171,7 @@ async function animation(studio) {
     `--delay=${shown_ms / 10}`,
     path.replace(/png$/, "gif"),
   ]);
-  return ["--optimize=3", "--loopcount", ...frames, "--output"];
+  return ["--optimize=3", "--lossy=40", "--loopcount", ...frames, "--output"];
 }
 
 /** Follows one write, and opens the lesson's dialog at its commit. @param {Page} page */

@@ -50,7 +50,9 @@ export class Narrator {
     const { player, tour } = this;
     const latest = hasStops ? tour.latest : undefined;
     const { stop, part } = (hasStops && this.told) || {};
-    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus, ...stop?.mark.focus };
+    // The picture shows what the headline names. After an act, it follows the run.
+    const named = part === "act" ? undefined : stop?.mark.focus;
+    const focus = { ...focusOf(player, this.view), ...latest?.mark.focus, ...named };
     if (!stop) return this.withLeadIn(this.standing(focus, hasStops), latest);
     const { headline, broken, event, mark } = stop;
     const isAtStop = !player.playing && tour.isAtStop;
