@@ -14,8 +14,8 @@ import { randomMove } from "./random-moves.js";
 const PLAIN =
   /^(request|crash|restart|pause|resume|isolate|reconnect|partition|heal|timeout|drop|duplicate)$/;
 const ROUNDS = 3;
-/** In seconds on screen. A request may have to replace PBFT's primary, or find a node by itself. */
-const SECONDS = { while: 25, usual: 5, search: 15 };
+/** In seconds on screen. A request may have to replace two primaries of PBFT, or find a node by itself. */
+const SECONDS = { while: 25, usual: 5, search: 15, views: 30 };
 const virtual = (seconds) => seconds * 1000 * STEADY;
 
 const draw = (run) => run.paint(run.view.play.picture, FREE_SIZES.laptop);
@@ -69,10 +69,10 @@ function checkRequest(run, { actions, node }, isSettled) {
   const isOwed =
     isSettled && hasQuorum(momentOf(player), asked.client ?? 0, asked.op.write ? asked.node : node);
   const waiting = player.queued.filter((each) => each.client === asked.client).length;
+  const isChanging = momentOf(player).nodes.some(({ role }) => /chang/.test(role));
+  const seconds = isChanging ? SECONDS.views : node === undefined ? SECONDS.search : SECONDS.usual;
   player.act(actions);
-  player.seek(
-    now + virtual(node === undefined ? SECONDS.search : SECONDS.usual) * (isSettled ? 1 : 2 + waiting),
-  );
+  player.seek(now + virtual(seconds) * (isSettled ? 1 : 2 + waiting));
   player.frame();
   const sim = player.simulation;
   // Each proposal of Paxos has a new client.

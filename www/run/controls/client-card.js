@@ -7,6 +7,7 @@ import { textWidth } from "../picture/measure.js";
 import { fieldWidth } from "./layout.js";
 import { listedRequests, obstacleOf } from "./requests.js";
 import { valuesOf } from "./forms.js";
+import { reachedBy } from "../reach.js";
 
 /** @typedef {import("./types").ClientCard} ClientCard */
 /** @typedef {import("./requests.js").ListedRequest} ListedRequest */
@@ -170,6 +171,19 @@ function nodeField(moment, card, id) {
 }
 
 /**
+ * A client with one attempt cannot search. So among faults, “any node” is one that reaches the most others.
+ * @param {Moment} moment
+ * @param {number} client
+ */
+function anyNode(moment, client) {
+  const [asked, all] = [reachedBy(moment, { client }), moment.nodes.length];
+  const reach = (/** @type {number} */ node) => reachedBy(moment, { node }).length;
+  const isWhole = asked.filter((node) => reach(node) === all).length === all;
+  if (isWhole || moment.scenario.clients?.attempts !== 1) return undefined;
+  return asked.toSorted((a, b) => reach(b) - reach(a))[0];
+}
+
+/**
  * Returns the form of a client, the field for the node that it asks, and that node.
  * @param {Drawing} drawing
  * @param {Moment} moment
@@ -181,7 +195,12 @@ export function clientForm(drawing, moment, card, client) {
   const field = card.choosesNode === false ? null : nodeField(moment, card, client);
   const chosen = field ? valuesOf({ fields: [field] }, drawing.desk?.typedIn(name) ?? {}).asks : ANY_NODE;
   const node = chosen === ANY_NODE ? undefined : Number(chosen);
-  const { fields = [], buttons } = card.form(moment, client, (op) => ({ do: "request", client, node, op }));
+  const { fields = [], buttons } = card.form(moment, client, (op) => ({
+    do: "request",
+    client,
+    node: node ?? anyNode(moment, client),
+    op,
+  }));
   const obstacle = obstacleOf(moment, client);
   /** @type {import("./types").Form} */
   const form = {
