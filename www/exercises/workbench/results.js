@@ -44,7 +44,11 @@ export function drawStatus(exercise, { grader, hunter, panes }) {
   </div>`;
 }
 
-/** Sets apart the broken rule, what the nodes did, and what came later. @param {Failure} failure @param {string} code */
+/**
+ * Sets apart the broken rule, what the nodes did, and what came later.
+ * @param {Failure} failure
+ * @param {string} code
+ */
 function drawFailure({ text, rule }, code) {
   const headline = `Broken rule: ${rule}`;
   return withPlaces(text, code)

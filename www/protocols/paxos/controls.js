@@ -44,7 +44,12 @@ export const proposeColumn = (moment) => ({
   },
 });
 
-/** Lets the outermost two nodes that can take a value, and differ in colour, propose at the same moment. @param {Drawing} drawing @param {Moment} moment @returns {import("../../run/controls/types").Button} */
+/**
+ * Lets the outermost two nodes that can take a value, and differ in colour, propose at the same moment.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @returns {import("../../run/controls/types").Button}
+ */
 function competition({ desk }, moment) {
   const ready = moment.nodes.map(({ id }) => id).filter((id) => !obstacleOf(moment, id));
   const apart = ready.filter((id) => !viewOf(moment, id).acceptor);
@@ -65,7 +70,12 @@ function competition({ desk }, moment) {
   };
 }
 
-/** Draws the button if the user can act, and a picture in the area below it. @param {Drawing} drawing @param {Moment} moment @param {() => void} drawPicture */
+/**
+ * Draws the button if the user can act, and a picture in the area below it.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {() => void} drawPicture
+ */
 export function drawWithButtons(drawing, moment, drawPicture) {
   if (!drawing.desk) return drawPicture();
   const { area } = drawing;
