@@ -41,7 +41,7 @@ pub struct Driver<M: StateMachine> {
     deadlines: BTreeMap<Timer, Micros>,
     serial: u64,
     /// The factor on the timeouts of elections.
-    pub patience: u64,
+    pub timeout_factor: u64,
 }
 
 impl<M: StateMachine<Stamp = ()>> Driver<M> {
@@ -61,7 +61,7 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         // A late reply to a request from before a restart must not match a new request.
         let serial = rng.between(0, RequestId::BACKGROUND);
         let mut driver =
-            Driver { raft, members, rng, deadlines: BTreeMap::new(), serial, patience: 1 };
+            Driver { raft, members, rng, deadlines: BTreeMap::new(), serial, timeout_factor: 1 };
         // A start only sets a timer.
         driver.take_timers(effects.list, Micros::ZERO);
         driver
@@ -120,7 +120,7 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         effects.retain(|effect| {
             match *effect {
                 Effect::SetTimer { timer: timer @ (Timer::Election | Timer::Quorum), after } => {
-                    self.deadlines.insert(timer, now + Micros(after.0 * self.patience))
+                    self.deadlines.insert(timer, now + Micros(after.0 * self.timeout_factor))
                 }
                 Effect::SetTimer { timer, after } => self.deadlines.insert(timer, now + after),
                 Effect::CancelTimer(timer) => self.deadlines.remove(&timer),

@@ -43,7 +43,7 @@ impl<E: std::error::Error> From<E> for Trouble {
     }
 }
 
-/// A node's report, or why there is none.
+/// A node's report, or the error from asking for it.
 #[derive(Serialize)]
 pub struct Row {
     pub address: SocketAddr,

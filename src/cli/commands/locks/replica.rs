@@ -186,7 +186,7 @@ impl<S: Storage, C> Replica<S, C> {
         }
         // A client counts its lease from its request, so most of the lease must be left when the grant arrives.
         let time = match &command {
-            _ if !leads => Micros(POLL.0 * (1 + self.driver.patience)),
+            _ if !leads => Micros(POLL.0 * (1 + self.driver.timeout_factor)),
             Command::Acquire(wish) => POLL.min(Micros::from_ms(wish.ttl_ms / 3)),
             _ => POLL,
         };
@@ -227,8 +227,8 @@ impl<S: Storage, C> Replica<S, C> {
 
     fn note_sync(&mut self, node: NodeId, sync: Micros, now: Micros) {
         self.pace.note(node, sync, now);
-        if self.driver.patience != self.pace.factor() {
-            self.driver.patience = self.pace.factor();
+        if self.driver.timeout_factor != self.pace.factor() {
+            self.driver.timeout_factor = self.pace.factor();
             self.output.push(Output::Log(self.pace.sentence(self.id())));
         }
     }
