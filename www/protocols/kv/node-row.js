@@ -13,27 +13,28 @@ const CARD_WIDTH_MAX = 400;
 /** @type {Record<string, string>} */
 const MEMBERSHIP = { newcomer: "Joining", leaving: "Leaving", left: "Has left" };
 
-/** Divides the nodes into those with a card and the others. @param {Scene} scene @param {number} width @param {number[]} [wanted] */
-export function chooseNodes({ moment, replicas, holders }, width, wanted = []) {
+/** Divides the nodes into those with a card and the others. @param {Scene} scene @param {number} width */
+export function chooseNodes({ moment, replicas, holders }, width) {
   const all = moment.nodes.map(({ id }) => id);
   const max = Math.max(1, Math.min(CARDS_MAX, Math.floor((width - 10) / SLOT_MIN)));
   if (all.length <= max) return { ids: all, others: [] };
-  const ranked = [...new Set([...replicas, ...wanted, ...holders])].filter((id) => id < all.length);
+  const ranked = [...new Set([...replicas, ...holders])].filter((id) => id < all.length);
   const ids = (ranked.length > 0 ? ranked : all).slice(0, max).sort((a, b) => a - b);
   return { ids, others: all.filter((id) => !ids.includes(id)) };
 }
 
-/** Returns the boxes of cards. @param {Drawing} drawing @param {Moment} moment @param {number[]} ids @param {Box} row @param {number} above how far a wall reaches above the cards */
-export function seatNodes(drawing, moment, ids, row, above = 0) {
+/**
+ * Returns the boxes of cards.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {number[]} ids
+ * @param {Box} row
+ */
+export function seatNodes(drawing, moment, ids, row) {
   const slot = row.width / ids.length;
   const [gap, wallGap] = slot < 100 ? [2, 10] : slot < 200 ? [12, 24] : [28, 56];
-  const area = { ...row, y: row.y - above, height: row.height + above };
-  const seats = lineLayout(
-    drawing,
-    moment,
-    { width: CARD_WIDTH_MAX, height: row.height },
-    { area, ids, gap, wallGap },
-  );
+  const size = { width: CARD_WIDTH_MAX, height: row.height };
+  const seats = lineLayout(drawing, moment, size, { area: row, ids, gap, wallGap });
   return [...seats].map(([id, box]) => ({
     node: moment.nodes[id],
     box: { ...box, y: row.y, height: row.height },

@@ -90,7 +90,6 @@ function readScene(moment) {
     flaws: [...reported, ...drops].filter(
       ({ at, write }) => write.key === key && at >= (writes.at(-1)?.at ?? 0),
     ),
-    writerColumns: vectorColumns(writers),
     columns: vectorColumns([...writers, ...(hasReplicaColumns ? replicas.map(String) : [])]),
   };
 }

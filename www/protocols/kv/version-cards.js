@@ -8,7 +8,7 @@ import { colourOfWrite, isReplaced } from "./scene.js";
 /** @typedef {import("./scene.js").Scene} Scene */
 /** @typedef {import("./clocks.js").Vector} Vector */
 /** @typedef {import("../../run/picture/drawing.js").CellLook} CellLook */
-/** `fault`: what is wrong with it, longest first. @typedef {{ text: string, longer?: string, sizeMax?: number, colour: Colour, look: CellLook, write?: import("./history.js").Write, fault?: string[] }} Card */
+/** `fault`: what is wrong with it, longest first. @typedef {{ text: string, longer?: string, colour: Colour, look: CellLook, write?: import("./history.js").Write, fault?: string[] }} Card */
 /** @import { Cell, Column } from "../../run/ring/types" */
 
 const CHIP = { width: 58, height: 22 };
@@ -26,10 +26,10 @@ export const textsOf = ({ key }, value, hasKey = false) => ({
 });
 
 /** Draws a value as large as fits, on several lines if necessary. @param {Drawing} drawing @param {Box} box @param {Card} card */
-export function drawValue(drawing, box, { colour, look, longer, sizeMax = box.height * 0.6, ...card }) {
+export function drawValue(drawing, box, { colour, look, longer, ...card }) {
   const room = box.width - (box.width > 100 ? 14 : 6);
   const text = longer && textWidth(longer, 17, true) <= room ? longer : card.text;
-  const sizes = [24, 20, 17, 15, 13].filter((size) => size === 13 || size <= sizeMax);
+  const sizes = [24, 20, 17, 15, 13].filter((size) => size === 13 || size <= box.height * 0.6);
   const linesAt = (/** @type {number} */ size) =>
     textWidth(text, size, true) <= room ? [text] : wrapText(text, room, size, true);
   const fits = (/** @type {number} */ size) =>
@@ -87,7 +87,7 @@ export function cardsAt(scene, id) {
 export const timestampOf = ({ id }) => `${Math.round(originOf(id).at_ms)} ms`;
 
 /** The width that the longest of some texts needs in a grid. @param {string[]} texts */
-const widthFor = (texts, size = 13) => Math.max(0, ...texts.map((text) => textWidth(text, size, true))) + 10;
+const widthFor = (texts) => Math.max(0, ...texts.map((text) => textWidth(text, 13, true))) + 10;
 
 /** Returns the cells of a grid for values. There may be fewer than wanted. @param {Box} box @param {number} count @param {number} widest */
 function chipGrid(box, count, widest) {

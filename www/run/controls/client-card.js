@@ -148,18 +148,6 @@ export function spokenCard(drawing, moment, card, id) {
   return parts.filter(Boolean).join(", ");
 }
 
-/** Draws a card without a form. It lists as many requests as fit. @param {Drawing} drawing @param {Moment} moment @param {ClientCard} card @param {number} id @param {Box} box */
-export function drawClientCard(drawing, moment, card, id, box) {
-  const inner = grown(box, -CARD_PAD, 0);
-  drawFrame(drawing, moment, id, box);
-  drawTitle(drawing, moment, id, { ...inner, y: box.y + 2, height: CARD_HEAD - 2 });
-  drawRequests(drawing, moment, card, id, {
-    ...inner,
-    y: box.y + CARD_HEAD - 2,
-    height: box.height - CARD_HEAD,
-  });
-}
-
 /** The field in which the user chooses the node that a client asks. @param {Moment} moment @param {ClientCard} card @param {number} id @returns {Field} */
 function nodeField(moment, card, id) {
   const options = [
