@@ -82,3 +82,22 @@ test("an arrow marks how far the leader believes that a follower has got", async
     .map(([name]) => name);
   assert.deepEqual(marked.sort(), [`node ${mute} entry 2`, `node ${(leader + 2) % 3} entry 3`].sort());
 });
+
+test("on a projector, a short log shows all its values", async () => {
+  const { run, leader } = await withWrites(5, 4);
+  const drawing = run.paint("cluster", SIZES.presented);
+  for (const k of [0, 1, 2, 3])
+    assert.match(textsIn(drawing, `node ${leader} entry ${2 + k}`)[0], new RegExp(`${42 + k}$`));
+});
+
+test("on a projector, each voter shows its vote, also beside the long words of a crashed node", async () => {
+  const { run, leader } = await withWrites(5, 1);
+  run.act([
+    { do: "crash", node: leader },
+    { do: "timeout", node: 1 },
+  ]);
+  for (let k = 0; k < 20 && !/is elected/.test(run.story().headline); k++) run.next();
+  const drawing = run.paint("cluster", SIZES.presented);
+  const roles = [0, 1, 2, 3, 4].map((id) => textsIn(drawing, `node ${id} role`).join(" "));
+  assert.equal(roles.filter((words) => words.includes("voted for")).length, 3, roles.join("; "));
+});

@@ -59,7 +59,9 @@ export function placeColumns({ columns = [], log }, room) {
 function logColumns({ last, stressed = [], from, letters, count: wanted = 0 }, room) {
   const least = letters * LETTER;
   const fitting = clamp(Math.floor(room / least), 1, wanted || LOG_MAX);
-  const count = Math.max(fitting, Math.min(wanted, FULL_MIN + Math.floor((room - FULL_MIN * least) / BRIEF)));
+  // No entry is shortened for the sake of empty columns.
+  const used = Math.min(wanted, Math.max(last, ...stressed));
+  const count = Math.max(fitting, Math.min(used, FULL_MIN + Math.floor((room - FULL_MIN * least) / BRIEF)));
   const full = count === fitting ? count : Math.floor((room - count * BRIEF) / (least - BRIEF));
   const point = stressed.length > 0 ? Math.min(...stressed) : last;
   const start = from ?? last - count + 1;

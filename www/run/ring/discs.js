@@ -184,18 +184,16 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
       const width = Math.max(...lines.map((line) => textWidth(line, 13, isStrong)));
       if (lines.length > 2 || width > most || lines.join(" ") !== words) continue;
       const size = { width, height: lines.length * ROLE.line };
-      const centres = [
-        {
-          x: clamp(x, ring.x + width / 2, ring.x + ring.width - width / 2),
-          y: y + down * ((disc.height + size.height) / 2 + HALO),
-        },
-        ...(isTop ? [1, -1] : [across]).map((side) => ({
-          x: x + side * ((disc.width + width) / 2 + HALO),
-          y,
-        })),
-      ];
+      const outside = [x, x + (across * disc.width) / 2].map((each) => ({
+        x: clamp(each, ring.x + width / 2, ring.x + ring.width - width / 2),
+        y: y + down * ((disc.height + size.height) / 2 + HALO),
+      }));
+      const beside = (isTop ? [1, -1] : [across]).map((side) => ({
+        x: x + side * ((disc.width + width) / 2 + HALO),
+        y,
+      }));
       // In a flat ring, the place above a disc belongs to the role of its neighbour.
-      if (ring.height < FLAT) centres.push(...centres.splice(0, 1));
+      const centres = ring.height < FLAT ? [...beside, outside[0]] : [outside[0], ...beside, outside[1]];
       const box = centres.map((centre) => boxAround(centre, size)).find(isFree);
       if (!box) continue;
       drawing.part(`node ${id} role`, box);
