@@ -83,6 +83,8 @@ test("without concurrent words, the letter at the cursor is explained by its nei
     /^Ann typed this “¶”\. Its ID is 3f0:2\. It was typed just before “😀” \(3f0:1\)/,
   );
   assert.match(explain(ann, 4), /just after “a” \(3f0:0\)/);
+  ann.insert(0, " ");
+  assert.match(explain(ann, 1), /^Ann typed this space\./);
 });
 
 test("an offline tab's edits wait, and the other copy lacks them", () => {

@@ -68,12 +68,15 @@ test("that nothing is kept is said before anything else", () => {
 
 test("a tab is in sync only if nobody lacks what it wrote", () => {
   const two = { ...CALM, others: ["Ada"] };
-  assert.equal(syncWords(two).text, "In sync with 1 other tab");
+  assert.equal(syncWords(two).text, "In sync with 1 other editor");
   assert.equal(
     syncWords({ ...two, room: { behind: 0, lagging: 3 } }).text,
-    "3 operations ahead of 1 other tab",
+    "3 operations ahead of 1 other editor",
   );
-  assert.equal(syncWords({ ...two, room: { behind: 1, lagging: 3 } }).text, "1 operation behind 1 other tab");
+  assert.equal(
+    syncWords({ ...two, room: { behind: 1, lagging: 3 } }).text,
+    "1 operation behind 1 other editor",
+  );
 });
 
 test("a headline names no more people than it has room for", () => {

@@ -129,6 +129,6 @@ test("the editor invites a student to open its text in a second tab", async ({ p
   await expect(page.locator(".cm-content")).toContainText("juice");
   for (const tab of [page, other]) {
     await expect(tab.locator("#editor-second")).toBeHidden();
-    await expect(tab.locator("#editor-status")).toContainText("In sync with 1 other tab");
+    await expect(tab.locator("#editor-status")).toContainText("In sync with 1 other editor");
   }
 });

@@ -29,7 +29,7 @@ test("a tab goes offline, both write, and it returns", async ({ context }) => {
   await put(ann, 8, "Ann was away. ");
   await put(bob, 8, "Bob stayed. ");
   await expect(ann.locator("#editor-status")).toContainText("Offline, 14 operations ahead");
-  await expect(bob.locator("#editor-status")).toContainText("No other tab");
+  await expect(bob.locator("#editor-status")).toContainText("No other editor");
   expect(await textOf(bob)).not.toContain("Ann");
   await toggle(ann, "Offline");
   await converge([ann, bob], "shared. ", "Ann was away. ", "Bob stayed. ");
@@ -45,7 +45,7 @@ test("the cursor of a killed tab vanishes from every view", async ({ context }) 
   await ann.waitForEvent("crash");
   for (const tab of [bob, eve]) {
     await expect(tab.locator(".caret")).toHaveCount(1, { timeout: 20_000 });
-    await expect(tab.locator("#editor-status")).toContainText("In sync with 1 other tab");
+    await expect(tab.locator("#editor-status")).toContainText("In sync with 1 other editor");
   }
 });
 
@@ -53,7 +53,7 @@ test("among four tabs no message bounces", async ({ context }) => {
   const tabs = [];
   for (let k = 0; k < 4; k++) tabs.push(await openTab(context));
   for (const tab of tabs)
-    await expect(tab.locator("#editor-status")).toContainText("In sync with 3 other tabs");
+    await expect(tab.locator("#editor-status")).toContainText("In sync with 3 other editors");
   // A fifth page only listens.
   const spy = await context.newPage();
   await spy.goto("./icon.svg");
@@ -110,7 +110,7 @@ test("a duplicated tab is somebody else", async ({ context }) => {
 
 test("a hostile channel loses, doubles and reorders, and all converge", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
-  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other editor");
   test.slow();
   await toggle(ann, "Hostile channel");
   for (let k = 0; k < 30; k++) {
@@ -185,7 +185,7 @@ test("nine tabs find names without a storm of messages @long", async ({ context 
   const tabs = [];
   for (let k = 0; k < 9; k++) tabs.push(await openTab(context));
   const last = tabs[8];
-  await expect(last.locator("#editor-status")).toContainText("In sync with 8 other tabs");
+  await expect(last.locator("#editor-status")).toContainText("In sync with 8 other editors");
   const names = () =>
     last.evaluate(() => {
       const { room, person } = window.synod.editor.text;
@@ -235,7 +235,7 @@ test("asked for twice while it is loaded, the editor comes once", async ({ conte
   held.forEach((go) => go());
   await page.waitForFunction(() => window.synod.editor?.view);
   // The other tab is the second editor of the first visit.
-  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other editor");
   await expect(page.locator(".cm-editor")).toHaveCount(1);
   // A hidden editor leaves the title to the page that is shown.
   await openLab();
@@ -379,7 +379,7 @@ test("a second editor beside the first is another tab to it", async ({ context }
   await second.locator(".cm-content").click();
   await page.keyboard.type("from beside");
   await expect.poll(() => textOf(page)).toBe("from beside");
-  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other editor");
 });
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"])) {

@@ -120,7 +120,7 @@ test("many pieces on the shelf are put together, and none is lost", async ({ con
 
 test("what one tab cannot keep, another does", async ({ context }) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
-  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other editor");
   await ann.evaluate(() => {
     IDBObjectStore.prototype.add = () => {
       throw new DOMException("full", "QuotaExceededError");

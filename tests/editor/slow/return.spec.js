@@ -155,7 +155,7 @@ test("restoring keeps what others wrote meanwhile, and everybody is notified", a
   await expect(bob.locator("#notices")).toContainText(`${await nameOf(ann)} has restored`);
   // A tab that joins later gets no notice.
   const eve = await openTab(context);
-  await expect(eve.locator("#editor-status")).toContainText("In sync with 2 other tabs");
+  await expect(eve.locator("#editor-status")).toContainText("In sync with 2 other editors");
   await expect(eve.locator("#notices")).toHaveText("");
   await ann.locator(".cm-content").press("ControlOrMeta+z");
   await converge([ann, bob, eve], "Minutes. Nonsense. A whole paragraph.");

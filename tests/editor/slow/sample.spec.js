@@ -32,7 +32,7 @@ const secondOf = (page) => page.frameLocator("#editor-second iframe");
 test("the first visit leads from going offline to a merged text", async ({ context }) => {
   const page = await visit(context);
   const [left, right] = [page.locator(".cm-content"), secondOf(page).locator(".cm-content")];
-  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other editor");
   await expect(right).toContainText("Picnic on Saturday");
   await expect(left).toBeFocused();
   const [a, b] = [await left.boundingBox(), await right.boundingBox()];
@@ -152,11 +152,11 @@ test("a file that began as the sample is not merged into another device's sample
 
 test("the sample can be deleted once the second editor is closed", async ({ context }) => {
   const page = await visit(context);
-  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other tab");
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other editor");
   await choose(page, "Delete this text");
   await expect(page.locator("#notices")).toContainText("close it in the second editor");
   await choose(page, "Second editor");
-  await expect(page.locator("#editor-status")).toContainText("No other tab");
+  await expect(page.locator("#editor-status")).toContainText("No other editor");
   await choose(page, "Delete this text");
   await page.getByRole("button", { name: "Delete", exact: true }).click();
   await opened(page, "notes");

@@ -69,11 +69,12 @@ export function syncWords({ online, others, waiting, channelWorks, room: { behin
   if (!channelWorks) return { text: "Not synced with other tabs", tone: "warn" };
   if (!online)
     return { text: waiting ? `Offline, ${counted(waiting, "operation")} ahead` : "Offline", tone: "warn" };
-  if (others.length === 0) return { text: "No other tab is connected", tone: "plain" };
-  const tabs = counted(others.length, "other tab");
-  if (behind > 0) return { text: `${counted(behind, "operation")} behind ${tabs}`, tone: "warn" };
-  if (lagging > 0) return { text: `${counted(lagging, "operation")} ahead of ${tabs}`, tone: "warn" };
-  return { text: `In sync with ${tabs}`, tone: "good" };
+  if (others.length === 0) return { text: "No other editor is connected", tone: "plain" };
+  // A tab can have two editors.
+  const editors = counted(others.length, "other editor");
+  if (behind > 0) return { text: `${counted(behind, "operation")} behind ${editors}`, tone: "warn" };
+  if (lagging > 0) return { text: `${counted(lagging, "operation")} ahead of ${editors}`, tone: "warn" };
+  return { text: `In sync with ${editors}`, tone: "good" };
 }
 
 /** The status line's message about storage. @param {State} text @returns {Status} */

@@ -182,7 +182,7 @@ function drawQueue(drawing, scene, { name, queue, waiting, holders }, box, { cyc
   const isTwice = (/** @type {number} */ client) => queue.filter((each) => each.client === client).length > 1;
   const cells = queue.map(({ client, mode }, k) => ({
     text: titlesOf(drawing, scene, client),
-    sub: showsModes ? [mode, mode.slice(0, 4)] : waiting === 1 ? "waits" : ordinal(k + 1),
+    sub: showsModes ? [mode, mode.slice(0, 4)] : waiting === 1 ? "waiting" : ordinal(k + 1),
     colour: cycle.includes(client) || scene.blamed.has(client) || isTwice(client) ? "bad" : "ink",
     look: /** @type {const} */ ("dashed"),
     part: `waiter ${name} ${k + 1}`,

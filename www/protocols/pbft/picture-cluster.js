@@ -111,7 +111,7 @@ function voteColumns(round) {
           each.fate !== "lost",
       );
       const told = lie && {
-        sub: [`${lie.from} said ${requestOf(round, lie)?.letter}`, `lie by ${lie.from}`],
+        sub: [`node ${lie.from} said ${requestOf(round, lie)?.letter}`, `lie by ${lie.from}`],
       };
       return { ...certificateCell(certificate), ...told, part: `${key}s ${id}` };
     },

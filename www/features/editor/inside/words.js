@@ -52,7 +52,7 @@ export function orderWords({ letters, cursor, tie }, names, author) {
   if (tie) return tieWords(tie, letters, names);
   if (letters.length === 0) return ["No letters yet", "Type, and each letter appears here with its ID."];
   const { id, letter, parent, isLeft } = letters[Math.max(0, cursor - 1)];
-  const own = quoted(letter ?? "…");
+  const own = letter === " " ? "space" : quoted(letter ?? "…");
   const act = author && author !== id[0] ? `moved ${names.writer(author)}'s` : "typed this";
   const headline = `${names.writer(id[0])} ${act} ${own}`;
   const start = `Its ID is ${names.id(id)}. It was typed`;
