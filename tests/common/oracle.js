@@ -96,6 +96,11 @@ export class Truth {
     return this.said.at < this.said.headline.length;
   }
 
+  /** Whether the match is in the headline of an earlier step. That tells what happened then, and is judged there. */
+  get isOfEarlierStep() {
+    return this.said.isShown && !this.said.isStanding && this.isInHeadline && !this.stop;
+  }
+
   /** The text that the patterns see. */
   read({ text }) {
     return text;

@@ -93,7 +93,7 @@ test("replicas differ until the user syncs the two of them", async () => {
     play(run, isolate(2), put("tea"), put("coffee", 2, 1), heal);
     run.player.seek(run.player.now + 60_000);
     assert.deepEqual(valuesIn(run), [["tea"], ["tea"], ["coffee"]]);
-    assert.match(play(run, syncOf(momentOf(run.player), a, b)), /keeps “tea” and “coffee” as siblings/);
+    assert.match(play(run, syncOf(momentOf(run.player), a, b)), /has kept “tea” and “coffee” as siblings/);
     assert.deepEqual(
       valuesIn(run).map(({ length }) => length),
       [0, 1, 2].map((id) => ([a, b].includes(id) ? 2 : 1)),

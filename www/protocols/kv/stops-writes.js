@@ -66,7 +66,7 @@ function outcomeOf({ moment, id }, write, kept, gone) {
   if (others.length > 0)
     return {
       name: "Kept as a sibling",
-      headline: `Node ${id} keeps ${what} beside ${values(others)}`,
+      headline: `Node ${id} has stored ${what} beside ${values(others)}`,
       why: joined(
         whyBeside(moment, write, others),
         `So ${byCount(others, "both", "all")} stay, as siblings.`,
@@ -142,7 +142,7 @@ export function mergeOf({ moment, event, fact, id }) {
   if (added.length > 0 && kept.length > 1)
     return words(
       "has siblings",
-      `keeps ${values(kept)} as siblings of ${key}`,
+      `has kept ${values(kept)} as siblings of ${key}`,
       joined(why, whySiblings(moment, kept)),
     );
   if (added.length === 0 && gone.length > 0)
@@ -156,7 +156,7 @@ export function mergeOf({ moment, event, fact, id }) {
       ignored.length > 0
         ? whyGone(moment, ignored, kept)
         : "The copy brings a newer vector, but no new value.";
-    return words("keeps its value", `keeps ${values(kept)} for ${key}`, reason);
+    return words("keeps its value", `has kept ${values(kept)} for ${key}`, reason);
   }
   if (added[0].value === null) return words("deletes it", `stores the tombstone of ${key}`);
   const what = writeWords(moment, added[0]);
