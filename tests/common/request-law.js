@@ -14,7 +14,7 @@ import { randomMove } from "./random-moves.js";
 const PLAIN =
   /^(request|crash|restart|pause|resume|isolate|reconnect|partition|heal|timeout|drop|duplicate)$/;
 const ROUNDS = 3;
-/** In seconds on screen. A request may have to replace two primaries of PBFT, or find a node by itself. */
+/** In seconds on screen. A request may have to replace two primaries of PBFT, find a node by itself, or need a second ballot. */
 const SECONDS = { while: 25, usual: 5, search: 15, views: 30 };
 const virtual = (seconds) => seconds * 1000 * STEADY;
 
@@ -70,9 +70,17 @@ function checkRequest(run, { actions, node }, isSettled) {
     isSettled && hasQuorum(momentOf(player), asked.client ?? 0, asked.op.write ? asked.node : node);
   const waiting = player.queued.filter((each) => each.client === asked.client).length;
   const isChanging = momentOf(player).nodes.some(({ role }) => /chang/.test(role));
-  const seconds = isChanging ? SECONDS.views : node === undefined ? SECONDS.search : SECONDS.usual;
+  const epochs = momentOf(player).nodes.map(({ epoch }) => epoch);
+  const hasMissedBallot = asked.op.propose !== undefined && epochs[node] < Math.max(...epochs);
+  const seconds = isChanging
+    ? SECONDS.views
+    : node === undefined || hasMissedBallot
+      ? SECONDS.search
+      : SECONDS.usual;
   player.act(actions);
   player.seek(now + virtual(seconds) * (isSettled ? 1 : 2 + waiting));
+  // The request before it may have to time out.
+  if (!isSettled && player.queued.length > 0) player.seek(player.now + player.scenario.clients.timeout_ms);
   player.frame();
   const sim = player.simulation;
   // Each proposal of Paxos has a new client.

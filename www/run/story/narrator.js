@@ -86,7 +86,8 @@ export class Narrator {
   updatedSentence({ why, standing }) {
     if (!standing?.watch || !why.includes(standing.watch)) return why;
     const { headline, watch } = headlineOf(this.player, this.view, focusOf(this.player, this.view));
-    return headline === standing.headline ? why.replace(standing.watch, () => watch).trim() : why;
+    if (headline === standing.headline) return why.replace(standing.watch, () => watch).trim();
+    return why.replace(`${standing.headline}. ${standing.watch}`, () => `${headline}. ${watch}`).trim();
   }
 
   /** How things stand. @param {Mark["focus"]} focus @param {boolean} hasStops @returns {Story} */

@@ -14,11 +14,12 @@ const NEXT_REQUEST_MS = 3;
 /** The choice depends on at most this many of the latest stops. */
 const LOOK_BACK = 60;
 
-/** The roles that a headline may name. @param {NodeSummary[]} nodes */
+/** The roles that a headline may name, and the epochs. @param {NodeSummary[]} nodes */
 export const rolesOf = (nodes) =>
-  nodes.map(({ role, status, epoch }) =>
-    status === "up" && /leader|primary|candidate|preparing/.test(role) ? `${role} ${epoch}` : "",
-  );
+  nodes.map(({ role, status, epoch }) => ({
+    role: status === "up" && /leader|primary|candidate|preparing/.test(role) ? role : "",
+    epoch,
+  }));
 
 /** @param {FreeStop} stop */
 const endsRequest = ({ request, event }) => request !== undefined && ENDS.includes(event.kind);
@@ -32,13 +33,16 @@ const requestOf = ({ request }) => request && `${request.client} ${request.seria
 /** A stop that is told, and the virtual time from which it is. @typedef {{ stop: FreeStop, part: "act" | "decision" | "outcome", since: number }} Told */
 
 /**
- * A headline may say what its node is. It must go when that changes.
+ * A headline may say what its node is. It must go when that changes. A decision also goes with its node's epoch.
  * @param {Told} told
- * @param {string[]} roles
+ * @param {FreeStop["roles"]} roles
  */
-function isTrue({ stop }, roles) {
+function isTrue({ stop, part }, roles) {
   const { node } = stop.event;
-  return stop.kind !== "decision" || node === null || ["", roles[node]].includes(stop.roles[node]);
+  if (stop.kind !== "decision" || node === null) return true;
+  const [then, now] = [stop.roles.at(node), roles.at(node)];
+  if (!then?.role) return part === "outcome" || then?.epoch === now?.epoch;
+  return then.role === now?.role && then.epoch === now.epoch;
 }
 
 /**

@@ -102,8 +102,8 @@ export interface FreeStop extends Telling {
   reason?: string;
   /** How things stood after an action. Its sentence may quote that. */
   standing?: Pick<Headline, "headline" | "watch">;
-  /** The roles of the nodes after its step, and which of them run. */
-  roles: string[];
+  /** The roles of the nodes after its step, and their epochs. */
+  roles: { role: string; epoch: number }[];
 }
 
 /** A line of pseudocode. Two spaces indent it by one level. */
