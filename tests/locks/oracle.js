@@ -34,7 +34,7 @@ function modelOf(t) {
     }
   }
   const leads = (id) => t.nodes[id].status !== "crashed" && t.view(id).role === "leader";
-  return { locks, lockOf, values, expired, leads, isSound: isSound && !t.options.mutant };
+  return { locks, lockOf, values, expired, leads, index: last.index, isSound: isSound && !t.options.mutant };
 }
 
 class Service extends Truth {
@@ -52,6 +52,14 @@ class Service extends Truth {
   get locks() {
     const service = this.views.filter(({ role }) => role !== "storage");
     return service.toSorted((a, b) => b.applied - a.applied)[0].machine.locks;
+  }
+
+  /** Whether the only node that had applied the newest entries has lost its disk. Then neither the model nor a table can judge. */
+  get isTableLost() {
+    return (
+      !this.model.isSound &&
+      !this.views.some(({ role, applied }) => role !== "storage" && applied >= this.model.index)
+    );
   }
 }
 
@@ -99,6 +107,7 @@ function valueOf({ player }, word) {
 
 /** Whether a client is first in a queue, and gets that lock before all others unless it stops waiting. */
 function comesNext(t, client) {
+  if (t.isTableLost) return true;
   const queues = t.model.isSound
     ? [...t.model.locks].flatMap(([name, { queue }]) => (queue[0] === client ? name : []))
     : t.locks.flatMap(({ name, queue }) => (queue[0]?.client === client ? name : []));
@@ -127,6 +136,7 @@ const sentences = [
     /^Client (\d+) holds lock (\w+)(?:, and|$)/,
     (t, client, lock) =>
       t.model.isSound ||
+      t.isTableLost ||
       !t.said.isStanding ||
       t.locks.some(
         ({ name, holders }) =>

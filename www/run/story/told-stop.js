@@ -131,7 +131,10 @@ export function stopToTell(tour) {
   const shown = all.findLast(({ since }) => since <= now);
   if (!shown || !isTrue(shown, rolesOf(frameReader.everyNode()))) return undefined;
   // On the way to the next step, the words of the last one stay.
-  if (target || now < shown.since + KEPT_MS * speed) return shown;
+  if (target) return shown;
+  // The wait of a workload's client can end without a stop.
+  if (shown.stop.isStuck && !shown.stop.request && scenario.clients?.count) return undefined;
+  if (now < shown.since + KEPT_MS * speed) return shown;
   // A run with a violation must not end as if all were well. A workload brings news without stops.
   const hasNews = !shown.stop.broken && (player.violationNow || scenario.clients?.count);
   if (shown.part === "outcome") return hasNews ? undefined : shown;
