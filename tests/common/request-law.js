@@ -14,8 +14,8 @@ import { randomMove } from "./random-moves.js";
 const PLAIN =
   /^(request|crash|restart|pause|resume|isolate|reconnect|partition|heal|timeout|drop|duplicate)$/;
 const ROUNDS = 3;
-/** In seconds on screen. A request may have to replace two primaries of PBFT, find a node by itself, or need a second ballot. */
-const SECONDS = { while: 25, usual: 5, search: 15, views: 30 };
+/** In seconds on screen. */
+const SECONDS = { while: 25, usual: 5, detour: 15, views: 30 };
 const virtual = (seconds) => seconds * 1000 * STEADY;
 
 const draw = (run) => run.paint(run.view.play.picture, FREE_SIZES.laptop);
@@ -60,6 +60,18 @@ function hasQuorum(moment, client, node) {
   return asked.some((id) => id === (node ?? id) && isCentral(id));
 }
 
+/** A request may have to find a node, wait for a second ballot, or replace one or two primaries of PBFT. */
+function secondsFor(moment, { op, client = 0 }, node) {
+  const { nodes } = moment;
+  if (nodes.some(({ role }) => /chang/.test(role))) return SECONDS.views;
+  if (node === undefined) return SECONDS.detour;
+  const hasMissedBallot = op.propose !== undefined && nodes.some(({ epoch }) => epoch > nodes[node].epoch);
+  const lacksPrimary =
+    nodes[node].role === "backup" &&
+    !nodes.some(({ id, role }) => role === "primary" && hasQuorum(moment, client, id));
+  return hasMissedBallot || lacksPrimary ? SECONDS.detour : SECONDS.usual;
+}
+
 /** Returns whether the law demanded success. */
 function checkRequest(run, { actions, node }, isSettled) {
   const { player } = run;
@@ -69,14 +81,7 @@ function checkRequest(run, { actions, node }, isSettled) {
   const isOwed =
     isSettled && hasQuorum(momentOf(player), asked.client ?? 0, asked.op.write ? asked.node : node);
   const waiting = player.queued.filter((each) => each.client === asked.client).length;
-  const isChanging = momentOf(player).nodes.some(({ role }) => /chang/.test(role));
-  const epochs = momentOf(player).nodes.map(({ epoch }) => epoch);
-  const hasMissedBallot = asked.op.propose !== undefined && epochs[node] < Math.max(...epochs);
-  const seconds = isChanging
-    ? SECONDS.views
-    : node === undefined || hasMissedBallot
-      ? SECONDS.search
-      : SECONDS.usual;
+  const seconds = secondsFor(momentOf(player), asked, node);
   player.act(actions);
   player.seek(now + virtual(seconds) * (isSettled ? 1 : 2 + waiting));
   // The request before it may have to time out.

@@ -220,17 +220,21 @@ async function open(protocol, seed, random, variants) {
 /**
  * @param {string} protocol
  * @param {object} oracle
- * @param {{ variants?: object[], paintsReady?: boolean }} [how] `variants` change the system's own cluster; a protocol
- *   without that list gets no random play. `paintsReady`: the oracle judges the pictures of ready runs too
+ * @param {{ variants?: object[], paintsReady?: boolean, rare?: { play?: number[], film?: number[] } }} [how] `variants` change the system's own cluster; a protocol
+ *   without that list gets no random play. `paintsReady`: the oracle judges the pictures of ready runs too.
+ *   `rare`: the seeds of rare situations, which each sample includes
  */
-export function testTruth(protocol, oracle, { variants, paintsReady = false } = {}) {
+export function testTruth(protocol, oracle, { variants, paintsReady = false, rare = {} } = {}) {
   const heard = new Set();
   test(`${protocol}: the words are true in ready runs`, { skip: Boolean(SYNOD_SEED) }, () =>
     tryReady(protocol, oracle, paintsReady, heard),
   );
   if (variants) {
     const judge = (run, story, drawings) => judgeRun(oracle, run, story, drawings, heard);
-    const runs = (seeds, way) => (context) => tryAll(context, { protocol, judge, variants }, seeds, way);
+    const runs = (seeds, way) => (context) => {
+      const more = SYNOD_SEED ? [] : (rare[way] ?? []);
+      return tryAll(context, { protocol, judge, variants }, [...new Set([...seeds, ...more])], way);
+    };
     test(
       `${protocol}: words and picture are true in ${SEEDS.length} runs of random actions`,
       runs(SEEDS, "play"),

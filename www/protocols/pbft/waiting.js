@@ -123,7 +123,7 @@ export function replacementWords(moment) {
 /** @param {import("../../run/story/types").OpenRequest} request @param {Moment} moment */
 export function stuck(request, moment) {
   const { client } = request;
-  const needed = clusterOf(moment).needed.replies;
+  const { replies: needed, commits } = clusterOf(moment).needed;
   const cut = moment.clientCuts.get(client) ?? [];
   const reached = nodesWhere(moment, ({ id, status }) => status === "up" && !cut.includes(id));
   // Votes and replies that were sent before the fault may still be enough.
@@ -133,6 +133,10 @@ export function stuck(request, moment) {
   const does = clientDoes.bind(null, moment, client);
   if (reached.length < needed && cut.length > 0)
     return `${does("reach", "reaches")} only ${some(reached)}. ${does("need")} the same reply from ${needed} replicas.`;
+  // Neither a fast read nor a false reply waits for agreement.
+  const isFastRead = moment.options.read_only && Object(request.op).get !== undefined;
+  const liars = reached.filter((id) => moment.nodes[id].conduct.includes("wrong_reply"));
+  if ((isFastRead && reached.length >= commits) || liars.length >= needed) return "";
   return recordOf(moment).executed.has(requestName(request)) && reached.length >= needed
     ? ""
     : whyNoQuorum(moment);
