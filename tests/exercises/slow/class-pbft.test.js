@@ -46,13 +46,13 @@ test("the completed stand-in signs only the digest", () => {
 
 test("the completed stand-in counts votes for any digest", () => {
   const code = completed();
-  for (const [name, method] of [
-    ["Votes for another request", "handle_prepare"],
-    ["Commits for another request", "handle_commit"],
+  for (const [name, method, act] of [
+    ["Votes for another request", "handle_prepare", /_broadcast/],
+    ["Commits for another request", "handle_commit", /committed\.add/],
   ]) {
     const { text, line } = failureOf(code, name);
     assert.match(text, /It had also received \w+ for \{write: "x"\}/);
-    assert.equal(line, lineIn(code, method, /add\(message/));
+    assert.equal(line, lineIn(code, method, act));
   }
 });
 
