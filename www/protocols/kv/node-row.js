@@ -13,7 +13,11 @@ const CARD_WIDTH_MAX = 400;
 /** @type {Record<string, string>} */
 const MEMBERSHIP = { newcomer: "Joining", leaving: "Leaving", left: "Has left" };
 
-/** Divides the nodes into those with a card and the others. @param {Scene} scene @param {number} width */
+/**
+ * Divides the nodes into those with a card and the others.
+ * @param {Scene} scene
+ * @param {number} width
+ */
 export function chooseNodes({ moment, replicas, holders }, width) {
   const all = moment.nodes.map(({ id }) => id);
   const max = Math.max(1, Math.min(CARDS_MAX, Math.floor((width - 10) / SLOT_MIN)));
