@@ -1,5 +1,5 @@
 //! Finds our own edits in lines that others have deleted since. Undo and redo pass over those edits, or they would bring
-//! back single words without their line.
+//! back single words without their line. They also pass over a deletion whose undo would cancel another writer's undo.
 
 use super::journal::Journal;
 use super::ranges::{contains, join};
@@ -28,7 +28,40 @@ fn void_edits(survey: &Survey<'_>) -> Vec<Range<u32>> {
     let gaps = deletions.map(|it| layout.index(it.place.start)..layout.index(it.place.end));
     let gaps = join(gaps.map(|indexes| layout.around(indexes)));
     let own = survey.touches.among(name, 0..u32::MAX).filter(|it| contains(&gaps, it.place.start));
-    join(own.filter(|touch| is_void(survey, touch)).map(|touch| touch.seqs()))
+    let mut void = overtaken_deletions(survey);
+    void.extend(own.filter(|touch| is_void(survey, touch)).map(|touch| touch.seqs()));
+    join(void)
+}
+
+/// Our deletions that a choice or a revert has undone, of letters that their writer has taken back. The undo of such a
+/// deletion undoes all deletions of its letter, and nobody would have a step left that removes the letter again.
+fn overtaken_deletions(Survey { layout, touches, journal, .. }: &Survey<'_>) -> Vec<Range<u32>> {
+    let name = layout.replica.name();
+    let is_undo = |it: &&Touch| it.effect == Effect::Delete && journal.is_undo(it.op);
+    let mut found = Vec::new();
+    for undo in touches.all.iter().filter(|it| it.op.replica != name).filter(is_undo) {
+        let writer = undo.op.replica;
+        // A redo adds a restore. A choice that is undone adds as many restores as deletions.
+        let weight = |it: Touch| match it.effect {
+            Effect::Delete if it.op.replica == writer => 1,
+            Effect::Restore(_) if it.op.replica == writer => -1,
+            _ => 0,
+        };
+        let is_taken_back = |at: u32| {
+            layout.id(at).replica == writer
+                && touches.within(at..at + 1).map(weight).sum::<i32>() > 0
+        };
+        for restore in touches.within(undo.place.clone()) {
+            if let Effect::Restore(deletion) = restore.effect
+                && deletion.replica == name
+                && !(restore.op.replica == name && journal.is_undo(restore.op))
+                && restore.place.clone().all(is_taken_back)
+            {
+                found.push(deletion.seq..deletion.seq + restore.len());
+            }
+        }
+    }
+    found
 }
 
 fn is_void(survey: &Survey<'_>, Touch { op, place, effect, maker, .. }: &Touch) -> bool {

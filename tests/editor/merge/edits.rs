@@ -461,3 +461,26 @@ fn journals_stay_small_over_many_visits_and_while_people_type_far_apart() {
     }
     assert!(size(&pair[0]) < 60, "{}", size(&pair[0]));
 }
+
+#[test]
+fn an_undo_leaves_the_letters_deleted_that_their_writer_has_taken_back() {
+    for (reverter, redoes) in (0..3).flat_map(|k| [(k, false), (k, true)]) {
+        let mut all: [Writer; 3] = writers("Pay now");
+        all[0].edit("Pay [|100 ]");
+        sync(&mut all);
+        let version = all[0].replica.version();
+        all[0].undo(1);
+        all[1].edit("[100 |]");
+        sync(&mut all);
+        let seen = all[reverter].replica.version();
+        all[reverter].replica.revert(&version, &seen);
+        all[reverter].undo(1);
+        if redoes {
+            all[0].redo();
+        }
+        sync(&mut all);
+        all[1].undo(1);
+        sync(&mut all);
+        assert_eq!(all[2].text(), if redoes { "Pay 100 now" } else { "Pay now" }, "{reverter}");
+    }
+}

@@ -9,7 +9,7 @@ const { SYNOD_LONG, SYNOD_SEED, SYNOD_SEEDS } = process.env;
 const SEEDS = Number(SYNOD_SEEDS ?? (SYNOD_LONG ? 10_000 : 20));
 const FIRST_SEED = Number(SYNOD_SEED ?? (SYNOD_LONG ? randomInt(2 ** 30) : 0));
 /** Runs of rare kinds, which a sample would miss. */
-const RARE_SEEDS = [397, 61851855, 61852287, 61856609, 1060190878, 1060191281, 304217952];
+const RARE_SEEDS = [397, 61851855, 61852287, 61856609, 1060190878, 1060191281, 304217952, 942427189];
 const STARTS = ["", "", "- ", "- ", "- [ ] ", "1. ", "## ", "> "];
 
 const wordsIn = (text) => text.match(/w\d+x/g) ?? [];
