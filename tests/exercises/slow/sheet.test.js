@@ -44,7 +44,7 @@ const GIVEN_MISTAKES = {
   ],
   pbft: [
     ["A copied signature", /A signature covers all/, "_send_prepare", /_sign\(/],
-    ["Votes for another request", /also received prepares for/, "handle_prepare", /add\(message/],
+    ["Votes for another request", /also received prepares for/, "handle_prepare", /_broadcast/],
   ],
   locks: [
     ["A leader is cut off", /only after Raft has committed it/, "acquire", /return True/],
