@@ -19,7 +19,6 @@ import { test } from "node:test";
 import { PAGES, blocksOf, proseOf, read } from "../manual.js";
 import { findProgram } from "../../relay/program.js";
 
-const { version } = JSON.parse(read("package.json"));
 const INSTALL = "tests/packages/install.test.js";
 
 /** Commands that compile, install, watch or need pytest. Each has a file that runs it, and words of that file. */
@@ -39,7 +38,7 @@ const RUN_ELSEWHERE = {
   "cargo install --locked --path .": [INSTALL, "cargo installs synod from a checkout"],
   "cargo run --example own_protocol": [INSTALL, "cargo adds the library from git"],
   "cargo doc --open": ["tools/lint.js", '"doc"'],
-  [`npm install ./synod-${version}.tgz`]: [INSTALL, 'released(".tgz")'],
+  "npm install ./synod-*.tgz": [INSTALL, 'released(".tgz")'],
   "python3 -m synod grade paxos.py --watch": [
     "tests/grader/slow/workspace-grade.test.js",
     "--watch grades each save",
