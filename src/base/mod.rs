@@ -1,5 +1,10 @@
 //! The contract between a protocol and the simulator.
 //!
+//! A run must repeat exactly, so a node may not touch a clock, a socket or a disk. It is a state machine instead: it gets one
+//! input, changes its state, and names the effects that it wants. For example, a Raft follower gets "your election timer has
+//! fired", and asks to send `RequestVote` and to set the timer again. The simulator decides when those messages arrive, if at
+//! all. `synod locks` performs the same effects on real sockets. The same state and input must always give the same effects.
+//!
 //! **To write a protocol, start with [`Protocol`].** It asks what a node does with a message, a timer and a request.
 //! The node acts through [`Node`], and [`Properties`] says what must hold in every run. [`CoreOf`] turns it into a
 //! [`Core`], which the simulator runs.

@@ -1,5 +1,9 @@
 //! Positions of single-decree Paxos.
 //!
+//! A position shows only each acceptor's last promise and vote, and a later vote hides an earlier one. So many histories fit
+//! it, and an answer must hold for all of them. For example, two of three acceptors show a vote for A in ballot 2: A is chosen.
+//! If they show A in the ballots 2 and 3, it is chosen only in the histories in which both voted in one ballot.
+//!
 //! Each verdict follows from counting acceptors, so none is ever "not decided". Only the shortest history needs a search.
 //! `contradiction.rs`, `choice.rs` and `future.rs` have the proofs.
 //!

@@ -1,6 +1,12 @@
-// Runs custom code in a worker inside a frame without an origin. The frame's policy (www/lib/sandbox.html) allows no
-// connections, and the code can reach neither the storage nor the page. The sandbox stops a worker that sends no
-// heartbeat for some seconds.
+// Runs custom code in a worker inside a frame without an origin.
+//
+// That code can come from a stranger's link, and it can hang. A plain worker would share the page's origin, and so could read the
+// user's stored texts. The frame's policy (www/lib/sandbox.html) allows no connections, and the code can reach neither the storage
+// nor the page. Custom code must never run in the page itself.
+//
+// The sandbox stops a worker that sends no heartbeat for some seconds. For example, a handler hangs in a regular expression.
+// `watch` then removes the frame, each pending task fails with `Stopped`, and the next task starts a new worker.
+//
 // The worker has a simulator of its own, because a run has too many messages to cross between threads for each. It sends the page the
 // states of the nodes (tree.js), from which the page plays the run. When a user acts, time stands still until the worker has answered.
 

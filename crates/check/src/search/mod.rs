@@ -1,5 +1,9 @@
 //! Searches for an order of operations that a [`Model`](crate::Model) accepts. No file here names a built-in model.
 //!
+//! A history is linearizable if such an order keeps each operation behind all that ended before it began. For example, a read
+//! that overlaps `write(2)` may return the old value, but a read that begins after the write's response may not. The number of
+//! orders grows exponentially with the overlaps. So a search can reach its limit, and must then give no verdict.
+//!
 //! Start with `linear`. It first tries `direct`, which needs no search, then a model's own `guided` search, and then the
 //! general search in `walk`. `sequential` and `sessions` check weaker guarantees. `excerpt` cuts a violation down
 //! to a few operations.

@@ -1,5 +1,12 @@
 // The room of a text: a connection, a copy of what the room holds, and the snapshots that keep its log short.
 //
+// The relay cannot read a text, so it can neither tell what it lacks nor compact its log. Each editor does both. It applies the
+// room's entries to a second replica, `copy`, and sends the difference between its text and that copy. For example, the relay is
+// restored from yesterday's backup. The next connection loads an older copy, and the difference has today's edits again.
+//
+// What must stay true: the copy takes our update only after the relay's ack. And an editor that could not apply an entry
+// writes no snapshot, because that would erase the entry.
+//
 // The value of a record or snapshot is `{ changes, annotations }`: a list of the CRDT's updates or documents, and a JSON
 // string with a list of annotations. A signal is `{ hello: true }`, which asks who is there, `{ replica, person, cursors,
 // reverted }`, which announces an editor, or `{}`, which withdraws that. A payload of a later format stops the sync until
