@@ -1,5 +1,6 @@
 // "Six ways to agree" in a browser: its budgets, the way to a run and back, and the systems' homes.
 import { expect, test } from "@playwright/test";
+import { TABLE } from "../../../www/common/systems/situations.js";
 import { PROTOCOLS } from "../../../www/run/catalog/titles.js";
 import { barriersIn } from "../../common/barriers.js";
 import { chooseLesson, chooseOnNode, failOnErrors, openOwn, openRun, seek } from "../../common/runs.js";
@@ -18,7 +19,7 @@ test("the table fits a laptop, loads no simulator, and prints on one page", asyn
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto("./#/six-ways");
   const table = page.getByRole("table");
-  await expect(table.getByRole("rowheader")).toHaveCount(8);
+  await expect(table.getByRole("rowheader")).toHaveCount(TABLE.situations.length + 1);
   await expect(table.getByRole("columnheader", { name: /^PBFT/ })).toContainText("7 nodes");
   await expect(table).toBeInViewport({ ratio: 1 });
   expect(await overflow(page)).toBe(0);

@@ -108,7 +108,8 @@ fn changes(path: &str, then: &Value, now: &Value) -> Vec<String> {
     }
 }
 
-/// If this fails, raise `FORMAT_VERSION`, upgrade older documents in src/scenario/versions.rs, and then update the file.
+/// For a new option whose default keeps the old behaviour, add that default to the file. If a default has changed, first raise
+/// `FORMAT_VERSION`, and upgrade older documents in src/scenario/versions.rs.
 #[test]
 fn a_default_changes_only_with_the_format_version() {
     let least = Scenario::read(json!({ "protocol": "raft" })).expect("it is valid");

@@ -12,6 +12,7 @@ export interface Cell {
   reason: string;
   /** What the run has shown at its end, or why there is no run. */
   shows: string;
+  /** The run's end, counted from the start of the run. A cell without it has no run. */
   until_ms?: number;
   /** A second run, which the cell's own would give a wrong idea without. */
   also?: Link;
@@ -27,7 +28,10 @@ export interface Situation {
   /** What a reader must know to compare the row's cells. */
   note: string;
   deeper: Link;
-  /** Times count from the situation's beginning. */
+  /**
+   * Times count from the situation's beginning, which is 100 ms into the run. In place of nodes, an entry may say "last", "few" (the
+   * first and the last) or "most" (the others). It may also use the `words` of the columns.
+   */
   script: { at_ms: number; do: string }[];
   cells: Record<string, Cell>;
 }

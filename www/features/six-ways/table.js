@@ -68,7 +68,7 @@ const drawRow = (situation) =>
   </tr>`;
 
 export const drawWholeTable = () =>
-  html`<table class="ways-whole" aria-label="Seven situations in six systems">
+  html`<table class="ways-whole" aria-label="The same situations in six systems">
     <colgroup class="ways-heads"></colgroup>
     ${TABLE.groups.map(({ systems }) => html`<colgroup span=${systems.length}></colgroup>`)}
     <thead>
