@@ -92,3 +92,10 @@ test("the small view has the run of the link", () => {
   assert.equal(link, "http://localhost/x/#/embed?lesson=leader-crash&at=700&protocol=raft");
   assert.equal(embedLink("http://localhost/#/raft"), "http://localhost/#/embed?protocol=raft");
 });
+
+test("a link keeps its moment, and who has made each action", async () => {
+  const scenario = { version: 4, protocol: "raft", script: [{ at_ms: 5, do: "crash", node: 0 }] };
+  const play = { version: 1, origins: "u", cluster: true, cards: true };
+  const run = { scenario, position: 4, now_ms: 7, ahead_ms: 20, play };
+  assert.deepEqual(await unpackRun(await packRun(run)), run);
+});

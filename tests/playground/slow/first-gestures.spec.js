@@ -1,42 +1,16 @@
 // What a newcomer tries first in a picture gets an answer.
 import { expect, test } from "@playwright/test";
-import { centreOf, overlap } from "../../../www/run/picture/geometry.js";
+import { overlap } from "../../../www/run/picture/geometry.js";
 import { failOnErrors, openOwn } from "../../common/runs.js";
+import { centre, cuts, drag } from "../page.js";
 
 failOnErrors();
-
-const node = (page, id) => page.locator(`[data-node="${id}"]:visible`).first();
-const centre = async (page, id) => centreOf(await node(page, id).boundingBox());
-const cuts = (page) =>
-  page.evaluate(() =>
-    window.synod.player
-      .frame()
-      .everyCut()
-      .map((ends) => ends.join(""))
-      .sort(),
-  );
-
-async function drag({ mouse }, first, ...rest) {
-  await mouse.move(first.x, first.y);
-  await mouse.down();
-  for (const { x, y } of rest) await mouse.move(x, y);
-  await mouse.up();
-}
 
 const circle = ({ x, y }, radius, turns) =>
   Array.from({ length: 12 * turns + 1 }, (_, k) => ({
     x: x + radius * Math.cos((k * Math.PI) / 6),
     y: y + radius * Math.sin((k * Math.PI) / 6),
   }));
-
-test("a drag from node to node cuts their link, and a second one heals it", async ({ page }) => {
-  await openOwn(page, "raft");
-  for (const expected of [["01", "10"], []]) {
-    await drag(page, await centre(page, 0), await centre(page, 1));
-    await expect.poll(() => cuts(page)).toEqual(expected);
-    await expect(page.getByRole("menu")).toHaveCount(0);
-  }
-});
 
 test("a drag from a node to nowhere says what to do, and one within the node is a click", async ({
   page,

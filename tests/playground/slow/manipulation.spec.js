@@ -81,20 +81,6 @@ for (const [name, { drag, press }] of Object.entries(POINTERS)) {
   });
 }
 
-test("a click on a wall's line heals it, as a click on its label does", async ({ page }) => {
-  await openRun(page, "raft?cluster=own");
-  await page.evaluate(() => window.synod.player.act({ do: "partition", groups: [[0], [1, 2]] }));
-  await expect(page.getByRole("button", { name: "Heal the partition" })).toBeVisible();
-  // The label is near an end, and no message crosses the middle.
-  const position = await page.evaluate(() => {
-    const { drawing, scale } = window.synod.page.stage;
-    const [from, , to] = drawing.walls[0];
-    return { x: (scale * (from.x + to.x)) / 2, y: (scale * (from.y + to.y)) / 2 };
-  });
-  await page.locator("#stage").click({ position });
-  expect(await cuts(page)).toBe(0);
-});
-
 test("the keyboard loses a message, partitions the cluster and heals it at the wall", async ({ page }) => {
   const message = await openVotes(page);
   await page.keyboard.press("g");

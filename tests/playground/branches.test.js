@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { freeName, divergedAt, without } from "../../../www/run/player/branches.js";
-import { outcomeOf } from "../../../www/run/panels/branches.js";
-import { faultBands } from "../../../www/run/stage/bands.js";
-import { started } from "../../common/modules.js";
+import { freeName, divergedAt, without } from "../../www/run/player/branches.js";
+import { outcomeOf } from "../../www/run/panels/branches.js";
+import { faultBands } from "../../www/run/stage/bands.js";
+import { directorOf } from "../common/lessons.js";
+import { started } from "../common/modules.js";
 
 /** A first run, one that left it at 560, one that left that at 700, and a run of its own. */
 const forks = [
@@ -82,4 +83,53 @@ test("branches are compared by what their protocol has", async () => {
     );
     for (const [name, words] of outcome) assert.doesNotMatch(words, /undefined|NaN|Infinity/, name);
   }
+});
+
+const CRASH = { do: "crash", node: 1 };
+
+/** The user has watched a run up to 300 ms, and has then crashed a node at 100 ms. */
+async function changedPast() {
+  const { player } = await directorOf({ protocol: "raft", nodes: 3 });
+  const first = player.branch.id;
+  player.seek(300);
+  player.seek(100);
+  player.act(CRASH);
+  return { player, first };
+}
+
+test("an action in the past keeps the old future as a branch, and one in the present makes none", async () => {
+  const { player, first } = await changedPast();
+  assert.deepEqual([player.branch.parent, player.branch.fork_ms], [first, 100]);
+  player.seek(150);
+  player.act({ do: "restart", node: 1 });
+  assert.equal(player.branches.length, 2);
+});
+
+test("another branch opens at the same time, or at its end if that is earlier", async () => {
+  const { player, first } = await changedPast();
+  const second = player.branch.id;
+  const shown = () => [player.now, player.simulation.node(1).status];
+  player.seek(150);
+  player.show(first);
+  assert.deepEqual(shown(), [150, "up"]);
+  player.seek(250);
+  player.show(second);
+  assert.deepEqual(shown(), [150, "crashed"]);
+});
+
+test("undo removes the branch that the action has begun", async () => {
+  const { player, first } = await changedPast();
+  player.undo();
+  assert.deepEqual(
+    player.branches.map(({ id }) => id),
+    [first],
+  );
+});
+
+test("after a new action, nothing is left to redo", async () => {
+  const { player } = await changedPast();
+  player.undo();
+  assert.deepEqual(player.redoChange, { actions: [CRASH] });
+  player.act({ do: "pause", node: 2 });
+  assert.equal(player.canRedo, false);
 });

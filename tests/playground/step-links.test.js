@@ -3,12 +3,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { stepsPath } from "../../../tools/lessons.js";
-import { findStep, goToPlace, lessonFields, ruleIndex, stepField } from "../../../www/run/links/place.js";
-import { parseRoute } from "../../../www/run/links/route.js";
-import { guided, lessonsOf } from "../../common/lessons.js";
-import { names } from "../../common/link-names.js";
+import { stepsPath } from "../../tools/lessons.js";
+import { findStep, goToPlace, lessonFields, ruleIndex, stepField } from "../../www/run/links/place.js";
+import { parseRoute } from "../../www/run/links/route.js";
+import { guided, lessonsOf } from "../common/lessons.js";
+import { names } from "../common/link-names.js";
 
+const splitVote = lessonsOf("raft").find(({ name }) => name === "split-vote");
 const reworded = (steps) => steps.map((step) => ({ ...step, name: "Other words" }));
 
 test("each released name of a step is the id of that step", () => {
@@ -37,13 +38,12 @@ test("each released step of a chapter keeps its name, which links, lectures and 
 });
 
 test("a link to a step opens it after the steps were reworded and one was added", async () => {
-  const lesson = lessonsOf("raft").find(({ name }) => name === "split-vote");
-  const before = await guided(lesson);
+  const before = await guided(splitVote);
   before.goTo(2);
   const fields = lessonFields(before);
   assert.equal(fields.step, "no-majority");
   const added = { id: "added", name: "No majority", when: "start", headline: "A", why: "B" };
-  const after = await guided({ ...lesson, guide: { steps: [added, ...reworded(lesson.guide.steps)] } });
+  const after = await guided({ ...splitVote, guide: { steps: [added, ...reworded(splitVote.guide.steps)] } });
   assert.equal(goToPlace(after, { step: fields.step }), "");
   assert.deepEqual([after.index, after.player.now], [3, before.player.now]);
   assert.deepEqual(lessonFields(after), fields);
@@ -67,4 +67,16 @@ test("steps with the same id, or without one, get links of their own", () => {
     fields.map((field) => findStep(steps, field)),
     indexes,
   );
+});
+
+test("a link with a time opens paused at that time", async () => {
+  const director = await guided(splitVote);
+  director.player.play();
+  assert.equal(goToPlace(director, parseRoute("#/raft?lesson=split-vote&at=123")), "");
+  assert.deepEqual([director.player.now, director.player.playing], [123, false]);
+});
+
+test("a link names the rule that is left out, counted from 1", async () => {
+  const { rule } = lessonFields(await guided(splitVote, 0));
+  assert.deepEqual([rule, ruleIndex(splitVote, rule)], ["1", 0]);
 });
