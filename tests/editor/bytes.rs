@@ -84,6 +84,20 @@ fn documents_are_read_back_as_they_were() {
     }
 }
 
+#[test]
+fn a_repeated_passage_is_stored_once_also_if_it_was_saved_before() {
+    let mut rng = Rng::new(1);
+    let words = Vec::from_iter((0..100).map(|_| format!("{} ", rng.below(1_000_000))));
+    let passage = String::from_iter((0..1_000).map(|_| words[rng.below(100)].as_str()));
+    let mut replica = Replica::new(ReplicaId(1));
+    replica.insert(0, &passage).unwrap();
+    let once = replica.save().len();
+    replica.insert(0, &passage).unwrap();
+    for twice in [replica.encode().len(), replica.save().len()] {
+        assert!(twice < once + once / 4, "{once} bytes, and then {twice}");
+    }
+}
+
 /// Incremental saving writes the same document as a fresh encoding.
 #[test]
 #[ignore = "slow"]

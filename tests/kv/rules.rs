@@ -171,6 +171,16 @@ fn versions_that_nobody_resolves_come_to_an_end() {
     assert_eq!(desk.values(0, "x"), ["0"]);
 }
 
+/// Otherwise the next test would miss a node that takes an invalid item from one of them.
+#[test]
+fn garbage_has_each_kind_of_message_that_carries_an_item() {
+    let mut rng = Draws::new(Chance::from_seed(9));
+    let kinds = Vec::from_iter((0..200).map(|_| Message::KINDS[Message::garbage(&mut rng).kind()]));
+    for kind in ["Store", "Fetched", "Repair", "Handoff", "Entries"] {
+        assert!(kinds.contains(&kind), "{kind}");
+    }
+}
+
 /// Garbage changes nothing but the list of reasons.
 #[test]
 fn garbage_is_dropped_with_a_reason() {

@@ -2,7 +2,7 @@
 
 use super::desk::{Desk, blind, delete, knowing, put, strict, text};
 use synod::base::Micros;
-use synod::protocol::kv::{Clocks, Milestone, Options, Reply, Resolver, Value};
+use synod::protocol::kv::{Clocks, Milestone, Options, Reply, Resolver, Siblings, Value};
 
 /// The exercise's own example: two stores that have not talked take two themes for one key; once
 /// they have synchronised, both show the conflict. The write that resolves it replaces both.
@@ -228,5 +228,12 @@ fn union_and_maximum_are_taken_by_reads() {
         assert_eq!(desk.cores[0].item("x").map_or(0, |item| item.siblings().len()), 2);
         desk.ask_next(0, 2, put("x", expected.clone()));
         assert_eq!(desk.values(0, "x"), [expected.to_string()]);
+    }
+}
+
+#[test]
+fn a_key_that_nobody_has_written_has_no_siblings() {
+    for clocks in [Clocks::Dvv, Clocks::ServerVv, Clocks::ClientVv] {
+        assert!(Siblings::none(clocks).is_empty(), "{clocks:?}");
     }
 }

@@ -162,3 +162,17 @@ fn a_long_queue_costs_the_search_nothing_and_is_named_where_it_matters() {
     });
     assert_eq!(cycle, Some(vec![0, 1, 2]), "client 1 waits for 2, and 2 for 0");
 }
+
+/// The search's set of visited clients grows twice on the way.
+#[test]
+fn a_deadlock_of_forty_clients_is_found() {
+    let mut fixture = Fixture::new(Options { detect: false, ..Options::default() });
+    let acquire = |lock: ClientId| format!(r#"{{"acquire": ["l{}"]}}"#, lock % 40);
+    for client in 0..40 {
+        fixture.granted(client, &acquire(client));
+    }
+    for client in 0..40 {
+        assert_eq!(fixture.response(client, &acquire(client + 1)), "waits");
+    }
+    assert_eq!(fixture.table().cycle_from(0), Some(Vec::from_iter(0..40)));
+}

@@ -304,6 +304,17 @@ fn the_fence_looks_at_the_token_alone() {
 }
 
 #[test]
+fn a_lease_expires_at_the_deadline_that_the_leader_shows() {
+    let mut fixture = fixture();
+    fixture.granted(0, ALONE);
+    let mut clocks = Default::default();
+    fixture.due(&mut clocks, 5_000);
+    let dials = fixture.table().dials(&fixture.options, &clocks, Micros::from_ms(5_000));
+    assert_eq!(dials.leases[0].until, Micros::from_ms(6_000));
+    assert_eq!([5_999, 6_000].map(|ms| fixture.due(&mut clocks, ms).len()), [0, 1]);
+}
+
+#[test]
 fn a_leader_counts_from_when_it_sees_and_says_so_once() {
     let mut fixture = fixture();
     fixture.granted(0, ALONE);

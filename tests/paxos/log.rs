@@ -5,7 +5,7 @@ use super::desk::{
     Desk, accept, accepted, ballot, get, node, prepare, promise, put, put_value, report,
 };
 use std::collections::BTreeMap;
-use synod::base::{Micros, NodeId};
+use synod::base::{Micros, Milestone, NodeId};
 use synod::protocol::machine::KvOutput;
 use synod::protocol::paxos::{
     Accept, Learning, Message, Mutant, Options, Promise, Reads, Reply, Report, Timer, Value,
@@ -496,4 +496,17 @@ fn slots_far_ahead_are_ignored() {
     desk.ignored.clear();
     desk.answers_to(1, 2, promise(desk.cores[2].promised(), &[far]));
     assert_eq!(desk.ignored, ["a slot too far ahead"]);
+}
+
+#[test]
+fn a_new_leader_says_which_slots_it_finishes() {
+    for (open, ending) in [(0, None), (1, Some("slot 1")), (3, Some("slots 1 to 3"))] {
+        let mut desk = Desk::new(3, Options::default());
+        desk.elect(0);
+        (1..=open).for_each(|client| desk.ask(0, client, 1, put("x", 1)));
+        desk.deliver(|envelope| envelope.1 == node(0));
+        desk.elect(1);
+        let (_, fact) = desk.facts.iter().rfind(|(_, fact)| fact.kind() == "elected").unwrap();
+        assert_eq!(fact.sentence(node(1)).split("; it finishes ").nth(1), ending);
+    }
 }

@@ -1,6 +1,9 @@
 //! Numbers of messages and delays. In a run without faults they match the formulas exactly.
 
+use super::desk::{Desk, put};
 use serde_json::{Value, json};
+use synod::base::Wire;
+use synod::protocol::pbft::{Options, Phase};
 use synod::scenario::{BUDGET, Report, Scenario, run};
 
 /// One request to an idle cluster in which every message takes 10 ms.
@@ -65,4 +68,15 @@ fn small_clusters_need_24_84_and_180_messages() {
 fn a_fast_read_takes_two_delays() {
     let report = one_request(4, "macs", json!({ "read_only": true }), json!({ "get": "x" }));
     assert_eq!((delay(&report), report.counts.kinds.len()), (20.0, 0));
+}
+
+#[test]
+fn a_vote_costs_one_signature_and_a_pre_prepare_also_the_request_with_its_own() {
+    let desk = Desk::new(4, Options::default());
+    let request = desk.request(0, 1, put("x", 1));
+    let vote = desk.vote(1, Phase::Prepare, 0, 1, &request).cost();
+    let order = desk.order(0, 0, 1, &request).cost();
+    assert_eq!((vote.proofs, order.proofs), (1, 2));
+    let signature = 64;
+    assert!(vote.bytes > signature && order.bytes > vote.bytes + signature, "{vote:?} {order:?}");
 }

@@ -1,6 +1,7 @@
 //! View changes (sections 4.4 and 4.5.2).
 
 use super::desk::{Desk, id, is, kind, macs, node, put};
+use super::windows::small;
 use std::sync::Arc;
 use synod::base::Micros;
 use synod::protocol::pbft::{Message, Milestone, Misbehaviour, NewView, Options, Sealed, Timer};
@@ -245,6 +246,57 @@ fn view_changes_need_proofs() {
         _ => None,
     });
     assert_eq!(first, Some((1, Some(id(0, 1)))), "the others' view changes count");
+}
+
+/// Section 4.4: valid prepares are not enough.
+#[test]
+fn a_prepared_certificate_needs_a_pre_prepare_that_the_primary_has_signed() {
+    let mut desk = Desk::new(4, Options::default());
+    desk.ask(0, 0, 1, put("x", 1));
+    desk.deliver(|envelope| is(envelope, &["Commit"]));
+    desk.fire(3, Timer::ViewChange);
+    let (keys, honest) = (desk.keys(), desk.cores[3].own_view_change().unwrap());
+    for (signer, sender, is_refused) in [(3, 3, true), (3, 0, true), (0, 0, false)] {
+        let mut change = honest.body().clone();
+        let proof = Arc::make_mut(change.prepared[0].proof.as_mut().unwrap());
+        let order = proof.pre_prepare.body().clone();
+        proof.pre_prepare = Arc::new(Sealed::forged(&keys, node(signer), node(sender), order));
+        desk.hand(3, 1, Message::ViewChange(Arc::new(Sealed::to_all(&keys, node(3), change))));
+        let was_refused = desk.dropped("a view change with invalid proofs");
+        assert_eq!(was_refused, is_refused, "node {signer} signs as node {sender}");
+    }
+}
+
+/// The new view has the numbers 1 to 3. When checkpoint 2 becomes stable, number 3 is still in the window.
+#[test]
+fn a_backup_prepares_each_number_of_a_new_view_only_once() {
+    let mut desk = Desk::new(4, small(macs()));
+    (0..3).for_each(|client| desk.ask(0, client, 1, put("x", 1)));
+    desk.deliver(|envelope| is(envelope, &["Commit"]));
+    (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
+    let mut prepares = 0;
+    while let Some((from, to, message)) = desk.in_flight.pop_front() {
+        prepares += usize::from((from, to, kind(&message)) == (node(2), node(3), "Prepare"));
+        desk.give(from.index(), to.index(), message);
+    }
+    assert_eq!((desk.cores[2].low(), desk.executed(), prepares), (2, vec![3; 4], 3));
+}
+
+/// Its first status after the restart may be lost too, so the timer must run.
+#[test]
+fn a_replica_that_restarts_during_a_view_change_keeps_asking_for_the_new_view() {
+    let mut desk = Desk::new(4, macs());
+    (1..4).for_each(|id| desk.ask(id, 0, 1, put("x", 1)));
+    desk.in_flight.clear();
+    (1..4).for_each(|id| desk.fire(id, Timer::ViewChange));
+    desk.deliver(|envelope| envelope.1 == node(3));
+    desk.restart(3);
+    desk.in_flight.clear();
+    assert_eq!(views(&desk)[3], (1, false));
+    desk.fire(3, Timer::Status);
+    desk.fire(3, Timer::Status);
+    desk.deliver_all();
+    assert_eq!(views(&desk)[3], (1, true));
 }
 
 /// A new view needs view changes from a quorum of different replicas, and has to come from its

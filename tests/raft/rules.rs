@@ -368,3 +368,14 @@ fn a_core_is_a_function() {
     };
     assert_eq!(effects(&desk.cores[0]), effects(&desk.cores[0]));
 }
+
+/// The end of section 5.3.
+#[test]
+fn a_refusal_names_the_start_of_the_conflicting_term_only_with_fast_backtrack() {
+    for (fast_backtrack, conflict) in [(true, at(2, 2)), (false, at(0, 0))] {
+        let mut desk = Desk::new(3, Options { fast_backtrack, ..unprotected() });
+        desk.give_log(0, 1, &[1, 2, 2]);
+        let answer = desk.hand(2, 0, append(3, at(3, 3), 0, &[]));
+        assert_eq!(result(&answer), AppendResult::Refused { prev: 3, last: 3, conflict });
+    }
+}

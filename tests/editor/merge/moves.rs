@@ -437,3 +437,14 @@ fn an_open_conflict_moves_with_its_passage() {
     pair[0].shift("Pay the band 650500 euros.\n", Some("Book"));
     assert_eq!(pair[0].wordings(), [""; 0]);
 }
+
+#[test]
+fn a_dropped_copy_takes_the_blank_before_it_along() {
+    let mut all: [Writer; 2] = writers("Buy fresh apples and pears, then plums.");
+    all[0].shift(" fresh apples", Some(","));
+    all[1].shift(" fresh apples", Some("."));
+    sync(&mut all);
+    let texts =
+        ["Buy and pears fresh apples, then plums.", "Buy and pears, then plums fresh apples."];
+    assert_settles(&all, texts);
+}
