@@ -7,7 +7,7 @@ import { RESULTS, TABLE, scenarioOfCell, situationNamed } from "../../../www/com
 import { PROTOCOLS, SYSTEMS } from "../../../www/run/catalog/titles.js";
 import { parseRoute } from "../../../www/run/links/route.js";
 import { FreeRun } from "../../common/free-play.js";
-import { directorOf } from "../../common/lessons.js";
+import { SIZES, directorOf, faultsOf, painted } from "../../common/lessons.js";
 import { allAre, isServed, messagesFor, outcomeOf, played, timeOf } from "../six-ways.js";
 
 const CELLS = TABLE.situations
@@ -195,4 +195,20 @@ test("no step presents a forged vote as real, or promises that its result is saf
     assert.match(words, /because of a forged message\. Node 4 has sent it in the name of node \d/, system);
     assert.doesNotMatch(words, /Nodes 1 and 2 have confirmed|Nodes 0, 1 and 2 have promised|majority has it/);
   }
+});
+
+test("a client of Paxos shows its proposal, and then the value that it is told", async () => {
+  const scenario = scenarioOfCell(situationNamed("read"), "paxos");
+  const director = await directorOf(scenario);
+  const shown = [
+    [135, ["propose A: waiting"]],
+    [scenario.until_ms, ["propose A: told A", "propose B: told A"]],
+  ];
+  for (const [ms, expected] of shown)
+    for (const size of [SIZES.laptop, SIZES.phone]) {
+      director.player.seek(ms);
+      const drawing = painted(director, size, "quorums");
+      const lines = drawing.texts.map(({ text }) => text).filter((text) => text.startsWith("propose "));
+      assert.deepEqual([lines, faultsOf(drawing)], [expected, []]);
+    }
 });
