@@ -7,7 +7,6 @@ import { openMenu } from "../../lib/menu.js";
 import { notice } from "../../lib/notices.js";
 import {
   clientVerbs,
-  conductDialog,
   cutFrom,
   holdsAll,
   linkVerbs,
@@ -247,12 +246,6 @@ export class Callbacks extends Intents {
   /** @param {[number[], number[]]} groups */
   cut(groups) {
     this.act({ do: "partition", groups });
-  }
-
-  /** Opens the dialog with the ways in which a node can misbehave. @param {number} id */
-  openConduct(id) {
-    const { context } = this;
-    this.perform(conductDialog(context.moment.nodes[id], context));
   }
 
   // Links.

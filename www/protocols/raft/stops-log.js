@@ -195,7 +195,7 @@ function committedEmpty(step) {
   );
   if (!empty) return null;
   return {
-    name: "The leader commits",
+    name: "The no-op is committed",
     headline: `Node ${id} commits entry ${empty.index}, its no-op of term ${view.term}`,
     why: joined(quorumWords(step), "Now it knows how far the log is committed, and can answer reads."),
     mark: commitMark(step, empty.index),

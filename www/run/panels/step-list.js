@@ -68,7 +68,7 @@ export class StepList {
     const item = (/** @type {FreeStop} */ stop) =>
       html`<li class="${kindOf(stop)} ${stop === (explained ?? lines.at(-1)) ? "is-main" : ""}">
         <button class="term" data-means=${stop.why || stop.headline} @click=${() => this.goTo(stop)}>
-          ${stop.headline}
+          <span>${stop.headline}</span>
         </button>
         ${stop === explained ? html`<span class="step-reason">${stop.why}</span>` : nothing}
       </li>`;
