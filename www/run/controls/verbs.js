@@ -98,7 +98,7 @@ function merged(common, own) {
 }
 
 /** A dialog with every way in which a node of this protocol can misbehave. @param {NodeSummary} node @param {Context} context @returns {Intent} */
-export function conductDialog({ id: node, conduct }, { view, info }) {
+function conductDialog({ id: node, conduct }, { view, info }) {
   const options = info.conducts.map((way) => ({
     value: way,
     label: capital(view.conductLabels[way] ?? way),
