@@ -1,5 +1,8 @@
 //! The hunt: it searches for runs that violate a property, and makes a found run small enough to understand.
 //!
+//! A missing rule often does harm only under a rare order of messages and faults, which nobody finds by playing. Runs are cheap
+//! and repeatable, so the hunt tries thousands. It then removes all that the violation does not need.
+//!
 //! ```
 //! use synod::hunt::{Hunt, Order};
 //!

@@ -1,5 +1,8 @@
 //! Writes a scenario by driving the real simulator, message by message.
 //!
+//! An answer such as "entry 2 can be lost" comes from reasoning. To believe it, a user wants to watch the real protocol do it. For
+//! example, "node 4 wins" becomes a timeout at that node, and the delivery of its requests and of the chosen votes.
+//!
 //! All messages wait for manual delivery, and no timer fires by itself. So only the order of the script's entries matters, and
 //! the same entries serve twice: slowly in the run that one watches, and within a few milliseconds in the cluster that one
 //! plays on.

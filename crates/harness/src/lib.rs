@@ -1,6 +1,12 @@
 //! The command `synod test`. It tests programs that speak the protocol of Jepsen's Maelstrom, replays their runs, and
 //! shrinks their failures. docs/guides/test-a-program.md is its manual.
 //!
+//! A fault of a distributed program often shows once in many runs, and is then hard to see again. So all choices of a run are
+//! data, in a *plan*, and the nodes run in virtual time (the crate `synod-supervisor`). For example, a run of 500 requests
+//! has a stale read. Its plan replays it, and `shrink` leaves out requests and faults while the failure stays.
+//!
+//! What must stay true: in virtual time, a plan and a program decide the run. Replay and shrinking both rely on that.
+//!
 //! A test goes through these modules, each of which uses only those before it:
 //!
 //! | module | what it does |

@@ -3,6 +3,9 @@
 //! This is the Raft of Figure 2 of the paper, with fixed members. No message is under way, and all nodes
 //! have restarted. The reasoning works on whole terms, and decides every position.
 //!
+//! For example, five nodes have the logs `1 2 4`, `1 2`, `1 2`, `1` and `1 3`, written as terms (Figure 8 of the paper). Entry 2 is on a
+//! majority, but the last node has a later term than three others, and gets their votes. It can then overwrite the entry.
+//!
 //! In a term, a leader wins, appends, and copies prefixes of its log. Taking one term at a time misses no run, because each node
 //! meets the terms in rising order. Logs that satisfy Log Matching form a tree, in which the entries of a term are one path. Any
 //! other logs are impossible. The future has a closed form (`succession.rs`), and the past is a search backwards (`rewind.rs`).

@@ -10,6 +10,10 @@
 //! write sends the context along. It replaces the versions that the context covers, and is concurrent
 //! with the others. So only versions that a client has read can be replaced.
 //!
+//! Such a vector is a *vector clock*, or *version vector*. For example, two clients read version A, and write B and C
+//! at different nodes. Both contexts cover A, and neither covers the other write. The next read returns the *siblings*
+//! B and C. A write with that read's context replaces both.
+//!
 //! A replica numbers its writes over all keys, and never uses a number twice. A *dot* is its name and such a number. A
 //! replica that has lost its disk or handed over a key no longer knows its numbers, so it takes a new name. `reap.rs`
 //! removes tombstones. `invariants/oracle.rs` checks the version vectors against what each client had read.

@@ -7,6 +7,9 @@
 //! resource refuses a token that is older than one it has seen. Tokens provide safety, and leases
 //! provide liveness.
 //!
+//! For example, client A gets token 1, and then stalls. Its lease expires, and B gets token 2 and writes. A wakes
+//! up, and believes that it still holds the lock. The resource has seen token 2, and refuses A's write.
+//!
 //! The [lock table](LockTable) is a deterministic state machine without a clock. The leader detects
 //! timeouts by its own clock ([`Clocks`]) and proposes a log entry for each. Only that entry
 //! changes the table. A waiting request gets its result from a later entry, and the leader at that

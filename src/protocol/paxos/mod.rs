@@ -1,10 +1,18 @@
 //! Paxos: a value is chosen once a quorum of acceptors has accepted it in one ballot.
 //!
+//! Several nodes propose values, and all must learn the same one. Any node may crash halfway, and nobody
+//! can tell it from a slow one. So another proposer must be able to take over without undoing a decision.
+//!
 //! A proposer first asks a quorum of acceptors to promise that they accept nothing in an earlier
 //! ballot, and learns what they have accepted so far (phase 1). If any of them has accepted
 //! something, it must propose the value of the latest of those ballots; otherwise it is free to
 //! propose its own (phase 2). Since any two quorums share an acceptor, a value that was chosen is
 //! seen by every later ballot, and is the only one that can be chosen from then on.
+//!
+//! For example, acceptors 0 and 1 of three accept A in ballot 1. A is now chosen, even if nobody knows it. A
+//! proposer that wants B asks acceptors 1 and 2 in ballot 2. It hears of A from acceptor 1, and must propose A.
+//!
+//! What must stay true: a slot has at most one chosen value. An acceptor's promise and vote survive its crash.
 //!
 //! `examples/paxos.rs` has single-decree Paxos alone, in one file. Read that first.
 //!

@@ -10,6 +10,12 @@
 //! If the primary does not do its part, the backups ask for the next view. Its primary has to
 //! prove, with their messages, that it drops no request that may have been executed (section 4.4).
 //!
+//! For example, four replicas need a quorum of three. A lying primary gives number 1 to request A at
+//! replicas 1 and 2, and to B at replica 3. A can get a certificate, but only two replicas ever name B.
+//!
+//! What must stay true: with at most f faulty replicas, no two correct ones execute different requests
+//! under one number.
+//!
 //! Sources: Castro and Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999, cited by section;
 //! Castro and Liskov, *Practical Byzantine Fault Tolerance and Proactive Recovery*, ACM TOCS 20(4),
 //! 2002, cited by year, for message authentication codes (MACs) in place of signatures.

@@ -6,6 +6,10 @@
 //! (*anti-entropy*). Replicas with the same edits show the same text, and eventually every replica
 //! has every edit.
 //!
+//! For example, two nodes are cut off from each other, and their clients type "a" and "b" at the same place. Both
+//! messages are lost. After the heal, each vector shows that one edit is missing. The nodes exchange them, and
+//! both put the letters in the same order.
+//!
 //! This is the editor's own CRDT, which is why a protocol may import `text`. Messages carry the readable edits of
 //! `text/edits.rs`. A mutant can make the replica leave out a rule (`Omission`).
 //!

@@ -6,6 +6,9 @@
 // Python first runs. A new worker fetches its files and waits until the user agrees (offline.js). Under ./build.sh serve
 // the worker asks the network first, stays active across builds, and uses the latest stored build when the server is gone.
 //
+// For example, a new build changes one protocol's module while a lecture is open. The new worker fetches the changed files,
+// and reuses all others. The open page still gets the old module, which fits the scripts that it has loaded.
+//
 // The Content-Security-Policy in www/index.html allows no inline script, and connections only to the page's own server and
 // a configured relay. Users' code runs in a frame without an origin (www/lib/sandbox.html), which may connect nowhere. The
 // single file consists of inline scripts, so its policy allows them, but no connection to a server (tools/single.js).

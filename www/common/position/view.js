@@ -1,8 +1,13 @@
 // A position with its headline, its board and its answers. The page of positions, a frame and a lecture all show it.
 //
+// A position arrives as typed cells, as pasted text or in a link, and must mean the same each way. So its text is the only state.
+//
 // The user edits a sheet: the cells of each node, as they are typed. sheet.js joins them into the text that Rust reads, so the
 // board, the link and `synod analyse` share one reader. A `Draft` holds that text with its undo and its answers. The view waits a
 // moment for new answers before it draws, so that they do not blink with each key.
+//
+// For example, typing a 4 into Raft's last cell changes one line of the text. Rust reads all of it again, and says who can win now.
+// What must stay true: the page derives no answer itself, so it cannot disagree with `synod analyse`.
 //
 // Each protocol supplies a `Look` in www/protocols/NAME/position.js: its cells, its picture, and the parts that each question is
 // about. The picture is a `Drawing`, so slides, thumbnails and printed sheets need no browser. `Board` lays real fields and

@@ -1,8 +1,9 @@
-// The space-time diagram of a run: a line for each node and client, messages as slanted arrows. What is
-// drawn costs what is seen, however long the run is.
+// The space-time diagram of a run: a line for each node and client, messages as slanted arrows. A run can
+// have millions of events, so a picture must cost only what is seen, however long the run is.
 //
 // The diagram keeps no copy of the trace. For each picture it asks src/sim/spacetime.rs for the events in the visible window.
 // If there are more events than pixels, it asks only how many each line has in each interval of two pixels.
+// For example, an hour of traffic shows how busy each node was. Zoom in on a second of it, and the single arrows appear.
 //
 // Actions from outside count as one process of their own, and nobody observes the loss of a message. cones.js and the vector
 // clocks of a saved log (src/scenario/export.rs) use that same order. The diagram can leave out heartbeats (`Wire::is_heartbeat`),

@@ -2,6 +2,12 @@
 //!
 //! [`judge_file`](crate::judge_file) recognises such a history. [`Extras`](crate::Extras) chooses the level.
 //!
+//! Trying every order of the transactions takes exponential time. But what they read proves parts of the order. The graph has an
+//! edge from T to U if U overwrites T's write (ww), reads it (wr), or overwrites what T has read (rw). A cycle rules out every
+//! serial order, and the kinds of its edges say which levels it breaks. Below, each transaction misses the other's append: two rw edges.
+//!
+//! What must stay true: an edge is added only where the history proves it, so that a reported cycle is never a guess.
+//!
 //! `find` goes through the history key by key, checks each read, and adds the edges to a `graph`. The graph's strongly
 //! connected components decide each level in linear time. Only the search for a shortest cycle has a limit. `explain` turns
 //! the smallest cases into sentences and excerpts. The test `transactions` compares with a judge that tries every order.

@@ -1,5 +1,8 @@
 //! Nodes under ptrace, on Linux x86-64. docs/internals/virtual-time.md says what a program sees.
 //!
+//! A test of real programs spends most of its time on their timeouts, and the kernel orders their threads differently in
+//! each run. We cannot change the programs, so the supervisor takes over their clocks and their scheduling.
+//!
 //! At most one thread of the cluster runs at a time. All others are in a ptrace stop. When no
 //! thread can run, time jumps to the next timeout.
 //!
@@ -10,6 +13,11 @@
 //!    output itself. With `vdso`, most readings of the clock need no stop.
 //! 4. The kernel runs the other calls that can wait, but they cannot block (`node/calls/blocking.rs`).
 //! 5. A thread that polls is delayed more with each poll, so time passes for it too (`node/busy.rs`).
+//!
+//! For example, a node sleeps for five seconds. The supervisor notes the deadline, and leaves the thread stopped. If
+//! nothing else is due before, the clock jumps to that deadline, and the call returns at once.
+//!
+//! What must stay true: the seed decides times, random bytes and the order of threads, so that a run repeats.
 //!
 //! A thread that uses `rdtsc` while it blocks SIGSEGV loses its handler of that signal.
 
