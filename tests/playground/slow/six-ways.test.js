@@ -68,7 +68,7 @@ const REASONS = {
   "a confirmed write is lost": ({ report }) =>
     report.violations.some(({ invariant }) => invariant === "acknowledged is never lost"),
   "one client is told A, the other B": ({ first, second }) => first.result === "A" && second.result === "B",
-  "signatures stop this lie; its phases, worse ones": ({ report, second }) =>
+  "a forged vote has no valid signature": ({ report, second }) =>
     /signature/.test(Object.keys(report.counts.ignored).join()) && isServed(second),
   "two clients get the lock": ({ first, second }) => first.result.granted && second.result.granted,
 };
