@@ -12,7 +12,7 @@ export interface Cell {
   reason: string;
   /** What the run has shown at its end, or why there is no run. */
   shows: string;
-  /** The run's end, counted from the start of the run. A cell without it has no run. */
+  /** The run's end, counted from the start of the run: a little after its last response. A cell without it has no run. */
   until_ms?: number;
   /** A second run, which the cell's own would give a wrong idea without. */
   also?: Link;
