@@ -126,11 +126,14 @@ export class Film {
     const drawing = paint(view, this.picture, moment, this.size, how);
     this.checkUpdate(drawing, story);
     const { length: entries } = player.scenario.script;
-    const hasActed = last?.entries !== entries || last.played !== player.simulation.progress().played;
     const { played } = player.simulation.progress();
+    // To open another client's card is an action too, although the run does not change.
+    const { opened } = desk;
+    const hasActed = last?.entries !== entries || last.played !== played || last.opened !== opened;
     const { log } = director;
     for (const line of log.lines) if (!this.lines.has(line)) this.lines.set(line, line.headline);
-    const frame = { story, log, moment, drawing, entries, played, hasActed, isGliding: motion.isGliding };
+    const { isGliding } = motion;
+    const frame = { story, log, moment, drawing, entries, played, opened, hasActed, isGliding };
     this.last = frame;
     checkHeadline(frame);
     assert.ok(

@@ -12,7 +12,7 @@ function drawnLock(director) {
     [...parts]
       .filter(([name]) => name.startsWith(prefix))
       .flatMap(([, box]) => texts.filter((text) => contains(box, centreOf(text.box))))
-      .flatMap(({ text }) => /^Client (\d+)$/.exec(text)?.[1] ?? [])
+      .flatMap(({ text }) => /^Client (\d+)(?: holds it \d+ times)?$/.exec(text)?.[1] ?? [])
       .map(Number);
   return { holders: clientsIn("holder a "), queue: clientsIn("waiter a ") };
 }

@@ -18,6 +18,7 @@ import { pack, packRun, unpackRun } from "../../../www/run/links/share.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint, pictureName } from "../../../www/run/picture/paint.js";
 import { markupOf } from "../../../www/run/picture/slide.js";
+import { usesOf } from "../../../www/run/picture/uses.js";
 import { setViews } from "../../../www/run/catalog/views.js";
 import { FREE_SIZES, FreeRun, freePlay } from "../../common/free-play.js";
 import { PROTOCOLS, directorOf, guided, lessonsOf } from "../../common/lessons.js";
@@ -34,14 +35,14 @@ const draftOf = (director) => new Draft(director, pictureOf(director));
 const lastClientOf = ({ scenario }) => Math.max(-1, ...scenario.script.map(({ client }) => client ?? -1));
 const json = (value) => JSON.parse(JSON.stringify(value));
 
-/** The words, and the picture without its controls. */
-function screenOf(director, picture = pictureOf(director), hasCards = director.player.hasCards) {
+/** The words, and the picture without its controls. `settings` replace fields of the moment. */
+function screenOf(director, { picture = pictureOf(director), hasCards, ...settings } = {}) {
   const { player, view } = director;
   player.judgeNow();
   const story = director.story();
-  const desk = hasCards ? new Desk(player.info, { isStill: true }) : null;
+  const desk = (hasCards ?? player.hasCards) ? new Desk(player.info, { isStill: true }) : null;
   // A lesson has a request from the time at which its client sends it.
-  const moment = { ...momentOf(player, story), queued: [] };
+  const moment = Object.assign(momentOf(player, story), { queued: [], ...settings });
   const drawing = paint(view, picture, moment, FREE_SIZES.laptop, { desk });
   return { headline: story.headline, watch: story.watch, picture: markupOf(drawing) };
 }
@@ -127,7 +128,9 @@ for (const protocol of SYSTEMS)
       for (const [k, { place, name }] of kept.entries()) {
         reader.goTo(k);
         player.seekPlace(place);
-        const [seen, shown] = [screenOf(director, picture, file.play.cards), screenOf(reader)];
+        // A picture leaves out what its lesson does not use, and the new lesson uses other parts than a ready one.
+        const seen = screenOf(director, { picture, hasCards: file.play.cards, uses: usesOf(reader.player) });
+        const shown = screenOf(reader);
         // The first step is no stop, so its author may have seen an invitation.
         if (name === "Start") seen.watch = shown.watch;
         // The author's picture keeps the subject of an earlier step there, and a lesson has no list of those.

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { stageStateOf } from "../../../www/run/stage/view-data.js";
+import { xy } from "../../../www/run/picture/drawing.js";
 import { centreOf, distance } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../../www/run/picture/paint.js";
@@ -23,12 +24,15 @@ function partAt({ parts }, rect) {
   return [...parts].reduce((best, part) => (away(part) < away(best) ? part : best))[0];
 }
 
-/** The red shapes of a drawing. The places of labels and notes depend on their words, so of notes only the number counts. */
+/** The red shapes of a drawing. The places of labels and notes depend on their words, so of notes only the number counts, and not their pointers. */
 function redMarksOf(drawing) {
   const { messages: _, notes, ...layers } = drawing.markup;
   const outlines = [...notes.matchAll(RED_SHAPE)].filter(([, tag]) => tag === "rect");
+  const pointers = drawing.labels.map(({ pointer = [] }) => pointer.map(([a, b]) => `M${xy(a)}L${xy(b)}`));
+  const isPointer = (shape) => pointers.some((pieces) => shape.includes(` d="${pieces.join("")}"`));
+  const shapes = [...Object.values(layers).join("").matchAll(RED_SHAPE)];
   return [
-    ...[...Object.values(layers).join("").matchAll(RED_SHAPE)].map(([, tag]) => tag),
+    ...shapes.filter(([shape]) => !isPointer(shape)).map(([, tag]) => tag),
     ...outlines.map(([rect]) => `outline of ${partAt(drawing, rect)}`),
     ...drawing.notes.filter(({ colour }) => colour === "bad").map(() => "note"),
   ].sort();
