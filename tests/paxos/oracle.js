@@ -2,6 +2,7 @@
 // rules of the paper itself. It uses neither the view's history nor the monitor.
 
 import assert from "node:assert/strict";
+import { centreOf, contains } from "../../www/run/picture/geometry.js";
 import { ANNOUNCED, standsFirst, staysCalm } from "../common/leaders.js";
 import { Truth } from "../common/oracle.js";
 import { numbersIn, textsIn } from "../common/reading.js";
@@ -301,8 +302,14 @@ function checkQuorums(t, drawing) {
       assert.ok(isShown(textsIn(drawing, `vote ${id}`)[0] ?? "", accepted.value), `the vote of node ${id}`);
     if (!parts.has(`promise ${id}`)) continue;
     assert.equal(parts.has(`vote ${id}`), Boolean(accepted), `whether node ${id} has a vote`);
-    const name = /[\d.]+$/.exec(textsIn(drawing, `promise ${id}`).at(-1) ?? "")?.[0];
-    if (name) assert.equal(t.ballot(name), promised, `the promise of node ${id}`);
+    const texts = textsIn(drawing, `promise ${id}`);
+    const name = /[\d.]*\d/.exec(texts.join(" "))?.[0];
+    // A promise that the node has forgotten stays, struck out.
+    const isStruck = drawing.cells.some(
+      ({ box, look }) => look.startsWith("struck") && contains(parts.get(`promise ${id}`), centreOf(box)),
+    );
+    if (isStruck) assert.ok(!promised && ledger.promises.get(t.ballot(name)).has(id), `${id} forgot ${name}`);
+    else if (name) assert.equal(t.ballot(name), promised, `the promise of node ${id}`);
   }
   for (const { label, nodes } of quorums) {
     const [, name] = /promised ballot ([\d.]+\d|\d)/.exec(label) ?? [];

@@ -30,6 +30,10 @@ export function drawCells(drawing, box, cells, total = cells.length) {
   );
   const count = Math.min(Math.ceil(cells.length / lines), across(Math.min(widest, WIDTH_MIN)));
   const places = rowsOf(box, lines, GAP).flatMap((line) => columnsOf(line, count, GAP));
+  // A single place would say only "2 more". It is better spent on the one cell that is not struck out.
+  const current = cells.filter(({ look }) => look !== "struck");
+  if (places.length === 1 && current.length === 1 && total === cells.length)
+    return drawCell(drawing, box, { ...current[0], part: cells.flatMap((cell) => cell.part ?? []) });
   const shown = [...cells];
   if (total > places.length) {
     const at = places.length - (total === cells.length && places.length > 2 ? 2 : 1);
