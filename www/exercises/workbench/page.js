@@ -1,4 +1,16 @@
 // The workbench: an exercise's text, an editor, the stage, and the checks that run while the learner types.
+//
+// A learner wants a verdict soon after each edit. But a thorough search takes long, and half-written code may never
+// return. So that code runs only in sandboxes (checker.js), and the checks come in two rounds. The quick ones (grader.js)
+// begin after a short pause in typing. Only if they all pass does the deep search (hunter.js) begin.
+//
+// For example, the learner deletes a line of the vote handler. `typed` saves the work, stops the deep search, and starts
+// the quick checks again. `graded` hears of each verdict, and marks the line of the first failure in the editor. The
+// stage (stage.js) can then play the failing run.
+//
+// This class holds the state, and the other files draw or change one part of it. Two things must stay true. The result of
+// a check is dropped if the code has been edited meanwhile. And storing a verdict never overwrites newer code from
+// another tab.
 
 import { html, nothing, render } from "../../lib/dom.js";
 import { choice, tick } from "../../lib/fields.js";
