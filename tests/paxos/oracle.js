@@ -205,10 +205,10 @@ const SINGLE = [
   ],
   // With a rule left out, a node may believe that wrongly.
   [
-    /(?<!wrongly told that )\b([A-Z]\d*) is chosen/,
+    /(?<!wrongly \w+ that )\b([A-Z]\d*) is chosen/,
     (t, words) => t.isChosen(words) || (t.said.id !== undefined && !t.isSafe),
   ],
-  [`wrongly told that ${VALUE} is chosen`, (t, words) => !t.isSafe && !t.isChosen(words)],
+  [`wrongly \\w+ that ${VALUE} is chosen`, (t, words) => !t.isSafe && !t.isChosen(words)],
   [`${VALUE} is not chosen`, (t, words) => !t.isChosen(words)],
   [/No value is chosen|too few votes to be chosen/, (t) => t.ledger.chosen.length === 0],
   [

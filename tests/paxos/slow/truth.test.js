@@ -13,7 +13,7 @@ const MULTI = { mode: "multi" };
 
 testTruth("paxos", oracle, {
   paintsReady: true,
-  rare: { play: [118, 190, 890] },
+  rare: { play: [118, 190, 890], film: [74] },
   variants: [
     ...[1, 2, 4, 5, 7].map((nodes) => ({ nodes })),
     { nodes: 5, network: { latency_ms: [5, 40], loss: 0.1 } },

@@ -5,6 +5,7 @@ import { DOOMED } from "../../run/picture/chosen-messages.js";
 import { FLAG } from "../../run/stage/frame.js";
 import { reachWords, reachable } from "../common/telling.js";
 import { clusterOf, guaranteesOf } from "./cluster.js";
+import { historyOf } from "./history.js";
 import { ballotName, quoted } from "./names.js";
 
 /** Why a chosen value is not safe. */
@@ -14,6 +15,17 @@ export const RISKS = {
   quorums: "With these quorum sizes, a later ballot can still choose another value.",
   lost_disk: "A node has lost its disk, so a later ballot may choose another value.",
 };
+
+/**
+ * What a node holds to be chosen, such as "knows that A is chosen". With a rule left out, it may be wrong.
+ * @param {Moment} moment
+ * @param {string} verb for a node that is right
+ * @param {string} value
+ */
+export function beliefWords(moment, verb, value) {
+  const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
+  return `${isTrue ? verb : "wrongly believes"} that ${quoted(value)} is chosen`;
+}
 
 /** @param {NodeSummary} node */
 export const ballotOf = ({ glance }) => `${glance.round}.${glance.of}`;

@@ -8,7 +8,7 @@ import { said } from "../common/words.js";
 import { ballotFacts, guaranteesOf } from "./cluster.js";
 import { historyOf } from "./history.js";
 import { ballotName, hasPromises, inBallot, orderOf, quoted, sharesBallots } from "./names.js";
-import { laterBallots, promiseWords, viewOf } from "./standing.js";
+import { beliefWords, laterBallots, promiseWords, viewOf } from "./standing.js";
 import { factIn, isSingle, singleStop, whyRefused } from "./step.js";
 import { brief, markOf, proposerMark } from "./stops-proposer.js";
 
@@ -34,7 +34,7 @@ function promised(step) {
     .rounds.flatMap(({ tallies }) => tallies)
     .findLast(({ nodes }) => nodes.includes(id));
   const vote = report?.chosen
-    ? `It has learnt that ${value} is chosen, and says so.`
+    ? `It ${beliefWords(moment, "has learnt", report.value)}, and says so.`
     : report
       ? `It has accepted ${value}${inBallot(view.accepted?.ballot ?? null, options)}, and must say so.`
       : cast

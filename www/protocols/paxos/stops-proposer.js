@@ -15,7 +15,15 @@ import {
   quoted,
   sharesBallots,
 } from "./names.js";
-import { heldWords, outOfReach, proposerOf, reportedSoFar, staysChosen, viewOf } from "./standing.js";
+import {
+  beliefWords,
+  heldWords,
+  outOfReach,
+  proposerOf,
+  reportedSoFar,
+  staysChosen,
+  viewOf,
+} from "./standing.js";
 import { factIn, isSingle, singleStop } from "./step.js";
 
 /** @import { Decision, Step, Telling } from "./step.js" */
@@ -43,7 +51,7 @@ function reaction(moment, id, isNew) {
   if (!proposer)
     return isNew
       ? `Node ${id} is a quorum by itself, so it needs no message. It learns that ${quoted(decided)} is chosen.`
-      : `Node ${id} has learnt that ${quoted(decided)} is chosen. It begins no ballot, and answers ${quoted(decided)} at once.`;
+      : `Node ${id} ${beliefWords(moment, "has learnt", String(decided))}. It begins no ballot, and answers ${quoted(decided)} at once.`;
   if (!isNew)
     return `Node ${id} is still working on ${quoted(wish)}. It answers when it learns what is chosen.`;
   const stuck = outOfReach(moment, id);
@@ -59,7 +67,7 @@ function reaction(moment, id, isNew) {
   return joined(
     `Node ${id} first asks all acceptors to promise ${ballotName(ballot, options)}${meaning}.`,
     stuck || `It needs ${counted(needed, "promise")}.`,
-    !stuck && decided && `It knows that ${quoted(decided)} is chosen, but runs the ballot as if it did not.`,
+    !stuck && decided && `It ${beliefWords(moment, "knows", decided)}, but runs the ballot as if it did not.`,
   );
 }
 
