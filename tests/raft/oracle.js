@@ -454,8 +454,8 @@ function checkSubject(truth, { headline }, stop, drawing) {
   )
     assert.match(
       textsIn(drawing, `node ${node} value`).join(),
-      // A narrow card has room only for the value.
-      new RegExp(`\\b${key}\\b|…|^${truth.view(node).machine[key] ?? "(–|empty)"}$`),
+      // The key may stand only above the column. Other keys then follow the value.
+      new RegExp(`\\b${key}\\b|…|^${truth.view(node).machine[key] ?? "(–|empty)"}(,|$)`),
       "The card shows another key",
     );
 }

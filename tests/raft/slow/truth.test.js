@@ -6,7 +6,7 @@ const MUTANTS = ["half_quorum", "no_log_check", "keeps_leading", "no_random_time
 
 testTruth("raft", oracle, {
   paintsReady: true,
-  rare: { film: [84] },
+  rare: { play: [952], film: [84] },
   variants: [
     ...[1, 2, 4, 5, 7].map((nodes) => ({ nodes })),
     { nodes: 5, network: { latency_ms: [5, 40], loss: 0.1 } },
