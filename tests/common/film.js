@@ -128,7 +128,7 @@ export class Film {
     const { length: entries } = player.scenario.script;
     const { played } = player.simulation.progress();
     // To open another client's card is an action too, although the run does not change.
-    const { opened } = desk;
+    const opened = desk?.opened;
     const hasActed = last?.entries !== entries || last.played !== played || last.opened !== opened;
     const { log } = director;
     for (const line of log.lines) if (!this.lines.has(line)) this.lines.set(line, line.headline);
