@@ -11,6 +11,7 @@ const MUTANTS = [
 ];
 
 testTruth("sequence", oracle, {
+  rare: { film: [102] },
   variants: [
     ...[1, 2, 4, 5, 7].map((nodes) => ({ nodes })),
     { nodes: 4, network: { latency_ms: [5, 200], loss: 0.3, duplicate: 0.2, reorder: 0.5 } },

@@ -31,7 +31,9 @@ function isFollowed(moment, client) {
 function writtenIn(moment, events) {
   const facts = events.flatMap(({ fact }) => Object(fact).wrote ?? []);
   const edits = /** @type {Edit[]} */ (facts.flatMap((fact) => fact.edits));
-  const typed = edits.map(({ text }) => text ?? "").join("");
+  // The edits may hold more than was typed: a node that has applied an edit twice sends the copy along.
+  const changes = facts.flatMap((fact) => (fact.how === "undo" ? [] : fact.changes));
+  const typed = changes.map(({ text }) => text).join("");
   const deletions = edits.filter(({ kind }) => kind === "delete");
   const deleted = deletions.map((edit) => deletedText(historyOf(moment), edit)).join("");
   const verb = facts[0]?.how === "undo" ? "undo" : !typed ? "delete" : deleted ? "replace" : "type";
