@@ -1,6 +1,6 @@
 // Shows a dialog that a picture or a menu describes as data.
 
-import { openDialog } from "../../lib/dialog.js";
+import { drawDialog, openDialog } from "../../lib/dialog.js";
 import { html, nothing, onSubmit, valueOf } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
 import { isTyped, press, shownFields, valuesOf } from "../controls/forms.js";
@@ -30,7 +30,8 @@ export function openFormDialog(dialog, perform) {
       const change = (/** @type {string} */ text) => {
         typed[name] = text;
         refusal = { text: "", field: "" };
-        redraw();
+        // A choice may replace the fields. A frame later, it could replace one that has just got the focus.
+        drawDialog();
       };
       const text = isTyped(field) ? (typed[name] ?? "") : values[name];
       return html`${drawField(field, text, change)}${refusal.field === name ? alert : nothing}`;
