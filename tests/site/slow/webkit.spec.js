@@ -87,6 +87,16 @@ const PAGES = {
     await browser.shows("#learn .figure-caption", /\w/);
     await showsCluster("learn");
   },
+  async "six-ways"() {
+    await go("#/six-ways");
+    await browser.click(".ways-run");
+    await browser.shows("#situation [aria-current]", /\w/);
+    await showsPicture("#stage");
+  },
+  async "exercise-list"() {
+    await go("#/exercise-list");
+    await browser.shows(".exercise-list li", /1\. Paxos/);
+  },
   async compare() {
     await go("#/compare?protocol=raft&mutant=half_quorum");
     await showsCluster("compare");
