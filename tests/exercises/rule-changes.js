@@ -333,6 +333,7 @@ export const CHANGES = {
     "await self.raft.replicate_command(",
     "self._apply(",
   ],
+  "an echo is never passed on": ["echo javascript", "stalls", 'type === "pong"', "false"],
 };
 
 /** Harms that the search does not find. */

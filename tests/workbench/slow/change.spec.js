@@ -56,7 +56,7 @@ test("a finished exercise offers a change, which is kept apart and can be shared
   await expect(page.getByRole("tabpanel")).toContainText("Nothing is changed yet.");
   await type(page, `// harmless\n${echo}`);
   await expect(page.getByRole("tabpanel")).toContainText(/No harm found in \d+ runs/);
-  await expect(page.locator(".exercise-no-harm li")).toHaveText([/gets its own value/]);
+  await expect(page.locator(".exercise-no-harm li")).toHaveText([/gets its own value/, /gets an answer/]);
   await expect(page.locator(".first-failure")).toHaveCount(0);
   await page.reload();
   await button(page, "Share the change").click();

@@ -66,6 +66,7 @@ export const coveredBy = (program) => ({ ...program.covered(), runnable: program
 /** @param {Program} program @param {CodeScenario} scenario @param {Play} play */
 function playLive(program, scenario, { rules, search, hunt, plan, heals, sequel = plan?.sequel }) {
   const live = new LiveRun(program, scenario, rules);
+  live.seeksStall = Boolean(heals);
   try {
     /** @type {number[]} */
     const ends = [];

@@ -159,6 +159,8 @@ class Hunter {
       const text = `The answer to ${formatValue(request.op)} was ${formatValue(request.result)}.`;
       run.fail(hunt.demands, `${text} Expected: ${formatValue(expected)}.`, { request });
     }
+    // The property allows a node to stay silent, so code that never answers would do no harm.
+    if (run.seeksStall) this.demandAnswer();
   }
 
   endFaults() {
@@ -171,7 +173,9 @@ class Hunter {
     this.endFaults();
     const request = this.ask(this.run.random.below(this.run.nodes), 0);
     const rule = `Once all faults have ended, a request gets an answer within ${duration(ANSWER_MS)}.`;
-    this.run.demand(() => request.isDone, ANSWER_MS, { rule, what: "an answer", request });
+    // Without a model, a client gives up before that time.
+    const isServed = () => ("model" in this.hunt ? request.isDone : request.isAnswered);
+    this.run.demand(isServed, ANSWER_MS, { rule, what: "an answer", request });
   }
 
   /** @param {import("../format.js").RequestHunt} hunt */

@@ -46,6 +46,8 @@ export class LiveRun {
   /** Performance figures for the verdict, as text. */
   figures = "";
   now = 0;
+  /** Whether "Change a rule" looks for a stall in this run. A player may then demand more than a check that grades. */
+  seeksStall = false;
 
   /** @type {((step: Step) => void)[]} */
   #listeners = [];

@@ -48,7 +48,7 @@ export function outcomesOf(search, hunt) {
   const [system, form] = search.split("-");
   if (Object.hasOwn(SYSTEMS, system)) return SYSTEMS[system](form === "class");
   if (hunt && "model" in hunt) return { promises: [RULES[hunt.model], SERVED] };
-  return hunt && hunt.property !== "no_errors" ? { promises: [hunt.demands] } : undefined;
+  return hunt && hunt.property !== "no_errors" ? { promises: [hunt.demands, SERVED] } : undefined;
 }
 
 /** The name under which a form's search runs the system's strategy for outcomes. @param {string} search */
