@@ -72,7 +72,7 @@ export const raft = {
         last_index > 0
           ? [{ text: `entry ${last_index}, term ${last_term}`, colour: colourOf(last_term) }]
           : [];
-      return { text: `Vote for node ${from.node} in term ${term}`, cargo };
+      return { text: `Vote for node ${from.node}, term ${term}`, cargo };
     }
     // The driver of a class may not know what a reply says.
     if (granted === null || ok === null) return { text: `Reply in term ${term}` };

@@ -103,13 +103,9 @@ function shapesOf(message) {
     );
     return { words, cells: shown, width, height: hasEnded ? LOW : HEIGHT };
   };
-  const short = isLost(message)
-    ? ["Lost"]
-    : [
-        label.text.replace(/:$/, ""),
-        label.text.replace("node ", ""),
-        label.subject ?? label.text.split(/[,:] /)[0],
-      ];
+  const brief = label.text.replace("node ", "");
+  const heads = label.subject ? [label.subject] : [label.text, brief].map((text) => text.split(/[,:] /)[0]);
+  const short = isLost(message) ? ["Lost"] : [label.text.replace(/:$/, ""), brief, ...heads];
   return [
     // The pause sign says "Held".
     shape(fitText(name.replace(/^Held: /, ""), FULL_WIDTH, TEXT_SIZE, true), cells),
