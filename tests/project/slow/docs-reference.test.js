@@ -113,14 +113,16 @@ async function protocolTables(protocol, place) {
 
 const SYSTEMS = Object.entries(JSON.parse(read("www/content/protocols.json"))).filter(([, { home }]) => home);
 
-/** What a system is for, its paper, its core and its ready scenarios. */
+/** What a system is for, its paper and its core. */
 function about(protocol, { purpose, paper }) {
   const core = `src/protocol/${protocol}/mod.rs`;
-  const scenarios = JSON.parse(read(`www/content/scenarios/${protocol}/index.json`));
-  return paragraphs(
-    `${plain(purpose)} The paper is [${paper.title}](${paper.href}). [The core's header](../../${core}) has the design, further sources and all simplifications.`,
-    `Ready scenarios: ${scenarios.map(code).join(", ")}.`,
-  );
+  return `${plain(purpose)} The paper is [${paper.title}](${paper.href}). [The core's header](../../${core}) has the design, further sources and all simplifications.`;
+}
+
+function scenarioTable(protocol) {
+  const stored = (name) => JSON.parse(read(`www/content/scenarios/${protocol}/${name}.json`));
+  const rows = stored("index").map((name) => [code(name), plain(stored(name).title)]);
+  return table(["ready scenario", "what it shows"], rows);
 }
 
 const { $defs: TYPES } = JSON.parse(read("www/face.schema.json"));
@@ -164,6 +166,7 @@ const PARTS = new Map([
     .filter((name) => name !== "custom")
     .map((name) => [`protocol ${name}`, (place) => protocolTables(name, place)]),
   ...SYSTEMS.map(([name, { home }]) => [`about ${name}`, () => about(name, home)]),
+  ...SYSTEMS.map(([name]) => [`scenarios ${name}`, () => scenarioTable(name)]),
   ["rules", () => Object.entries(PREFIXES).map(ruleList).join("\n")],
 ]);
 
