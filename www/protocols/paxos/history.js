@@ -130,6 +130,11 @@ export class History {
   name(ballot) {
     return ballotName(ballot, this.options);
   }
+
+  /** @param {string} value */
+  isChosen(value) {
+    return this.chosen.some((tally) => tally.value === value);
+  }
 }
 
 /** @param {Moment<PaxosView>} moment */

@@ -23,7 +23,7 @@ export const RISKS = {
  * @param {string} value
  */
 export function beliefWords(moment, verb, value) {
-  const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
+  const isTrue = historyOf(moment).isChosen(value);
   return `${isTrue ? verb : "wrongly believes"} that ${quoted(value)} is chosen`;
 }
 

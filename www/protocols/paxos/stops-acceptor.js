@@ -165,7 +165,7 @@ function whyNoOther(moment, ballot, value, isOthers) {
 /** @param {Step} step @returns {Telling | null} */
 function countedVotes({ moment, id, view, fact: { ballot, value, voters }, reports }) {
   if (!view.wish && !isLastToLearn(moment)) return null;
-  const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
+  const isTrue = historyOf(moment).isChosen(value);
   const [name, instead] = [quoted(value), insteadOfWish(view, value)];
   const isOneBallot = guaranteesOf(moment).counts_one_ballot;
   return {
@@ -185,7 +185,7 @@ function countedVotes({ moment, id, view, fact: { ballot, value, voters }, repor
 /** @param {Step} step @returns {Telling | null} */
 function learnt({ moment, id, view, fact: { value }, from, message, context }) {
   if (!view.wish && !isLastToLearn(moment) && !context.isByUser) return null;
-  const isTrue = historyOf(moment).chosen.some((tally) => tally.value === value);
+  const isTrue = historyOf(moment).isChosen(value);
   const running = moment.nodes.filter(({ status }) => status === "up");
   const others = running.map((node) => node.id).filter((node) => viewOf(moment, node).decided !== value);
   const isAll = others.length === 0 && running.length > 1 && !view.wish && isTrue;

@@ -148,8 +148,7 @@ function whyAdopted({ moment, id, fact: { value, bound } }) {
   if (options.mutant === "most_frequent")
     return `Node ${id} takes the value that most promises report. The real rule takes that of the highest ballot.`;
   const others = hasBallots(options) ? `, the highest vote in its quorum` : "";
-  const isChosen = historyOf(moment).chosen.some((tally) => tally.value === value);
-  const risk = isChosen
+  const risk = historyOf(moment).isChosen(value)
     ? staysChosen(moment) && "Any two quorums overlap, so it cannot miss a chosen value."
     : `${quoted(value)} is not chosen, but node ${id} cannot know that.`;
   return joined(`${report}${others}.`, risk);
