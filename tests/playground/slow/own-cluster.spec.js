@@ -149,6 +149,7 @@ test("the gallery's search leads to a scenario of another system", async ({ page
   await openOwn(page, "raft");
   await page.locator("#scenarios").click();
   const field = page.getByRole("searchbox");
+  await expect(field).toBeFocused();
   await field.fill("banana");
   await expect(page.locator("#gallery [role=status]")).toHaveText(
     "No scenario answers that. No run mentions “banana”.",
@@ -157,4 +158,14 @@ test("the gallery's search leads to a scenario of another system", async ({ page
   await expect(page.locator("#gallery .found li").first()).toContainText("Lock manager");
   await field.press("Enter");
   await expect(page).toHaveURL(/#\/locks\?lesson=/);
+});
+
+test.describe("on a touch screen", () => {
+  test.use({ hasTouch: true });
+
+  test("the gallery opens without a keyboard", async ({ page }) => {
+    await openOwn(page, "raft");
+    await page.locator("#scenarios").tap();
+    await expect(page.locator("#gallery h1")).toBeFocused();
+  });
 });

@@ -16,7 +16,7 @@ import { Search } from "./search.js";
 /** @param {RunPage} run */
 export function openGallery(run) {
   const { player, view, info, current } = run;
-  // The focus in the field would open a keyboard over the gallery.
+  // The first `autofocus` wins. On a touch screen that is the heading, because the search would open a keyboard over the gallery.
   const isTouched = matchMedia("(pointer: coarse)").matches;
   /** @type {Search | undefined} */
   let search;

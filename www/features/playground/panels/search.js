@@ -68,6 +68,7 @@ export class Search {
           aria-label="Search all scenarios by question"
           placeholder="Ask a question: two leaders, lost write, what if…"
           autocomplete="off"
+          autofocus
           maxlength="200"
           .value=${question}
           @input=${(/** @type {Event} */ event) => this.ask(valueOf(event))}
