@@ -29,6 +29,19 @@ test("the table fits a laptop, loads no simulator, and prints on one page", asyn
     expect((await page.pdf(paper)).toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
 });
 
+test("in a low window the systems' names stay in sight, and do not cover the focus", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await page.goto("./#/six-ways");
+  const head = page.locator("thead");
+  const cell = page.getByRole("link", { name: /^One order/ }).first();
+  const { y } = await cell.boundingBox();
+  await page.locator("#six-ways").evaluate((host, by) => host.scrollBy(0, by - host.offsetTop), y);
+  await expect(page.getByRole("columnheader", { name: /^PBFT/ })).toBeInViewport({ ratio: 1 });
+  await cell.focus();
+  const names = await head.boundingBox();
+  expect((await cell.boundingBox()).y).toBeGreaterThanOrEqual(names.y + names.height);
+});
+
 test("a cell plays its run, and one click leads to another system or back", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto("./#/six-ways");
