@@ -101,8 +101,8 @@ test("an offline tab's edits wait, and the other copy lacks them", () => {
   assert.deepEqual(
     copies.map(({ label, counts }) => [label, counts.get(ann.name)]),
     [
-      ["Ann's tab, offline", 8],
-      ["Bob's tab", 2],
+      ["Ann's editor, offline", 8],
+      ["Bob's editor", 2],
     ],
   );
   assert.deepEqual(writersToShow(copies, [bob.name], 1), [ann.name]);

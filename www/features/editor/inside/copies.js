@@ -23,13 +23,13 @@ export function copiesOf(editors, relay) {
   const isTab = (/** @type {string} */ name) => editors.every((each) => each.name !== name);
   const tabs = (text.room.sync?.peers ?? []).filter(({ name }) => isTab(name));
   const copies = editors.map(({ person, online, replica }) =>
-    copyOf(`${person.name}'s tab${online ? "" : ", offline"}`, replica.version()),
+    copyOf(`${person.name}'s editor${online ? "" : ", offline"}`, replica.version()),
   );
-  for (const { name, version } of tabs) copies.push(copyOf(`${text.author(name).name}'s tab`, version));
+  for (const { name, version } of tabs) copies.push(copyOf(`${text.author(name).name}'s editor`, version));
   // A tab leaves in the same way when it closes, so the drafts tell how many are still there.
   const absent = [...text.room.absent].reverse().slice(0, text.online ? text.offlineTabs : 1);
   for (const [name, version] of absent.filter(([name]) => isTab(name)))
-    copies.push(copyOf(`${text.author(name).name}'s tab, at the last contact`, version));
+    copies.push(copyOf(`${text.author(name).name}'s editor, at the last contact`, version));
   if (relay?.hasLoaded) copies.push(copyOf("The relay", relay.room.copy.replica.version()));
   return copies;
 }
