@@ -3,6 +3,11 @@
 //! A replica answers its clients at once from its own copy. Then it sends the whole copy to the others, and they merge
 //! it. Copies that know the same changes are equal, in whatever order the changes came and however often.
 //!
+//! A plain number cannot be merged: two copies that say 1 may know the same addition, or two different ones. So a counter
+//! keeps what each node has added and subtracted, and a merge takes the greater sum for each node. For example, node 0
+//! adds 2 while node 1 adds 3. `{0: 2}` and `{1: 3}` merge into `{0: 2, 1: 3}`, which reads 5, also after a second merge.
+//! A set tags each insertion, and a removal deletes only the tags that it has seen. So a concurrent insertion survives.
+//!
 //! A rule about the whole, such as "not below zero", is checked against one copy. So two replicas can break it together,
 //! each of them with a change that its own copy allows.
 //!

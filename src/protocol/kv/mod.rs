@@ -1,6 +1,9 @@
 //! A versioned key-value store in which every node accepts writes. Clocks show which version replaced
 //! which. Concurrent versions are all kept until a client resolves the conflict.
 //!
+//! Consensus refuses writes while no majority can be reached. A shopping cart should take them even then. So this store
+//! agrees on no order of the writes, and has to find out afterwards which of them did not know of each other.
+//!
 //! The first N different nodes clockwise from a key's position on a ring store the key. Any of them can
 //! coordinate a request. It acknowledges a write once W nodes have stored it, and answers a read once R
 //! nodes have sent their versions. It does not wait for the others, so replicas may differ. Reads, nodes
