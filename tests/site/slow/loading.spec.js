@@ -50,8 +50,11 @@ const gzippedSize = (paths) =>
   );
 
 const PROFILE = process.env.SYNOD_PROFILE;
-/** The budget is for the published modules. Without their link-time optimisation, Raft's is larger by these bytes. */
-const UNOPTIMISED_BYTES = PROFILE === "published" ? 0 : 35_000;
+/**
+ * The budget is for the published modules. The profile `release` optimises Raft's neither at link time nor for size, so it is
+ * larger by these bytes. After a change of a profile, compare what this test prints for `build` and for `build local`.
+ */
+const UNOPTIMISED_BYTES = PROFILE === "published" ? 0 : 66_000;
 
 test(
   "one's own cluster plays a write after few requests, and at most 750 KB gzipped",
