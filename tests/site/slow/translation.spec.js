@@ -48,6 +48,7 @@ for (const browser of ["Chrome", "Firefox"]) {
 test("while time passes, no text that stands is written again", async ({ page }) => {
   await openOwn(page, "raft");
   await press(page, /^play$/i);
+  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
   await frames(page, 5);
   const before = await page.evaluate(translate, "Chrome");
   expect(before.join()).toContain("Pause");
