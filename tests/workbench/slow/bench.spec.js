@@ -31,16 +31,20 @@ const openFiles = (page, files) =>
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test("28 lines and the whole first failure are in view; search and divider work", async ({ page }) => {
+test("28 lines and all sentences of the first failure are in view; search and divider work", async ({ page }) => {
   await open(page);
   await type(page, paxos.replace("last ? last.value : proposal.value", "proposal.value"));
   await graded(page);
   const scroller = page.locator(".exercise-editor .cm-scroller");
   const { height, width } = await scroller.boundingBox();
   expect(height / (await cursorLine(page).boundingBox()).height).toBeGreaterThanOrEqual(28);
-  for (const part of [scroller, page.locator(".first-failure")])
-    await expect(part).toBeInViewport({ ratio: 1 });
-  await page.locator(".first-failure").getByRole("button", { name: /^Line/ }).click();
+  // "What ran" arrives after the verdict, and can be of any length. Only its start has to be in view.
+  const failure = page.locator(".first-failure");
+  await expect(failure.locator(".exercise-places p").first()).toBeInViewport({ ratio: 1 });
+  const sentences = await failure.locator("li > :is(h3, p)").all();
+  expect(sentences).toHaveLength(3);
+  for (const part of [scroller, ...sentences]) await expect(part).toBeInViewport({ ratio: 1 });
+  await failure.getByRole("button", { name: /^Line/ }).click();
   await expect(cursorLine(page).locator(".cm-lintRange-error").first()).toBeInViewport();
 
   await page.keyboard.press("ControlOrMeta+f");

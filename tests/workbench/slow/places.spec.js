@@ -35,3 +35,13 @@ test("a place in the terminal leads to its step too", async ({ page }, info) => 
   await page.getByRole("button", { name: "Run the code", exact: true }).click();
   await expect.poll(linesThatRan(page), PLAYED).toContain(Number(line));
 });
+
+test("on a phone, the late list of calls does not push the buttons of its failure down", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  await type(page, WRONG);
+  await graded(page);
+  const list = await page.locator(".first-failure .exercise-places").boundingBox();
+  const buttons = await page.locator(".first-failure .exercise-acts").boundingBox();
+  expect(buttons.y).toBeLessThan(list.y);
+});

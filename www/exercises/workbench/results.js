@@ -61,6 +61,8 @@ function drawFailure({ text, rule }, code) {
 }
 
 /**
+ * The list "What ran". It arrives after the verdict and can be long, so it stands last in its check, where it pushes no
+ * sentence of that check out of view.
  * @param {Verdict} verdict
  * @param {ExercisesPage} page
  */
@@ -108,10 +110,10 @@ function drawCheck({ name, demands, deep, extra }, page, above = []) {
       ${!deep || (failure && !isOutdated) ? watch : nothing}
     </div>
     ${failure ? html`<p class="failure bad">${isOutdated ? "Before your last edit: " : ""}${words}</p>` : nothing}
-    ${verdict && !isPending && !repetition ? drawPlaces(verdict, page) : nothing}
     ${!repetition && failure?.text.includes(demands) ? nothing : html`<p>${demands}</p>`}
     ${deep && !verdict && !page.hunter.isBusy ? html`<p>The deep search runs this once the quick checks pass.</p>` : nothing}
     ${verdict?.figures ? html`<p class="figures">${verdict.figures}</p>` : nothing}
+    ${verdict && !isPending && !repetition ? drawPlaces(verdict, page) : nothing}
   </li>`;
 }
 
