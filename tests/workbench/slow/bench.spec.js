@@ -31,7 +31,9 @@ const openFiles = (page, files) =>
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test("28 lines and all sentences of the first failure are in view; search and divider work", async ({ page }) => {
+test("28 lines and all sentences of the first failure are in view; search and divider work", async ({
+  page,
+}) => {
   await open(page);
   await type(page, paxos.replace("last ? last.value : proposal.value", "proposal.value"));
   await graded(page);
