@@ -228,3 +228,23 @@ test("on a phone, a merge leaves both editors in sight, and a mark's offers are 
   for (const offer of await page.locator(".at-cursor .offer").all())
     await expect(offer).toBeInViewport({ ratio: 0.99 });
 });
+
+test("the sample is not called empty while it loads", async ({ page }) => {
+  await page.addInitScript(() => {
+    window.headlines = new Set();
+    const note = () => window.headlines.add(document.querySelector("#editor-story h1")?.textContent);
+    new MutationObserver(note).observe(document, { subtree: true, childList: true, characterData: true });
+    // Draws after each answer of the database, as a slow machine would.
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...args) {
+      const begun = transaction.apply(this, args);
+      begun.addEventListener("complete", () => window.synod?.editor?.draw());
+      return begun;
+    };
+  });
+  await page.goto("./#/editor");
+  await expect(page.locator("#editor-status")).toContainText("In sync with 1 other editor");
+  const headlines = await page.evaluate(() => [...window.headlines].filter(Boolean));
+  expect(headlines).not.toEqual([]);
+  expect(headlines.filter((words) => words.includes("empty"))).toEqual([]);
+});

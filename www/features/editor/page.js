@@ -137,7 +137,8 @@ export class EditorPage {
     const relay = this.sharing?.state;
     if (relay) return { words: sharedStoryWords(relay, text) };
     const isAlone = text.online && text.channelWorks && text.others.length === 0;
-    if (!this.isExpected || !this.isBlank || !isAlone) return null;
+    // Until the view exists, the text may still get its content: the sample, a draft or a file.
+    if (!this.view || !this.isExpected || !this.isBlank || !isAlone) return null;
     const next = { label: "Open a second editor", sign: Columns2, run: () => this.toggle("second") };
     return { words: missingWords(this.title), next: this.second ? undefined : next };
   }
