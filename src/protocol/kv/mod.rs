@@ -11,11 +11,14 @@
 //!
 //! A read returns all versions, and a *context*: a vector of the writes that its client knows now. A
 //! write sends the context along. It replaces the versions that the context covers, and is concurrent
-//! with the others. So only versions that a client has read can be replaced.
+//! with the others. So a client replaces only versions that it has read, or has written itself.
 //!
 //! Such a vector is a *vector clock*, or *version vector*. For example, two clients read version A, and write B and C
 //! at different nodes. Both contexts cover A, and neither covers the other write. The next read returns the *siblings*
 //! B and C. A write with that read's context replaces both.
+//!
+//! What must stay true, with the default options: a version is replaced only by a write that knew of it, and replicas
+//! that have received the same writes have the same siblings. Last-write-wins gives up the first rule.
 //!
 //! A replica numbers its writes over all keys, and never uses a number twice. A *dot* is its name and such a number. A
 //! replica that has lost its disk or handed over a key no longer knows its numbers, so it takes a new name. `reap.rs`

@@ -1,6 +1,9 @@
 //! A lock manager with leases, queues, fencing tokens and deadlock detection, replicated by
 //! [Raft](super::raft).
 //!
+//! Clients on different machines want to take turns at a resource. But a holder can crash, and would then keep its lock
+//! for ever. So a lock is only lent, for a limited time: a *lease*.
+//!
 //! A client that acquires a lock has a session, which its requests renew. When the session expires,
 //! the service releases the client's locks. A service cannot distinguish a dead client from a slow
 //! one. So each grant has a *fencing token*, which is greater than all earlier ones. A protected
@@ -9,6 +12,12 @@
 //!
 //! For example, client A gets token 1, and then stalls. Its lease expires, and B gets token 2 and writes. A wakes
 //! up, and believes that it still holds the lock. The resource has seen token 2, and refuses A's write.
+//!
+//! Clients that hold one lock and wait for another can also form a cycle, a *deadlock*. `waits.rs` finds it, and the
+//! table then refuses one request of that cycle.
+//!
+//! What must stay true: the table never has holders in conflicting modes, a lock's tokens only grow, and each deadlock
+//! that is reported is real.
 //!
 //! The [lock table](LockTable) is a deterministic state machine without a clock. The leader detects
 //! timeouts by its own clock ([`Clocks`]) and proposes a log entry for each. Only that entry

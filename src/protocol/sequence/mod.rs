@@ -10,6 +10,9 @@
 //! messages are lost. After the heal, each vector shows that one edit is missing. The nodes exchange them, and
 //! both put the letters in the same order.
 //!
+//! What must stay true: the text depends only on which edits a replica has, and not on the order of their arrival. A
+//! letter stays between those between which it was typed, and a deletion removes only letters that its author saw.
+//!
 //! This is the editor's own CRDT, which is why a protocol may import `text`. Messages carry the readable edits of
 //! `text/edits.rs`. A mutant can make the replica leave out a rule (`Omission`).
 //!
