@@ -1,0 +1,35 @@
+// Authors copy our views, so all that a view imports is released. docs/authoring/imports.md lists those names.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { read } from "./samples.js";
+import { importsOfViews } from "./view-imports.js";
+
+const GUIDE = "docs/authoring/imports.md";
+const pairsOf = ([file, ...names]) => names.map((name) => `${file} ${name}`);
+
+const LISTED = [...readFileSync(GUIDE, "utf8").matchAll(/^\| `(.*?)` \| (.*?) \|/gm)].flatMap(
+  ([, file, names]) => pairsOf([file, ...names.match(/[\w$]+/g)]),
+);
+const unlisted = (pairs) => pairs.filter((pair) => !LISTED.includes(pair));
+
+test("each name that the guide lists can be imported", async () => {
+  const missing = [];
+  for (const pair of LISTED) {
+    const [file, name] = pair.split(" ");
+    if (!(name in (await import(`../../${file}`)))) missing.push(pair);
+  }
+  assert.deepEqual(missing, [], "keep a deprecated alias");
+});
+
+for (const release of ["a49579a7", "8caf3ed1"])
+  test(`the guide still lists what the views of ${release} import`, () => {
+    const lines = read(release, "view-imports.txt").trim().split("\n");
+    assert.deepEqual(unlisted(lines.flatMap((line) => pairsOf(line.split(" ")))), []);
+  });
+
+test("our views import only what the guide lists", () => {
+  const imports = importsOfViews();
+  assert.ok(imports.includes("www/run/ring/ring.js drawRing"));
+  assert.deepEqual(unlisted(imports), [], `add these to ${GUIDE}, which promises to keep them`);
+});
