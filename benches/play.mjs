@@ -52,7 +52,7 @@ async function measure(protocol) {
   /** Draws the moment after a change. @param {unknown} [_] the result of that change */
   const show = (_) => {
     player.judgeNow();
-    paint(view, picture, momentOf(player, director.story()), SIZE);
+    paint(view, picture, momentOf(player, director.guide.story()), SIZE);
   };
   own.setSwitch("traffic", true);
   const opening = timed(() => {
@@ -67,7 +67,7 @@ async function measure(protocol) {
     const actions = traffic(randomOf([turn]), { turn, client: player.you, nodes, options });
     for (const isKept of [false, true]) {
       times.action.push(timed(() => show(player.act(actions))));
-      for (let k = 0; k < 5; k++) times.Next.push(timed(() => show(director.move(1))));
+      for (let k = 0; k < 5; k++) times.Next.push(timed(() => show(director.guide.step(1))));
       if (!isKept) times.undo.push(timed(() => show(player.undo())));
     }
     times.save.push(timed(() => own.kept.flush()));

@@ -69,7 +69,8 @@ type Mark = import("./run/picture/types").Mark;
 type MessageLabel = import("./run/picture/types").MessageLabel;
 type Drawing = import("./run/picture/drawing.js").Drawing;
 type Director = import("./run/story/director.js").Director;
-type Story = import("./run/story/director.js").Story;
+type Guide = import("./run/story/types").Guide;
+type Story = import("./run/story/types").Story;
 type Lesson = import("./run/story/lessons.js").Lesson;
 
 // The exercises.

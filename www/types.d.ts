@@ -265,6 +265,8 @@ export interface OwnView {
      * event's node.
      */
     node?: number | null;
+    /** The id of that event. A view need not set it. */
+    event?: number;
     /** The node that `watch` is about. The inspector shows it after a crash or a violation. */
     watched?: number | null;
     /** What the picture should show and outline. The default outline is `node`. */
@@ -282,6 +284,8 @@ export interface OwnView {
     moment?: Moment,
   ): string[];
   facts(detail: NodeDetail, details?: Details): [name: string, value: string][];
+  /** What a run has come to, for the comparison of two runs. It gets the running nodes, of which there is at least one. */
+  outcome?: (nodes: NodeDetail<any>[]) => [name: string, words: string][];
   /** A question that the user can ask about a node that has not crashed. */
   question: (node: NodeSummary) => string;
   /** How many nodes of a large cluster the diagram shows. Overrides the page's default. */

@@ -117,7 +117,7 @@ export class Film {
     const { run, motion, guard, last } = this;
     const { player, director, view, desk } = run;
     player.lastTick = this.realNow;
-    director.tick((this.realNow += FRAME_MS));
+    director.guide.tick((this.realNow += FRAME_MS));
     player.judgeNow();
     guard.update(director, this.realNow);
     const { story } = guard;
@@ -130,7 +130,7 @@ export class Film {
     // To open another client's card is an action too, although the run does not change.
     const opened = desk?.opened;
     const hasActed = last?.entries !== entries || last.played !== played || last.opened !== opened;
-    const { log } = director;
+    const log = director.guide.found?.log ?? { lines: [] };
     for (const line of log.lines) if (!this.lines.has(line)) this.lines.set(line, line.headline);
     const { isGliding } = motion;
     const frame = { story, log, moment, drawing, entries, played, opened, hasActed, isGliding };
@@ -178,7 +178,7 @@ export class Film {
   /** Pausing changes neither the headline nor the place of anything. */
   pause() {
     // The words on screen may be some frames old.
-    const { headline } = this.run.director.story();
+    const { headline } = this.run.director.guide.story();
     this.run.player.pause();
     const { story } = this.frame();
     if (!this.run.stop) assert.equal(story.headline, headline, "A pause changes the headline");
@@ -187,7 +187,7 @@ export class Film {
   /** Presses Next, and films the way there. */
   next() {
     const { director, player } = this.run;
-    director.glide();
+    director.guide.glide();
     this.take(5000, () => !player.playing);
     assert.ok(!player.playing, "Next does not arrive");
   }

@@ -41,13 +41,13 @@ export class FreeRun {
 
   /** The stop at the current moment, if there is one. */
   get stop() {
-    return this.director.hasStops ? this.director.free.stop : undefined;
+    return this.director.guide.found?.stop;
   }
 
   /** The words and marks on screen. */
   story() {
     this.player.judgeNow();
-    return this.director.story();
+    return this.director.guide.story();
   }
 
   /** Applies one gesture, and returns the story. */
@@ -68,19 +68,20 @@ export class FreeRun {
   }
 
   next() {
-    this.director.move(1);
+    this.director.guide.step(1);
     return this.story();
   }
 
   back() {
-    this.director.move(-1);
+    this.director.guide.step(-1);
     return this.story();
   }
 
   /** Presses Next until it finds no stop, and returns the stops. */
   stops(most = 60) {
     const stops = [];
-    while (stops.length < most && this.director.hasNext && (this.next(), this.stop)) stops.push(this.stop);
+    while (stops.length < most && this.director.guide.hasNext && (this.next(), this.stop))
+      stops.push(this.stop);
     return stops;
   }
 
@@ -90,7 +91,7 @@ export class FreeRun {
     if (!player.playing) player.play();
     for (let k = 0; k < count && player.playing; k++) {
       const realNow = player.lastTick + FRAME_MS;
-      director.tick(realNow);
+      director.guide.tick(realNow);
       yield realNow;
     }
   }

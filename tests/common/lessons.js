@@ -51,7 +51,7 @@ export const guided = (lesson, rule = -1) => directorOf(scenarioOf(lesson, rule)
 /** Paints the director's current moment. */
 export function painted(director, size, picture = director.picture) {
   director.player.frame();
-  return paint(director.view, picture, momentOf(director.player, director.story()), size);
+  return paint(director.view, picture, momentOf(director.player, director.guide.story()), size);
 }
 
 /** Lists what is wrong with a drawing. */

@@ -126,7 +126,7 @@ export async function tryRequests(protocol, seeds, seeded) {
       if (!(error instanceof assert.AssertionError)) throw error;
       failures.push(`SYNOD_SEED=${seed}: ${error.message}\n${JSON.stringify(player.scenario.script)}`);
     } finally {
-      run.director.free.finder.free();
+      run.director.close();
       player.close();
     }
   }

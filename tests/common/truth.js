@@ -7,6 +7,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { codeOf } from "../../www/run/story/code.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { picturesOf } from "../../www/run/picture/paint.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
@@ -79,7 +80,7 @@ function checkWords(run, story, moment) {
   assertWellFormed(stop.name, "The stop's name");
   const isAtNode = stop.kind === "decision" && stop.event.node !== null && stop.event.kind !== "lose";
   if (isAtNode && view.play?.story?.code)
-    assert.ok(director.code().lit.length > 0, "The decision lights no line of the pseudocode");
+    assert.ok(codeOf(director).lit.length > 0, "The decision lights no line of the pseudocode");
 }
 
 function checkPicture({ picture, size, drawing }, story, stop, isFirst) {
@@ -132,7 +133,7 @@ class Trial {
     }));
     this.drawing = drawings[0].drawing;
     // The named steps have their own tests.
-    if (run.director.isGuided) return;
+    if (run.director.tour.isOn) return;
     if (SYNOD_SAVE)
       await run.save(SYNOD_SAVE, `${this.name}-${String(this.checked).padStart(2, "0")}`, picture);
     this.checked++;
@@ -170,11 +171,11 @@ class Trial {
     await this.check();
     for (let k = 0; k < MOVES; k++) {
       if (this.move()) await this.check();
-      if (run.director.isGuided) continue;
+      if (run.director.tour.isOn) continue;
       for (let presses = this.below(PRESSES_MAX + 1); presses > 0; presses--) {
         const isBack = this.random() < 0.08;
         this.log.push(isBack ? "Back" : "Next");
-        run.director.move(isBack ? -1 : 1);
+        run.director.guide.step(isBack ? -1 : 1);
         await this.check();
         if (!run.stop) break;
       }
@@ -203,9 +204,9 @@ class Trial {
       run.player.play();
       film.take(200 + this.below(1500));
       this.log.push(`Pause at ${run.player.now} ms`);
-      if (!run.director.isGuided) film.pause();
+      if (!run.director.tour.isOn) film.pause();
       await this.check();
-      if (this.random() < 0.5 || !run.director.hasNext) continue;
+      if (this.random() < 0.5 || !run.director.guide.hasNext) continue;
       this.log.push("Next");
       film.next();
     }
@@ -216,7 +217,7 @@ class Trial {
   async checkLines(lines) {
     const { run } = this;
     const { free } = run.director;
-    for (const stop of run.director.isGuided ? [] : free.passed.filter((each) => lines.has(each))) {
+    for (const stop of run.director.tour.isOn ? [] : free.passed.filter((each) => lines.has(each))) {
       this.log.push(`Click on “${stop.headline}”`);
       free.goToStop(stop);
       assert.equal(run.story().headline, lines.get(stop));
@@ -313,7 +314,7 @@ async function tryAll(context, { protocol, judge, variants }, seeds, way) {
       if (failures.length === REPORTED_MAX) break;
     } finally {
       checked += trial.checked;
-      run.director.free.finder.free();
+      run.director.close();
       if (!run.player.dead) run.player.close();
     }
   }

@@ -5,7 +5,7 @@ import { freeName, divergedAt, without } from "../../www/run/player/branches.js"
 import { outcomeOf } from "../../www/run/panels/branches.js";
 import { faultBands } from "../../www/run/stage/bands.js";
 import { directorOf } from "../common/lessons.js";
-import { started } from "../common/modules.js";
+import { started, viewFor } from "../common/modules.js";
 
 /** A first run, one that left it at 560, one that left that at 700, and a run of its own. */
 const forks = [
@@ -76,7 +76,7 @@ test("branches are compared by what their protocol has", async () => {
   ])) {
     const { run } = await started(protocol);
     const report = run(JSON.parse(readFileSync(`www/content/scenarios/${protocol}/${lesson}.json`, "utf8")));
-    const outcome = outcomeOf(report);
+    const outcome = outcomeOf(report, await viewFor(protocol));
     assert.deepEqual(
       outcome.map(([name]) => name),
       [...names, "Answered", "Violations", "Runs for"],

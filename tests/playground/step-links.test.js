@@ -45,7 +45,7 @@ test("a link to a step opens it after the steps were reworded and one was added"
   const added = { id: "added", name: "No majority", when: "start", headline: "A", why: "B" };
   const after = await guided({ ...splitVote, guide: { steps: [added, ...reworded(splitVote.guide.steps)] } });
   assert.equal(goToPlace(after, { step: fields.step }), "");
-  assert.deepEqual([after.index, after.player.now], [3, before.player.now]);
+  assert.deepEqual([after.guide.index, after.player.now], [3, before.player.now]);
   assert.deepEqual(lessonFields(after), fields);
 });
 

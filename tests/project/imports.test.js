@@ -42,3 +42,12 @@ test("the npm package has each file that it imports, and no build script", () =>
   );
   assert.ok(!files.some((path) => path.startsWith("tools")));
 });
+
+test("www/run reads no field of a node's view, which only its protocol knows", () => {
+  const fields = /\bview\??\.(term|primary|mode|commit|executed|decided|log)\b/;
+  const files = [...IMPORTS.keys()].filter((file) => file.startsWith("www/run/"));
+  assert.deepEqual(
+    files.filter((file) => fields.test(readFileSync(file, "utf8"))),
+    [],
+  );
+});

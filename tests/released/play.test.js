@@ -88,7 +88,7 @@ for (const [source, open] of Object.entries({
       STEPS,
     );
     director.goTo(0);
-    const { headline, watch } = director.story();
+    const { headline, watch } = director.guide.story();
     assert.deepEqual(
       [director.player.scenario.title, headline, watch],
       [expected.title, expected.headline, expected.sentence],

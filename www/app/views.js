@@ -45,7 +45,11 @@ export function viewOf(info) {
     node: (node, detail) => forgerLook(node, view.node(node, detail)),
     headline: (state) => {
       const story = forgedStory(state, view.headline(state, details));
-      return { node: state.recent.findLast(({ text }) => text === story.headline)?.node, ...story };
+      // A view without decisions may quote an event.
+      const event = view.play?.story
+        ? undefined
+        : state.recent.findLast(({ text }) => text === story.headline);
+      return { node: event?.node, event: event?.id, ...story };
     },
     explain: (detail, now, options, _, moment) => view.explain(detail, now, options, details, moment),
     facts: (detail) => view.facts(detail, details),

@@ -13,7 +13,7 @@ import { goToPlace, ruleIndex } from "./links/place.js";
 import { keptSpeed } from "./player/pace.js";
 import { StepList } from "./panels/step-list.js";
 import { TimeBar } from "./panels/time-bar.js";
-import { drawNamed, drawTransport, nextMove } from "./panels/transport.js";
+import { drawSteps, drawTransport, nextMove } from "./panels/transport.js";
 import { errorWords, notice, noticeError } from "../lib/notices.js";
 import { Player } from "./player/player.js";
 import { Stage } from "./stage/stage.js";
@@ -166,7 +166,7 @@ export class Scene {
     if (wrong || !director) return wrong;
     director.begin(lesson, rule);
     director.player.pause();
-    if (director.isGuided) director.start();
+    director.start();
     this.restart = () => this.showLesson(lesson, { rule: place.rule });
     const missing = goToPlace(director, place);
     if (missing) notice(missing, { bad: true });
@@ -211,13 +211,13 @@ export class Scene {
     const { player, director } = this;
     if (!player || !director || !this.isSeen) return;
     if (this.callbacks.tick) this.callbacks.tick(realNow);
-    else director.tick(realNow);
+    else director.guide.tick(realNow);
     if (player.dead) return;
     player.judge(realNow);
     this.callbacks.followed?.();
     // The callback may have moved the player.
     player.frame();
-    const isDue = realNow - this.writtenAt > BAR_MS || this.story.isStep !== director.index >= 0;
+    const isDue = realNow - this.writtenAt > BAR_MS || this.story.isStep !== director.guide.index >= 0;
     if (this.guard.update(director, realNow)) this.drawStory(director);
     if (player.playing ? isDue : player.version !== this.writtenVersion) {
       [this.writtenAt, this.writtenVersion] = [realNow, player.version];
@@ -245,7 +245,7 @@ export class Scene {
     const story = (this.story = this.guard.story);
     const { violationNow: past } = director.player;
     // A scene has no line of properties, so its sentence names an earlier violation.
-    const isPast = past && !story.broken && !story.isStep && director.index < 0;
+    const isPast = past && !story.broken && !story.isStep && director.guide.index < 0;
     const watch = isPast
       ? `✕ Earlier, at ${inMs(past.at_ms)}, this run violated the property “${past.invariant}”.`
       : story.watch;
@@ -258,15 +258,14 @@ export class Scene {
 
   /** @param {Director} director */
   drawBar(director) {
-    const { player } = director;
+    const { player, guide } = director;
     const { playing } = player;
     const more = this.callbacks.more?.() ?? nothing;
     if (this.callbacks.moves) {
-      const back = { label: "Back", isPossible: director.hasPrevious, run: () => director.move(-1) };
-      const next = nextMove(director);
-      const steps = drawNamed(director);
+      const back = { label: "Back", isPossible: guide.hasPrevious, run: () => director.guide.step(-1) };
+      const steps = drawSteps(guide, (index) => director.goTo(index));
       return html`<div class="transport">
-          ${drawTransport(player, back, next, !this.callbacks.quiet)}
+          ${drawTransport(player, back, nextMove(guide), !this.callbacks.quiet)}
           <button aria-label="Start again" title="Start again" @click=${() => this.restart()}>
             ${icon(RotateCcw)}
           </button>
@@ -332,8 +331,8 @@ export function timeKeys({ director, callbacks }) {
   if (!callbacks.moves) return [play];
   return [
     play,
-    { ...COMMON.next, run: () => director.glide(), when: () => director.hasNext },
-    { ...COMMON.previous, run: () => director.move(-1), when: () => director.hasPrevious },
+    { ...COMMON.next, run: () => director.guide.glide(), when: () => director.guide.hasNext },
+    { ...COMMON.previous, run: () => director.guide.step(-1), when: () => director.guide.hasPrevious },
     { ...COMMON.on, run: () => director.player.stepOn() },
     { ...COMMON.back, run: () => director.player.stepBack() },
   ];

@@ -71,7 +71,7 @@ test("Page Up retraces what Page Down has shown, from a saved step or time", asy
       if (document.getElementById("lecture").ariaBusy === "true") return null;
       return [
         document.querySelector(".lecture-moves span").textContent,
-        director?.index,
+        director?.guide.index,
         director?.player.now,
       ].join();
     });

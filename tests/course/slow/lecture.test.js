@@ -12,8 +12,8 @@ function screenOf(director) {
   const { player } = director;
   const nodes = player.frame().everyNode();
   player.judge(0);
-  const { headline, watch } = director.story();
-  return { nodes, headline, watch, step: director.index, now: player.now, position: player.position };
+  const { headline, watch } = director.guide.story();
+  return { nodes, headline, watch, step: director.guide.index, now: player.now, position: player.position };
 }
 
 /** Returns a function that passes on the lecturer's slide, and compares both screens. */
@@ -42,7 +42,7 @@ for (const protocol of PROTOCOLS.filter((name) => name !== "custom"))
     ))
       for (const rule of [-1, ...lesson.rules.keys()]) {
         const lecturer = await guided(lesson, rule);
-        if (!lecturer.isGuided) continue;
+        if (!lecturer.tour.isOn) continue;
         const compare = followerOf(lecturer);
         for (const index of [...lecturer.steps.keys(), lecturer.steps.length, 1]) {
           lecturer.goTo(index);

@@ -148,7 +148,7 @@ test("the steps show the quorums overlap, and then compare the vectors", async (
       .join(" ");
   };
   const overlap = drawnAt(4);
-  assert.match(director.story().headline, /Node 2 is in both quorums/);
+  assert.match(director.guide.story().headline, /Node 2 is in both quorums/);
   for (const words of [/Write quorum for “Rome”/, /Read quorum/, /In both quorums/])
     assert.match(overlap, words);
   assert.match(drawnAt(5), /“Rome” is newer/);

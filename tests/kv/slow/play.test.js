@@ -41,11 +41,11 @@ function pressed(run, name, size = FREE_SIZES.laptop, typed = {}) {
 async function stopsOf(scenario, each = () => {}) {
   const run = new FreeRun(await directorOf(scenario));
   const stops = [];
-  while (run.director.hasNext && stops.length < 150) {
+  while (run.director.guide.hasNext && stops.length < 150) {
     const story = run.next();
     if (run.stop) (stops.push(run.stop), each(run, story));
   }
-  run.director.free.finder.free();
+  run.director.close();
   run.player.close();
   return stops;
 }

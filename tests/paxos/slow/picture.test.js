@@ -20,7 +20,7 @@ function seek({ player }, ms) {
 async function drawingAt(lesson, ms, { rule = -1, picture } = {}) {
   const director = await guided(named(lesson), rule);
   seek(director, ms);
-  assert.equal(director.index, -1);
+  assert.equal(director.guide.index, -1);
   return painted(director, SIZES.laptop, picture);
 }
 
@@ -143,7 +143,7 @@ test("the fifth step shows how the shared acceptor forces the value", async () =
   const director = await guided(named("shared-acceptor"));
   director.goTo(4);
   const drawn = textsOf(painted(director, SIZES.laptop)).join(" ");
-  assert.equal(director.story().headline, "Node 4 must propose A, not B");
+  assert.equal(director.guide.story().headline, "Node 4 must propose A, not B");
   for (const words of ["In both majorities", "I accepted A in ballot 1.0", "Quorum that promised ballot 2.4"])
     assert.ok(drawn.includes(words), `${words}: ${drawn}`);
 });

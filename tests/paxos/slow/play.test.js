@@ -1,6 +1,7 @@
 // Free play with Paxos, by the buttons of the picture. And the names of ballots in all texts that authors wrote.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { codeOf } from "../../../www/run/story/code.js";
 import { freeStory } from "../../../www/run/story/headline.js";
 import { figuresOf, scenarioOf } from "../../../www/features/course/article/parts.js";
 import { press } from "../../../www/run/controls/forms.js";
@@ -110,7 +111,7 @@ test("of three values at three acceptors, none is forced before a quorum has pro
   click(run, "proposer 0");
   run.player.seek(run.player.now + 1);
   run.player.frame();
-  assert.match(freeStory(run.director, false).watch, /Another promise may still change the value/);
+  assert.match(freeStory(run.director.free, false).watch, /Another promise may still change the value/);
   assert.ok(nextUntil(run, /^Node 0 must propose C, not F$/).includes("Node 0 hears of B from node 1"));
 });
 
@@ -121,7 +122,7 @@ test("a left-out rule shows in the pseudocode, and lets a second value be chosen
   click(run, "proposer 1");
   nextUntil(run, /contradicts the chosen value/);
   assert.match(run.story().watch, /Node 1 has ignored a reported vote/);
-  assert.ok(run.director.code().lit.some(({ line }) => line.code.includes("(broken)")));
+  assert.ok(codeOf(run.director).lit.some(({ line }) => line.code.includes("(broken)")));
   nextUntil(run, /^Two values are chosen$/);
 });
 

@@ -106,7 +106,7 @@ test("a replica that leaves its view alone does not hide the work of the others"
 
 test("the story of a view change begins with the request", async () => {
   const director = await atStep("kept-through-a-view-change", "The request");
-  assert.equal(director.index, 0);
+  assert.equal(director.guide.index, 0);
   assert.deepEqual(textsIn(painted(director, SIZES.laptop), "request"), ["Request", "B"]);
 });
 

@@ -37,7 +37,7 @@ test("“Stop at each step” pauses playback until a key is pressed, and is rem
       (from) => !window.synod.player.playing && window.synod.player.position > from,
       before,
     );
-    expect(await page.evaluate(() => window.synod.page.director.free.isAtStop)).toBe(true);
+    expect(await page.evaluate(() => window.synod.page.director.free.stop !== undefined)).toBe(true);
   }
   await page.reload();
   await expect(await stopSwitch(page)).toBeChecked();
@@ -236,7 +236,9 @@ test("a jump while playback has stopped at a step shows the headline of the new 
   await page.goto("./#/raft?counterexample=old_term_commit");
   await page.waitForFunction(
     () =>
-      window.synod?.player?.sim && !window.synod.player.playing && window.synod.page.director.free.isAtStop,
+      window.synod?.player?.sim &&
+      !window.synod.player.playing &&
+      window.synod.page.director.free.stop !== undefined,
   );
   await page.evaluate(() => window.synod.player.seek(1300));
   await expect(page.locator("#headline")).toContainText("Earlier in this run: a leader lacks");

@@ -25,11 +25,11 @@ async function pairOf(scenarios, lessons) {
 function walk(pair, way) {
   const seen = [];
   for (;;) {
-    seen.push(pair.directors.map(({ index }) => index));
+    seen.push(pair.directors.map(({ guide }) => guide.index));
     const [left, right] = pair.players.map(({ now }) => now);
     if (!pair.isRecap) assert.ok(Math.abs(left - right) < 0.001, `the runs are at ${left} and ${right} ms`);
     if (!(way > 0 ? pair.hasNext : pair.hasPrevious)) return seen;
-    pair.move(way);
+    pair.step(way);
   }
 }
 
@@ -44,7 +44,7 @@ for (const protocol of PROTOCOLS.filter((name) => name !== "custom"))
         assert.equal(variant.steps.length, lesson.guide.without[k].steps.length, name);
         pair.restart();
         const forward = walk(pair, 1);
-        assert.equal(variant.story().watch, rule.then, name);
+        assert.equal(variant.guide.story().watch, rule.then, name);
         pair.directors.forEach(({ steps }, side) => {
           const skipped = steps.filter((_, index) => !forward.some((stop) => stop[side] === index));
           assert.deepEqual(skipped, [], name);
@@ -75,22 +75,22 @@ test("a change of the time stays in the future that a step has chosen", async ()
   for (const step of [branch - 1, branch]) {
     pair.goToStep(0, step);
     pair.seek(pair.clock.now + 0.01);
-    assert.equal(left.loaded.scenario, left.steps[step].scenario);
-    pair.move(-1);
-    assert.equal(left.index, step);
+    assert.equal(left.tour.loaded.scenario, left.steps[step].scenario);
+    pair.step(-1);
+    assert.equal(left.guide.index, step);
   }
 });
 
 test("runs that no ready scenario describes have no named steps", async () => {
   const lessons = lessonsOf("pbft");
   const scenarios = bothWays({ ...lessons[0].scenario, seed: 987 }, lessons[0].rules[0]);
-  assert.equal((await pairOf(scenarios, lessons)).isGuided, false);
+  assert.equal((await pairOf(scenarios, lessons)).steps.length, 0);
 });
 
 async function resultsIn(scenarios) {
-  const { players } = await pairOf(scenarios, []);
+  const { players, directors } = await pairOf(scenarios, []);
   for (const player of players) player.judgeNow();
-  return players.map((player) => Object.fromEntries(resultsOf(player)));
+  return directors.map((director) => Object.fromEntries(resultsOf(director)));
 }
 
 test("the results do not call one value chosen when two are", async () => {

@@ -139,10 +139,10 @@ test("a changed run has no end, and undo brings the end and the steps back", asy
   player.seek(player.until);
   assert.ok(player.isOver);
   player.act(crash(0));
-  assert.ok(!player.isOver && !director.isGuided);
+  assert.ok(!player.isOver && !director.tour.isOn);
   assert.ok(player.scenario.until_ms > player.now + 5000);
   player.undo();
-  assert.ok(player.isOver && director.isGuided);
+  assert.ok(player.isOver && director.tour.isOn);
   assert.equal(player.scenario.until_ms, lesson.scenario.until_ms);
 });
 

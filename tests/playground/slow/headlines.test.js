@@ -19,14 +19,14 @@ async function open(protocol, name, rule = -1) {
 function storyOf(director) {
   director.player.frame();
   director.player.judgeNow();
-  return director.story();
+  return director.guide.story();
 }
 
 /** Presses Next until the run is over, and returns the headlines. */
 function headlinesOf(director) {
   const seen = [];
   while (!director.player.isOver && seen.length < 60) {
-    director.move(1);
+    director.guide.step(1);
     seen.push(storyOf(director).headline);
   }
   return seen;
@@ -62,7 +62,10 @@ test("Back goes through the very moments at which Next stopped", async () => {
   const director = await open("pbft", "silent-primary");
   const { player } = director;
   player.seek(0);
-  const stops = (way) => [player.now, ...Array.from({ length: 8 }, () => (director.move(way), player.now))];
+  const stops = (way) => [
+    player.now,
+    ...Array.from({ length: 8 }, () => (director.guide.step(way), player.now)),
+  ];
   const forward = stops(1);
   assert.ok(new Set(forward).size > 6);
   assert.deepEqual(stops(-1), forward.reverse());

@@ -90,7 +90,7 @@ test("time stands still while the user aims, and does not catch up", async () =>
   film.take(500);
   assert.deepEqual([player.now, player.playing], [now, true]);
   player.isInterrupted = () => false;
-  run.director.tick(player.lastTick + 60_000);
+  run.director.guide.tick(player.lastTick + 60_000);
   assert.ok(player.now > now && player.now < now + 1);
 });
 

@@ -68,14 +68,13 @@ test("Next glides to a step of a ready scenario, which the address then names", 
   await openRun(page, "raft?lesson=leader-crash");
   const glides = await page.evaluate(() => {
     document.querySelector("#transport .next").click();
-    return window.synod.page.director.isGliding;
+    return window.synod.page.director.guide.isGliding;
   });
   expect(glides).toBe(true);
   await expect(page).toHaveURL(/step=/);
-  expect(await page.evaluate(() => [window.synod.page.director.index, window.synod.player.playing])).toEqual([
-    1,
-    false,
-  ]);
+  expect(
+    await page.evaluate(() => [window.synod.page.director.guide.index, window.synod.player.playing]),
+  ).toEqual([1, false]);
 });
 
 test("of the stored paces, only “Wait for a key” stops at each step", async ({ page }) => {

@@ -57,7 +57,7 @@ function meaningOf(source, view, story, uses) {
 function assertSameMeaning(director, hidden, where) {
   const { player, view } = director;
   player.frame();
-  const story = director.story();
+  const story = director.guide.story();
   // An author may select a message by its text.
   const mark = { ...story.mark, messages: story.mark.messages?.filter(({ text }) => text === undefined) };
   // Only the real player knows its lesson.

@@ -19,7 +19,7 @@ function standing({ player, view }) {
 async function said(scenario, most = 30) {
   const run = new FreeRun(await directorOf(scenario));
   const lines = [];
-  for (let k = 0; k < most && run.director.hasNext; k++) {
+  for (let k = 0; k < most && run.director.guide.hasNext; k++) {
     const { headline, watch } = run.next();
     lines.push(`${headline}. ${watch}`, standing(run));
   }

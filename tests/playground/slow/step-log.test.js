@@ -11,7 +11,7 @@ const request = (op, node) => ({ do: "request", client: 0, op, node });
 const write = (node) => request({ put: ["x", 42] }, node);
 const crash = { do: "crash", node: 0 };
 const wordsOf = (lines) => lines.map(({ headline }) => headline);
-const linesOf = (run) => wordsOf(run.director.log.lines);
+const linesOf = (run) => wordsOf(run.director.free.log.lines);
 
 /** Plays some virtual time, and returns the words on screen in each frame of 40 ms. */
 function watch(run, ms) {
@@ -74,7 +74,7 @@ for (const [protocol, actions, state, lines, reason] of [
       assert.ok(seconds >= sentence.split(" ").length / 5, `${seconds} s for “${sentence}”`);
     }
     assert.match(linesOf(run).join(" | "), lines);
-    assert.match(run.director.log.explained.why, reason);
+    assert.match(run.director.free.log.explained.why, reason);
     const idle = new Set(watch(run, 100).map(({ headline, watch }) => watch && headline));
     assert.deepEqual([...idle], [stories.at(-1).headline], "heartbeats change nothing");
   });
@@ -96,7 +96,7 @@ test("a short list keeps the explained step, then the action, then the newest li
   watch(run, 60);
   const [asked, added, commits, confirmed] = linesOf(run);
   assert.deepEqual(
-    [1, 2, 3, 4].map((count) => wordsOf(linesFor(run.director.log, count))),
+    [1, 2, 3, 4].map((count) => wordsOf(linesFor(run.director.free.log, count))),
     [[commits], [asked, commits], [asked, commits, confirmed], [asked, added, commits, confirmed]],
   );
 });
@@ -106,7 +106,7 @@ test("the next action begins a new list, and Undo brings the old one back", asyn
   watch(run, 60);
   const before = linesOf(run);
   run.act(crash);
-  assert.deepEqual([linesOf(run), run.director.log.explained], [["You crashed node 0"], undefined]);
+  assert.deepEqual([linesOf(run), run.director.free.log.explained], [["You crashed node 0"], undefined]);
   run.player.undo();
   assert.deepEqual(linesOf(run), before);
 });
@@ -132,9 +132,9 @@ test("a stale read stays the explained step, also if it is found after its line 
     run.act(action);
     player.seek(player.now + 200);
   }
-  assert.match(run.director.log.explained.headline, /asks for votes/);
+  assert.match(run.director.free.log.explained.headline, /asks for votes/);
   player.judgeNow();
-  assert.match(run.director.log.explained.headline, /^Stale read/);
+  assert.match(run.director.free.log.explained.headline, /^Stale read/);
 });
 
 test("a dropped response explains the wait, and the end does not doubt that the request arrived", async () => {
@@ -147,7 +147,7 @@ test("a dropped response explains the wait, and the end does not doubt that the 
   run.act({ do: "drop", message: reply.id });
   assert.match(watch(run, 20).at(-1).watch, /^The request still waits\. The response was lost/);
   watch(run, 200);
-  assert.match(run.director.log.lines.at(-1).why, /^A node has answered your request/);
+  assert.match(run.director.free.log.lines.at(-1).why, /^A node has answered your request/);
 });
 
 test("the deprecated `narrator.toHeadline` still goes to the next step", async () => {

@@ -162,7 +162,7 @@ test("each protocol opens with few words in its headline, picture and steps", as
     const director = await guided(lessonsOf(protocol)[0]);
     director.start();
     const { texts } = painted(director, SIZES.laptop);
-    const { headline, watch } = director.story();
+    const { headline, watch } = director.guide.story();
     const names = director.steps.map(({ name }) => name);
     const all = [headline, watch, ...names, ...texts.map(({ text }) => text)].join(" ");
     const words = all.split(/\s+/).filter((word) => /\p{L}/u.test(word));

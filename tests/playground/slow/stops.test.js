@@ -1,6 +1,7 @@
 // The story of a free run: its stops, its playback, and why a request cannot finish.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { codeOf } from "../../../www/run/story/code.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { holdMessage } from "../../../www/run/stage/frame.js";
 import { branchName } from "../../../www/run/story/actions.js";
@@ -147,10 +148,10 @@ test("a glide ends where Next goes, also if Next is pressed on the way", async (
   const [run, stepped] = [await freePlay("raft"), await freePlay("raft")];
   for (const each of [run, stepped]) each.act(write(each, 42));
   const [, second] = stepped.stops();
-  run.director.glide();
+  run.director.guide.glide();
   Array.from(run.frames(2));
   assert.ok(run.player.playing);
-  run.director.glide();
+  run.director.guide.glide();
   Array.from(run.frames(100));
   assert.deepEqual([run.player.place, run.player.playing], [second.place, false]);
 });
@@ -166,7 +167,7 @@ test("during playback, the words on screen are those of the moment that is drawn
     caption.update(run.director, realNow);
     const { watch } = caption.story;
     sentences.add(watch);
-    if (watch) assert.equal(watch, run.director.story().watch);
+    if (watch) assert.equal(watch, run.director.guide.story().watch);
   }
   assert.ok(sentences.size > 2);
 });
@@ -194,7 +195,7 @@ test("a link to a run still speaks of you", async () => {
 test("a decision lights its line of the pseudocode", async () => {
   const run = await freePlay("raft");
   run.act(write(run, 42));
-  const lit = [1, 2, 3].map(() => (run.next(), run.director.code().lit.at(-1)?.line.code));
+  const lit = [1, 2, 3].map(() => (run.next(), codeOf(run.director).lit.at(-1)?.line.code));
   assert.ok(lit.every(Boolean) && new Set(lit).size > 1, String(lit));
 });
 
@@ -217,7 +218,7 @@ test("the line of an action stays as it was, while the sentence counts the votes
   const { headline, watch } = run.act([{ do: "drop", message: 27 }]);
   assert.match(watch, /It has 1 of the 3 votes/);
   run.player.seek(162);
-  const [line] = run.director.log.lines;
+  const [line] = run.director.free.log.lines;
   assert.deepEqual([line.headline, line.why], [headline, watch]);
   assert.match(run.story().watch, /It has 2 of the 3 votes/);
 });

@@ -22,7 +22,7 @@ function passes(ticker, tour = ticker.tour) {
   player.play();
   for (let frame = 0; player.playing; frame++) {
     assert.ok(frame < 5000, "playback does not pause");
-    ticker.tick(player.lastTick + 50);
+    (ticker.guide ?? ticker).tick(player.lastTick + 50);
     seen.add(tour.reached);
   }
   return [...seen].slice(1);
@@ -35,7 +35,7 @@ test("playback passes each step, also in another future, and pauses at the last"
   assert.deepEqual(passes(director), upTo(director.steps.length - 1));
   assert.deepEqual(director.player.place, director.steps.at(-1).place);
   passes(director);
-  assert.deepEqual([director.isRecap, director.hasNext], [true, false]);
+  assert.deepEqual([director.guide.isRecap, director.guide.hasNext], [true, false]);
 });
 
 test("with “Stop at each step”, playback pauses at the next step", async (context) => {
@@ -43,7 +43,7 @@ test("with “Stop at each step”, playback pauses at the next step", async (co
   director.goTo(0);
   setStopsAtSteps(true);
   context.after(() => setStopsAtSteps(false));
-  assert.deepEqual([passes(director), passes(director), director.index], [[1], [2], 2]);
+  assert.deepEqual([passes(director), passes(director), director.guide.index], [[1], [2], 2]);
 });
 
 test("Next glides to the next step, and no message goes back or appears on the way", async () => {
@@ -54,15 +54,19 @@ test("Next glides to the next step, and no message goes back or appears on the w
   for (const step of upTo(run.director.steps.length - 1)) {
     const { realNow } = film;
     film.next();
-    assert.equal(run.director.index, step);
-    assert.ok(film.realNow - realNow > 100 || run.director.compare(step - 1) === 0);
+    assert.equal(run.director.guide.index, step);
+    assert.ok(film.realNow - realNow > 100 || run.director.tour.compare(step - 1) === 0);
   }
 });
 
 test("between two steps, Back and Next go to the nearest ones", async () => {
   const director = await guided(lessonNamed("leader-crash"));
   const [, second, third] = director.steps.map(({ place }) => place.now);
-  const after = (way) => (director.player.seek((second + third) / 2), director.move(way), director.index);
+  const after = (way) => (
+    director.player.seek((second + third) / 2),
+    director.guide.step(way),
+    director.guide.index
+  );
   assert.deepEqual([after(-1), after(1)], [1, 2]);
 });
 
@@ -71,9 +75,9 @@ test("a changed run leaves the tour, and a step returns to it", async () => {
   const { player, steps } = director;
   director.goTo(1);
   player.apply({ do: "isolate", node: 0 });
-  assert.deepEqual([director.isGuided, director.index, director.last], [false, -1, 1]);
+  assert.deepEqual([director.guide.steps, director.guide.index, director.tour.last], [[], -1, 1]);
   director.goTo(2);
-  assert.deepEqual([director.index, player.touched, player.place], [2, false, steps[2].place]);
+  assert.deepEqual([director.guide.index, player.touched, player.place], [2, false, steps[2].place]);
   assert.ok(player.branches.some(({ touched }) => touched));
 });
 

@@ -40,7 +40,7 @@ for (const source of POSITIONS)
       const director = await guided(await throughLink(built));
       for (const [k, { headline }] of built.steps.entries()) {
         director.goTo(k);
-        const story = director.story();
+        const story = director.guide.story();
         assert.deepEqual([story.headline, story.isStep], [headline, true]);
         for (const size of [SIZES.laptop, SIZES.phone])
           assert.deepEqual(faultsOf(painted(director, size)), [], `${headline} at ${size.width}`);

@@ -1,6 +1,7 @@
 // The story of Raft's own cluster answers common questions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { codeOf } from "../../../www/run/story/code.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { holdMessage } from "../../../www/run/stage/frame.js";
 import { waitingWords } from "../../../www/run/story/waiting.js";
@@ -12,7 +13,7 @@ const write = (value, node = 0, client = 0) => ({ do: "request", client, node, o
 const read = (node) => ({ do: "request", client: 0, node, op: { get: "x" } });
 const stand = (node) => ({ do: "timeout", node, timer: "election" });
 const headlinesOf = (stops) => stops.map(({ headline }) => headline);
-const litIn = ({ director }) => director.code().lit.map(({ line }) => line.code.trim());
+const litIn = ({ director }) => codeOf(director).lit.map(({ line }) => line.code.trim());
 
 /** Presses Next until a headline matches, and returns its story. */
 function until(run, headline) {
@@ -131,7 +132,7 @@ test("a left-out rule is a stop where it makes a difference", async () => {
 
 test("in a ready scenario, the user's value lands in the rows too", async () => {
   const director = await guided(lessonsOf("raft").find(({ name }) => name === "quiet-election"));
-  director.goToRecap();
+  director.goTo(director.steps.length);
   const run = new FreeRun(director);
   run.act({ ...write(42, 0, run.player.you), node: undefined });
   until(run, /commits your x = 42/);

@@ -69,11 +69,11 @@ test("a long run has a few named stops that lead up to its failure", async () =>
   assert.match(stops[3].why, /"red"\. The message was held back for 403 ms\.$/);
   director.stopAt(stops);
   director.tour.goTo(3);
-  const shown = () => (director.player.frame(), director.story());
+  const shown = () => (director.player.frame(), director.guide.story());
   assert.equal(shown().broken, true);
-  director.move(1);
-  assert.deepEqual([director.hasNext, shown().headline], [false, stops[3].headline]);
-  director.move(-1);
+  director.guide.step(1);
+  assert.deepEqual([director.guide.hasNext, shown().headline], [false, stops[3].headline]);
+  director.guide.step(-1);
   assert.deepEqual([shown().headline, shown().broken], [stops[2].headline, false]);
 });
 
@@ -122,7 +122,7 @@ test("the names that Synod supplies are neither a headline nor a print", async (
   assert.ok(traceOf(player).some(({ text }) => text.includes("Synod supplies")));
   player.frame();
   assert.doesNotMatch(
-    JSON.stringify([director.story(), printsOf(player.scenario, traceOf(player))]),
+    JSON.stringify([director.guide.story(), printsOf(player.scenario, traceOf(player))]),
     /Synod supplies/,
   );
 });

@@ -152,7 +152,7 @@ test("a lock manager that lets owners wait for each other shows the cycle", asyn
 function playOut(director) {
   for (let frame = 0; director.player.playing; frame++) {
     assert.ok(frame < 1200, "playback does not pause");
-    director.tick(director.player.lastTick + 16);
+    director.guide.tick(director.player.lastTick + 16);
   }
 }
 
@@ -164,22 +164,22 @@ test("a failing run stops at the broken rule, and Next plays on to the harm", as
   );
   director.player.play();
   playOut(director);
-  const { headline, watch, mark } = director.story();
+  const { headline, watch, mark } = director.guide.story();
   assert.match(headline, /^Broken rule: A proposer takes the accepted value/);
   const [, node] = /^Node (\d) asked to accept "\w+", but .* See line \d+\.$/.exec(watch);
   assert.deepEqual(mark.wrong, [`node ${node}`]);
   const labels = painted(director, SIZE).messages.flatMap(({ label }) => label || []);
   assert.match(labels[0], new RegExp(`^✕ Accept in \\d+ \\w+, from node ${node}`));
   assert.match(labels[1], new RegExp(`^Promise .* to node ${node}$`));
-  director.move(1);
+  director.guide.step(1);
   assert.ok(director.player.playing);
   playOut(director);
-  assert.match(director.story().watch, /^Client \d received \w+, but client/);
-  assert.match(director.story().mark.wrong[0], /^client/);
+  assert.match(director.guide.story().watch, /^Client \d received \w+, but client/);
+  assert.match(director.guide.story().mark.wrong[0], /^client/);
   // Back does not pass the broken rule.
   const seen = Array.from(
     { length: 8 },
-    () => (director.move(-1), director.player.frame(), director.story().headline),
+    () => (director.guide.step(-1), director.player.frame(), director.guide.story().headline),
   );
   assert.ok(seen.includes(headline), seen.join());
 });
@@ -188,7 +188,7 @@ test("the stage draws the free lock that a failure names, and blames no message 
   const edit = replacing("queue.append((client_id, timeout))", "pass");
   const director = await failing("locks", "First come, first served", edit, "class");
   director.tour.goTo(0);
-  const [, lock] = /nobody held "(\w+)"/.exec(director.story().watch);
+  const [, lock] = /nobody held "(\w+)"/.exec(director.guide.story().watch);
   const drawing = painted(director, SIZE);
   assert.match(textsIn(drawing, `lock ${lock}`).join(), /free/);
   assert.deepEqual(

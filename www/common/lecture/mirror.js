@@ -27,23 +27,24 @@ export function slideOf(shown) {
 
 /** @param {Director} director @returns {RunSource} */
 function sourceOf(director) {
-  const { player, view, lesson, rule, variant, recap, isGuided } = director;
+  const { player, view, lesson, rule, variant, recap, guide } = director;
+  const hasSteps = guide.steps.length > 0;
   const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
   const missing = lesson?.rules.find(({ missing = false }, k) => missing !== (k === rule));
   const {
     about: _,
     expect: __,
     ...scenario
-  } = isGuided && lesson ? scenarioOf(lesson, rule) : player.scenario;
+  } = hasSteps && lesson ? scenarioOf(lesson, rule) : player.scenario;
   return {
     ...{
       scenario,
       touched: player.touched,
       acted: player.acted,
-      play: isGuided ? lesson?.play : playOf(player.branch),
+      play: hasSteps ? lesson?.play : playOf(player.branch),
     },
-    ...(isGuided ? { steps: variant?.steps ?? [], recap } : { steps: [], recap: "" }),
-    ...(isGuided && (lesson?.name || lesson?.source) && { link: { ...lessonFields(director), step: "" } }),
+    ...(hasSteps ? { steps: variant?.steps ?? [], recap } : { steps: [], recap: "" }),
+    ...(hasSteps && (lesson?.name || lesson?.source) && { link: { ...lessonFields(director), step: "" } }),
     leftOut: missing?.rule ?? leftOut(view, mutant) ?? "",
   };
 }
@@ -61,7 +62,7 @@ export function mirrorRun(director, { scenario, steps, recap, touched, acted, pl
   director.begin(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide, play } : null);
   player.restoreChanges(touched, acted, play);
   // A step also loads its script.
-  return new Mirror(player, (step) => void (steps.length > 0 && director.show(Math.max(0, step))));
+  return new Mirror(player, (step) => director.tour.show(step));
 }
 
 /** Keeps a player at the lecturer's position. It never runs ahead, so the devices need no common clock. */

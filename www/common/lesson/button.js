@@ -7,11 +7,13 @@ import { noticeError } from "../../lib/notices.js";
 export function drawLessonButton(run, kind = "") {
   const { player, director, info } = run;
   // A cluster that starts from a position has steps before the user's first action.
-  const hasMoved = player.isOwn && (director.free.latest?.place.now ?? 0) > (player.scenario.open_ms ?? 0);
+  const hasMoved =
+    player.isOwn && (director.guide.found?.latest?.place.now ?? 0) > (player.scenario.open_ms ?? 0);
   const isPlayed = player.touched || player.branch.shared || hasMoved;
   if (!isPlayed || info.name === "custom") return nothing;
   const open = () =>
     import("./editor.js").then(({ openEditor }) => run.isShown && openEditor(run)).catch(noticeError);
-  const label = director.lesson?.play && director.isGuided ? "Edit the lesson" : "Make a lesson";
+  const label =
+    director.lesson?.play && director.guide.steps.length > 0 ? "Edit the lesson" : "Make a lesson";
   return html`<button class=${kind} aria-haspopup="dialog" @click=${open}>${label}</button>`;
 }

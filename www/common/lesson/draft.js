@@ -27,10 +27,10 @@ const WORDS = /** @type {const} */ (["name", "headline", "why"]);
 export class Draft {
   /** Throws if the run is too long. @param {Director} director @param {string} picture the one that the page shows */
   constructor(director, picture) {
-    const { player, view, lesson, steps, isGuided } = director;
+    const { player, view, lesson, steps, guide } = director;
     this.player = player;
     /** Whether the user changes only the words of a lesson, not its run. */
-    this.isRevision = Boolean(lesson?.play) && isGuided;
+    this.isRevision = Boolean(lesson?.play) && guide.steps.length > 0;
     const end = this.isRevision
       ? steps[steps.length - 1].place
       : { position: player.length, now: player.end };

@@ -32,7 +32,7 @@ export const checkMarks = (lesson) =>
       const drawing = paint(
         director.view,
         director.picture,
-        momentOf(director.player, director.story()),
+        momentOf(director.player, director.guide.story()),
         LAPTOP,
       );
       return undrawnMarks(drawing, mark).map((words) => `In step ${k + 1}: ${words}`);

@@ -5,7 +5,7 @@ import { Desk } from "../../run/controls/desk.js";
 import { momentOf } from "../../run/picture/moment.js";
 import { paint } from "../../run/picture/paint.js";
 import { Player } from "../../run/player/player.js";
-import { Director } from "../../run/story/director.js";
+import { FreeStepper } from "../../run/story/free-stepper.js";
 import { Search, eventsIn, isEvent } from "../../run/story/selector.js";
 import { order } from "../../run/story/stepper.js";
 
@@ -47,7 +47,7 @@ export class PlayedRun {
     });
     this.player = player;
     this.play = play;
-    this.director = new Director(player, view);
+    this.guide = new FreeStepper(player, view);
     player.load(kept, { play });
     player.endAt(Infinity);
     this.goTo(end);
@@ -58,7 +58,7 @@ export class PlayedRun {
   }
 
   free() {
-    this.director.free.finder.free();
+    this.guide.finder.free();
     this.player.close();
   }
 
@@ -70,9 +70,9 @@ export class PlayedRun {
 
   /** @returns {PlayedStop[]} */
   findStops() {
-    const { player, director } = this;
+    const { player, guide } = this;
     const end = player.place;
-    const all = director.free.finder.all();
+    const all = guide.finder.all();
     const start = this.start();
     const opens = Math.min(player.scenario.open_ms ?? 0, start?.now ?? Infinity);
     const stops = all
@@ -80,12 +80,12 @@ export class PlayedRun {
       .map(({ place, name, headline, why, mark }) => ({ place, name, headline, why, wrong: mark.wrong }));
     if (start && stops[0]?.place.position > start.position) {
       this.goTo(start);
-      const { headline, watch: why } = director.story();
+      const { headline, watch: why } = guide.story();
       stops.unshift({ place: start, name: "Start", headline, why, wrong: undefined });
     }
     // The author has stopped at this picture, so it is a step, also if nothing is decided there.
     this.goTo(end);
-    const { headline, watch: why, isStanding } = director.story();
+    const { headline, watch: why, isStanding } = guide.story();
     if (isStanding && stops.length > 0 && order(stops[stops.length - 1].place, end) < 0)
       stops.push({ place: end, name: "How it ends", headline, why, wrong: undefined });
     /** @type {Map<string, number>} */
@@ -107,10 +107,10 @@ export class PlayedRun {
 
   /** @param {Place} place @param {string | undefined} picture @param {Size} size */
   draw(place, picture, size) {
-    const { player, director } = this;
+    const { player, guide } = this;
     this.goTo(place);
     const desk = player.hasCards ? new Desk(player.info, { isStill: true }) : null;
-    return paint(director.view, picture, momentOf(player, director.story()), size, { desk });
+    return paint(guide.view, picture, momentOf(player, guide.story()), size, { desk });
   }
 
   /** What finds a place if the search begins at an earlier one. @param {Place | undefined} previous @param {Place} place @returns {When | undefined} */

@@ -118,7 +118,7 @@ export class Stage {
 
   /** The line of the failure, while the stage shows its stop. */
   get wrongLine() {
-    return this.director?.tour.index === this.failedAt ? this.line : undefined;
+    return this.director?.guide.index === this.failedAt ? this.line : undefined;
   }
 
   /** Whether the run has a failure, and the stage shows another moment of it. */
@@ -128,7 +128,7 @@ export class Stage {
   }
 
   goToFailure() {
-    if (this.isAwayFromFailure) this.director?.tour.goTo(this.failedAt);
+    if (this.isAwayFromFailure) this.director?.goTo(this.failedAt);
   }
 
   get place() {
@@ -199,15 +199,13 @@ export class Stage {
     const director = await this.load({ ...scenario, until_ms }, first, restart);
     const { player } = director;
     const stops = !failure ? [] : isLong ? storyOf(director, failure) : stopsOf(player, failure);
-    director.stopAt(stops);
+    const guide = director.stopAt(stops);
     this.line = failure?.line ?? undefined;
     this.isNoticed = failure?.isNoticed === true;
     this.failedAt = stops.findIndex(({ broken = true }) => broken);
     player.seek(Math.max(0, first - BEFORE_MS));
-    const { tour } = director;
-    if (!tour.isOn) player.play();
-    else if (tour.reached < 0 && !isLong) player.play();
-    else tour.goTo(0);
+    if (stops.length === 0 || (guide.reached < 0 && !isLong)) player.play();
+    else guide.goTo(0);
   }
 
   /** Shows a run paused, just after its first request or fault. It marks no lines yet. @param {CodeScenario} scenario */

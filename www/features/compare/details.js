@@ -14,10 +14,10 @@ export const DETAILS = "Differences and results";
 /** How many differing nodes the table lists. */
 const LISTED_MAX = 12;
 
-/** Returns the results of a run as table rows. @param {Player} player it stands at the run's end @returns {Outcome} */
-export function resultsOf({ simulation, violations }) {
+/** Returns the results of a run as table rows. @param {Director} director its player stands at the run's end @returns {Outcome} */
+export function resultsOf({ player: { simulation, violations }, view }) {
   const report = simulation.report();
-  const rows = new Map(outcomeOf(report));
+  const rows = new Map(outcomeOf(report, view));
   const firsts = violations.filter(
     ({ invariant }, k) => violations.findIndex((each) => each.invariant === invariant) === k,
   );

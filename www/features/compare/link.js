@@ -51,14 +51,11 @@ async function readMutant(protocol, mutant) {
   return withAndWithout(stored, leftOut(viewOf(protocolInfo(protocol)), mutant) ?? "");
 }
 
-/** @param {Pair} pair */
-const stepsOf = ({ stops }) => stops.map(({ step }) => step);
-
 /** Goes to the step or the time that a link names. Returns an error message, or "". @param {Pair} pair @param {Pick<Route, "step" | "at">} route */
 export function goToPlace(pair, { step, at }) {
   pair.restart();
-  const index = step === null ? -1 : findStep(stepsOf(pair), step);
-  if (index >= 0 && pair.isGuided) pair.goTo(index);
+  const index = step === null ? -1 : findStep(pair.steps, step);
+  if (index >= 0 && pair.steps.length > 0) pair.goTo(index);
   else if (index >= 0) pair.seek(pair.end);
   else if (at !== null) pair.seek(Number(at));
   else if (step !== null) return `This comparison has no step “${step}”, so it opens at its start.`;
@@ -69,5 +66,5 @@ export function goToPlace(pair, { step, at }) {
 export function placeFields(pair) {
   const { index, clock } = pair;
   if (index < 0) return { step: "", at: String(Number(clock.now.toFixed(3))) };
-  return { step: stepField(stepsOf(pair), index), at: "" };
+  return { step: stepField(pair.steps, index), at: "" };
 }

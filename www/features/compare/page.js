@@ -16,7 +16,7 @@ import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { routeHash } from "../../run/links/route.js";
 import { speedButton } from "../../run/panels/time-bar.js";
 import { offerOtherDefault } from "../../run/panels/earlier-default.js";
-import { drawSteps, drawTransport } from "../../run/panels/transport.js";
+import { drawSteps, drawTransport, nextMove, stepCount } from "../../run/panels/transport.js";
 import { pictureName, picturesOf } from "../../run/picture/paint.js";
 import { Scene } from "../../run/scene.js";
 import { lessonsOf } from "../../run/story/lessons.js";
@@ -106,7 +106,7 @@ export class ComparePage {
       director.begin(guides?.[k]?.lesson);
       director.player.endAt(end);
       director.player.seek(end);
-      Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(director.player) });
+      Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(director) });
       return director;
     });
     const hasRecap = sides.map((_, k) => guides?.[k]?.isWhole === true);
@@ -115,7 +115,8 @@ export class ComparePage {
     offerOtherDefault(scenarios, end, (others) => void this.open(others, now_ms, route, plays));
     const missing = goToPlace(pair, route);
     if (missing) notice(missing, { bad: true });
-    if (!pair.isGuided && route.at === null && route.step === null && !isInPlaylist()) pair.clock.play();
+    if (pair.steps.length === 0 && route.at === null && route.step === null && !isInPlaylist())
+      pair.clock.play();
   }
 
   /** Changes the place or the picture, and writes both into the address. @param {() => void} change */
@@ -133,21 +134,25 @@ export class ComparePage {
     writeRoute(hash);
   }
 
-  /** @param {Pair} pair */
-  next(pair) {
-    if (pair.isGuided && !pair.visit) pair.glide(() => this.change(() => {}));
-    else this.change(() => pair.move(1));
+  /** What Back and Next do. @param {Pair} pair */
+  movesOf({ guide }) {
+    const back = {
+      label: "Back",
+      isPossible: guide.hasPrevious,
+      run: () => this.change(() => guide.step(-1)),
+    };
+    return [back, nextMove(guide, () => this.change(() => {}))];
   }
 
   /** @param {Pair} pair @returns {import("../../lib/keys.js").Command[]} */
   commandsOf(pair) {
     const { state } = this;
     const seek = (/** @type {number} */ ms) => this.change(() => pair.seek(ms));
-    const move = (/** @type {1 | -1} */ way) => () => this.change(() => pair.move(way));
+    const [back, next] = this.movesOf(pair);
     const commands = [
       { ...COMMON.play, run: () => pair.clock.toggle() },
-      { ...COMMON.next, run: () => this.next(pair), when: () => pair.hasNext },
-      { ...COMMON.previous, run: move(-1), when: () => pair.hasPrevious },
+      { ...COMMON.next, run: next.run, when: () => next.isPossible },
+      { ...COMMON.previous, run: back.run, when: () => back.isPossible },
       // The two runs have different events, so these keys move by a millisecond.
       { ...COMMON.on, run: () => seek(pair.clock.now + 1) },
       { ...COMMON.back, run: () => seek(pair.clock.now - 1) },
@@ -175,7 +180,7 @@ export class ComparePage {
 
   draw() {
     const { pair, sides } = this;
-    const kinds = ["comparison", this.state.now.presents && "presented", pair?.isGuided && "guided"];
+    const kinds = ["comparison", this.state.now.presents && "presented", pair?.steps.length && "guided"];
     render(
       html`<main class=${kinds.filter(Boolean).join(" ")}>
         <h1 class="hidden">Two runs side by side</h1>
@@ -197,24 +202,18 @@ export class ComparePage {
   /** @param {number} side */
   drawSideSteps(side) {
     const { pair } = this;
-    if (!pair?.isGuided) return nothing;
+    if (!pair?.steps.length) return nothing;
     if (pair.directors[side].steps.length === 0)
       return html`<p>This run follows the steps of the other one.</p>`;
-    const steps = drawSteps(pair.directors[side], (step) => this.change(() => pair.goToStep(side, step)));
+    const steps = drawSteps(pair.directors[side].guide, (step) =>
+      this.change(() => pair.goToStep(side, step)),
+    );
     return html`<div class="steps-host">${steps}</div>`;
   }
 
   /** @param {Pair} pair */
   drawBar(pair) {
-    const move = (/** @type {1 | -1} */ way) => () => this.change(() => pair.move(way));
-    const back = { label: "Back", isPossible: pair.hasPrevious, run: move(-1) };
-    const next = {
-      label: "Next step",
-      isPossible: pair.hasNext,
-      isGliding: pair.isGliding,
-      run: () => this.next(pair),
-    };
-    const count = pair.isRecap ? "Recap" : `${pair.reached + 1} of ${pair.stops.length}`;
+    const [back, next] = this.movesOf(pair);
     return html`<div class="transport">
         ${drawTransport(pair.clock, back, next)}
         <button
@@ -225,7 +224,9 @@ export class ComparePage {
           ${icon(RotateCcw)}
         </button>
       </div>
-      <span class="comparison-count">${pair.isGuided ? count : inMs(pair.clock.now, 0)}</span>
+      <span class="comparison-count"
+        >${pair.steps.length > 0 ? stepCount(pair) : inMs(pair.clock.now, 0)}</span
+      >
       ${this.drawTime(pair)}
       <span class="comparison-key"><span>${icon(EqualNot)}</span> differs from the other run</span>
       <div class="comparison-tools">${this.drawTools(pair)}</div>`;

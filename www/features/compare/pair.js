@@ -10,8 +10,8 @@ const BEFORE_MS = 15;
 /**
  * A moment at which one run, or both, has a named step.
  * @typedef {object} PairStop
- * @property {import("../../run/story/steps.js").PlacedStep} step
- * @property {number} side the run that `step` belongs to
+ * @property {string} [id]
+ * @property {number} side the run whose step gives the stop its name and place
  * @property {number[]} reached the index of the latest step of each run, or -1
  * @typedef {import("../../run/story/stepper.js").Stop & PairStop} Stop
  */
@@ -44,13 +44,14 @@ export class Pair extends Stepper {
     return this.player;
   }
 
-  get isGuided() {
-    return this.stops.length > 0;
+  /** The pair itself, unless a playlist wraps it. @returns {Pair} */
+  get guide() {
+    return this.visit?.around(this) ?? this;
   }
 
   /** The user cannot change the runs of a comparison. */
   get isOn() {
-    return this.isGuided;
+    return this.steps.length > 0;
   }
 
   /** The clock alone cannot tell the stop: either run can go back in time to show another future. */
@@ -63,7 +64,7 @@ export class Pair extends Stepper {
   }
 
   get hasNext() {
-    return this.isGuided ? super.hasNext : this.clock.now < this.end - SAME_MS;
+    return this.isOn ? super.hasNext : this.clock.now < this.end - SAME_MS;
   }
 
   /** @returns {import("../../run/story/playlist-trail.js").Spot} */
@@ -74,21 +75,19 @@ export class Pair extends Stepper {
   }
 
   get hasPrevious() {
-    const { visit } = this;
-    if (visit?.isAtStart || visit?.isAtLatest) return !visit.isAtStart;
-    return this.isGuided ? super.hasPrevious : this.clock.now > this.start + SAME_MS;
+    return this.isOn ? super.hasPrevious : this.clock.now > this.start + SAME_MS;
   }
 
   /** The picture that the steps ask for on one side. A run without a step of its own follows the other. @param {number} side */
   pictureOf(side) {
     const { directors, stops, reached } = this;
     const leader = stops[Math.max(0, Math.min(reached, stops.length - 1))]?.side ?? side;
-    return directors[directors[side].index >= 0 ? side : leader].picture;
+    return directors[directors[side].guide.index >= 0 ? side : leader].picture;
   }
 
   restart() {
     this.clock.pause();
-    if (this.isGuided) this.show(0);
+    if (this.isOn) this.show(0);
     else this.seek(this.start);
   }
 
@@ -108,18 +107,17 @@ export class Pair extends Stepper {
   /** Moves both runs to a stop. @param {number} index */
   seekStop(index) {
     const isRecap = index === this.stops.length;
-    const { step, reached } = this.stops[isRecap ? index - 1 : index];
+    const { place, reached } = this.stops[isRecap ? index - 1 : index];
     this.directors.forEach((director, side) => {
       const { steps, player } = director;
       const showsRecap = isRecap && this.hasRecap[side];
       // The step also loads its script.
-      if (steps.length > 0) director.show(showsRecap ? steps.length : Math.max(0, reached[side]));
+      director.tour.show(showsRecap ? steps.length : reached[side]);
       player.endAt(this.end);
-      if (showsRecap || (reached[side] >= 0 && isSame(player.now, step.place.now))) return;
+      if (showsRecap || (reached[side] >= 0 && isSame(player.now, place.now))) return;
       // Several events can have the same time. Equal runs must stop at the same one.
-      if (step.place.position <= (this.parting?.position ?? Infinity)) player.seekPlace(step.place);
-      if (step.place.position !== player.position || !isSame(player.now, step.place.now))
-        player.seek(step.place.now);
+      if (place.position <= (this.parting?.position ?? Infinity)) player.seekPlace(place);
+      if (place.position !== player.position || !isSame(player.now, place.now)) player.seek(place.now);
     });
   }
 
@@ -128,14 +126,14 @@ export class Pair extends Stepper {
     const now = Math.max(0, Math.min(this.end, ms));
     const reached = this.stopBefore(now);
     // The stop loads the scripts of its future.
-    if (this.isGuided) this.show(Math.max(0, reached));
+    this.show(reached);
     [this.last, this.trail] = [reached, []];
     if (reached >= 0 && isSame(this.stops[reached].place.now, now)) return;
     this.leave();
-    for (const { player, free, isGuided } of this.directors) {
+    for (const { player, guide } of this.directors) {
       player.seek(now);
       // Routine events at the same time would hide a stop of free play.
-      const stop = player.branch.shared && !isGuided && free.latest;
+      const stop = player.branch.shared && guide.found?.latest;
       if (stop && isSame(stop.place.now, now)) player.seekPlace(stop.place);
     }
   }
@@ -149,15 +147,16 @@ export class Pair extends Stepper {
     return index;
   }
 
-  /** Goes to the next stop or headline, or to the previous one. @param {1 | -1} way */
-  move(way) {
-    if (this.visit) this.visit.move(way);
-    else this.step(way);
+  /** @param {() => void} [then] */
+  glide(then) {
+    if (this.isOn) return super.glide(then);
+    this.step(1);
+    then?.();
   }
 
   /** @param {1 | -1} way */
   step(way) {
-    if (this.isGuided) return super.step(way);
+    if (this.isOn) return super.step(way);
     const { now } = this.clock;
     const trail = way > 0 ? [...this.trail, now] : this.trail.slice(0, -1);
     this.clock.pause();
@@ -169,8 +168,8 @@ export class Pair extends Stepper {
   /** Returns the time of the nearest new headline of either run. It moves the players. @param {1 | -1} way */
   nearestHeadline(way) {
     const { now } = this.clock;
-    const headlines = this.directors.map(({ free, player }) => {
-      free.step(way);
+    const headlines = this.directors.map(({ guide, player }) => {
+      guide.step(way);
       return player.now;
     });
     const times = [...headlines, this.parting?.at_ms ?? now, this.start, this.end];
@@ -210,8 +209,8 @@ function stopsOf(directors) {
     if (first === Infinity) return stops;
     const side = times.findLastIndex((ms) => isSame(ms, first));
     reached = reached.map((index, k) => index + Number(isSame(times[k], first)));
-    const { place, headline, why } = next[side];
-    stops.push({ place, headline, why, step: next[side], side, reached });
+    const { id, name, place } = next[side];
+    stops.push({ id, name, place, side, reached });
   }
 }
 

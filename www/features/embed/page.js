@@ -133,11 +133,11 @@ export class EmbedPage {
   tick(realNow) {
     const director = /** @type {Director} */ (this.scene.director);
     const { player } = director;
-    if (player.playing && (director.isRecap || player.goesOn)) {
-      if (director.isGuided) director.show(0);
+    if (player.playing && (director.guide.isRecap || player.goesOn)) {
+      if (director.steps.length > 0) director.tour.show(0);
       else player.seek(openingOf(player.scenario));
     }
-    director.tick(realNow);
+    director.guide.tick(realNow);
   }
 
   /** Opens the run at its current state in a new tab. */

@@ -12,19 +12,19 @@ import { writeAddress } from "./opening.js";
 /** @param {RunPage} run @returns {Move} */
 export function nextOf(run) {
   const { director, player } = run;
-  const step = nextMove(director, () => writeAddress(run));
+  const { guide, lesson, rule } = director;
+  const step = nextMove(guide, () => writeAddress(run));
   // A run without an end would hold a clicker for ever.
   if (isInPlaylist())
     return {
-      label: "Next step",
-      isPossible: step.isPossible && (director.isGuided || player.now < (player.scenario.until_ms ?? 0)),
-      run: () => run.move(1),
+      ...step,
+      isPlain: false,
+      isPossible: step.isPossible && (guide.steps.length > 0 || player.now < (player.scenario.until_ms ?? 0)),
     };
-  const back = director.isRecap && wayBack(director.lesson);
+  const back = guide.isRecap && wayBack(lesson);
   if (back) return { ...back, isPossible: true };
-  const sequel = director.isRecap ? sequelOf(run) : undefined;
-  if (!sequel || !director.lesson) return step;
-  const { lesson, rule } = director;
+  const sequel = guide.isRecap ? sequelOf(run) : undefined;
+  if (!sequel || !lesson) return step;
   const open = () => {
     run.openLesson(sequel.name, sequel.rule);
     run.current.trail.push({ name: lesson.name, rule, to: `${sequel.name} ${sequel.rule}` });
@@ -36,10 +36,10 @@ export function nextOf(run) {
 export function backOf(run) {
   const { director, current } = run;
   const from = current.trail.at(-1);
+  const { hasPrevious, steps } = director.guide;
   const canReturn =
-    !isInPlaylist() && director.isGuided && from?.to === `${director.lesson?.name} ${director.rule}`;
-  if (director.hasPrevious || !canReturn)
-    return { label: "Back", isPossible: director.hasPrevious, run: () => run.move(-1) };
+    !isInPlaylist() && steps.length > 0 && from?.to === `${director.lesson?.name} ${director.rule}`;
+  if (hasPrevious || !canReturn) return { label: "Back", isPossible: hasPrevious, run: () => run.move(-1) };
   const open = () => {
     current.trail.pop();
     run.openLesson(from.name, from.rule);

@@ -38,8 +38,7 @@ export function openLesson(run, name, turned = -1) {
   if (openScenario(run, scenario, { at_ms: openingOf(scenario), lesson: name, turned })) return;
   // The new scenario's steps choose the picture again.
   run.state.set({ trying: false, ...(run.shown.face !== TIMELINE && { face: "" }) });
-  if (run.director.isGuided) run.director.start();
-  else run.player.play();
+  if (!run.director.start()) run.player.play();
   document.querySelector(".run-page")?.scrollTo(0, 0);
 }
 
@@ -128,9 +127,10 @@ export function openScenario(run, scenario, { lesson = null, turned = -1, ...how
 
 /** Writes the current step into the address, so that a reload returns to it. @param {RunPage} run */
 export function writeAddress({ director, info, shown }) {
+  const { index } = director.guide;
   // A playlist recognises its moments by their addresses.
-  if (director.index < 0 || isInPlaylist()) return;
-  const fields = { ...lessonFields(director), ...(director.index === 0 && { step: "" }), view: shown.face };
+  if (index < 0 || isInPlaylist()) return;
+  const fields = { ...lessonFields(director), ...(index === 0 && { step: "" }), view: shown.face };
   writeRoute(withFields(routeHash(info.name), fields));
 }
 

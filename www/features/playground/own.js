@@ -15,7 +15,7 @@ const PAUSED = "synod-paused";
 
 /** A reload keeps the moment at which the user has paused. @param {RunPage} run */
 export function keepPause(run) {
-  const isPaused = () => run.isShown && run.isOwn && (!run.player.playing || run.director.isGliding);
+  const isPaused = () => run.isShown && run.isOwn && (!run.player.playing || run.director.guide.isGliding);
   addEventListener("pagehide", () => remember(PAUSED, isPaused() ? run.info.name : null));
 }
 

@@ -335,7 +335,7 @@ export class RunPage {
 
   /** Goes to the next step or headline, or to the previous one. @param {1 | -1} way */
   move(way) {
-    this.director.move(way);
+    this.director.guide.step(way);
     writeAddress(this);
   }
 
@@ -407,7 +407,7 @@ export class RunPage {
     player.isInterrupted = stage.isInUse;
     // The opening is shown before any time passes, or playback could skip its lead-in.
     if (current.opens) player.frame();
-    else director.tick(realNow);
+    else director.guide.tick(realNow);
     if (player.dead) return;
     player.judge(realNow);
     this.doom.follow();

@@ -117,7 +117,7 @@ function stepSubject(lesson, route) {
   const go = (/** @type {Director} */ director) => {
     director.begin(lesson, rule);
     const key = rule < 0 ? lesson.guide?.thumbnail : undefined;
-    if (director.isGuided) director.goTo((key ?? director.steps.length) - 1);
+    director.goTo((key ?? director.steps.length) - 1);
     goToPlace(director, { step: route.step, at: route.at });
   };
   return { scenario: scenarioOf(lesson, rule), play: lesson.play, go };

@@ -98,7 +98,9 @@ export function drawMoves({ playback, state }) {
   const back = { label: "Back", ...playback.move(-1) };
   const next = { label: "Next step", ...playback.move(1) };
   return html`<div class="transport">${drawTransport(playback.player, back, next)}</div>
-    <div class="steps-host">${drawSteps(playback, (index) => playback.goTo(index))}</div>
+    <div class="steps-host">
+      ${playback.isGuided ? drawSteps(playback, (index) => playback.goTo(index)) : nothing}
+    </div>
     <time>${inSeconds(playback.player.now)}</time>
     ${choice("Speed", state.now.speed, SPEEDS, (speed) => state.set({ speed: Number(speed) }))}`;
 }

@@ -1,6 +1,7 @@
 // Paxos as the page sees it: data in, data out. Only `tables` draws.
 
-import { counted, duration, inMs, nodesListed, shortened } from "../../lib/format.js";
+import { counted, duration, inMs, listed, nodesListed, shortened } from "../../lib/format.js";
+import { holdersOf, most } from "../common/outcome.js";
 import { downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 import { ballots } from "./ballots.js";
 import { drawPaxos, quorumWords } from "./diagrams.js";
@@ -23,6 +24,15 @@ export const paxos = {
   headline: paxosHeadline,
   explain,
   facts,
+  outcome(nodes) {
+    // A value can be chosen although no running node has learned it. Without one of its rules, Paxos can choose several.
+    const learned = [...new Set(nodes.flatMap(({ view }) => view.decided ?? []).map(String))].sort();
+    if (nodes[0].view.mode === "single") return [["Learned by running nodes", listed(learned) || "nothing"]];
+    return [
+      ["Leader in the end", holdersOf(nodes, "leader")],
+      ["Executed", `up to slot ${most(nodes, "executed")}`],
+    ];
+  },
   question,
   pictures: { quorums, ballots, slots },
   timeline,

@@ -10,6 +10,7 @@ import { play } from "./play.js";
 import { drawTables } from "./tables.js";
 import { timeline } from "./timeline.js";
 import { ENDLESS_MS, actionsOf, few, liarWords } from "./words.js";
+import { holdersOf, most } from "../common/outcome.js";
 import { factsOf, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 
 /** @type {OwnView} */
@@ -18,6 +19,14 @@ export const pbft = {
   headline: pbftHeadline,
   explain,
   facts,
+  outcome(nodes) {
+    const newest = nodes.filter(({ view }) => view.view === most(nodes, "view"));
+    return [
+      ["Primary in the end", holdersOf(newest, "primary")],
+      ["Views", `up to ${most(nodes, "view")}`],
+      ["Executed", `up to number ${most(nodes, "executed")}`],
+    ];
+  },
   seal,
   question: ({ role }) =>
     role === "changing view" ? "Why has it left its view?" : "Why is it in this state?",

@@ -1,6 +1,7 @@
 // Raft as the page sees it: its words, its pictures and its table.
 
 import { capital, counted, duration, inMs, nodesListed } from "../../lib/format.js";
+import { holdersOf, most } from "../common/outcome.js";
 import { downWords, factsOf, named, nodeLook, pausedWords, said, valuesOf } from "../common/words.js";
 import { membership } from "./card.js";
 import { guaranteesOf } from "./cluster.js";
@@ -19,6 +20,11 @@ export const raft = {
   headline: raftHeadline,
   explain,
   facts,
+  outcome: (nodes) => [
+    ["Leader in the end", holdersOf(nodes, "leader")],
+    ["Terms", `up to ${most(nodes, "term")}`],
+    ["Committed", `up to entry ${most(nodes, "commit")}`],
+  ],
   question,
   pictures: { cluster: clusterPicture, logs: logsPicture },
   label,

@@ -17,17 +17,17 @@ const POSITION_HEIGHT = 640;
  * @param {RunPage} run
  */
 export function lessonLink({ player, director, info, shown }) {
-  const { lesson, rule, index, loaded } = director;
-  if (!lesson || player.touched || player.current !== loaded?.branch) return "";
+  const { lesson, rule, guide, tour } = director;
+  if (!lesson || player.touched || player.current !== tour.loaded.branch) return "";
   const link = (/** @type {Record<string, string>} */ more) =>
     withFields(`${pageAddress()}${routeHash(info.name)}`, {
       ...lessonFields(director),
       ...more,
       view: shown.face,
     });
-  if (index >= 0) return link({});
+  if (guide.index >= 0) return link({});
   // A step may have replaced the script, and only a link to a step says so.
-  if (director.steps.some(({ script, scenario }) => script && scenario === loaded.scenario)) return "";
+  if (director.steps.some(({ script, scenario }) => script && scenario === tour.loaded.scenario)) return "";
   const at = Number(player.now.toFixed(3));
   // A link to a time shows all events at that time, but the user may have stopped between them.
   const position = withSimulation(info.name, scenarioOf(lesson, rule), (sim) => {

@@ -40,7 +40,7 @@ export function findStep(steps, field) {
 }
 
 /** Returns the fields that name the director's scenario, variant and step. @param {Director} director */
-export function lessonFields({ lesson, rule, index, steps }) {
+export function lessonFields({ lesson, rule, guide: { index, steps } }) {
   return {
     ...(lesson?.source && { run: lesson.source.packed }),
     lesson: lesson?.name ?? "",

@@ -3,7 +3,7 @@
 import { freeName } from "../player/branches.js";
 import { html, nothing, valueOf } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
-import { duration, listed, nodesListed } from "../../lib/format.js";
+import { duration } from "../../lib/format.js";
 import { memoizeLast } from "../../lib/memo.js";
 import { firstDifference } from "../../lib/search.js";
 import { table } from "../../lib/table.js";
@@ -99,7 +99,7 @@ export function openBranches(run) {
       },
     );
   const comparison = () => {
-    const { rows, differs } = compared(`${player.version} ${pair}`, () => compare(player, pair));
+    const { rows, differs } = compared(`${player.version} ${pair}`, () => compare(run, pair));
     const head = ["", picker(0, "First branch"), picker(1, "Second branch")];
     return html`<section>
       <h2>Compare</h2>
@@ -132,11 +132,11 @@ function origin(branch, branches) {
   return parent ? `“${parent.name}” at ${branch.fork_ms.toFixed(1)} ms` : "the beginning";
 }
 
-/** What two branches came to, each at its end, and where they part. @param {Player} player @param {number[]} pair */
-function compare(player, [left, right]) {
+/** What two branches came to, each at its end, and where they part. @param {RunPage} run @param {number[]} pair */
+function compare({ player, view }, [left, right]) {
   return player.atEnd(left, (a) =>
     player.atEnd(right, (b) => {
-      const rows = outcomeRows([outcomeOf(a.report()), outcomeOf(b.report())]);
+      const rows = outcomeRows([a, b].map((sim) => outcomeOf(sim.report(), view)));
       const same = firstDifference(a, b);
       const [first, second] = [a, b].map((sim) => {
         const [event] = sim.trace(same, same + 1);
@@ -159,49 +159,13 @@ export function outcomeRows(outcomes) {
   return [...names].map((name) => [name, ...outcomes.map((outcome) => new Map(outcome).get(name))]);
 }
 
-/** @param {RunReport} report @returns {Outcome} */
-export function outcomeOf({ final, availability, violations, end_ms }) {
+/** @param {RunReport} report @param {View} view @returns {Outcome} */
+export function outcomeOf({ final, availability, violations, end_ms }, view) {
   const up = final.filter(({ status }) => status === "up");
   return [
-    ...(up.length > 0 ? protocolOutcome(up) : []),
+    ...((up.length > 0 && view.outcome?.(up)) || []),
     ["Answered", `${availability.answered} of ${availability.asked} requests`],
     ["Violations", violations[0]?.text ?? "none"],
     ["Runs for", duration(end_ms)],
   ];
-}
-
-/**
- * Who leads in the end, and how far it came, where there is somebody who leads.
- * @param {NodeDetail[]} details
- * @returns {Outcome}
- */
-function protocolOutcome(details) {
-  const nodes = /** @type {NodeDetail<Record<string, unknown>>[]} */ (details);
-  const [{ view }] = nodes;
-  const most = (/** @type {string} */ name) => Math.max(...nodes.map((node) => Number(node.view[name])));
-  const who = (/** @type {string} */ role, among = nodes) =>
-    nodesListed(among.filter((node) => node.view.role === role).map(({ id }) => id));
-  if (view.term !== undefined)
-    return [
-      ["Leader in the end", who("leader")],
-      ["Terms", `up to ${most("term")}`],
-      ["Committed", `up to entry ${most("commit")}`],
-    ];
-  const newest = nodes.filter((node) => node.view.view === most("view"));
-  if (view.primary !== undefined)
-    return [
-      ["Primary in the end", who("primary", newest)],
-      ["Views", `up to ${most("view")}`],
-      ["Executed", `up to number ${most("executed")}`],
-    ];
-  if (view.mode === "multi")
-    return [
-      ["Leader in the end", who("leader")],
-      ["Executed", `up to slot ${most("executed")}`],
-    ];
-  // A value can be chosen although no running node has learned it. Without one of its rules, Paxos can choose several.
-  const learned = [...new Set(nodes.flatMap((node) => node.view.decided ?? []).map(String))].sort();
-  return view.mode === "single"
-    ? [["Learned by running nodes", learned.length > 0 ? listed(learned) : "nothing"]]
-    : [];
 }

@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { nodesListed } from "../../lib/format.js";
-import { litLines } from "../story/code.js";
+import { codeOf, litLines } from "../story/code.js";
 
 /** @import { Line, Rule } from "../story/types" */
 
@@ -47,7 +47,7 @@ export const hasCode = ({ director }) => director.view.play?.story?.code !== und
 
 /** Draws the pseudocode beside a free run. The headline names the node, so the lines do not. @param {{ director: Director }} run */
 export function drawCode({ director }) {
-  const { rules, lit } = director.code();
+  const { rules, lit } = codeOf(director);
   const used = html`<span class="hidden">(just used)</span>`;
   return rules.map((rule) =>
     drawRule(rule, (line) => {
@@ -59,6 +59,6 @@ export function drawCode({ director }) {
 
 /** The line that has decided, for a page without room for all of them. @param {{ director: Director }} run */
 export function litLine({ director }) {
-  const last = director.code().lit.at(-1);
+  const last = codeOf(director).lit.at(-1);
   return last ? { title: last.rule.title, code: last.line.code.trim() } : null;
 }

@@ -26,7 +26,7 @@ export class StepList {
    * @param {() => Director} director
    * @param {(stop: FreeStop) => void} goTo
    */
-  constructor(band, director, goTo = (stop) => director().free.goToStop(stop)) {
+  constructor(band, director, goTo = (stop) => director().guide.found?.goToStop(stop)) {
     this.band = band;
     this.director = director;
     this.goTo = goTo;
@@ -38,7 +38,8 @@ export class StepList {
   /** Call this when the words have changed. Returns whether the list has changed too. @param {Story} story */
   update({ isStanding, isUrgent, watch }) {
     const { band, log: before } = this;
-    const { log, player } = this.director();
+    const { guide, player } = this.director();
+    const log = guide.found?.log ?? { lines: [] };
     const { lines, explained } = log;
     const live = player.playing && isStanding ? "off" : "polite";
     if (band.ariaLive !== live) band.ariaLive = live;
@@ -82,7 +83,8 @@ export class StepList {
 
   /** Opens every step so far, each with its reason. */
   openAll() {
-    const { free } = this.director();
+    const { found: free } = this.director().guide;
+    if (!free) return;
     let stops = free.passed;
     openDialog("All steps", (close, redraw) => {
       const choose = (/** @type {FreeStop} */ stop) => {

@@ -45,12 +45,13 @@ export class TimeBar {
    * @param {number} realNow
    * @param {import("../player/fates.js").NoReturn | null} [doom]
    */
-  draw({ player, free, hasStops, isGliding }, realNow, doom = null) {
+  draw({ player, guide }, realNow, doom = null) {
     if (player.playing && realNow - this.drawnAt < DRAW_MS) return;
     this.drawnAt = realNow;
+    const { found, isGliding } = guide;
     const clock = html`<span class="clock" aria-hidden="true">${clockWords(player.now)}</span>`;
     render([this.timeline.host, clock, speedButton(player, isGliding)], this.host);
-    const steps = hasStops ? free.stops.slice(0, free.finder.countUpTo(player.length)) : undefined;
-    this.timeline.draw(player, doom, steps && { steps, goTo: (index) => free.goTo(index) });
+    const steps = found?.isRacing === false && found.stops.slice(0, found.finder.countUpTo(player.length));
+    this.timeline.draw(player, doom, steps ? { steps, goTo: (k) => found.goToStop(steps[k]) } : undefined);
   }
 }

@@ -4,24 +4,16 @@ import { Pause, Play } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 
-/** How many steps the timeline shows at a time, and how many of them it names. Stops have longer names. */
-const STEPS = { shown: 25, named: 7 };
-const STOPS = { shown: 9, named: 5 };
+/** How many steps the slider shows at a time, and how many of them it names. */
+const [SHOWN, NAMED] = [25, 7];
 
-/** @typedef {Pick<Director, "reached" | "index" | "isGuided" | "isRecap"> & { steps: { name: string, mark?: Mark }[] }} NamedSteps */
+/** @typedef {Pick<Guide, "reached" | "index" | "isRecap" | "namesMax"> & { steps: { name: string, mark?: Mark }[] }} Standing */
 /** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean, isPlain?: boolean }} Move */
 
-/** What Next does. @param {Director} director @param {() => void} [then] is called when it has reached a named step @returns {Move} */
-export function nextMove(director, then) {
-  const { free, tour, player, hasNext, isGliding } = director;
-  const { stops, index } = tour;
-  return {
-    label: (index >= 0 && stops[index + 1]?.label) || "Next step",
-    isPossible: hasNext,
-    isGliding,
-    isPlain: !tour.isOn && (free.isUnused || (player.playing && !isGliding)),
-    run: () => director.glide(then),
-  };
+/** What Next does. @param {Omit<Guide, "story" | "found">} guide @param {() => void} [then] is called when it has reached a named step @returns {Move} */
+export function nextMove(guide, then) {
+  const { label = "Next step", hasNext, isGliding, isPlain } = guide;
+  return { label, isPossible: hasNext, isGliding, isPlain, run: () => guide.glide(then) };
 }
 
 /**
@@ -44,35 +36,22 @@ export function drawTransport(player, back, next, isPrimary = true) {
     ${button(next, isPrimary && !next.isPlain ? "next primary" : "next")}`;
 }
 
-/** Returns "4 of 9", or "Recap". @param {NamedSteps} director */
+/** Returns "4 of 9", or "Recap". @param {Standing} guide */
 export function stepCount({ steps, reached, isRecap }) {
   return isRecap ? "Recap" : `${Math.max(0, reached + 1)} of ${steps.length}`;
 }
 
 /**
- * The steps as one slider: a click or an arrow key chooses a step.
- * @param {NamedSteps} director
+ * The named steps as one slider: a click or an arrow key chooses a step. A guide without such steps has none.
+ * @param {Standing} guide
  * @param {(index: number) => void} goTo
  */
-export function drawSteps(director, goTo) {
-  return director.isGuided ? drawSlider(director, goTo, STEPS) : nothing;
-}
-
-/** The steps of a lesson, or the stops that a run was given. A run that plays freely has none. @param {Director} director */
-export function drawNamed(director, goTo = (/** @type {number} */ index) => director.goTo(index)) {
-  const { tour, hasNamedStops } = director;
-  if (!hasNamedStops) return drawSteps(director, goTo);
-  const steps = tour.stops.map(({ name = "", mark }) => ({ name, mark }));
-  const stepper = { steps, reached: tour.reached, index: tour.index, isGuided: false, isRecap: false };
-  return drawSlider(stepper, (k) => tour.goTo(k), STOPS);
-}
-
-/** @param {NamedSteps} stepper @param {(index: number) => void} goTo @param {typeof STEPS} room */
-function drawSlider(stepper, goTo, { shown, named }) {
-  const { steps, reached, index } = stepper;
+export function drawSteps(guide, goTo) {
+  const { steps, reached, index, namesMax: named = NAMED } = guide;
+  if (steps.length === 0) return nothing;
   const at = Math.max(0, Math.min(reached, steps.length - 1));
   const firstNamed = Math.max(0, Math.min(at - 2, steps.length - named));
-  const first = Math.max(0, Math.min(firstNamed - (shown - named) / 2, steps.length - shown));
+  const first = Math.max(0, Math.min(firstNamed - (SHOWN - NAMED) / 2, steps.length - SHOWN));
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const to = {
       ArrowRight: at + 1,
@@ -94,10 +73,10 @@ function drawSlider(stepper, goTo, { shown, named }) {
       aria-valuemin="1"
       aria-valuemax=${steps.length}
       aria-valuenow=${at + 1}
-      aria-valuetext=${`${stepCount(stepper)}: ${steps[at].name}`}
+      aria-valuetext=${`${stepCount(guide)}: ${steps[at].name}`}
       @keydown=${onKey}
     >
-      ${steps.slice(first, first + shown).map(({ name, mark }, offset) => {
+      ${steps.slice(first, first + SHOWN).map(({ name, mark }, offset) => {
         const k = first + offset;
         const isNamed = k >= firstNamed && k < firstNamed + named;
         const kind = [
@@ -116,5 +95,5 @@ function drawSlider(stepper, goTo, { shown, named }) {
         </div>`;
       })}
     </div>
-    <span class="step-count">${stepCount(stepper)}</span>`;
+    <span class="step-count">${stepCount(guide)}</span>`;
 }

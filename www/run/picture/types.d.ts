@@ -166,7 +166,7 @@ export interface Step {
 }
 
 /** The steps of a ready scenario, and its place in the gallery. */
-export interface Guide {
+export interface LessonGuide {
   /** The heading of its group in the gallery. */
   idea: string;
   /** Its rank among the first five to try. */

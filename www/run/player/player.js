@@ -1,4 +1,25 @@
-// Controls a run: time, speed and the user's actions. It draws nothing.
+// Controls a run: time, speed and the user's actions. It draws nothing, and has no words: a guide (run/story) has those.
+//
+// A run is a scenario, and the simulator can seek to any event of it. So a player keeps no states, only a *place*: the
+// number of events that have happened, and the time. Several events can have the same time, so neither is enough alone.
+//
+// The work is divided among these files:
+//
+//     loaded-run.js   the base class: the simulation, its branches, and what is known about them
+//     player.js       time: `play`, `pause` and `tick` let it pass, and the `seek…` and `step…` methods jump
+//     edits.js        `act` and `apply` write the user's action into the script, so that it can be undone and shared
+//     findings.js     the violations so far. Linearizability has no event, so `judge` checks it now and then
+//
+// In each frame, the page has its guide call `playTo`. That turns the real time since the last frame into virtual time,
+// and advances the simulator, but not past the guide's next stop, a violation or the scenario's end. Then `frame` reads
+// the few numbers that a picture needs.
+//
+// An action at the end of what was shown extends the run. One in the past would change what the user has seen, so the
+// old future remains as a branch.
+//
+// A player calls no page. It increases `version` and tells its `listener`, and the page draws in its next frame. Calls
+// into the simulator go through `guard`, which reports a failure to the listener, or `attempt`, which throws. After a
+// panic the player is `dead`.
 
 import { LONG_WAIT_MS, connection, isConnection } from "../clients.js";
 import { Edits } from "./edits.js";

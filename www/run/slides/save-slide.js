@@ -12,7 +12,7 @@ const PNG_SCALE = 2;
 /** Returns an SVG document in the colours of the current theme. @param {Director} director @param {string} picture @param {boolean} [canAct] whether the page shows the picture with its controls */
 export async function slideSvg(director, picture, canAct = false) {
   const { player } = director;
-  const story = director.story();
+  const story = director.guide.story();
   const moment = momentOf(player, { ...story, hasDots: false });
   const desk = canAct || player.hasCards ? new Desk(player.info, { isStill: true }) : null;
   return themedSlide(paint(director.view, picture, moment, SLIDE_PICTURE, { desk }), story);

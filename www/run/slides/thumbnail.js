@@ -40,12 +40,12 @@ export function sketch(scenario, go, picture, play) {
       go(director);
       player.frame();
       return markupOf(
-        paint(director.view, picture ?? director.picture, momentOf(player, director.story()), SIZE, {
+        paint(director.view, picture ?? director.picture, momentOf(player, director.guide.story()), SIZE, {
           desk: player.hasCards ? new Desk(info, { isStill: true }) : undefined,
         }),
       );
     } finally {
-      director.free.finder.free();
+      director.close();
       player.close();
     }
   };
@@ -74,7 +74,7 @@ export function lessonThumbnail(lesson) {
   if (lesson.scenario.protocol === "custom") return nothing;
   const go = (/** @type {Director} */ director) => {
     director.begin(lesson);
-    if (director.isGuided) director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
+    director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
   };
   const content = known.get(lesson) ?? contentOf(sketch(lesson.scenario, go));
   known.set(lesson, content);

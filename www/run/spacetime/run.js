@@ -22,20 +22,16 @@ export class RunDiagram extends Spacetime {
 
   /** @param {import("../story/director.js").Director} director its player's frame must have been read */
   drawRun(director) {
-    const { player, view } = director;
+    const { player, view, guide } = director;
     const { nodes, clients } = player.frameReader;
-    const { focus } = director.story().mark;
+    const { focus } = guide.story().mark;
     const moment = momentOf(player, { mark: { focus } });
     const labelled = JSON.stringify([view.protocol, player.histories, focus?.values]);
     if (labelled !== this.labelled || this.labels.size > LABELS_KEPT) this.labels.clear();
     this.labelled = labelled;
-    const stops = director.isGuided
-      ? director.steps
-      : director.free.stops.filter(({ place }) => place.now <= player.now);
-    const actedAt = director.isGuided
-      ? undefined
-      : director.free.stops.findLast(({ kind, place }) => kind === "action" && place.now <= player.now)?.place
-          .now;
+    const passed =
+      (guide.steps.length === 0 && guide.found?.stops.filter(({ place }) => place.now <= player.now)) || [];
+    const actedAt = passed.findLast(({ kind }) => kind === "action")?.place.now;
     if (actedAt !== this.actedAt && actedAt !== undefined && this.store.now.follows && !player.playing)
       this.from = this.to = 0;
     this.actedAt = actedAt;
@@ -47,7 +43,7 @@ export class RunDiagram extends Spacetime {
       ...{ nodes, clients, you: player.you, histories: player.histories, playing: player.playing },
       labelOf: (id) => this.labelOf(id, view, moment),
       past: pastOf(view.timeline ?? NO_ROLES, moment),
-      stops: stops.map(({ name, place }) => ({ name, at: place.now })),
+      stops: [...guide.steps, ...passed].map(({ name, place }) => ({ name, at: place.now })),
     });
   }
 

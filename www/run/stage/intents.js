@@ -62,7 +62,7 @@ export class Intents {
     if ("dialog" in intent) openFormDialog(intent.dialog, (chosen) => this.perform(chosen, at));
     else if ("menu" in intent) showMenu({ ...at, ...intent.menu }, this.items(intent.menu.verbs, at));
     else if ("history" in intent) this.page[intent.history]();
-    else if ("follow" in intent) this.page.director.free.follow(intent.follow.client);
+    else if ("follow" in intent) this.page.director.guide.found?.follow(intent.follow.client);
     else if ("show" in intent) this.show(intent, at);
     return "";
   }

@@ -53,3 +53,24 @@ export const litLines = (rules, events, player) =>
       return users.length > 0 ? [{ rule, line, users }] : [];
     }),
   );
+
+/** The topic that was lit last in each run. @type {WeakMap<Director["tour"], string | undefined>} */
+const topics = new WeakMap();
+
+/** The pseudocode of the current topic, and its lines that the last step has used. @param {Director} director */
+export function codeOf({ player, view, guide, free, tour, lesson }) {
+  const all = view.play?.story?.code?.(player.scenario.options ?? {}) ?? [];
+  const isFree = guide.found ? !free.isRacing : lesson?.play && guide.index >= 0;
+  const stop = isFree && ((!player.playing && free.stop) || free.log.explained);
+  // The line of a single event would stay lit too briefly to be read.
+  const last = stop || player.playing ? [] : lastStepOf(player).filter(({ at_ms }) => at_ms === player.now);
+  const events = stop ? player.simulation.trace(stop.from, stop.place.position) : last;
+  const lit = litLines(all, events, player);
+  // One step can light several topics. The event that the stop is about decides.
+  const decisive = events.filter(({ id }) => stop && id <= stop.event.id);
+  const leading = litLines(all, decisive, player).at(-1) ?? lit.at(-1);
+  if (leading && (stop || guide.index >= 0)) topics.set(tour, leading.rule.topic);
+  const { topic } = all.find((rule) => rule.topic === topics.get(tour)) ?? all[0] ?? {};
+  const rules = all.filter((rule) => rule.topic === topic || rule.topic === undefined);
+  return { rules, lit: lit.filter(({ rule }) => rules.includes(rule)) };
+}

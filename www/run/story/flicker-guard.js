@@ -29,7 +29,7 @@ export class FlickerGuard {
     const isDue = isMoving && (this.story.isStep || realNow - this.madeAt >= REFRESH_MS);
     if (key === this.key && !isDue) return false;
     [this.key, this.madeAt] = [key, realNow];
-    const story = director.story();
+    const story = director.guide.story();
     const [headline, watch] = /** @type {const} */ (["headline", "watch"]).map((name) =>
       this.isRestless(name, story[name], realNow, isMoving && Boolean(story.calm)),
     );
@@ -61,6 +61,6 @@ export class FlickerGuard {
  * @param {Story} story
  * @param {Director} director
  */
-function willLast({ watch }, { player, free, hasStops }) {
-  return !hasStops || free.isQuietUntil(player.now + watch.split(" ").length * WORD_MS * player.speed);
+function willLast({ watch }, { player, guide: { found } }) {
+  return !found || found.isQuietUntil(player.now + watch.split(" ").length * WORD_MS * player.speed);
 }

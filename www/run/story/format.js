@@ -8,13 +8,13 @@ import { isStepId } from "../links/place.js";
 import { markShape, whenShape } from "./selector-shapes.js";
 
 /** @import { Shape } from "../../lib/data/shapes.js" */
-/** @import { Guide, Step } from "../picture/types" */
+/** @import { LessonGuide, Step } from "../picture/types" */
 /** @import { Rule } from "./rules.js" */
 
 /** What a steps file adds to a scenario. @typedef {Pick<Lesson, "answer" | "rules" | "keywords" | "guide">} Teaching */
 /** @typedef {{ steps: Step[], picture?: string }} Variant */
 /**
- * @typedef {Omit<Guide, "thumbnail" | "without"> & { thumbnail?: string, answer: string, keywords?: string[], rules?: (Rule & Variant)[] }} StepsFile
+ * @typedef {Omit<LessonGuide, "thumbnail" | "without"> & { thumbnail?: string, answer: string, keywords?: string[], rules?: (Rule & Variant)[] }} StepsFile
  */
 
 const id = shape(

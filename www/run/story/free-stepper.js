@@ -1,11 +1,30 @@
-// Leads through a run that has no named steps, or that the user has changed. Its stops are found on the way.
+// The guide of a *free* run: one without a tour, or one that the user has changed. Its stops are found on the way.
+// `Lookahead` runs a hidden copy, `StopWriter` puts one step of it into words, and `StopFinder` keeps the results.
+//
+// Stops come faster than anybody can read. So a free run has two places for words, each with one job:
+//
+// - The headline says how things stand (headline.js). It is computed from the moment, so it cannot fall behind. Only at
+//   a paused stop does it tell that stop. `FlickerGuard` leaves out words that would pass too fast to be read.
+// - The list keeps what happened (step-log.js): the user's last action, and the stops since. A line is true of its own
+//   moment, and never changes. The newest deciding step also shows its reason.
+//
+// For example, the user crashes Raft's leader:
+//
+//     headline                            new line in the list
+//     The leader, node 0, has crashed     You crashed node 0
+//     Node 2 asks for votes in term 2     Node 2 times out and asks for votes in term 2
+//     Node 2 asks for votes in term 2     (none: node 1's vote is a stop, but Raft's `told` does not name it)
+//     Node 2 leads term 2                 Node 2 is elected leader of term 2
+//
+// If something goes unsaid, give the view's headline words for that state, or add the kind of step to `told`.
 
 import { memoizeLast } from "../../lib/memo.js";
 import { glidingSpeed, prefersStillness, speedBetween, stopsAtSteps } from "../player/pace.js";
 import { SAME_MS } from "../player/player.js";
+import { freeStory } from "./headline.js";
 import { logOf } from "./step-log.js";
 import { StopFinder } from "./stop-finder.js";
-import { Stepper } from "./stepper.js";
+import { order } from "./stepper.js";
 
 /** @import { FreeStop } from "./types" */
 
@@ -24,43 +43,36 @@ const FOLLOWED_MAX = 200;
 
 /** Where Next goes: to a stop, or else to a time. @typedef {{ now: number, stop?: FreeStop }} Target */
 
-/** @extends {Stepper<FreeStop>} */
-export class FreeStepper extends Stepper {
+export class FreeStepper {
+  /** Free play has no named steps. @type {Guide["steps"]} */
+  steps = [];
+  index = -1;
+  reached = -1;
+  found = this;
   /** The target of a glide, and the run's edition and position at its start. @type {(Target & { edition: number, from: number }) | null} */
   target = null;
 
   /** @param {Player} player @param {View} view */
   constructor(player, view) {
-    const finder = new StopFinder(player, view);
-    super(player, finder.list);
-    this.finder = finder;
+    this.player = player;
+    this.view = view;
+    this.finder = new StopFinder(player, view);
+    this.stops = this.finder.list;
     this.briskOptions = view.play?.cluster?.options;
     /** @type {ReturnType<typeof memoizeLast<boolean>>} */
     this.briskOf = memoizeLast();
   }
 
-  get isOn() {
-    return true;
-  }
-
-  get reached() {
-    this.finder.cover();
-    return this.finder.countUpTo(this.player.position) - 1;
-  }
-
-  get index() {
-    const { reached } = this;
-    return reached >= 0 && this.compare(reached) === 0 ? reached : -1;
-  }
-
   /** The stop at the current moment. @returns {FreeStop | undefined} */
   get stop() {
-    return this.stops[this.index];
+    const { latest } = this;
+    return latest && order(latest.place, this.player.place) === 0 ? latest : undefined;
   }
 
   /** The current stop, or else the last one that has passed. @returns {FreeStop | undefined} */
   get latest() {
-    return this.stops[this.reached];
+    this.finder.cover();
+    return this.stops[this.finder.countUpTo(this.player.position) - 1];
   }
 
   /** The stops up to the current moment. In a race, reading them must not slow the run down, so they may lag. */
@@ -92,6 +104,15 @@ export class FreeStepper extends Stepper {
     return this.target !== null && this.player.playing;
   }
 
+  /** A new cluster invites the user to act, and a running one needs no Next. */
+  get isPlain() {
+    return this.isUnused || (this.player.playing && !this.isGliding);
+  }
+
+  story() {
+    return freeStory(this, !this.isRacing);
+  }
+
   /** The time that Next and Play do not pass. */
   get end() {
     return this.player.goesOn ? Infinity : this.player.until;
@@ -121,7 +142,7 @@ export class FreeStepper extends Stepper {
 
   /** Whether no stop comes before a time that is near. @param {number} ms */
   isQuietUntil(ms) {
-    return !this.finder.next(ms, this.player.position + EVENTS.sentence);
+    return this.isRacing || !this.finder.next(ms, this.player.position + EVENTS.sentence);
   }
 
   /** @returns {Target} */
@@ -131,17 +152,11 @@ export class FreeStepper extends Stepper {
     const stop =
       end < Infinity
         ? finder.next(end, position + EVENTS.ending)
-        : finder.next(now + (this.isAtStop ? NEAR_MS : FAR_MS), position + EVENTS.endless);
+        : finder.next(now + (this.stop ? NEAR_MS : FAR_MS), position + EVENTS.endless);
     if (stop) return { now: stop.place.now, stop };
     return {
       now: Math.min(end < Infinity ? end : now + PASSING_MS, stop === null ? Infinity : finder.reached_ms),
     };
-  }
-
-  /** Pauses at a stop of the list. @param {number} index */
-  goTo(index) {
-    const stop = this.stops[Math.max(0, Math.min(this.stops.length - 1, index))];
-    if (stop) this.goToStop(stop);
   }
 
   /** @param {FreeStop} stop */
@@ -175,11 +190,12 @@ export class FreeStepper extends Stepper {
     }
     // Traffic has no stops. So Back passes it as Next does, a little at a time.
     const earliest = player.switches.traffic ? player.now - NEAR_MS : 0;
-    while (this.neighbour(-1) < 0 && finder.from_ms >= earliest && finder.extendBack());
-    const index = this.neighbour(-1);
-    if (this.stops[index]?.place.now >= earliest) this.goTo(index);
-    else if (earliest > 0) this.arrive({ now: player.now - PASSING_MS });
-    else this.arrive({ now: 0 });
+    const before = () => this.stops.findLast(({ place }) => order(place, player.place) < 0);
+    finder.cover();
+    while (!before() && finder.from_ms >= earliest && finder.extendBack());
+    const stop = before();
+    if (stop && stop.place.now >= earliest) this.goToStop(stop);
+    else this.arrive({ now: earliest > 0 ? player.now - PASSING_MS : 0 });
   }
 
   glide() {

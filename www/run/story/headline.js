@@ -17,11 +17,12 @@ const INVITATION = "Send a request from your card, click a node, or draw a line 
 export const openingOf = (scenario) => scenario.open_ms ?? 0;
 
 /**
- * @param {Director} director its player's frame must have been read
+ * @param {import("./free-stepper.js").FreeStepper} free its player's frame must have been read
  * @param {boolean} hasStops whether the stops of the free run count
  * @returns {Story}
  */
-export function freeStory({ player, view, free }, hasStops) {
+export function freeStory(free, hasStops) {
+  const { player, view } = free;
   const latest = hasStops ? free.latest : undefined;
   const stop = hasStops && !player.playing && free.stop;
   const usual = focusOf(player, view);

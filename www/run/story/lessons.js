@@ -13,7 +13,7 @@ import { TITLES } from "../catalog/titles.js";
  * @property {string} answer the recap: what the run shows
  * @property {import("./rules.js").Rule[]} rules
  * @property {string[]} [keywords] other words and questions by which the search finds it; only the build reads them
- * @property {import("../picture/types").Guide} [guide]
+ * @property {import("../picture/types").LessonGuide} [guide]
  * @property {SharedPlay} [play] set if the lesson was made from free play. Its steps then have the marks of its stops
  * @property {{ back?: string, names?: string[] }} [built] set if the lesson was built from a position. `back` is the address that has opened it, and `names` are the typed names
  * @property {{ packed: string, file: object }} [source] the link and the file of a lesson of either kind. It has no name

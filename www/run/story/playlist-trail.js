@@ -11,12 +11,13 @@
  */
 
 /**
- * Leads through a run or a comparison. Its Back and Next obey `visit` if it has one.
+ * Has the guide of a run or of a comparison, and wraps it in `visit` while it has one.
  * @typedef {object} Walker
  * @property {PlaylistTrail | null} visit
  * @property {Spot} spot
  * @property {(spot: Spot) => void} goToSpot
- * @property {() => void} goToRecap does nothing without named steps
+ * @property {unknown[]} steps
+ * @property {(index: number) => void} goTo
  * @property {(way: 1 | -1) => void} step moves regardless of the visit
  */
 
@@ -31,9 +32,19 @@ export class PlaylistTrail {
     walker.visit = this;
   }
 
-  /** Whether Back must leave this moment of the playlist. */
-  get isAtStart() {
-    return order(this.walker.spot, this.spots[0]) === 0;
+  /**
+   * Returns a guide that differs from another only in Back and Next. At the first spot, Back must leave this moment.
+   * @template {Pick<Guide, "hasPrevious">} G
+   * @param {G} guide
+   * @returns {G}
+   */
+  around(guide) {
+    const own = {
+      hasPrevious: order(this.walker.spot, this.spots[0]) !== 0 && (this.isAtLatest || guide.hasPrevious),
+      step: (/** @type {1 | -1} */ way) => (way < 0 ? this.back() : this.next()),
+      glide: () => this.next(),
+    };
+    return new Proxy(guide, { get: (_, name) => Reflect.get(name in own ? own : guide, name) });
   }
 
   get isAtLatest() {
@@ -44,9 +55,7 @@ export class PlaylistTrail {
     if (!this.isAtLatest) this.spots.push(this.walker.spot);
   }
 
-  /** @param {1 | -1} way */
-  move(way) {
-    if (way < 0) return this.back();
+  next() {
     this.record();
     this.walker.step(1);
     this.record();
@@ -75,8 +84,9 @@ export class PlaylistTrail {
 
   /** Goes to where an earlier visit ended, or else to the recap. @param {Spot[]} [spots] */
   resume(spots) {
-    if (!spots) return this.walker.goToRecap();
-    this.spots = spots;
-    this.walker.goToSpot(spots[spots.length - 1]);
+    const { walker } = this;
+    this.spots = spots ?? this.spots;
+    if (spots) walker.goToSpot(spots[spots.length - 1]);
+    else if (walker.steps.length > 0) walker.goTo(walker.steps.length);
   }
 }

@@ -1,4 +1,5 @@
-// Leads a player from stop to stop: Back, Next and playback. Its users supply the stops.
+// Leads a player through stops that are known in advance. It is all of a guide (types.d.ts) but the words: lessons,
+// exercises, chapters, comparisons and recordings add their own.
 
 import { glidingSpeed, prefersStillness, speedBetween, stopsAtSteps } from "../player/pace.js";
 import { SAME_MS } from "../player/player.js";
@@ -24,6 +25,7 @@ import { SAME_MS } from "../player/player.js";
  * @property {SharedPlay} [play] who has made the entries of that run
  * @property {boolean} [hasRecap] whether a recap follows the last stop, at the same place
  * @property {boolean} [pauses] whether playback pauses at each stop, whatever the user prefers
+ * @property {Pick<Guide, "tick">} [playsOn] advances playback after the last stop, in place of the player
  * @property {(index: number) => void} [seek] moves to a stop, if that takes more than moving the player to its place
  */
 
@@ -38,6 +40,8 @@ export class Stepper {
     this.player = player;
     this.stops = stops;
     this.style = style;
+    /** The stops, if they have names. */
+    this.steps = /** @type {(S & { name: string })[]} */ (stops.filter(({ name }) => name !== undefined));
     /** The last index that the user may reach. The index after the last stop is the recap. */
     this.limit = stops.length - (style.hasRecap && stops.length > 0 ? 0 : 1);
     /** The run that the player has loaded for the stops, and its branch. */
@@ -97,6 +101,10 @@ export class Stepper {
     return this.neighbour(-1) >= 0;
   }
 
+  get label() {
+    return this.isAtStop ? this.stops[this.index + 1]?.label : undefined;
+  }
+
   /** Whether Next is on its way to a stop. */
   get isGliding() {
     return this.goal !== null && this.player.playing && this.isOn;
@@ -111,15 +119,13 @@ export class Stepper {
   goTo(index) {
     this.goal = null;
     this.player.pause();
-    if (this.limit >= 0) this.show(Math.max(0, Math.min(this.limit, index)));
+    this.show(Math.min(this.limit, index));
   }
 
-  goToRecap() {
-    if (this.isOn) this.goTo(this.limit);
-  }
-
-  /** Moves to a stop without pausing. If the user has changed the run, that run remains as a branch. @param {number} index */
-  show(index) {
+  /** Moves to a stop without pausing. If the user has changed the run, that run remains as a branch. @param {number} wanted */
+  show(wanted) {
+    if (this.stops.length === 0) return;
+    const index = Math.max(0, wanted);
     if (this.style.seek) this.style.seek(index);
     else this.seekTo(this.stops[Math.min(index, this.stops.length - 1)]);
     this.last = Math.min(index, this.stops.length);
@@ -147,22 +153,12 @@ export class Stepper {
     this.goTo(this.neighbour(way));
   }
 
-  /** Makes a smaller move that passes no stop. From a stop, Next glides to the next one. @param {1 | -1} way @param {() => void} move */
-  stepWith(way, move) {
-    const bound = this.neighbour(way);
-    if (!this.isOn || !this.stops[bound]) return move();
-    if (way > 0 && this.isGliding) return this.goTo(bound);
-    if (way > 0 && this.isAtStop) return this.glide();
-    move();
-    if (way * this.compare(bound) < 0) this.goTo(bound);
-  }
-
   /** Goes to the next stop, and lets the user see the messages travel. @param {() => void} [then] is called there */
   glide(then) {
     const { player, stops } = this;
     if (this.goal && this.isGliding) this.goTo(this.goal.index);
     const index = this.neighbour(1);
-    const next = this.hasNext && stops[index];
+    const next = this.isOn && index <= this.limit && stops[index];
     const isAhead = next && next.scenario === this.loaded.scenario && next.place.now - player.now > SAME_MS;
     if (!isAhead || prefersStillness()) {
       this.goTo(index);
@@ -176,18 +172,19 @@ export class Stepper {
   tick(realNow) {
     const { player, stops } = this;
     if (!this.isGliding) this.goal = null;
-    if (!player.playing || !this.hasNext) return void player.tick(realNow);
-    const { reached, goal } = this;
+    const { reached, goal, style } = this;
+    const rest = style.playsOn ?? player;
+    if (!player.playing || reached >= this.limit) return void rest.tick(realNow);
     const next = stops[reached + 1];
     // The recap follows the last stop at once. Playback that begins later runs on to the scenario's end.
-    if (!next) return void (this.isAtStop ? this.goToRecap() : player.tick(realNow));
+    if (!next) return void (this.isAtStop ? this.goTo(this.limit) : rest.tick(realNow));
     const speed = goal
       ? glidingSpeed(player, next.place.now)
       : speedBetween(player, stops[reached]?.place.now ?? 0, next.place.now);
     // A stop in another run follows at once.
     if (next.scenario === this.loaded.scenario && !player.playTo(next.place, realNow, speed)) return;
     const isLast = reached + 1 === Math.min(this.limit, stops.length - 1);
-    if (goal || isLast || this.style.pauses || stopsAtSteps()) this.goTo(reached + 1);
+    if (goal || isLast || style.pauses || stopsAtSteps()) this.goTo(reached + 1);
     else this.show(reached + 1);
     goal?.then?.();
   }

@@ -4,7 +4,7 @@ import { withSimulation } from "../../wasm/simulator.js";
 import { Search } from "./selector.js";
 
 /** @typedef {import("../picture/types").Step} Step */
-/** @typedef {Step & { scenario: Scenario, place: import("../player/player.js").Place }} PlacedStep */
+/** @typedef {Step & ReturnType<typeof subjectsIn> & { scenario: Scenario, place: import("../player/player.js").Place }} PlacedStep */
 
 /**
  * Returns the steps with their moments. Throws if the event of a step does not happen.
@@ -20,7 +20,12 @@ export function placeSteps(scenario, steps) {
   const [these, rest] = branch < 0 ? [steps, []] : [steps.slice(0, branch), steps.slice(branch)];
   const placed = withSimulation(own.protocol ?? "", own, (sim) => {
     const search = new Search(sim, own.until_ms ?? 0);
-    return these.map((step) => ({ ...step, scenario: own, place: search.next(step.when) }));
+    return these.map((step) => ({
+      ...step,
+      ...subjectsIn(step.headline),
+      scenario: own,
+      place: search.next(step.when),
+    }));
   });
   const missing = placed.find(({ place }) => place === null);
   if (missing)
@@ -28,4 +33,17 @@ export function placeSteps(scenario, steps) {
       `The step “${missing.name}” of “${scenario.title}” waits for an event that does not happen: ${JSON.stringify(missing.when)}.`,
     );
   return [.../** @type {PlacedStep[]} */ (placed), ...placeSteps(scenario, rest)];
+}
+
+/**
+ * What an author's words name, so that a step needs no mark for it. "Node 3 beats nodes 1 and 2" outlines all three, and
+ * the inspector shows node 3.
+ * @param {string} words
+ */
+function subjectsIn(words = "") {
+  const outline = [...words.matchAll(/\b(node|client)s? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(
+    ([, kind, ids]) => ids.split(/, | and /).map((id) => `${kind.toLowerCase()} ${id}`),
+  );
+  const [, node] = /\bnode (\d+)/i.exec(words) ?? [];
+  return { outline, node: node ? Number(node) : null };
 }

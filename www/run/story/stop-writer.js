@@ -254,7 +254,7 @@ export class StopWriter {
     const standing = this.standing();
     const effect = action.no_effect ? "That changes nothing." : EFFECTS[action.do];
     // The view's headline may only name the action again.
-    const isSaid = [words.headline, event.text].includes(standing.headline);
+    const isSaid = standing.event === event.id;
     const state = `${standing.headline}. ${standing.watch}`.trim();
     const usual = isSaid
       ? standing.watch || state

@@ -1,8 +1,62 @@
-// The types of a free run's story: its stops, its pseudocode, and why something waits.
+// The guide of a run, and the types of a free run's story: its stops, its pseudocode, and why something waits.
 
 import type { Place } from "../player/player.js";
 import type { RequestId } from "../../types.js";
 import type { EventSelector, MessageSelector } from "./selector.js";
+
+/** Leads through a run. director.js lists the kinds. */
+export interface Guide {
+  // Where it stands.
+
+  /** The named steps that it leads through. There may be none. */
+  steps: { id?: string; name: string; place: Place; mark?: Mark }[];
+  /** The index of the stop at the current moment, or -1. Free play counts none. */
+  index: number;
+  /** The same, or else the index of the last stop that has passed. */
+  reached: number;
+  /** Whether it stands at the summary that follows the last step. Its index is `steps.length`. */
+  isRecap?: boolean;
+
+  // Whether it can move.
+
+  hasNext: boolean;
+  hasPrevious: boolean;
+  /** Whether Next is on its way. */
+  isGliding: boolean;
+
+  // Moving.
+
+  /** Goes to the next stop at once, or to the previous one. */
+  step(way: 1 | -1): void;
+  /** Like `step(1)`, but the user sees the messages travel. It calls `then` if it arrives at a named step. */
+  glide(then?: () => void): void;
+  /** Advances playback by one frame. */
+  tick(realNow: number): void;
+
+  // Its words and marks.
+
+  /** The player's frame must have been read. */
+  story(): Story;
+  /** Has the stops that are found on the way, for the list and the time bar. Null while the guide's own words replace them. */
+  found: import("./free-stepper.js").FreeStepper | null;
+  /** The text of Next, if it is not the usual one, and whether Next should not draw the eye. */
+  label?: string;
+  isPlain?: boolean;
+  /** How many names of steps fit on the slider. */
+  namesMax?: number;
+}
+
+/** The words and the marks of a moment. */
+export interface Story extends Omit<Headline, "mark"> {
+  mark: Mark;
+  isStep: boolean;
+  /** Whether the words describe a violation. */
+  broken?: boolean;
+  /** Whether they tell no event, but how things stand. */
+  isStanding?: boolean;
+  /** Whether the sentence gives way to nothing, because it explains a wait or a violation, or says what to do. */
+  isUrgent?: boolean;
+}
 
 /** The part of `view.play` that tells the story. */
 export interface PlayStory {

@@ -59,10 +59,10 @@ export class FollowedRun {
       acted: onAct,
       goToStop: (stop) => {
         onAct();
-        this.director.free.goToStop(stop);
+        this.director.guide.found?.goToStop(stop);
       },
       tick: (realNow) => {
-        if (this.isOwn) scene.director?.tick(realNow);
+        if (this.isOwn) scene.director?.guide.tick(realNow);
         else if (this.target) this.mirror?.tick(this.target, realNow);
       },
       drawn: () => void (scene.state.now.picture === TIMELINE && this.timeline.draw()),
@@ -152,15 +152,16 @@ export class FollowedRun {
   }
 
   drawTitle() {
-    const { director } = this;
-    const { view, player, isGuided } = director;
+    const { view, player, guide } = this.director;
     const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
     const isBug = this.source?.leftOut === leftOut(view, mutant);
     return html`<span
         ><b>${view.title}</b>
         ${player.scenario.title === OWN_TITLE ? "The lecturer’s cluster" : player.scenario.title}</span
       >
-      <span class="scene-more">${isGuided ? stepCount(director) : `${player.now.toFixed(0)} ms`}</span>
+      <span class="scene-more"
+        >${guide.steps.length > 0 ? stepCount(guide) : `${player.now.toFixed(0)} ms`}</span
+      >
       ${this.source?.leftOut ? html`<span class="class-trouble"><b>${isBug ? "Deliberate bug" : "Rule left out"}:</b> ${this.source?.leftOut}</span>` : nothing}`;
   }
 }

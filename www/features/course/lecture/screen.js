@@ -26,7 +26,7 @@ import { parseRoute, routeHash, withFields } from "../../../run/links/route.js";
  * @property {ReturnType<Player["snapshot"]>} snapshot
  * @property {import("../../../run/story/playlist-trail.js").Spot} spot
  * @property {boolean} hasLesson
- * @property {boolean} isGuided
+ * @property {boolean} isGuided whether it stands among named steps
  * @property {Pick<RunPage["shown"], "trying" | "face">} shown
  */
 
@@ -55,8 +55,9 @@ export function screenOf(shell) {
   const playlist = isInPlaylist() ? presented() : null;
   const hash = playlist ? location.hash : addressOf(shell);
   if (!run) return { hash, playlist };
-  const { spot, lesson, isGuided } = run.director;
+  const { spot, lesson, guide } = run.director;
   const { trying, face } = run.shown;
+  const isGuided = guide.steps.length > 0;
   const state = { snapshot: run.player.snapshot(), spot, hasLesson: lesson !== null, isGuided };
   return { hash, playlist, run: { ...state, shown: { trying, face } } };
 }

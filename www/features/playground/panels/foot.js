@@ -17,7 +17,7 @@ import { hasCode, litLine } from "../../../run/panels/code.js";
 import { PANEL_LABELS, hasDetails, showDetails } from "../../../run/panels/open-panels.js";
 import { ruleItems } from "./rules.js";
 import { switchesOf } from "./switches.js";
-import { drawNamed, drawTransport } from "../../../run/panels/transport.js";
+import { drawSteps, drawTransport } from "../../../run/panels/transport.js";
 import { leaveButton } from "../../../run/panels/leave-button.js";
 
 /** @typedef {import("../../../lib/menu.js").MenuItem} MenuItem */
@@ -28,15 +28,16 @@ const BREAK = "Break a rule";
 export const drawMoves = (run) => drawTransport(run.player, backOf(run), nextOf(run));
 
 /** A lesson has no time bar, so its clock shows while it plays. @type {Panel} */
-export const drawPace = ({ director, player }) =>
-  director.isGuided && player.playing && !director.isGliding
+export const drawPace = ({ director: { guide }, player }) =>
+  guide.steps.length > 0 && player.playing && !guide.isGliding
     ? `${clockWords(player.now)} · ${factorWords(player)}`
     : nothing;
 
 /** The pseudocode, folded to the line that has decided at a paused step. A click unfolds it. @type {Panel} */
 export function drawLitLine(run) {
   const { director, shown, state } = run;
-  const line = run.player.playing || (director.isGuided && !director.lesson?.play) ? null : litLine(run);
+  const line =
+    run.player.playing || (director.guide.steps.length > 0 && !director.lesson?.play) ? null : litLine(run);
   const words = line && html`<b>${line.title}:</b> ${line.code}`;
   if (shown.presents) return words ? html`<span>${words}</span>` : nothing;
   // The button stays between two decisions, because it may have the focus.
@@ -52,7 +53,7 @@ export function drawLitLine(run) {
 
 /** @type {Panel} */
 export function drawNamedSteps(run) {
-  const steps = drawNamed(run.director, (index) => run.goToStep(index));
+  const steps = drawSteps(run.director.guide, (index) => run.goToStep(index));
   // A narrow page has no room for the button above the headline.
   return [steps, run.shown.presents ? nothing : drawLessonButton(run, "make-lesson")];
 }
@@ -71,11 +72,11 @@ export function drawSlideNote(run) {
 
 /** Returns what leads from a changed scenario back to its steps, or from a built run to its position. @param {RunPage} run */
 function returnOf(run) {
-  const { steps, isGuided, isRecap, last, lesson } = run.director;
-  if (steps.length > 0 && !isGuided)
-    return { label: "Back to the steps", run: () => run.goToStep(Math.max(0, last)) };
+  const { steps, guide, tour, lesson } = run.director;
+  if (steps.length > guide.steps.length)
+    return { label: "Back to the steps", run: () => run.goToStep(tour.last) };
   // At the recap, Next leads there.
-  return isRecap ? undefined : wayBack(lesson);
+  return guide.isRecap ? undefined : wayBack(lesson);
 }
 
 /** @type {Panel} */
@@ -168,7 +169,7 @@ function moreItems(run) {
       checked: hasDetails(run),
       run: () => showDetails(run, hasDetails(run) ? undefined : "inspect"),
     },
-    ...(run.director.isGuided
+    ...(run.director.guide.steps.length > 0
       ? [{ label: PANEL_LABELS.time, checked: run.isOpen("time"), run: () => run.togglePanel("time") }]
       : []),
     { label: "History as intervals", run: () => void run.openHistory() },

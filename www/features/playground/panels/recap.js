@@ -14,7 +14,7 @@ export function drawRecap(run) {
   const situation = situationOf(run);
   if (situation) return drawSituationRecap(run, situation);
   // Named steps have a recap of their own.
-  if (player.playing || (!isOver && !isBroken) || run.director.index >= 0) return nothing;
+  if (player.playing || (!isOver && !isBroken) || run.director.guide.index >= 0) return nothing;
   const place = lessons.findIndex(({ name }) => name === current.lesson);
   const { answer = "", rules = [] } = lessons[place] ?? {};
   const k = Math.max(0, current.turned);

@@ -52,8 +52,8 @@ export function openSaving({ player, view, face, director, picture, canAct }) {
       try {
         const file = await files[ending]();
         if (file) {
-          const isSlide = !face.isShown && director.index >= 0 && file.type.startsWith("image");
-          saveBlob(`${fileName(title)}${isSlide ? `-${director.index + 1}` : ""}.${ending}`, file);
+          const isSlide = !face.isShown && director.guide.index >= 0 && file.type.startsWith("image");
+          saveBlob(`${fileName(title)}${isSlide ? `-${director.guide.index + 1}` : ""}.${ending}`, file);
           close();
         }
       } catch (error) {

@@ -16,7 +16,7 @@ export async function openSharing(run) {
   if (!run.player.sim) return notice("The run is still loading. Try again in a moment.");
   const scenario = run.player.simulation.scenario();
   const [bare, json] = [lessonLink(run) || (await run.link()), JSON.stringify(scenario, null, 2)];
-  const lesson = run.director.isGuided ? run.director.lesson?.source?.file : undefined;
+  const lesson = run.director.guide.steps.length > 0 ? run.director.lesson?.source?.file : undefined;
   const save = () =>
     saveFile(
       `${fileName(scenario.title || "run")}${lesson ? ".lesson" : ""}.json`,
