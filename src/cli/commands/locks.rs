@@ -6,6 +6,7 @@ mod digests;
 mod identity;
 mod journal;
 mod pace;
+mod recent;
 mod replica;
 mod report;
 mod service;
@@ -15,7 +16,9 @@ mod survey;
 mod files;
 mod http;
 mod listener;
+mod listing;
 mod local;
+mod log;
 mod node;
 mod peers;
 mod site;
@@ -122,6 +125,7 @@ pub fn run(args: &ArgMatches) -> ExitCode {
         }
         None => unreachable!("clap asks for a subcommand"),
     };
+    log::flush();
     result.map(ExitCode::from).unwrap_or_else(|message| {
         console::eprint(&Text::error(&message));
         Exit::Unreadable.into()

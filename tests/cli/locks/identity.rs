@@ -1,8 +1,9 @@
 //! Journals and nodes of other clusters.
 
-use super::{Cluster, SECRET, line_with};
+use super::{Cluster, HANG_LIMIT, SECRET, line_with};
 use serde_json::{Value, json};
 use std::fs;
+use std::time::Instant;
 
 /// Starts a stopped node with the journal of another cluster, and then repairs it as its message says.
 pub fn swap_and_repair(cluster: &mut Cluster, id: usize, journal: &[u8]) {
@@ -65,6 +66,40 @@ fn empty_nodes_copy_the_grants_and_say_so() {
     let wish = json!({ "client": "bob", "lock": "a", "wait_ms": 0 });
     assert_eq!(cluster.api.call("/acquire", &wish)["error"], "busy");
     line_with("starts no new cluster", &mut cluster.nodes[1].as_mut().unwrap().1);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_node_whose_grants_the_others_have_lost_names_a_copy_and_stops() {
+    let mut cluster = Cluster::running(3, "");
+    cluster.await_same_entry();
+    let old = cluster.api.leader();
+    let [behind, wiped] = [1, 2].map(|step| (old + step) % 3);
+    cluster.nodes[behind] = None;
+    cluster.api.acquire("ann", "precious");
+    cluster.await_same_entry();
+    cluster.nodes[wiped] = None;
+    cluster.signal(old, "STOP");
+    let data = cluster.folder.path().join("data");
+    fs::remove_file(data.join(format!("node-{wiped}.journal"))).unwrap();
+    [behind, wiped].into_iter().for_each(|id| cluster.start(id));
+    cluster.api.acquire("bob", "b");
+    cluster.signal(old, "CONT");
+
+    let (mut process, mut log) = cluster.nodes[old].take().unwrap();
+    let start = Instant::now();
+    while process.0.try_wait().unwrap().is_none() {
+        assert!(start.elapsed() < HANG_LIMIT, "node {old} goes on");
+        cluster.api.call_at(behind, "/status", &Value::Null);
+    }
+    assert_eq!(process.0.wait().unwrap().code(), Some(2));
+    let said = line_with("stops", &mut log);
+    let copy = said.split(' ').find(|word| word.ends_with(".copy")).expect(&said);
+    let journal = data.join(format!("node-{old}.journal"));
+    assert_eq!(fs::read(copy).unwrap(), fs::read(&journal).unwrap());
+    cluster.start(old);
+    cluster.await_same_entry();
+    assert!(fs::read_to_string(copy).unwrap().contains("precious"));
 }
 
 /// The folder of three nodes that a release has written, without an identity.

@@ -8,6 +8,7 @@ mod identity;
 mod run;
 mod signals;
 mod slow;
+mod stalls;
 
 use super::{PROGRAM, command};
 use serde_json::{Value, json};

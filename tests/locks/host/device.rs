@@ -23,6 +23,9 @@ pub struct State {
     pub fuse: Option<u64>,
     pub syncs: u64,
     pub sync_time: Micros,
+    pub copies: Vec<Vec<u8>>,
+    /// Whether there is no room for a copy.
+    pub is_full: bool,
 }
 
 #[derive(Clone, Default)]
@@ -89,6 +92,15 @@ impl Storage for Device {
             file.synced = file.bytes.len();
             state.syncs += 1;
         })
+    }
+
+    fn keep_copy(&mut self) -> io::Result<String> {
+        let (journal, state) = (self.journal(), &mut *self.0.borrow_mut());
+        if state.is_full {
+            return Err(io::ErrorKind::StorageFull.into());
+        }
+        state.copies.push(journal);
+        Ok(format!("copy-{}", state.copies.len()))
     }
 
     fn sync_time(&self) -> Micros {

@@ -37,7 +37,7 @@ impl Node {
 
     fn held(&mut self) -> usize {
         match &self.ask([Command::Status])[..] {
-            [Response::Status { locks }] => locks.len(),
+            [Response::Table(service)] => service.lock_count(),
             other => panic!("{other:?}"),
         }
     }

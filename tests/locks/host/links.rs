@@ -1,10 +1,12 @@
 //! What the nodes of a pair learn from each other's messages.
 
+use super::commands::locks::command::Response;
 use super::commands::locks::journal::Seat;
 use super::commands::locks::replica::{Output, Replica, options};
 use super::device::Device;
 use super::network::Network;
-use super::{Command, wish};
+use super::{Command, acquire, wish};
+use serde_json::json;
 use synod::base::{Digest, Micros, NodeId};
 
 /// Runs two nodes until `is_over` holds for the time and the first node. Returns what they have logged or refused.
@@ -74,6 +76,37 @@ fn the_slow_disk_of_another_node_lengthens_the_timeouts() {
         let left = follower.next_deadline().unwrap().since(network.now);
         assert_eq!(left > Micros::from_ms(400), is_slow);
     }
+}
+
+#[test]
+fn a_disk_near_the_limit_changes_the_timeouts_once() {
+    let mut network = Network::<()>::running(1, 1);
+    let mut pass = |seconds: u64, least: u64, most: u64| {
+        for _ in 0..seconds {
+            let sync = Micros::from_ms(network.rng.between(least, most));
+            network.devices[0].0.borrow_mut().sync_time = sync;
+            (0..50).for_each(|_| network.tick());
+        }
+        Vec::from_iter(network.log.drain(..).filter(|line| line.contains("timeouts")))
+    };
+    assert_eq!(pass(120, 35, 70).len(), 1);
+    assert_eq!(pass(16, 1, 30), ["Node 0 has its usual timeouts again."]);
+}
+
+#[test]
+fn the_core_leaves_the_list_of_locks_to_its_reader() {
+    let mut network = Network::running(1, 1);
+    let leader = network.settle("the start");
+    for command in [acquire("ann", "a"), Command::Status, acquire("bob", "b")] {
+        network.request(leader, (), command);
+    }
+    network.tick();
+    let (_, status @ Response::Table(_)) = &network.responses[1] else { panic!("a finished list") };
+    let holder = json!({ "client": "ann", "mode": "exclusive", "token": 1 });
+    assert_eq!(
+        json!(status),
+        json!({ "locks": [{ "lock": "a", "holders": [holder], "queue": [] }] })
+    );
 }
 
 #[test]

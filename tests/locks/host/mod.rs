@@ -17,6 +17,7 @@ mod commands {
         pub mod identity;
         pub mod journal;
         pub mod pace;
+        pub mod recent;
         pub mod replica;
         pub mod report;
         pub mod service;
@@ -28,7 +29,9 @@ mod catch_up;
 mod device;
 mod empty_nodes;
 mod journal;
+mod late_requests;
 mod links;
+mod lost_entries;
 mod network;
 mod power_cuts;
 mod service;

@@ -11,11 +11,21 @@ use synod::protocol::raft::Options;
 
 pub const TICK: Micros = Micros::from_ms(20);
 
+/// A message without the end of its sender's log.
+pub fn as_of_0_1_6(json: &str) -> String {
+    let mut message: serde_json::Value = serde_json::from_str(json).unwrap();
+    message.as_object_mut().unwrap().remove("last");
+    message.to_string()
+}
+
 /// `C` names the caller of a request.
 pub struct Network<C> {
     pub rng: Draws,
     pub now: Micros,
     pub snapshot_every: u32,
+    pub speaks_0_1_6: bool,
+    /// Whether each message arrives at once, as over a link that works.
+    pub keeps_order: bool,
     pub devices: Vec<Device>,
     /// Each running node, with the time of its start.
     pub nodes: Vec<Option<(Replica<Device, C>, Micros)>>,
@@ -32,6 +42,8 @@ impl<C> Network<C> {
             rng: Context::rng_of(seed, NodeId(0)),
             now: Micros::ZERO,
             snapshot_every: 30,
+            speaks_0_1_6: false,
+            keeps_order: false,
             devices: (0..nodes).map(|_| Device::default()).collect(),
             nodes: (0..nodes).map(|_| None).collect(),
             messages: Vec::new(),
@@ -39,6 +51,12 @@ impl<C> Network<C> {
             refusals: Vec::new(),
             log: Vec::new(),
         }
+    }
+
+    pub fn running(seed: u64, nodes: usize) -> Network<C> {
+        let mut network = Network::new(seed, nodes);
+        network.ids().into_iter().for_each(|id| network.start(id).unwrap());
+        network
     }
 
     pub fn ids(&self) -> Vec<NodeId> {
@@ -64,11 +82,14 @@ impl<C> Network<C> {
     /// Gives a node most of its messages, and takes its output. After an error the node must stop.
     pub fn step(&mut self, id: NodeId) -> io::Result<()> {
         let rng = &mut self.rng;
-        let arrives = |(_, to, _): &mut (_, NodeId, _)| *to == id && rng.between(0, 3) > 0;
+        let arrives = |(_, to, _): &mut (_, NodeId, _)| {
+            *to == id && (self.keeps_order || rng.between(0, 3) > 0)
+        };
         let arrived: Vec<_> = self.messages.extract_if(.., arrives).collect();
         let Some((replica, started)) = &mut self.nodes[id.index()] else { return Ok(()) };
         let now = self.now.since(*started);
         for (from, _, json) in arrived {
+            let json = if self.speaks_0_1_6 { as_of_0_1_6(&json) } else { json };
             replica.receive(from, serde_json::from_str::<Message>(&json).unwrap(), now)?;
         }
         replica.fire_timers(now);

@@ -158,7 +158,7 @@ fn a_node_that_starts_from_a_snapshot_gives_the_same_responses() {
     let (mut table, mut copy) = (Table::default(), Table::default());
     for round in 0..5_000 {
         let [client, lock] = [5, 2].map(|last| rng.between(0, last).to_string());
-        let Response::Status { locks } = table.service.query(&Command::Status) else { panic!() };
+        let locks = table.service.locks(usize::MAX);
         let holders = locks.iter().filter(|it| *it.lock == *lock).flat_map(|it| &it.holders);
         let own =
             holders.filter(|holder| *holder.client == *client).find_map(|holder| holder.token);
@@ -191,14 +191,14 @@ fn a_cycle_through_parents_ends_the_wait_that_closes_it() {
     assert_eq!(table.apply(nested("ann", "first", "c")), held(3));
     assert_eq!(table.apply(nested("ann", "second", "c")), Response::WAITING);
     assert_eq!(table.apply(nested("first", "inner", "b")), Response::WAITING);
-    let before = table.service.query(&Command::Status);
+    let before = table.service.locks(usize::MAX);
     let cycle = "deadlock: last waits for the lock a of ann, which waits for its child first, which waits for its child inner, \
         which waits for the lock b of bob, which waits for its child last";
     assert_eq!(
         table.apply(nested("bob", "last", "a")),
         Response::refused(Refusal::Deadlock, cycle)
     );
-    assert_eq!((table.service.query(&Command::Status), table.later.len()), (before, 0));
+    assert_eq!((table.service.locks(usize::MAX), table.later.len()), (before, 0));
 }
 
 #[test]

@@ -32,7 +32,7 @@ const REPORT_MAX: Duration = Duration::from_secs(1);
 const LEADER_WAIT: Duration = Duration::from_millis(200);
 const RETRY_PAUSE: Duration = Duration::from_millis(30);
 /// The limits on clients and locks keep a status below this size.
-const RESPONSE_MAX: usize = 128 << 20;
+pub const RESPONSE_MAX: usize = 128 << 20;
 
 /// Why a node has not served a request.
 #[derive(Clone, Serialize)]

@@ -1,7 +1,8 @@
 //! The requests and responses of the real service. Clients send and receive them as JSON, and the log stores the requests.
 
+use super::service::Service;
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -130,6 +131,13 @@ pub enum Response {
         error: Refusal,
         message: String,
     },
+    /// A status whose list is made only when it is written. That takes long, so the core leaves it to another thread.
+    #[serde(serialize_with = "write_status", skip_deserializing)]
+    Table(Box<Service>),
+}
+
+fn write_status<S: Serializer>(service: &Service, serializer: S) -> Result<S::Ok, S::Error> {
+    Response::Status { locks: service.locks(usize::MAX) }.serialize(serializer)
 }
 
 impl Response {

@@ -67,6 +67,17 @@ impl Storage for Files {
         Ok(())
     }
 
+    fn keep_copy(&mut self) -> io::Result<String> {
+        let bytes = fs::read(&self.journal)?;
+        // The name depends on the content, so a node that is restarted again and again does not fill the disk.
+        let copy = self.journal.with_extension(format!("{:08x}.copy", crc32fast::hash(&bytes)));
+        self.create_draft()?;
+        self.append(&bytes)?;
+        self.sync()?;
+        fs::rename(self.draft(), &copy)?;
+        sync_name(&copy).map(|()| copy.display().to_string())
+    }
+
     fn sync_time(&self) -> Micros {
         self.syncs[0].min(self.syncs[1])
     }

@@ -4,10 +4,10 @@ use super::cluster::{Cluster, NODES, SECRET_VARIABLE};
 use super::command::{Command, Refusal, Response};
 use super::listener::{CONNECTIONS_MAX, Surplus};
 use super::node::Input;
-use super::peers;
 use super::replica::unavailable;
 use super::report::Report;
 use super::site::Site;
+use super::{listing, peers};
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::uri::Authority;
@@ -49,7 +49,10 @@ async fn route(
     }
     admit(&site.cluster, request.headers())?;
     check_list(&site.cluster, text_of(request.headers(), NODES))?;
+    // A follower's request is not passed on again in the same way. Like its link, it may exceed the limit of connections.
+    let is_relayed = request.headers().contains_key(peers::FROM);
     let command = match (request.method(), uri.path()) {
+        (&Method::GET, "/status") if is_relayed => Command::Status,
         _ if is_surplus => {
             let message = format!(
                 "this node has reached its limit of connections, at most {CONNECTIONS_MAX}"
@@ -59,7 +62,10 @@ async fn route(
         (&Method::POST, "/acquire") => Command::Acquire(read(request).await?),
         (&Method::POST, "/renew") => Command::Renew(read(request).await?),
         (&Method::POST, "/release") => Command::Release(read(request).await?),
-        (&Method::GET, "/status") => Command::Status,
+        (&Method::GET, "/status") => match listing::relay(&site).await? {
+            Some(response) => return Ok(response),
+            None => Command::Status,
+        },
         (&Method::GET, "/node") => {
             let report = ask(&site, |it| Input::Report(it, uri.query() == Some("details"))).await?;
             let refusals = [report.refusals, site.refusals()].concat();
@@ -75,11 +81,16 @@ async fn route(
     if site.was_paused() {
         return Err(unavailable("this node was paused, so the request may be old"));
     }
-    Ok(encode(&ask(&site, |caller| Input::Request(caller, command)).await?))
+    Ok(match ask(&site, |caller| Input::Request(caller, command)).await? {
+        long @ (Response::Table(_) | Response::Status { .. }) => {
+            listing::aside(move || encode(&long)).await
+        }
+        response => encode(&response),
+    })
 }
 
 /// Asks the thread that has the core.
-async fn ask<T>(
+pub async fn ask<T>(
     site: &Site,
     input: impl FnOnce(oneshot::Sender<T>) -> Input,
 ) -> Result<T, Response> {

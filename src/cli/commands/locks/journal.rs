@@ -40,6 +40,8 @@ pub trait Storage {
     fn rename_draft(&mut self) -> io::Result<()>;
     /// Waits until the device has the new name.
     fn sync_folder(&mut self) -> io::Result<()>;
+    /// Copies the journal to the device, and leaves earlier copies as they are. Returns the name of the copy.
+    fn keep_copy(&mut self) -> io::Result<String>;
     /// How long a sync takes at present.
     fn sync_time(&self) -> Micros;
 }
@@ -107,6 +109,10 @@ impl<S: Storage> Journal<S> {
 
     pub fn sync_time(&self) -> Micros {
         self.storage.sync_time()
+    }
+
+    pub fn keep_copy(&mut self) -> io::Result<String> {
+        self.storage.keep_copy()
     }
 
     /// What the device has.

@@ -4,6 +4,7 @@ use super::super::outcome::Exit;
 use super::super::text::Text;
 use super::super::{console, worker};
 use super::cluster::{Cluster, DEFAULT_NODES};
+use super::log::log;
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, io, thread};
@@ -12,7 +13,7 @@ use synod_harness::shell;
 /// Returns when all nodes have ended. They end with this process.
 pub fn serve(cluster: &Cluster, folder: &Path) -> Result<(), String> {
     let files = format!("The nodes keep their files in {}. Ctrl+C stops them.", folder.display());
-    console::eprint_line(&files);
+    log(&files);
     let start = |id: usize| -> io::Result<()> {
         let mut words = ["serve", "--node", &id.to_string()].map(str::to_owned).to_vec();
         if cluster.list() != DEFAULT_NODES {

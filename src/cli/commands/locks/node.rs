@@ -1,11 +1,12 @@
 //! Runs one node as a process. One thread has the core and the disk, and another has all sockets.
+//! Both carry the heartbeats. So neither writes to the terminal (`log.rs`), or lists all locks (`listing.rs`).
 
-use super::super::console;
 use super::super::host::driver::Clock;
 use super::cluster::Cluster;
 use super::command::{Command, Response};
 use super::files::Files;
 use super::journal::Seat;
+use super::log::log;
 use super::replica::{self, Message, OPEN_MAX, Output, Replica};
 use super::report::Report;
 use super::site::Site;
@@ -62,7 +63,7 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
     let emit = |output: Output<oneshot::Sender<Response>>| match output {
         Output::Send(to, message) => {
             if let Some(link) = &links[to.index()] {
-                let _ = link.try_send(message);
+                link.send(message);
             }
         }
         Output::Respond(caller, response) => drop(caller.send(response)),
@@ -106,8 +107,4 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     socket.bind(address)?;
     // After an election all clients connect at once.
     socket.listen(listener::CONNECTIONS_MAX as u32)
-}
-
-pub fn log(line: &str) {
-    console::eprint_line(line);
 }

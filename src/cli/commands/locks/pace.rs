@@ -1,4 +1,7 @@
 //! Lengthens the election timeout while a disk is slow. An election needs two syncs in a row.
+//!
+//! The timeout grows at once, but shrinks only after the disks have been clearly faster for a while. Otherwise a disk whose
+//! syncs take about one step would change it again and again, and fill the log.
 
 use std::collections::BTreeMap;
 use synod::base::{Micros, NodeId};
@@ -6,25 +9,37 @@ use synod::base::{Micros, NodeId};
 /// Each such time that a sync takes adds the usual timeout once more.
 const SYNC_STEP: Micros = Micros::from_ms(60);
 const FACTOR_MAX: u64 = 30;
-/// The disk of a silent node counts for this long.
+/// The disk of a silent node counts for this long. A longer timeout stays for as long.
 const REMEMBERED: Micros = Micros::from_ms(15_000);
 
-/// The time of a sync at each node, and when the node has reported it.
 #[derive(Default)]
-pub struct Pace(BTreeMap<NodeId, (Micros, Micros)>);
+pub struct Pace {
+    /// The time of a sync at each node, and when the node has reported it.
+    syncs: BTreeMap<NodeId, (Micros, Micros)>,
+    /// How often the usual timeout is added, and when a sync has last come near to needing that.
+    steps: u64,
+    needed: Micros,
+}
 
 impl Pace {
     pub fn note(&mut self, node: NodeId, sync: Micros, now: Micros) {
-        self.0.insert(node, (sync, now));
-        self.0.retain(|_, (_, at)| now.since(*at) < REMEMBERED);
+        self.syncs.insert(node, (sync, now));
+        self.syncs.retain(|_, (_, at)| now.since(*at) < REMEMBERED);
+        let slowest = self.slowest().0.0.min(FACTOR_MAX * SYNC_STEP.0);
+        if slowest * 3 / 2 >= self.steps * SYNC_STEP.0 {
+            self.needed = now;
+        } else if now.since(self.needed) >= REMEMBERED {
+            (self.steps, self.needed) = (0, now);
+        }
+        self.steps = self.steps.max(slowest / SYNC_STEP.0);
     }
 
     fn slowest(&self) -> (Micros, NodeId) {
-        self.0.iter().map(|(node, (sync, _))| (*sync, *node)).max().unwrap_or_default()
+        self.syncs.iter().map(|(node, (sync, _))| (*sync, *node)).max().unwrap_or_default()
     }
 
     pub fn factor(&self) -> u64 {
-        FACTOR_MAX.min(1 + self.slowest().0.0 / SYNC_STEP.0)
+        FACTOR_MAX.min(1 + self.steps)
     }
 
     /// What node `id` logs when the factor changes.

@@ -6,6 +6,7 @@ use super::cluster::NODES;
 use super::command::{Refusal, Response};
 use super::http::{admit, text_of};
 use super::journal::VERSION;
+use super::listing::aside;
 use super::node::Input;
 use super::replica::{Message, OPEN_MAX};
 use super::site::Site;
@@ -24,7 +25,8 @@ use tokio::sync::mpsc;
 use tokio::time::{sleep, timeout};
 
 pub const PATH: &str = "/peer";
-const FROM: HeaderName = HeaderName::from_static("synod-from");
+/// Marks a request of another node, and has its number.
+pub const FROM: HeaderName = HeaderName::from_static("synod-from");
 
 /// A follower may pass on all its requests at once.
 const QUEUE_MAX: usize = OPEN_MAX;
@@ -39,8 +41,30 @@ fn protocol() -> String {
     format!("synod-locks/{VERSION}")
 }
 
-/// Keeps a link to node `to`. Returns the queue of its messages.
-pub fn link(site: Arc<Site>, to: NodeId) -> mpsc::Sender<Message> {
+/// The queue of a link.
+pub struct Link(mpsc::Sender<Queued>);
+
+enum Queued {
+    Message(Message),
+    Json(Vec<u8>),
+}
+
+impl Link {
+    pub fn send(&self, message: Message) {
+        if !message.has_table() {
+            return drop(self.0.try_send(Queued::Message(message)));
+        }
+        // Followers of 0.1.6 and 0.1.7 ask for the status over their links. Heartbeats pass it while it is written.
+        let queue = self.0.clone();
+        tokio::spawn(timeout(SILENCE_MAX, async move {
+            let json = aside(move || serde_json::to_vec(&message)).await;
+            json.map(|json| drop(queue.try_send(Queued::Json(json))))
+        }));
+    }
+}
+
+/// Keeps a link to node `to`.
+pub fn link(site: Arc<Site>, to: NodeId) -> Link {
     let (sender, mut queue) = mpsc::channel(QUEUE_MAX);
     tokio::spawn(async move {
         loop {
@@ -53,7 +77,7 @@ pub fn link(site: Arc<Site>, to: NodeId) -> mpsc::Sender<Message> {
             while queue.try_recv().is_ok() {}
         }
     });
-    sender
+    Link(sender)
 }
 
 /// The inner error is the other node's refusal.
@@ -72,15 +96,18 @@ async fn connect(site: &Site, to: NodeId) -> io::Result<Result<Upgraded, String>
 }
 
 /// Returns when the link breaks.
-async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Message>) -> io::Result<()> {
+async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Queued>) -> io::Result<()> {
     let (mut reader, mut writer) = tokio::io::split(TokioIo::new(stream));
     let pulses = async { while let Ok(Ok(_)) = timeout(SILENCE_MAX, reader.read_u8()).await {} };
     let messages = async {
         let mut batch = Vec::new();
         while queue.recv_many(&mut batch, QUEUE_MAX).await > 0 {
             let mut lines = Vec::new();
-            for message in batch.drain(..) {
-                serde_json::to_writer(&mut lines, &message)?;
+            for queued in batch.drain(..) {
+                match queued {
+                    Queued::Message(message) => serde_json::to_writer(&mut lines, &message)?,
+                    Queued::Json(mut json) => lines.append(&mut json),
+                }
                 lines.push(b'\n');
             }
             writer.write_all(&lines).await?;

@@ -15,6 +15,11 @@
 //! **A node may have the wrong folder.** So `accept` checks each message before the core sees it. `identity.rs` refuses the nodes of
 //! another cluster, and `survey.rs` keeps an empty node from electing the wrong leader.
 //!
+//! **Other nodes may have lost their disks.** The core trusts its leader, and would replace entries that it has applied. So
+//! `hear` compares the logs first, and the node stops if they contradict each other.
+//!
+//! **A link may deliver a request long after its client has gone on.** `recent.rs` finds such requests.
+//!
 //! What must stay true:
 //!
 //! - No vote, acknowledgement or grant leaves before the state that it promises is on the device.
@@ -25,9 +30,10 @@ use super::super::host::driver::{Driver, Effects};
 use super::super::host::wire::RaftMessage;
 use super::command::{Command, Refusal, Response};
 use super::digests::Digests;
-use super::identity::{self, Claim};
+use super::identity::{self, Claim, Excerpt};
 use super::journal::{Journal, Seat, Storage, needs_repair};
 use super::pace::Pace;
+use super::recent::Recent;
 use super::report::Report;
 use super::service::Service;
 use super::survey::{Standing, Survey};
@@ -36,22 +42,34 @@ use std::collections::BTreeMap;
 use std::io;
 use synod::base::{Effect, Micros, Milestone as _, NodeId, RequestId};
 use synod::protocol::locks;
-use synod::protocol::raft::{self, Milestone, Options, Position, Reply};
+use synod::protocol::raft::{self, Append, Batch, Milestone, Options, Position, Reply};
 
 /// The longest time until a client in a queue is told to repeat its request.
 pub const POLL: Micros = Micros::from_ms(1_000);
 /// The requests without a response.
 pub const OPEN_MAX: usize = 10_000;
 
+/// Why a follower gives up a request that it has passed on.
+pub const LEADER_LOST: &str = "this node has lost its leader";
+pub const LEADER_SILENT: &str = "the leader has not responded";
+const LATE: &str =
+    "this node lacks entries, so the request may be older than another one of this client";
+
 #[derive(Serialize, Deserialize)]
 pub struct Message {
     claim: Claim,
     /// Where the sender's log ends. Nodes of 0.1.6 leave this out.
-    #[serde(default)]
-    last: Position,
+    last: Option<Position>,
     /// How long the sender's disk needs for a sync.
     sync_us: u64,
     body: Body,
+}
+
+impl Message {
+    /// Whether its JSON lists all locks.
+    pub fn has_table(&self) -> bool {
+        matches!(self.body, Body::Response(_, Response::Table(_)))
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -76,6 +94,14 @@ pub enum Output<C> {
     Log(String),
 }
 
+/// Why a message does not reach the core.
+enum Objection {
+    /// The sender belongs to another cluster, for this reason.
+    Foreign(String),
+    /// The sender is this node's leader, and their logs differ at this index or before.
+    Contradiction(u64),
+}
+
 enum Caller<C> {
     Client(C),
     Follower(NodeId, u64),
@@ -93,6 +119,9 @@ pub struct Replica<S, C> {
     journal: Journal<S>,
     digests: Digests,
     pace: Pace,
+    recent: Recent,
+    /// Where the log of each other node has last ended.
+    ends: BTreeMap<NodeId, Position>,
     survey: Survey,
     /// The survey's last sentence in the log.
     said: String,
@@ -139,6 +168,8 @@ impl<S: Storage, C> Replica<S, C> {
             digests: Digests::new(&journal.saved().log),
             journal,
             pace: Pace::default(),
+            recent: Recent::default(),
+            ends: BTreeMap::new(),
             survey: Survey::new(seat.node, seat.nodes),
             said: String::new(),
             random: seed,
@@ -164,30 +195,50 @@ impl<S: Storage, C> Replica<S, C> {
         Report { refusals: refusals.into_iter().collect(), ..report }
     }
 
-    /// Fails if the message proves that the journal is not from the cluster that runs at these addresses.
+    /// Fails if the message proves that the journal is not from the cluster that runs at these addresses, or that
+    /// this cluster has lost entries.
     pub fn receive(&mut self, from: NodeId, message: Message, now: Micros) -> io::Result<()> {
         let has_majority =
             matches!(&message.body, Body::Raft(it, _) if identity::has_majority(it, message.claim));
         match self.accept(from, message, now) {
             Ok(()) => {}
-            Err(why) if has_majority && self.leader.is_none() => {
+            Err(Objection::Contradiction(index)) => return Err(self.give_up(from, index)),
+            Err(Objection::Foreign(why)) if has_majority && self.leader.is_none() => {
                 let doubt = "If the other nodes have the wrong --data, this may be the only file with your grants: \
                     stop them, and start them with their own folders. Otherwise this node needs a repair";
                 let cause =
                     format!("the file is from another cluster. Node {from} leads, but {why}");
                 return Err(needs_repair(format!("{cause}. {doubt}")));
             }
-            Err(why) => self.output.push(Output::Refuse(from, why)),
+            Err(Objection::Foreign(why)) => self.output.push(Output::Refuse(from, why)),
         }
         Ok(())
     }
 
-    /// The error says why the sender belongs to another cluster.
-    fn accept(&mut self, from: NodeId, message: Message, now: Micros) -> Result<(), String> {
+    /// Keeps a copy of the journal, and returns the node's last words. A restart forgets the commit index, and the leader
+    /// then replaces the entries that follow the snapshot.
+    fn give_up(&mut self, leader: NodeId, index: u64) -> io::Error {
+        let saved = self.journal.save(self.driver.disk(), self.driver.raft().machine().identity);
+        let copy = match saved.and_then(|()| self.journal.keep_copy()) {
+            Ok(name) => format!("so this node has kept a copy in {name}"),
+            Err(error) => {
+                format!("but this node could not keep a copy ({error}). Copy it yourself")
+            }
+        };
+        needs_repair(format!(
+            "node {leader} leads, but its log contradicts this node's log at entry {index} or before. So some nodes \
+            have lost their data, and the leader may lack committed entries. This may be the only file with some grants, \
+            {copy} because a restart can overwrite them"
+        ))
+    }
+
+    fn accept(&mut self, from: NodeId, message: Message, now: Micros) -> Result<(), Objection> {
         let (own, Message { claim, last, sync_us, body }) = (self.claim(), message);
-        own.conflict(claim, self.driver.raft()).map_or(Ok(()), Err)?;
+        own.conflict(claim, self.driver.raft())
+            .map_or(Ok(()), |why| Err(Objection::Foreign(why)))?;
         self.note_sync(from, Micros(sync_us), now);
-        let sender = Standing { claim, last };
+        let sender = Standing { claim, last: last.unwrap_or_default() };
+        self.ends.extend(last.map(|last| (from, last)));
         if self.is_empty() {
             self.survey.note(from, sender);
             // A node that has a term has seen an election, so the first leader's entries are no news.
@@ -202,13 +253,15 @@ impl<S: Storage, C> Replica<S, C> {
                 self.output.push(Output::Refuse(from, identity::BARRED.to_owned()));
             }
             Body::Raft(message, chain) => {
-                let message = message.into();
-                if !matches!(own, Claim::Committed(_)) {
-                    identity::log_conflict(self.driver.raft(), &message, chain)
-                        .map_or(Ok(()), Err)?;
-                }
-                let effects = self.driver.receive(from, message, now);
-                self.perform(effects, now);
+                self.hear(from, message.into(), chain, sender.last, now)?
+            }
+            Body::Request(serial, command)
+                if self.driver.raft().is_leader()
+                    && last.is_some_and(|seen| {
+                        self.recent.is_late(&command, (from, serial), seen)
+                    }) =>
+            {
+                self.passed.push(self.message(from, Body::Response(serial, unavailable(LATE))));
             }
             Body::Request(serial, command) => {
                 self.admit(Caller::Follower(from, serial), command, now)
@@ -220,6 +273,36 @@ impl<S: Storage, C> Replica<S, C> {
             Body::Question => self.passed.push(self.message(from, Body::Answer)),
             Body::Answer => {}
         }
+        Ok(())
+    }
+
+    /// Passes a message to the core, unless it shows a log that cannot exist beside this node's log.
+    fn hear(
+        &mut self,
+        from: NodeId,
+        message: raft::Message<Service>,
+        chain: u64,
+        last: Position,
+        now: Micros,
+    ) -> Result<(), Objection> {
+        let raft = self.driver.raft();
+        if let Some(theirs) = Excerpt::of(&message, chain) {
+            let conflict = theirs.conflict(raft);
+            if let Some(index) = conflict.filter(|_| !matches!(self.claim(), Claim::Committed(_))) {
+                return Err(Objection::Foreign(identity::other_entry(index)));
+            }
+            // A deposed leader may lack committed entries. The core refuses it, and tells it the new term.
+            let index = conflict.or_else(|| theirs.contradiction(raft, &self.digests, last));
+            if let Some(index) = index.filter(|_| theirs.term >= raft.term()) {
+                if theirs.term > raft.term() || raft.leader().is_none_or(|it| it == from) {
+                    return Err(Objection::Contradiction(index));
+                }
+                self.output.push(Output::Refuse(from, identity::RIVAL.to_owned()));
+                return Ok(());
+            }
+        }
+        let effects = self.driver.receive(from, message, now);
+        self.perform(effects, now);
         Ok(())
     }
 
@@ -262,8 +345,11 @@ impl<S: Storage, C> Replica<S, C> {
             _ => POLL,
         };
         let serial = self.driver.next_serial();
+        let origin = if let Caller::Follower(node, it) = caller { Some((node, it)) } else { None };
         self.open.insert(serial, Open { caller, due: now + time, is_queued: false });
         if leads {
+            let last = self.driver.raft().log().last();
+            self.recent.note(&command, Position { index: last.index + 1, ..last }, origin);
             self.propose(serial, command, now);
         } else {
             self.passed.push(self.message(leader, Body::Request(serial, command)));
@@ -282,7 +368,7 @@ impl<S: Storage, C> Replica<S, C> {
         while !self.driver.raft().is_leader()
             && let Some((&serial, _)) = self.open.first_key_value().filter(|(_, it)| it.due <= now)
         {
-            self.respond(serial, unavailable("the leader has not responded"));
+            self.respond(serial, unavailable(LEADER_SILENT));
         }
         if self.next_round().is_some_and(|due| due <= now) {
             for other in self.survey.ask(now) {
@@ -338,11 +424,18 @@ impl<S: Storage, C> Replica<S, C> {
     }
 
     fn message(&self, to: NodeId, body: Body) -> Output<C> {
-        let (last, sync_us) = (self.driver.raft().log().last(), self.journal.sync_time().0);
+        let (last, sync_us) = (Some(self.driver.raft().log().last()), self.journal.sync_time().0);
         Output::Send(to, Message { claim: self.claim(), last, sync_us, body })
     }
 
     fn send(&mut self, to: NodeId, message: raft::Message<Service>) {
+        // A snapshot does not show which entries it replaces. So a heartbeat first lets the follower compare its own.
+        if let raft::Message::InstallSnapshot { term, .. } = message
+            && let Some(prev) = self.ends.get(&to).and_then(|last| self.digests.fork(*last))
+        {
+            let probe = Append { term, round: 0, prev, commit: prev.index, entries: Batch::EMPTY };
+            self.send(to, raft::Message::AppendEntries(probe));
+        }
         let index = match &message {
             raft::Message::AppendEntries(append) => append.prev.index,
             _ => 0,
@@ -379,9 +472,10 @@ impl<S: Storage, C> Replica<S, C> {
             return;
         }
         self.leader = self.driver.raft().leader();
+        self.recent = Recent::after(self.driver.raft().log().last());
         // The next leader may still commit these requests. Their clients repeat them.
         while let Some((&serial, _)) = self.open.first_key_value() {
-            self.respond(serial, unavailable("this node has lost its leader"));
+            self.respond(serial, unavailable(LEADER_LOST));
         }
         if self.driver.raft().is_leader() && self.claim() == Claim::Unknown {
             let serial = self.driver.next_serial();

@@ -341,7 +341,7 @@ impl StateMachine for Service {
     }
 
     fn query(&self, _: &Command) -> Response {
-        Response::Status { locks: self.locks(usize::MAX) }
+        Response::Table(Box::new(self.clone()))
     }
 
     fn take_office(last: u64) -> Clocks {

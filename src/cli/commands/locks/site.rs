@@ -1,7 +1,8 @@
 //! What the connections of one node share.
 
 use super::cluster::Cluster;
-use super::node::{Input, log};
+use super::log::log;
+use super::node::Input;
 use std::collections::BTreeMap;
 use std::sync::mpsc::SyncSender;
 use std::sync::{Arc, Mutex};
