@@ -26,6 +26,7 @@ mod site;
 // Clients.
 mod client;
 mod cluster;
+mod descent;
 mod ending;
 mod holder;
 mod processes;

@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_types, reason = "real processes have real time")]
 
 mod clients;
+mod descendants;
 mod faults;
 mod guards;
 mod identity;

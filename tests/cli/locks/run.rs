@@ -164,8 +164,14 @@ fn the_command_gets_a_signal_once_and_cleans_up_under_its_lock() {
 #[test]
 fn other_signals_are_passed_on_unless_they_were_ignored() {
     let cluster = Cluster::running(1, "");
-    let script = "trap 'exit 7' USR1; kill -HUP $$ $PPID; kill -USR1 $PPID; while :; do :; done";
-    assert_eq!(run(&mut cluster.locks("trap '' HUP", &["run", "a", "sh", "-c", script]), "").0, 7);
+    for ignored in ["HUP", "INT"] {
+        let script = format!(
+            "trap 'exit 7' USR1; kill -{ignored} $$ $PPID; kill -USR1 $PPID; while :; do :; done"
+        );
+        let mut holder =
+            cluster.locks(&format!("trap '' {ignored}"), &["run", "a", "sh", "-c", &script]);
+        assert_eq!(run(&mut holder, "").0, 7, "{ignored}");
+    }
 }
 
 #[test]

@@ -44,6 +44,7 @@ shell = ["sh", "-c", 'trap : INT QUIT; "$@"; echo "code $?"', "sh"]
 quiet = subprocess.DEVNULL
 subprocess.run(shell + sys.argv[2:], stdin=quiet, stderr=quiet, start_new_session=True, preexec_fn=prepare)
 "#;
+const GROUP: &str = "import os, sys; print(os.getpgid(int(sys.argv[1])))";
 const FAMILY: [&str; 4] = ["command", "worker", "grouped", "detached"];
 
 /// `synod locks run a` with a [`REPORTER`] as its command.
@@ -170,6 +171,17 @@ fn ctrl_c_reaches_each_process_at_the_terminal_once_and_never_kills() {
         }
         assert_eq!(run.finish(), "code 0\n");
     }
+}
+
+#[test]
+fn sigint_for_the_group_without_a_terminal_is_followed_by_sigterm() {
+    let mut run = Run::start("none", &FAMILY[..2]);
+    let group = crate::run(crate::command("python3").args(["-c", GROUP, &run.id]), "").1;
+    kill("INT", &format!("-{}", group.trim()));
+    let mut got = Vec::from_iter((&mut run.output).lines().take(4).map(Result::unwrap));
+    got.sort();
+    assert_eq!(got, ["command SIGINT", "command SIGTERM", "worker SIGINT", "worker SIGTERM"]);
+    assert_eq!(run.finish(), "code 0\n");
 }
 
 #[test]

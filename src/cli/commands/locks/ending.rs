@@ -10,7 +10,8 @@
 //! | SIGHUP | SIGHUP | the command | yes |
 //! | SIGUSR1, SIGUSR2 | the same | the command | no |
 //!
-//! A process that has had the signal with its process group does not get it again.
+//! A process that has had the signal with its process group does not get it again. A signal that `run` was started to ignore
+//! stays ignored, also by the command.
 //!
 //! A command that ends by itself has finished its work, and may leave a daemon behind. One that a signal ends may leave workers
 //! that still write, as `sh -c 'worker & wait'` does after Ctrl+C. So these keep the lock for five seconds, and are then
@@ -18,7 +19,8 @@
 //! each end counts as caused by a signal once the work has been asked to end.
 
 use super::super::console;
-use super::super::text::Text;
+use super::descent::reap;
+use super::log::log;
 use super::processes::{CHECK_PAUSE, Reach, Tree};
 use super::signals::Signals;
 use std::fs::File;
@@ -58,17 +60,20 @@ pub async fn await_end(
         || File::open("/dev/tty").is_ok();
     let (mut is_asked, mut terminated, mut ended) = (false, None::<Instant>, None);
     loop {
-        let (signal, _) = tokio::select! {
+        let spared = [child.id(), tree.watchdog, tree.witness];
+        let (received, _) = tokio::select! {
             biased;
             signal = signals.next() => signal,
             status = await_work(child, tree, is_asked, &mut ended) => return status,
+            () = reap(spared) => continue,
         };
         let is_late = terminated.map(|first| first.elapsed() > REPEAT_MAX);
         let group_has_it = signals.has_reached_group().await;
-        let (signal, reach, asks) = rule(signal, has_terminal);
+        tree.witness = signals.witness();
+        let (signal, reach, asks) = rule(received, has_terminal);
         is_asked |= asks;
         match is_late.filter(|_| signal == Signal::Term) {
-            None => tree.pass(signal, reach, group_has_it),
+            None => drop(tree.pass(signal, reach, group_has_it && signal == received)),
             Some(false) => {}
             Some(true) => kill(tree),
         }
@@ -98,6 +103,6 @@ async fn await_work(
 
 fn kill(tree: &mut Tree) {
     if let Err(failure) = tree.kill() {
-        console::eprint(&Text::error(&format!("{failure}, so the lock stays held")));
+        log(&format!("synod: {failure}, so the lock stays held"));
     }
 }

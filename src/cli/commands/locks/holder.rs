@@ -5,6 +5,7 @@ use super::super::text::Text;
 use super::client::{ATTEMPT_MAX, Client, LEADER_TIMEOUT};
 use super::command::{Command, Grant, Refusal, Response, Wish};
 use super::ending::await_end;
+use super::log::{self, log};
 use super::processes::{CLIENT_VARIABLE, MARKS_VARIABLE, Tree, Watchdog};
 use super::signals::Signals;
 use std::ffi::OsString;
@@ -49,6 +50,7 @@ pub async fn run(client: Client, wish: Wish, words: &[&OsString]) -> Result<u8, 
         Err(failure) => Err(failure),
     };
     watchdog.dismiss();
+    log::flush();
     Ok(ended.unwrap_or_else(|Failure(code, message)| {
         console::eprint(&Text::error(&message));
         code
@@ -78,7 +80,7 @@ impl Holder {
                 Response::Held { token, .. } => return Ok((token, sent)),
                 Response::Waiting { .. } | Response::Refused { error: Refusal::Lost, .. } => {
                     if std::mem::take(&mut tells) {
-                        console::eprint_line(&format!("Waiting for the lock {}.", self.wish.lock));
+                        log(&format!("Waiting for the lock {}.", self.wish.lock));
                     }
                     continue;
                 }
@@ -112,11 +114,12 @@ impl Holder {
     async fn hold(
         &mut self,
         token: u64,
-        since: Instant,
+        mut since: Instant,
         words: &[&OsString],
         signals: &mut Signals,
         watchdog: &mut Watchdog,
     ) -> Result<u8, Failure> {
+        let mut tree = Tree::below(&self.wish.client, watchdog.id(), signals.witness());
         let mut child = match start(words, &self.wish.client, token) {
             Ok(started) => started,
             Err(failure) => {
@@ -124,34 +127,36 @@ impl Holder {
                 return Err(failure);
             }
         };
-        watchdog.watch(child.id());
-        let mut tree = Tree::of(child.id(), &self.wish.client);
+        child.id().and_then(|id| tree.plant(id)).inspect(|root| watchdog.watch(*root));
         let cause = tokio::select! {
             // After a pause of this process, the command may have run on without the lock.
             biased;
-            cause = self.renew(token, since) => cause,
+            cause = self.renew(token, &mut since) => cause,
             status = await_end(&mut child, &mut tree, signals) => {
                 watchdog.dismiss();
                 self.release(token).await;
                 return Ok(status.map_or(CANNOT_START, code_of));
             }
         };
-        let outcome = match (tree.is_empty(), tree.stop(self.ttl / 10)) {
-            (_, Err(failure)) => failure,
-            (true, Ok(())) => "the command may have finished without it".to_owned(),
-            (false, Ok(())) => "stopped the command".to_owned(),
+        // The service may have ended the lease long before that is due.
+        let deadline = (since + self.ttl * 9 / 10).min(Instant::now() + self.ttl / 10);
+        let outcome = match tree.stop(deadline.into_std()) {
+            Err(failure) => failure,
+            Ok(0) => "the command may have finished without it".to_owned(),
+            Ok(_) => "stopped the command".to_owned(),
         };
         Err(Failure(LOST, format!("lost the lock {}, and {outcome}: {cause}", self.wish.lock)))
     }
 
     /// Renews the lease until that fails. Returns the cause while a fifth of the lease is left to stop the command.
-    async fn renew(&mut self, token: u64, mut since: Instant) -> String {
+    /// `since` is the time from which the lease counts.
+    async fn renew(&mut self, token: u64, since: &mut Instant) -> String {
         let command = Command::Renew(self.grant(token));
         loop {
-            sleep_until(since + self.ttl / 5).await;
+            sleep_until(*since + self.ttl / 5).await;
             let call = self.client.call(&command, ATTEMPT_MAX.min(self.ttl / 5));
-            match timeout_at(since + self.ttl * 4 / 5, call).await {
-                Ok((Response::Held { .. }, sent)) => since = sent,
+            match timeout_at(*since + self.ttl * 4 / 5, call).await {
+                Ok((Response::Held { .. }, sent)) => *since = sent,
                 Ok((Response::Refused { error: Refusal::Lost, .. }, _)) => {
                     return "its lease has ended".to_owned();
                 }

@@ -27,9 +27,9 @@ mod unix {
         ("USR1", Signal::User1, SignalKind::user_defined1()),
         ("USR2", Signal::User2, SignalKind::user_defined2()),
     ];
-    /// Prints the signals that this process ignores, as under `nohup`. A shell cannot trap those.
+    /// Prints the signals that this process ignores, as under `nohup` or in a script's background. A shell cannot trap those.
     const IGNORED: &str =
-        "for s in HUP QUIT USR1 USR2; do trap s= $s; kill -s $s $$; echo $s; done";
+        "for s in INT HUP QUIT USR1 USR2; do trap s= $s; kill -s $s $$; echo $s; done";
     /// Fails with any of the signals, and succeeds at the end of its input.
     const WITNESS: &str = "trap 'exit 1' QUIT; read line; exit 0";
     /// A sender may signal this process first, and the group within this time.
@@ -76,6 +76,10 @@ mod unix {
             .await
         }
 
+        pub fn witness(&self) -> Option<u32> {
+            self.witness.as_ref()?.id()
+        }
+
         /// Whether the last signal went to the whole process group. A second copy would end the command's cleanup.
         pub async fn has_reached_group(&mut self) -> bool {
             let Some(mut witness) = self.witness.take() else { return false };
@@ -102,6 +106,10 @@ impl Signals {
     pub async fn next(&mut self) -> (Signal, u8) {
         self.0.recv().await;
         (Signal::Interrupt, INTERRUPTED)
+    }
+
+    pub fn witness(&self) -> Option<u32> {
+        None
     }
 
     pub async fn has_reached_group(&mut self) -> bool {
