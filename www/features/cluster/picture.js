@@ -3,7 +3,7 @@
 import { drawLockRows } from "../../protocols/locks/board-locks.js";
 import { Drawing, colourOf } from "../../run/picture/drawing.js";
 import { drawRing } from "../../run/ring/ring.js";
-import { roleOf, speakerOf } from "./reports.js";
+import { clientsOf, roleOf, speakerOf, titlesOf } from "./reports.js";
 
 /** @import { Party, Row } from "./reports.js" */
 
@@ -79,8 +79,7 @@ const logOf = (rows) => ({
     if (!entry) return {};
     const [[verb, { lock }]] = Object.entries(entry.command ?? { "no-op": {} });
     const text = WORDS[entry.outcome ?? verb] ?? verb.replace("_", " ");
-    const look = index > applied ? "dashed" : (entry.outcome ?? "granted") === "granted" ? "solid" : "open";
-    return { text, sub: lock, colour: colourOf(entry.term), look };
+    return { text, sub: lock, colour: colourOf(entry.term), look: index > applied ? "dashed" : "solid" };
   },
   row: (id) => ({
     last: rows[id].last,
@@ -95,9 +94,7 @@ const logOf = (rows) => ({
  * @returns {any} the part of a scene that the locks read
  */
 function sceneOf(moment, { locks = [], lock_count }) {
-  const names = [
-    ...new Set(locks.flatMap(({ holders, queue }) => [...holders, ...queue].map(({ client }) => client))),
-  ];
+  const names = clientsOf(locks);
   const numbered = (/** @type {Party} */ party) => ({ ...party, client: names.indexOf(party.client) });
   const held = locks.map(({ lock, holders, queue }) => ({
     name: lock,
@@ -106,5 +103,6 @@ function sceneOf(moment, { locks = [], lock_count }) {
     waiting: queue.length,
   }));
   const used = locks.map(({ lock }) => lock);
-  return { moment, names, used, table: { locks: held, lock_count }, points: [], blamed: new Set() };
+  const titles = titlesOf(names);
+  return { moment, titles, used, table: { locks: held, lock_count }, points: [], blamed: new Set() };
 }

@@ -51,6 +51,25 @@ export function byNumber(rows) {
 export const roleOf = ({ role, error }) =>
   capital(role ?? (error ? "refuses" : error === null ? "silent" : "not asked"));
 
+/** All who hold these locks, or wait for them. @param {NonNullable<Row["locks"]>} locks */
+export const clientsOf = (locks) => [
+  ...new Set(locks.flatMap(({ holders, queue }) => [...holders, ...queue].map(({ client }) => client))),
+];
+
+/** `synod locks run` names its client after its machine and its process. @param {string} client */
+const processOf = (client) => /^(?<host>.*):(?<id>\d+):[0-9a-f]{8}$/.exec(client)?.groups;
+
+/** What the page calls each client, and a short form. It names a machine only if there are several. @param {string[]} clients */
+export function titlesOf(clients) {
+  const processes = clients.map(processOf);
+  const isLocal = new Set(processes.flatMap((each) => each?.host ?? [])).size === 1;
+  return processes.map((each, k) =>
+    each
+      ? [`pid ${each.id}${isLocal ? "" : ` on ${each.host}`}`, `pid ${each.id}`]
+      : [clients[k], clients[k]],
+  );
+}
+
 /** @param {Row[]} rows */
 export function wordsOf(rows) {
   const id = speakerOf(rows);
@@ -60,11 +79,13 @@ export function wordsOf(rows) {
   const [refusal] = rows.flatMap(({ error, message, refusals: own = [] }, k) =>
     error ? `Node ${k} refuses to report: ${message}.` : own,
   );
-  const [held] = locks.map(({ lock, holders: [{ client }, other] }) =>
-    leads
-      ? `Node ${id} says that ${client} ${other ? "shares" : "holds"} the lock ${lock}.`
-      : `No leader confirms that ${client} still ${other ? "shares" : "holds"} the lock ${lock}.`,
-  );
+  const [held] = locks.slice(0, 1).map(({ lock, holders }) => {
+    const [[name]] = titlesOf(clientsOf(locks));
+    const verb = holders.length > 1 ? "shares" : "holds";
+    return leads
+      ? `Node ${id} says that ${name} ${verb} the lock ${lock}.`
+      : `No leader confirms that ${name} still ${verb} the lock ${lock}.`;
+  });
   const sentences = [
     leads && process && `It is process ${process}, at ${address}.`,
     silent.length > 0 && `${capital(nodesListed(silent))} ${silent.length > 1 ? "are" : "is"} silent.`,

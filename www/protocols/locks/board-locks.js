@@ -11,7 +11,7 @@ import { leaseLeft, lockNames, lockOf, sceneOf, showsLeases, whyUncounted } from
 import { drawLockControl, offeredLocks } from "./verbs.js";
 import { graphOf } from "./wait-graph.js";
 
-/** Only real clients have `names`. @typedef {import("./scene.js").Scene & { names?: string[] }} Scene */
+/** Only real clients have `titles`. @typedef {import("./scene.js").Scene & { titles?: string[][] }} Scene */
 /** @typedef {ReturnType<typeof graphOf>} Graph */
 /** @typedef {import("../../pkg/types.js").LockView} LockView */
 
@@ -24,15 +24,13 @@ const [MARGIN, TITLE] = [14, 18];
 const WAITER = { width: 116, height: 44 };
 
 /**
- * A client's name, and a short form. `synod locks run` has its process id between two colons.
+ * A client's name, and a short form.
  * @param {Drawing} drawing
  * @param {Scene} scene
  * @param {number} client
  */
-const titlesOf = (drawing, { moment, names }, client) =>
-  names
-    ? [names[client], names[client].replace(/^.*:(\d+):[0-9a-f]{8}$/, "pid $1")]
-    : [clientTitle(drawing, moment, client), `C${client}`];
+const titlesOf = (drawing, { moment, titles }, client) =>
+  titles?.[client] ?? [clientTitle(drawing, moment, client), `C${client}`];
 
 /**
  * Draws as many locks as fit, and returns their names.
