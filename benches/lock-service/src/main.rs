@@ -1,6 +1,7 @@
 //! Measures three nodes of `synod locks` beside three of etcd, on Linux. Prints; decides nothing.
 //!
 //! The arguments are the program `synod` and a new folder for the nodes' files. `QUICK=1` leaves out the million locks.
+//! With another `synod` as a third argument, it only compares the pairs per second of the two programs.
 
 mod clients;
 mod nodes;
@@ -125,6 +126,30 @@ async fn million_locks(nodes: Nodes) -> Result<()> {
     Ok(())
 }
 
+fn title((count, is_shared, leads): Row) -> String {
+    let locks = if is_shared { "on one lock" } else { "each with its own lock" };
+    format!("{count} clients at {}, {locks}", if leads { "the leader" } else { "a follower" })
+}
+
+async fn compare(programs: [&str; 2], folder: &Path) -> Result<()> {
+    for row in ROWS {
+        println!("{}", title(row));
+        let mut runs = [Vec::new(), Vec::new()];
+        for _ in 0..ROUNDS {
+            for (program, runs) in programs.iter().zip(&mut runs) {
+                runs.push(throughput::<Synod>(Nodes::synod(program, folder)?, row).await?);
+            }
+        }
+        let [first, other] = runs.map(|mut runs| {
+            runs.sort();
+            runs.swap_remove(ROUNDS / 2)
+        });
+        let ratio = first.0 as f64 / other.0 as f64;
+        println!("  first {}\n  other {}\n  ratio {ratio:6.2}", first.1, other.1);
+    }
+    Ok(())
+}
+
 async fn measure(program: &str, folder: &Path) -> Result<()> {
     let version = Command::new("etcd").arg("--version").output().ok();
     let version =
@@ -133,9 +158,8 @@ async fn measure(program: &str, folder: &Path) -> Result<()> {
         "{}",
         version.as_deref().unwrap_or("There is no etcd in PATH, so only Synod is measured.")
     );
-    for row @ (count, is_shared, leads) in ROWS {
-        let locks = if is_shared { "on one lock" } else { "each with its own lock" };
-        println!("{count} clients at {}, {locks}", if leads { "the leader" } else { "a follower" });
+    for row in ROWS {
+        println!("{}", title(row));
         let (mut ours, mut theirs) = (Vec::new(), Vec::new());
         for _ in 0..ROUNDS {
             ours.push(throughput::<Synod>(Nodes::synod(program, folder)?, row).await?);
@@ -162,8 +186,12 @@ async fn measure(program: &str, folder: &Path) -> Result<()> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<()> {
-    let [_, program, folder] = &env::args().collect::<Vec<_>>()[..] else {
-        return Err("the arguments are the program and a new folder".into());
-    };
-    LocalSet::new().run_until(measure(program, Path::new(folder))).await
+    let tasks = LocalSet::new();
+    match &env::args().collect::<Vec<_>>()[1..] {
+        [program, folder] => tasks.run_until(measure(program, Path::new(folder))).await,
+        [program, folder, other] => {
+            tasks.run_until(compare([program, other], Path::new(folder))).await
+        }
+        _ => Err("the arguments are the program, a new folder, and perhaps another program".into()),
+    }
 }
