@@ -32,6 +32,9 @@ const SEEDS = {
       .split("\n")
       .map((line) => JSON.parse(line)[1]),
   ],
+  raft_logs: readFileSync("tests/data/raft-logs/cases.txt", "utf8")
+    .split("\n\n")
+    .map((each) => each.replaceAll(/^##.*\n/gm, "")),
   // Without white space, more of the fuzzer's changes hit something.
   scenarios: filesIn(
     "tests/scenarios",

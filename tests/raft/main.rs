@@ -14,3 +14,4 @@ mod progress;
 mod rules;
 mod slow;
 mod snapshots;
+mod state_lines;

@@ -4,6 +4,10 @@
 #![cfg_attr(all(synod_module, not(feature = "gzip")), allow(unused))]
 
 mod model;
+// Only Synod's program, its harness and its page need this.
+#[cfg(any(not(synod_module), feature = "gzip"))]
+#[doc(hidden)]
+pub mod raft;
 #[cfg(any(not(synod_module), feature = "gzip"))]
 mod read;
 #[cfg(all(synod_module, not(feature = "gzip")))]

@@ -10,7 +10,8 @@ use std::process::Command;
 const DEPENDENCIES_MAX: usize = 20;
 
 /// Each folder may import only the folders after it.
-const FOLDERS: [&str; 6] = ["workloads", "report", "transactions", "read", "model", "search"];
+const FOLDERS: [&str; 7] =
+    ["raft", "workloads", "report", "transactions", "read", "model", "search"];
 
 /// A module's path below the crate, such as `["read", "log", "clock"]`.
 type Module = Vec<String>;

@@ -1,0 +1,64 @@
+//! Logs as people save them.
+
+use super::line::{Found, lines_of, objects_in};
+use super::read::{Reader, Refusal, refusal};
+use super::run::Run;
+use crate::read::encoding::into_text;
+use crate::read::gzip::unpacked;
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use synod_types::InvalidValue;
+
+/// The files of one run.
+#[non_exhaustive]
+pub struct Logs<'a> {
+    /// Their state lines.
+    pub run: Run,
+    pub(super) texts: Vec<Cow<'a, str>>,
+}
+
+impl<'a> Logs<'a> {
+    /// Reads at least one file. Each comes with its name.
+    ///
+    /// # Errors
+    /// A file or a line cannot be checked, or the lines are not of one run.
+    pub fn read(files: impl IntoIterator<Item = (String, &'a [u8])>) -> Result<Logs<'a>, Refusal> {
+        let (mut reader, mut texts) = (Reader::default(), Vec::new());
+        for (name, bytes) in files {
+            let text = decode(&name, bytes)?;
+            reader.read_file(&name, &text)?;
+            texts.push(text);
+        }
+        Ok(Logs { run: reader.finish()?, texts })
+    }
+}
+
+/// The text of a log, which may be packed with gzip. A program's other output may have bytes that are not UTF-8.
+///
+/// # Errors
+/// The file is damaged, too large, or in an encoding such as UTF-32.
+pub fn decode<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Refusal> {
+    let text = unpacked(bytes.into()).and_then(|bytes| match into_text(bytes) {
+        Err((bytes, InvalidValue { found, .. }))
+            if found.starts_with("the byte") || found == "binary data" =>
+        {
+            Ok(String::from_utf8_lossy(&bytes).into_owned().into())
+        }
+        text => text.map_err(|(_, invalid)| invalid),
+    });
+    text.map_err(|InvalidValue { found, expected, .. }| {
+        refusal(name, 0, (format!("found {found}"), format!("Expected {expected}.")))
+    })
+}
+
+/// Whether a text has state lines, or lines that are meant to be some.
+pub fn is_log(text: &str) -> bool {
+    let has = |word: &&str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+    ["role", "Role", "ROLE"].iter().any(has) && lines_of(text).any(|it| !objects_in(it).is_empty())
+}
+
+/// The nodes that have lines in a text. Several files are one run if their nodes differ.
+pub fn nodes_in(text: &str) -> BTreeSet<String> {
+    let node_of = |found| if let Found::State(fields) = found { fields.node() } else { None };
+    lines_of(text).flat_map(objects_in).filter_map(node_of).collect()
+}

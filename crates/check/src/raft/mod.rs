@@ -1,0 +1,37 @@
+//! Checks anybody's Raft by its *state lines*: one JSON object that a node prints whenever its state changes.
+//!
+//! ```text
+//! {"node":1,"nodes":3,"term":4,"role":"follower","vote":2,"commit":3,"log":[1,1,2,4]}
+//! ```
+//!
+//! **No verdict needs a clock.** Raft orders its own events, by terms and indexes. "A leader has every entry that was
+//! committed in an earlier term" can be judged without knowing which node printed first. So a rule compares a line only
+//! with its own node's earlier lines, and with facts about the whole run: who led a term, who voted, who held an entry.
+//! The order between nodes decides which of two conflicting lines is named, and never whether there is a finding.
+//!
+//! **A false accusation is the worst result.** Two things hide what a correct node has done, and every doubt counts for it:
+//!
+//! - A line shows memory, not the disk. A crash may lose a term, a vote or an entry that was printed and never sent.
+//! - Several messages may lie between two lines. A node that goes from term 1 to term 3 may have voted in term 2. An entry
+//!   that first shows in term 3 may have been acknowledged in term 1.
+//!
+//! `files` decodes a log, `line` finds its objects, and `read` and `whole` turn them into a `run`. `survey` collects the
+//! facts, and `rules` judges the lines. `report` puts the result into words, and `recording` into the page's format.
+//! docs/reference/raft-log.md is the manual.
+//!
+//! Source: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014.
+
+mod files;
+mod line;
+mod read;
+mod recording;
+mod report;
+mod rules;
+mod run;
+mod survey;
+mod whole;
+
+pub use files::{Logs, decode, is_log, nodes_in};
+pub use read::{Reader, Refusal};
+pub use report::{Finding, Report};
+pub use run::Run;

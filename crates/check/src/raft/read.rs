@@ -1,0 +1,354 @@
+//! Reads logs into a [`Run`]. It refuses what would lead to a false accusation, such as two tests in one file.
+
+use super::line::{EXAMPLE, Found, Problem, State, lines_of, objects_in};
+use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Vote};
+use super::whole::{VOTE_ADVICE, put_in_order, resolve_votes, second_test};
+use std::collections::{BTreeSet, VecDeque};
+use std::fmt;
+
+const NODES_MAX: usize = 64;
+const LINES_MAX: usize = 1_000_000;
+const REPLICAS_MAX: usize = 10_000_000;
+
+/// Why a log is not checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Refusal {
+    /// The name of the file.
+    pub file: String,
+    /// The number of the line, or 0 for the whole file.
+    pub line: u32,
+    /// What is wrong, as the end of a sentence.
+    pub problem: String,
+    /// Sentences that say what to print.
+    pub advice: String,
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        let Refusal { file, line, problem, advice } = self;
+        let line = if *line > 0 { format!(":{line}") } else { String::new() };
+        write!(out, "{file}{line}: This Raft log cannot be checked: {problem}. {advice}")
+    }
+}
+
+pub(super) fn refusal(file: &str, line: u32, (problem, advice): Problem) -> Refusal {
+    Refusal { file: file.to_owned(), line, problem, advice }
+}
+
+fn refuse<T>(problem: impl Into<String>, advice: &str) -> Result<T, Problem> {
+    Err((problem.into(), advice.to_owned()))
+}
+
+/// Reads the lines of one run.
+#[derive(Default)]
+pub struct Reader {
+    run: Run,
+    files: Vec<File>,
+    /// For each of the run's nodes.
+    lives: Vec<Life>,
+    /// The `ms` of each line.
+    times: Vec<Option<f64>>,
+}
+
+#[derive(Default)]
+struct File {
+    lines: u32,
+    has_states: bool,
+    /// The lines with `=== RUN`: the last one, and the one above the last state.
+    tests: [Option<u32>; 2],
+    /// A state that ends early. Only the last line may.
+    cut: Option<u32>,
+    /// The first object that is almost a state, and a field that it lacks.
+    lacking: Option<(u32, &'static str)>,
+}
+
+#[derive(Default)]
+struct Life {
+    boot: Option<String>,
+    boots: BTreeSet<String>,
+    /// Whether its next line is a restart.
+    has_stopped: bool,
+    /// Its replicas behind the snapshot, as places in the run's.
+    log: VecDeque<usize>,
+}
+
+impl Reader {
+    /// A reader for the standard error of these nodes. It gets their lines with [`Reader::read_line`], in the order of time.
+    pub fn for_test(nodes: &[String]) -> Reader {
+        let mut reader = Reader::default();
+        reader.run.files = nodes.iter().map(|name| format!("{name}.log")).collect();
+        (reader.run.is_test, reader.run.shows_restarts) = (true, true);
+        reader.files.resize_with(nodes.len(), File::default);
+        reader
+    }
+
+    /// Says that the node of a test was killed.
+    pub fn stop(&mut self, file: usize) {
+        self.files[file].cut = None;
+        let nodes = self.run.nodes.iter().zip(&mut self.lives);
+        nodes.filter(|(it, _)| it.file == file).for_each(|(it, life)| {
+            life.has_stopped = !it.lines.is_empty();
+        });
+    }
+
+    pub(super) fn read_file(&mut self, name: &str, text: &str) -> Result<(), Refusal> {
+        let file = self.files.len();
+        self.files.push(File::default());
+        self.run.files.push(name.to_owned());
+        lines_of(text).try_for_each(|line| self.read_line(file, line))?;
+        if self.files[file].has_states { Ok(()) } else { Err(self.without_states(file)) }
+    }
+
+    /// Reads the next line of a file.
+    ///
+    /// # Errors
+    /// The line cannot be checked.
+    pub fn read_line(&mut self, file: usize, text: &str) -> Result<(), Refusal> {
+        if let Some(cut) = self.files[file].cut.filter(|_| !text.trim().is_empty()) {
+            return Err(refusal(&self.run.files[file], cut, broken()));
+        }
+        self.files[file].lines += 1;
+        let number = self.files[file].lines;
+        let objects = objects_in(text);
+        if objects.is_empty() && !self.run.is_test && text.contains("=== RUN") {
+            self.files[file].tests[0] = Some(number);
+        }
+        let result = objects.into_iter().try_for_each(|object| {
+            match object {
+                Found::State(fields) => self.add(file, fields.into_state()?)?,
+                Found::Lacking { field, is_state: true } => return Err(lacks(field)),
+                Found::Lacking { field, .. } => {
+                    self.files[file].lacking.get_or_insert((number, field));
+                }
+                Found::Broken { is_cut: true } => self.files[file].cut = Some(number),
+                Found::Broken { is_cut: false } => return Err(broken()),
+            }
+            Ok(())
+        });
+        result.map_err(|problem| refusal(&self.run.files[file], number, problem))
+    }
+
+    /// The number of states so far.
+    pub fn states(&self) -> usize {
+        self.run.lines.len()
+    }
+
+    fn without_states(&self, file: usize) -> Refusal {
+        let File { cut, lacking, .. } = self.files[file];
+        let none = ("it has no state line".to_owned(), format!("Print lines such as {EXAMPLE}"));
+        let (line, problem) = (lacking.map(|(line, field)| (line, lacks(field))))
+            .or(cut.map(|line| (line, broken())))
+            .unwrap_or((0, none));
+        refusal(&self.run.files[file], line, problem)
+    }
+
+    fn add(&mut self, file: usize, mut state: State) -> Result<(), Problem> {
+        self.check_limits(file, &state)?;
+        let node = self.node_of(file, &state.node)?;
+        let previous = self.run.node(node).lines.last().copied().unwrap_or(NO_LINE);
+        let before = *self.run.line(previous);
+        let (id, number) = (self.run.lines.len() as LineId, self.files[file].lines);
+        let (role, kept) = (state.role, before.last);
+        let mut line = Line { id, previous, number, node, role, kept, is_restart: false, ..before };
+        if role == Role::Down {
+            self.lives[usize::from(node)].has_stopped = true;
+            self.run.shows_restarts = true;
+        } else {
+            self.note_boot(node, state.boot.take())?;
+            let from = set_bounds(&mut line, &state, &before)?;
+            let life = &mut self.lives[usize::from(node)];
+            // The node has started again, and has not read its disk yet.
+            if (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0) {
+                life.has_stopped = true;
+                return Ok(());
+            }
+            line.is_restart = std::mem::take(&mut life.has_stopped) && previous != NO_LINE;
+            line.vote = match state.vote.as_deref() {
+                None => Vote::NotPrinted,
+                Some("") => Vote::Nobody,
+                Some(name) => Vote::For(self.id_of(name)?),
+            };
+            self.store_log(&mut line, &before, from, &mut state);
+        }
+        self.run.nodes[usize::from(node)].lines.push(id);
+        self.run.lines.push(line);
+        self.times.push(state.ms);
+        Ok(())
+    }
+
+    fn check_limits(&mut self, file: usize, state: &State) -> Result<(), Problem> {
+        let File { tests: [test, earlier], has_states, .. } = &mut self.files[file];
+        *has_states = true;
+        if let (Some(first), Some(second)) = (std::mem::replace(earlier, *test), *test)
+            && first != second
+        {
+            let problem = format!("it has two tests, at line {first} and at line {second}");
+            return refuse(problem, "Check one test at a time: go test -run '^TestName$'");
+        }
+        if let Some((size, other)) = self.run.size.zip(state.nodes).filter(|(a, b)| a != b) {
+            let advice = "Check one test at a time. Leave out `nodes` if the members change.";
+            return refuse(format!("`nodes` is {other}, and was {size} before"), advice);
+        }
+        self.run.size = self.run.size.or(state.nodes);
+        let shorter = "Check a shorter run, or only the start of this one.";
+        match (self.run.lines.len(), self.run.replicas.len() + state.log.len()) {
+            _ if state.nodes == Some(0) => refuse("`nodes` is 0", "Print the size of the cluster."),
+            (LINES_MAX.., _) => refuse("it has more than 1,000,000 state lines", shorter),
+            (_, REPLICAS_MAX..) => refuse("its nodes add more than 10,000,000 entries", shorter),
+            _ => Ok(()),
+        }
+    }
+
+    /// The node that has printed a line.
+    fn node_of(&mut self, file: usize, name: &str) -> Result<NodeId, Problem> {
+        let id = self.id_of(name)?;
+        let Node { lines, file: own, .. } = self.run.node(id);
+        if lines.is_empty() {
+            let members = self.run.members();
+            if members.len() == NODES_MAX {
+                return refuse("it has more than 64 nodes", "Print a node's own name as `node`.");
+            }
+            if self.run.is_test && members.iter().any(|it| self.run.node(*it).file == file) {
+                return refuse("`node` has changed", "Print a node's own name as `node`.");
+            }
+            self.run.nodes[usize::from(id)].file = file;
+        } else if *own != file {
+            let problem = format!("{} has node {} too", self.run.files[*own], self.run.name(id));
+            return refuse(problem, "Several files are one run only if their nodes differ.");
+        }
+        Ok(id)
+    }
+
+    fn id_of(&mut self, name: &str) -> Result<NodeId, Problem> {
+        let nodes = &mut self.run.nodes;
+        let id = nodes.iter().position(|node| node.name == name).unwrap_or(nodes.len());
+        if id == 2 * NODES_MAX {
+            return refuse("its votes name more than 64 nodes", VOTE_ADVICE);
+        }
+        if id == nodes.len() {
+            nodes.push(Node { name: name.to_owned(), ..Node::default() });
+            self.lives.push(Life::default());
+        }
+        Ok(id as NodeId)
+    }
+
+    fn note_boot(&mut self, node: NodeId, boot: Option<String>) -> Result<(), Problem> {
+        let life = &mut self.lives[usize::from(node)];
+        let is_new = |boot: &String| !self.run.is_test && Some(boot) != life.boot.as_ref();
+        let Some(boot) = boot.filter(is_new) else { return Ok(()) };
+        if !life.boots.insert(boot.clone()) {
+            let problem = format!("node {} goes back to an earlier `boot`", self.run.name(node));
+            let advice = "A stopped node must not print, and `boot` must be new at each start.";
+            return refuse(problem, advice);
+        }
+        (life.boot, life.has_stopped, self.run.shows_restarts) = (Some(boot), true, true);
+        Ok(())
+    }
+
+    /// Compares the log with that of the line before, and stores what has changed.
+    fn store_log(&mut self, line: &mut Line, before: &Line, from: Index, state: &mut State) {
+        let (log, replicas) = (&mut self.lives[usize::from(line.node)].log, &mut self.run.replicas);
+        let shown = |after: Index| (after + 1).saturating_sub(from) as usize;
+        let old = (from..).zip(&state.log).skip(shown(line.snapshot.max(before.snapshot)));
+        let changed = old.take_while(|(index, _)| *index <= before.last).find(|(index, item)| {
+            replicas[log[(index - before.snapshot - 1) as usize]].differs(item.0, item.1.as_deref())
+        });
+        line.kept = changed.map_or(before.last.min(line.last), |(index, _)| index - 1);
+        while let Some(&gone) = log.back().filter(|it| replicas[**it].index > line.kept) {
+            replicas[gone].removed = line.id;
+            log.pop_back();
+        }
+        // An older snapshot uncovers entries. They need not be those that the newer one held.
+        let same = if line.snapshot < before.snapshot { 0 } else { line.kept };
+        log.drain(..log.partition_point(|it| same == 0 || replicas[*it].index <= line.snapshot));
+        let new = (from..).zip(state.log.drain(..)).skip(shown(same.max(line.snapshot)));
+        for (index, (term, command)) in new {
+            self.run.nodes[usize::from(line.node)].replicas.push((index, replicas.len() as u32));
+            log.push_back(replicas.len());
+            replicas.push(Replica { index, term, command, added: line.id, removed: NO_LINE });
+        }
+        line.committed =
+            before.committed.min(same).max(line.commit.min(line.last)).max(line.snapshot);
+    }
+
+    /// Ends the reading.
+    ///
+    /// # Errors
+    /// The lines do not fit together as one run.
+    pub fn finish(mut self) -> Result<Run, Refusal> {
+        if self.run.lines.is_empty() {
+            let file = self.files.iter().position(|it| it.lacking.is_some());
+            return Err(self.without_states(file.unwrap_or(0)));
+        }
+        self.run.nodes.iter_mut().for_each(|node| node.replicas.sort_unstable());
+        if self.run.is_test {
+            self.run.size.get_or_insert(self.files.len() as u32);
+        }
+        self.note_what_is_left_out();
+        put_in_order(&mut self.run, &self.times);
+        let mut run = self.run;
+        let refusal_at = |run: &Run, (id, problem): (LineId, Problem)| {
+            refusal(run.file(run.line(id)), run.line(id).number, problem)
+        };
+        resolve_votes(&mut run).map_err(|wrong| refusal_at(&run, wrong))?;
+        if let Some(wrong) = second_test(&run).filter(|_| !run.is_test) {
+            return Err(refusal_at(&run, wrong));
+        }
+        for id in if run.is_test { run.members() } else { Vec::new() } {
+            let node = &mut run.nodes[usize::from(id)];
+            node.name = run.files[node.file].strip_suffix(".log").unwrap_or_default().to_owned();
+        }
+        Ok(run)
+    }
+
+    fn note_what_is_left_out(&mut self) {
+        for (File { cut, lacking, .. }, name) in self.files.iter().zip(&self.run.files) {
+            let cut =
+                cut.map(|line| format!("Line {line} of {name} is cut off, so it is left out."));
+            let lacking = lacking.map(|(line, field)| {
+                format!(
+                    "Line {line} of {name} has no `{field}`, so such lines count as other output."
+                )
+            });
+            self.run.notes.extend(cut.into_iter().chain(lacking));
+        }
+    }
+}
+
+fn broken() -> Problem {
+    let advice = "Print it with a JSON library, in one write, and on one line.";
+    ("a state line is not whole JSON".to_owned(), advice.to_owned())
+}
+
+fn lacks(field: &str) -> Problem {
+    (format!("a state line has no `{field}`"), format!("Print all of these fields: {EXAMPLE}"))
+}
+
+/// Sets the numbers of a line, and returns the index of the first item of its `log`.
+fn set_bounds(line: &mut Line, state: &State, before: &Line) -> Result<Index, Problem> {
+    let snapshot = state.snapshot.unwrap_or(if state.from.is_some() { before.snapshot } else { 0 });
+    let from = state.from.unwrap_or(snapshot + 1);
+    let last = (from + state.log.len() as Index).saturating_sub(1).max(snapshot);
+    let known = if snapshot < before.snapshot { snapshot } else { before.last.max(snapshot) };
+    if state.from.is_none() && state.log.first().is_some_and(|(term, _)| *term == 0) {
+        let advice = "If that is a placeholder, leave it out or print \"from\":0. If it is entry 1, print \"from\":1.";
+        return refuse("`log` starts with term 0", advice);
+    }
+    if from > known + 1 {
+        let problem = format!("`from` is {from}, and no line has shown entry {}", known + 1);
+        return refuse(
+            problem,
+            "Print the whole log after a start, and `snapshot` if there is one.",
+        );
+    }
+    // A commit index that stays while the log shrinks is for the rules to judge.
+    if state.commit > last.max(before.commit) {
+        let problem = format!("`commit` moves to {}, and the log ends at {last}", state.commit);
+        let advice = "If the log is compacted, print `snapshot`. If there is a `from`, it must be the index of the first item. \
+            If the line is right, the node commits entries that it lacks.";
+        return refuse(problem, advice);
+    }
+    (line.term, line.commit, line.snapshot, line.last) = (state.term, state.commit, snapshot, last);
+    Ok(from)
+}

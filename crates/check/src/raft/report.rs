@@ -1,0 +1,271 @@
+//! The result of the check, as data and in words.
+
+use super::rules::{Breach, Kind, NOTES, RULES, Rule};
+use super::run::{Index, Line, LineId, Role, Run, Term};
+use super::survey::Survey;
+use crate::report::judgement::Answer;
+use serde::Serialize;
+use std::collections::BTreeSet;
+use synod_types::words::{counted, joined, listed};
+
+/// The table of logs has so many entries.
+const COLUMNS: Index = 9;
+
+pub(super) const ONE_RUN: &str = "A file must hold one run.";
+
+/// What the state lines of a run show.
+#[derive(Debug, Serialize)]
+#[non_exhaustive]
+pub struct Report {
+    /// Whether the run keeps the rules. It is unknown if a node's lines are missing, or if no node leads.
+    pub verdict: Answer,
+    /// The verdict as a sentence.
+    pub summary: String,
+    /// The first line that breaks each rule, the earliest first.
+    pub findings: Vec<Finding>,
+    /// The lines below the first finding: its rule, the logs, and the usual cause.
+    pub explanation: Vec<String>,
+    /// Sentences on what breaks no rule, and on what was not checked.
+    pub notes: Vec<String>,
+    /// The next four fields, as lines.
+    pub facts: Vec<String>,
+    nodes: Vec<State>,
+    last_commit: Option<State>,
+    higher_terms: usize,
+    higher_terms_with_leader: usize,
+}
+
+/// A line that breaks a rule.
+#[derive(Debug, Serialize)]
+#[non_exhaustive]
+pub struct Finding {
+    /// Such as `commits-old-term`.
+    pub rule: &'static str,
+    /// The name of the file.
+    pub file: String,
+    /// The number of the line.
+    pub line: u32,
+    /// The node that printed it.
+    pub node: String,
+    /// The index of the entry that it is about.
+    pub entry: Option<Index>,
+    /// What the line shows.
+    pub text: String,
+    /// What the paper demands, and where.
+    pub demand: &'static str,
+    /// What usually causes it.
+    pub cause: &'static str,
+    #[serde(skip)]
+    pub(super) state: LineId,
+    /// For the page: the text without its caveat, and the caveat as a sentence.
+    #[serde(skip)]
+    pub(super) headline: String,
+    #[serde(skip)]
+    pub(super) doubt: &'static str,
+}
+
+#[derive(Debug, Serialize)]
+struct State {
+    file: String,
+    line: u32,
+    node: String,
+    role: Role,
+    term: Term,
+    vote: Option<String>,
+    commit: Index,
+    last: Index,
+}
+
+impl Report {
+    /// The whole report as lines. The first one is the first finding, or else the summary.
+    pub fn lines(&self) -> Vec<String> {
+        let mut lines = Vec::from_iter(self.findings.iter().map(Finding::to_string));
+        let below_first = lines.len().min(1);
+        lines.splice(below_first..below_first, self.explanation.iter().map(|it| format!("  {it}")));
+        lines.push(self.summary.clone());
+        lines.extend(self.notes.iter().map(|note| format!("Note: {note}")));
+        [lines, self.facts.clone()].concat()
+    }
+}
+
+impl std::fmt::Display for Finding {
+    fn fmt(&self, out: &mut std::fmt::Formatter) -> std::fmt::Result {
+        write!(out, "{}:{}: {}: {}", self.file, self.line, self.rule, self.text)
+    }
+}
+
+impl Run {
+    /// Judges the run.
+    pub fn check(&self) -> Report {
+        let survey = Survey::of(self);
+        let mut broken =
+            Vec::from_iter(RULES.iter().filter_map(|it| Some((it, (it.find)(&survey)?))));
+        broken
+            .sort_by_cached_key(|(_, breach)| self.order.iter().position(|id| *id == breach.line));
+        let (verdict, summary) = verdict(&survey, &broken);
+        let has_risen = |line: &&Line| line.commit > self.before(line).commit;
+        let last_commit = self.in_order().filter(has_risen).last();
+        let base = last_commit.map_or(0, |line| line.term);
+        let higher: BTreeSet<Term> =
+            self.lines.iter().map(|it| it.term).filter(|it| *it > base).collect();
+        let led = higher.iter().filter(|term| !survey.reigns(**term..=**term).is_empty()).count();
+        let last_of = |node| self.node(node).lines.last().map(|id| self.line(*id));
+        let ends = Vec::from_iter(self.members().into_iter().filter_map(last_of));
+        let commit = match last_commit {
+            Some(line) => format!(
+                "A commit index last rose at {}, in term {base}. Higher terms",
+                self.place(line)
+            ),
+            None => "No commit index ever rose. Terms".to_owned(),
+        };
+        let mut facts = vec!["The last state of each node:".to_owned()];
+        facts.extend(self.table(&ends, None).iter().map(|row| format!("  {row}")));
+        facts.push(format!("{commit}: {}, of which {led} had a leader.", higher.len()));
+        Report {
+            verdict,
+            summary,
+            findings: broken.iter().map(|(rule, breach)| self.finding(rule, breach)).collect(),
+            explanation: broken
+                .first()
+                .map(|(rule, it)| self.explanation(rule, it))
+                .unwrap_or_default(),
+            notes: notes(&survey),
+            facts,
+            nodes: ends.iter().map(|line| self.state(line)).collect(),
+            last_commit: last_commit.map(|line| self.state(line)),
+            higher_terms: higher.len(),
+            higher_terms_with_leader: led,
+        }
+    }
+
+    fn sentence(&self, breach: &Breach) -> String {
+        format!("Node {} {}", self.name(self.line(breach.line).node), breach.text)
+    }
+
+    fn finding(&self, rule: &Rule, breach: &Breach) -> Finding {
+        let State { file, line, node, .. } = self.state(self.line(breach.line));
+        let headline = self.sentence(breach);
+        let (caveat, doubt) = match rule.kind {
+            Kind::Counting => {
+                (", unless lines are missing", " Missing lines can look like this too.")
+            }
+            Kind::UnlessRestarted if !self.shows_restarts => {
+                (". If the node restarted, print `boot`", " If the node restarted, print “boot”.")
+            }
+            _ => ("", ""),
+        };
+        let (&Rule { name, demand, cause, .. }, &Breach { entry, .. }) = (rule, breach);
+        let text = format!("{headline}{caveat}");
+        Finding {
+            rule: name,
+            file,
+            line,
+            node,
+            entry,
+            text,
+            demand,
+            cause,
+            state: breach.line,
+            headline,
+            doubt,
+        }
+    }
+
+    fn state(&self, line: &Line) -> State {
+        let &Line { number, role, term, commit, last, .. } = line;
+        let (file, node, vote) =
+            (self.file(line).to_owned(), self.name(line.node), self.vote(line));
+        State { file, line: number, node, role, term, vote, commit, last }
+    }
+
+    /// Shows each node's latest line. The line before the finding is there too, and so is the line that the finding names.
+    fn explanation(&self, rule: &Rule, breach: &Breach) -> Vec<String> {
+        let mut latest = vec![None; self.nodes.len()];
+        for line in self.in_order().take_while(|line| line.id != breach.line) {
+            latest[usize::from(line.node)] = Some(line.id);
+        }
+        let ids = BTreeSet::from_iter(
+            latest.into_iter().flatten().chain(breach.witness).chain([breach.line]),
+        );
+        let of_node = |node| ids.iter().map(|id| self.line(*id)).filter(move |it| it.node == node);
+        let lines = Vec::from_iter(self.members().into_iter().flat_map(of_node));
+        let mut text = vec![format!("The rule: {}", rule.demand)];
+        text.extend(self.table(&lines, Some(breach)));
+        text.push(format!("The usual cause: {}", rule.cause));
+        if !self.is_test {
+            text.push(format!("{ONE_RUN} The lines of several tests can look like this too."));
+        }
+        text
+    }
+
+    /// A row for each line, with the terms of the entries around the breach, or else of the newest ones.
+    fn table(&self, lines: &[&Line], breach: Option<&Breach>) -> Vec<String> {
+        let entry = breach.and_then(|it| it.entry);
+        let newest = lines.iter().map(|line| line.last).max().unwrap_or(0);
+        let end = entry.map_or(newest, |index| newest.clamp(index, index + COLUMNS / 2));
+        let indexes = end.saturating_sub(COLUMNS) + 1..=end;
+        let heads = ["", "", "node", "role", "term", "vote", "commit", "last", "| entry"];
+        let mut rows = vec![heads.map(str::to_owned).to_vec()];
+        rows[0].extend(indexes.clone().map(|index| index.to_string()));
+        for line in lines {
+            let is_blamed = breach.is_some_and(|it| it.line == line.id);
+            let mut row = vec![if is_blamed { ">" } else { "" }.to_owned(), self.place(line)];
+            row.extend([self.name(line.node), line.role.name().to_owned(), line.term.to_string()]);
+            row.push(self.vote(line).unwrap_or("-".to_owned()));
+            row.extend([line.commit.to_string(), line.last.to_string(), "| term".to_owned()]);
+            row.extend(indexes.clone().map(|index| {
+                let absent = if index <= line.snapshot { "snap" } else { "." };
+                let cell =
+                    self.entry(line, index).map_or(absent.to_owned(), |it| it.term.to_string());
+                if is_blamed && entry == Some(index) { format!("[{cell}]") } else { cell }
+            }));
+            rows.push(row);
+        }
+        let width =
+            |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+        let columns =
+            (0..rows[0].len() - usize::from(end == 0)).filter(|column| width(*column) > 0);
+        let widths = Vec::from_iter(columns.map(|column| (column, width(column))));
+        let aligned = |row: &Vec<String>| {
+            joined(widths.iter().map(|&(at, width)| format!("{:width$}", row[at])), "  ")
+        };
+        rows.iter().map(|row| aligned(row).trim_end().to_owned()).collect()
+    }
+}
+
+fn verdict(survey: &Survey, broken: &[(&Rule, Breach)]) -> (Answer, String) {
+    let (nodes, lines) = (survey.members().len(), counted(survey.lines.len(), "state line"));
+    let size = format!("{lines} of {}", counted(nodes, "node"));
+    let undecided = |why: &str| (Answer::Unknown, format!("No verdict on {size}: {why}"));
+    match broken.len() {
+        0 if survey.lacks_nodes => undecided(
+            "no rule is broken, but a node's lines are missing. Check the logs of all nodes together.",
+        ),
+        0 if survey.reigns(..).is_empty() => {
+            undecided("no rule is broken, but no node ever leads.")
+        }
+        0 => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
+        count => {
+            let harm = match broken.iter().any(|(rule, _)| rule.kind == Kind::Property) {
+                true => "",
+                false => " No harm was done in this run: the five safety properties hold.",
+            };
+            (
+                Answer::No,
+                format!("The run breaks {} of Raft, in {size}.{harm}", counted(count, "rule")),
+            )
+        }
+    }
+}
+
+fn notes(survey: &Survey) -> Vec<String> {
+    let unusual = NOTES.iter().filter_map(|find| find(survey));
+    let unusual = unusual
+        .map(|it| format!("{} ({}).", survey.sentence(&it), survey.place(survey.line(it.line))));
+    let counting = listed(RULES.iter().filter(|it| it.kind == Kind::Counting).map(|it| it.name));
+    let skipped = survey
+        .majority
+        .err()
+        .map(|why| format!("{counting} count nodes. They did not run, because {why}."));
+    survey.notes.iter().cloned().chain(unusual).chain(skipped).collect()
+}

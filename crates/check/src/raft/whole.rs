@@ -1,0 +1,92 @@
+//! What the reader can decide only when it has all lines: their order, the names in votes, and whether they are one run.
+
+use super::line::Problem;
+use super::run::{Line, LineId, Node, Role, Run, Vote};
+use std::collections::BTreeSet;
+
+pub const VOTE_ADVICE: &str = "Print the vote as that node prints `node`, and null for none.";
+
+/// Orders the lines by `ms`. Several files without it are merged by how far their nodes have come.
+pub fn put_in_order(run: &mut Run, times: &[Option<f64>]) {
+    run.order = Vec::from_iter(0..run.lines.len() as LineId);
+    let mut pairs = run.lines.iter().zip(times);
+    let has_times = pairs.all(|(line, ms)| ms.is_some() || line.role == Role::Down);
+    if run.is_test || !has_times && run.files.len() == 1 {
+        return;
+    }
+    if !has_times {
+        run.notes
+            .push("The order between the files is a guess. Print `ms` for the true one.".into());
+    }
+    // A key never falls, so the lines of one node, or of one file, keep their order.
+    let mut latest = vec![(f64::MIN, 0); run.nodes.len().max(run.files.len())];
+    let keys = Vec::from_iter(run.lines.iter().zip(times).map(|(line, ms)| {
+        let progress = 2 * u64::from(line.last) + 2 * u64::from(line.commit);
+        let (owner, key) = match has_times {
+            true => (line.node.into(), (ms.unwrap_or(f64::MIN), 0)),
+            false => {
+                let key = (line.term.into(), progress + u64::from(line.role.follows()));
+                (run.node(line.node).file, key)
+            }
+        };
+        if key > latest[owner] {
+            latest[owner] = key;
+        }
+        latest[owner]
+    }));
+    let order = |a: &(f64, u64), b: &(f64, u64)| a.0.total_cmp(&b.0).then(a.1.cmp(&b.1));
+    run.order.sort_by(|a, b| order(&keys[*a as usize], &keys[*b as usize]));
+}
+
+/// Only now is it known whether a node is called 0, and whether each vote names a node.
+pub fn resolve_votes(run: &mut Run) -> Result<(), (LineId, Problem)> {
+    let is_complete = run.size == Some(run.members().len() as u32);
+    for line in &mut run.lines {
+        let Vote::For(id) = line.vote else { continue };
+        let Node { name, lines, .. } = &run.nodes[usize::from(id)];
+        if lines.is_empty() && name == "0" {
+            line.vote = Vote::Nobody;
+        } else if lines.is_empty() && is_complete {
+            let id = line.id;
+            let vote = run.vote(run.line(id)).unwrap_or_default();
+            return Err((
+                id,
+                (format!("`vote` is {vote}, and no node has that name"), VOTE_ADVICE.into()),
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Finds where a second test begins: its nodes seem to restart with nothing. One such node may have crashed before its
+/// first write to disk, and so may two, unless one of them had led.
+pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
+    let is_alone = run.size.unwrap_or(run.members().len() as u32) == 1;
+    let (mut leaders, mut emptied, mut had_leader) = (BTreeSet::new(), BTreeSet::new(), false);
+    let line = run.in_order().find(|line| {
+        if line.is_restart && starts_with_nothing(run, line, is_alone) {
+            emptied.insert(line.node);
+            had_leader |= leaders.contains(&line.node);
+        }
+        if line.role == Role::Leader {
+            leaders.insert(line.node);
+        }
+        emptied.len() >= if is_alone { 1 } else { 3 - usize::from(had_leader) }
+    })?;
+    let problem =
+        format!("node {} starts again with nothing, as in a new test", run.name(line.node));
+    let advice =
+        "Check one test at a time. If this is one test, the nodes do not store their state.";
+    Some((line.id, (problem, advice.to_owned())))
+}
+
+fn starts_with_nothing(run: &Run, line: &Line, is_alone: bool) -> bool {
+    let (first, before) = (run.line(run.node(line.node).lines[0]), run.before(line));
+    let has_lost_vote = matches!(before.vote, Vote::For(_))
+        && ![before.vote, Vote::NotPrinted].contains(&line.vote)
+        && line.term == before.term;
+    let has_lost =
+        line.kept < before.committed || !is_alone && (line.term < before.term || has_lost_vote);
+    // A node that is alone may lead, and add an entry, before its first line.
+    has_lost && line.last <= first.last + u32::from(is_alone) && line.term <= first.term.max(1)
+}

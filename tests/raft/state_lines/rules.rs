@@ -1,0 +1,200 @@
+//! Each rule finds its breach, and each guard keeps a correct run from being accused.
+
+use super::{START, check, check_files, lines, outcome};
+use serde_json::json;
+
+/// A case starts with `## NAME: exit CODE`, and then has its first findings, or the line of its refusal.
+#[test]
+fn the_stored_cases_get_their_results() {
+    let cases = include_str!("../../data/raft-logs/cases.txt").trim().split("\n\n");
+    assert_eq!(cases.clone().count(), 46);
+    for case in cases {
+        let [head, _, log] = Vec::from_iter(case.splitn(3, '\n'))[..] else { panic!("{case}") };
+        let wanted = match head.split_once(": exit ").expect("a head").1 {
+            "0" => "ok".to_owned(),
+            "3" => "undecided".to_owned(),
+            other => other[2..].replace("line:", "refused:"),
+        };
+        let found = outcome(&check(log));
+        assert!(format!("{found} ").starts_with(&format!("{wanted} ")), "{head}: {found}");
+        super::raft_logs::check(log.as_bytes());
+    }
+}
+
+/// Each case continues [`START`], so its first line is line 10.
+#[track_caller]
+fn expect(cases: &[(&str, &str)]) {
+    for (states, wanted) in cases {
+        assert_eq!(outcome(&check(&lines(&format!("{START}; {states}")))), *wanted, "{states}");
+    }
+}
+
+#[test]
+fn terms_and_votes() {
+    expect(&[
+        ("2 2 C 2 0 []; 2 1 F - 0 []", "term-falls:11"),
+        ("2 2 C 2 0 []; 2 1 F - 0 [] boot=2", "ok"),
+        ("2 2 C 2 0 []; 2 0 D - 0 []; 2 1 F - 0 []", "ok"),
+        // The vote is cleared in between.
+        ("1 2 C 1 0 [1]; 0 2 C 0 1 [1]; 2 2 F 1 0 []; 2 2 F - 0 []; 2 2 F 0 0 []", "two-votes:14"),
+        ("1 2 C 1 0 [1]; 2 2 F 1 0 []; 2 2 F - 0 []; 2 2 F 1 0 []", "ok"),
+        // A leader cannot take its vote back.
+        ("2 1 C 2 0 []; 0 1 F 2 1 [1]", "two-votes:11"),
+        ("2 2 C 2 0 []; 1 2 F 2 0 [1]", "vote-for-behind:11"),
+        ("2 2 C 2 0 []; 1 2 F 2 0 [1] boot=2", "ok"),
+        // The term of a snapshot's last entry is that of the committed one.
+        ("1 1 F 0 1 [] snapshot=1; 2 2 C 2 0 []; 1 2 F 2 1 [] snapshot=1", "vote-for-behind:12"),
+        ("0 2 L 0 1 [1]", "leads-without-votes:10"),
+        ("1 2 F ? 0 [1]; 0 2 L 0 1 [1]", "ok"),
+        ("1 2 F - 0 [1]; 1 3 F - 0 [1]; 0 2 L 0 1 [1]", "ok"),
+        ("1 2 F - 0 [1,2]; 1 3 F - 0 [1,2]; 0 2 L 0 1 [1,2]", "leads-without-votes:12"),
+        // The restart loses a vote, and its first batch gives another one.
+        ("1 2 C 1 0 [1]; 0 2 C 0 1 [1]; 1 3 F - 0 [1] boot=2; 0 2 L 0 1 [1]", "ok"),
+    ]);
+}
+
+#[test]
+fn logs() {
+    expect(&[
+        ("1 1 F 0 1 [1]; 1 1 F 0 1 []", "cuts-committed:11 cuts-matching:11"),
+        ("1 1 F 0 1 [1]; 1 1 F 0 0 [1] boot=2; 1 2 F - 0 []", "cuts-committed:12"),
+        ("1 1 F 0 1 [] snapshot=1; 1 1 F 0 0 []", "cuts-committed:11"),
+        // A crash loses a snapshot, and brings back the stale entry that it had replaced.
+        (
+            "0 1 L 0 1 [1,1]; 1 2 C 1 0 [1]; 2 2 F 1 0 []; 1 2 L 1 0 [1,2]; 2 2 F 1 0 [1,2]; 1 2 L 1 2 [1,2]; \
+             0 2 F - 2 [] snapshot=2; 0 1 F 0 0 [1,1] boot=2; 0 2 F - 2 [1,2]",
+            "ok",
+        ),
+        // Node 2 led term 2 within one batch, and its entry replaces that of node 0.
+        (
+            "2 1 F - 0 [1]; 0 1 L 0 1 [1,1]; 2 2 C 2 0 [1]; 1 2 F 2 0 [1]; 0 3 C 0 1 [1,1]; 1 3 F 0 0 [1]; \
+             0 3 L 0 1 [1,1]; 2 3 F - 0 [1,2]",
+            "ok",
+        ),
+        ("0 1 L 0 1 [1,[1,2]]; 0 1 L 0 1 [1,[1,3]]", "leader-append-only:11 log-matching:11"),
+        (
+            r#"0 1 L 0 1 [1,[1,{"a":1,"b":[2]}]]; 1 1 F 0 0 [1,[1,{"b":[2.0],"a":1}]]; 2 1 F - 0 [1,1]"#,
+            "ok",
+        ),
+        (
+            "0 1 L 0 1 [1,1]; 1 2 C 1 0 [1]; 2 2 F 1 0 []; 1 2 L 1 0 [1,2,2]; 0 2 F - 1 [1,1,2]",
+            "log-matching:14",
+        ),
+        ("0 1 L 0 1 [1,1] from=2; 1 1 F 0 0 [1,1] from=2; 0 1 L 0 3 [] from=4", "ok"),
+        ("0 1 L 0 1 [1] from=3", "refused:10"),
+    ]);
+}
+
+#[test]
+fn a_leader_that_a_batch_hides_may_have_cut_a_log() {
+    // Node 1 had entry 2, which the leaders of terms 1 and 3 have too. No line shows the leader of term 2.
+    let states =
+        "0 1 L ? 0 [1,1]; 1 1 F ? 0 [1,1]; 2 2 C ? 0 [1]; 2 3 F ? 0 [1,2]; 0 3 L ? 0 [1,1]";
+    for (log, wanted) in [("[1,2]", "ok"), ("[1]", "cuts-matching:6")] {
+        assert_eq!(outcome(&check(&lines(&format!("{states}; 1 3 F ? 0 {log}")))), wanted);
+    }
+}
+
+#[test]
+fn commits() {
+    let old = "0 1 L 0 1 [1,1]; 0 2 C 0 1 [1,1]; 1 2 F 0 0 [1]; 0 2 L 0 1 [1,1]; 1 2 F 0 0 [1,1]";
+    let all = format!("{old}; 2 2 F - 0 [1,1]; 0 2 L 0 2 [1,1]");
+    expect(&[
+        (&format!("{old}; 0 2 L 0 2 [1,1]"), "commits-old-term:15"),
+        (&all, "ok"),
+        // Node 0 commits in term 1 and steps down, in one batch. Its successor has learnt of that.
+        (
+            "0 1 L 0 1 [1,1]; 1 1 F 0 0 [1,1]; 1 2 C 1 0 [1,1]; 0 2 F 1 2 [1,1]; 1 2 L 1 2 [1,1]",
+            "ok",
+        ),
+        ("0 1 L 0 1 [1,1]; 0 2 F - 2 [1,1]", "commits-without-majority:11"),
+        ("0 1 L 0 1 [1,1]; 1 1 F 0 2 [] snapshot=2; 0 1 L 0 2 [1,1]", "ok"),
+        (
+            "0 1 L 0 1 [1,1]; 0 1 L 0 2 [1,1]; 1 2 F - 0 [1]; 1 2 F - 0 [1,1]",
+            "commits-without-majority:11",
+        ),
+    ]);
+    let rivals = lines("0 1 L ? 1 [1]; 1 2 F ? 1 [2]");
+    assert_eq!(outcome(&check(&rivals)), "state-machine-safety:2");
+    let behind = lines("0 1 L ? 2 [1,1]; 1 2 L ? 0 [1]");
+    assert_eq!(outcome(&check(&behind)), "leader-completeness:2");
+}
+
+#[test]
+fn restarts() {
+    let second = "0 1 L 0 1 [1,1]; 1 1 F 0 0 [1,1]; 0 1 L 0 2 [1,1]";
+    expect(&[
+        (&format!("{second}; 1 1 F 0 0 [1] boot=2"), "restart-loses:13"),
+        (&format!("{second}; 1 0 D - 0 []; 1 1 F 0 0 [1]"), "restart-loses:14"),
+        (&format!("{second}; 1 1 F 0 0 [1] boot=2; 1 1 F 0 0 [1,1]"), "ok"),
+        (
+            &format!("{second}; 1 1 F 0 2 [1,1]; 1 1 F 0 0 [1] boot=2; 1 1 F 0 0 [1,1]"),
+            "restart-loses:14",
+        ),
+        (&format!("{second}; 2 1 F - 0 [1,1]; 1 1 F 0 0 [1] boot=2"), "ok"),
+        ("0 1 F - 0 [1] boot=2", "restart-loses:10"),
+        // Node 2 keeps the entry that it acknowledged in term 2, and loses that term.
+        (
+            "2 1 F - 0 [1]; 0 2 C 0 1 [1]; 1 2 F 0 0 [1]; 0 2 L 0 1 [1,2]; 2 2 F - 0 [1,2]; 0 2 L 0 2 [1,2]; \
+             2 1 F - 0 [1,2] boot=2",
+            "restart-loses:16",
+        ),
+    ]);
+    // A node that is alone prints its commit, and crashes before its write to disk.
+    let alone = r#"0 1 L 0 2 [1,1] nodes=1; 0 2 L 0 2 [1,1,2]; 0 2 L 0 4 [1,1,2,2]; 0 3 L 0 4 [1,1,2,3] boot=2"#;
+    assert_eq!(outcome(&check(&lines(alone))), "ok");
+}
+
+#[test]
+fn notes_change_no_verdict_and_caveats_are_said() {
+    let report = |states: &str| check(&lines(&format!("{START}; {states}"))).expect("a report");
+    assert_eq!(
+        report("0 1 L 0 0 [1]").notes,
+        ["Node 0 lowers its commit index from 1 to 0 (line 10)."]
+    );
+    assert!(
+        report("2 2 C 2 0 []; 1 2 C 1 0 [1]; 2 2 F 1 0 []").notes[0]
+            .contains("takes back its vote")
+    );
+    assert!(report("3 1 learner - 0 []").notes[0].ends_with("because a node is a learner."));
+    let falls = "2 2 C 2 0 []; 2 1 F - 0 []";
+    assert!(report(falls).findings[0].text.ends_with(". If the node restarted, print `boot`"));
+    assert!(
+        report(&format!("{falls}; 0 1 L 0 1 [1] boot=1")).findings[0].text.ends_with("to term 1")
+    );
+    let counted = report("0 2 L 0 1 [1]");
+    assert!(counted.findings[0].text.ends_with(", unless lines are missing"));
+    assert!(counted.summary.contains("No harm was done"));
+    assert!(counted.lines().concat().contains("A file must hold one run"));
+    assert!(!report("0 1 L 0 1 []").summary.contains("No harm"));
+}
+
+#[test]
+fn a_run_that_stalls_ends_with_facts() {
+    let stall = "1 2 C 1 0 [1]; 1 3 C 1 0 [1]; 2 3 F 1 0 []; 1 3 L 1 0 [1]; 2 4 C 2 0 []";
+    let report = check(&lines(&format!("{START}; {stall}"))).expect("a report");
+    let last =
+        "A commit index last rose at line 9, in term 1. Higher terms: 3, of which 1 had a leader.";
+    assert_eq!(report.lines().last().expect("a line"), last);
+    let data = json!(report);
+    assert_eq!([&data["higher_terms"], &data["higher_terms_with_leader"]], [3, 1]);
+    let ends = data["nodes"].as_array().expect("a list").iter();
+    let ends = Vec::from_iter(ends.map(|it| json!([it["line"], it["role"], it["term"]])));
+    assert_eq!(json!(ends), json!([[9, "leader", 1], [13, "leader", 3], [14, "candidate", 4]]));
+}
+
+#[test]
+fn times_and_progress_order_the_findings_of_several_files() {
+    let rules = |files: [&str; 2]| {
+        let texts = files.map(lines);
+        outcome(&check_files(&texts.each_ref().map(|it| it.as_bytes())))
+    };
+    let falls = "0 5 F ? 0 [] ms=20; 0 4 F ? 0 [] ms=21";
+    assert_eq!(
+        rules([falls, "1 9 L ? 0 [9] ms=1; 1 9 L ? 0 [] ms=2"]),
+        "leader-append-only:2 term-falls:2"
+    );
+    assert_eq!(rules([falls, "1 9 L ? 0 [9]; 1 9 L ? 0 []"]), "term-falls:2 leader-append-only:2");
+    assert_eq!(rules([falls, "1 1 L ? 0 [1]; 1 1 L ? 0 []"]), "leader-append-only:2 term-falls:2");
+    assert_eq!(rules([falls, "0 6 L ? 0 []"]), "refused:1");
+}
