@@ -14,8 +14,8 @@ mod story;
 mod update;
 mod upsets;
 
-pub(crate) use file::encode;
 pub use file::{FILE_NAME, is_recording, verify};
+pub(crate) use file::{LOG_LINES_MAX, Stored, encode, packed};
 pub(crate) use shorten::shortened;
 pub(crate) use story::Story;
 

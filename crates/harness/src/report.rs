@@ -7,7 +7,8 @@ mod plot;
 #[cfg(test)]
 mod tests;
 
-use crate::recording::{self, Recording};
+use crate::recording::{self, Recording, Stored};
+use serde_json::Value;
 use std::path::Path;
 use std::{fs, io};
 
@@ -25,7 +26,28 @@ pub fn write(
     shrunk: Option<&Recording>,
     player: Option<&str>,
 ) -> io::Result<()> {
-    let mut file = recording::encode(Some(whole), shrunk)?;
+    write_stored(folder, Stored(whole, None), shrunk.map(|it| Stored(it, None)), player)
+}
+
+/// The report of `synod check` on the log of a Raft: its text, below the player of its recording.
+#[doc(hidden)]
+pub fn of_log(
+    title: &str,
+    text: &str,
+    recording: &Value,
+    player: Option<&str>,
+) -> io::Result<String> {
+    let file = recording::packed(recording)?;
+    Ok(html::of_log(title, text, player.map(|it| (it, &file[..]))))
+}
+
+pub(crate) fn write_stored(
+    folder: &Path,
+    stored @ Stored(whole, _): Stored,
+    shrunk: Option<Stored>,
+    player: Option<&str>,
+) -> io::Result<()> {
+    let mut file = recording::encode(Some(stored), shrunk)?;
     fs::write(folder.join(recording::FILE_NAME), &file)?;
     let timeline = lanes::timeline(whole);
     fs::write(folder.join("timeline.html"), html::timeline(&timeline))?;
@@ -45,7 +67,7 @@ pub fn write(
     }
     let report = html::Report {
         whole,
-        shrunk,
+        shrunk: shrunk.map(|it| it.0),
         charts: &charts.map(|(_, svg)| svg),
         player: player.filter(|_| file.len() <= EMBEDDED_BYTES_MAX).map(|it| (it, &file[..])),
         plays_whole,

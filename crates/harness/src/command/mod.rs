@@ -19,7 +19,7 @@ use self::progress::{INTERVAL, Progress, reporting};
 use self::replay::Original;
 use self::summary::{Line, next_command, plain};
 use crate::plan::Plan;
-use crate::recording::Verdict;
+use crate::recording::{Stored, Verdict};
 use crate::run::{self, AbortKind, Watch};
 use crate::time::in_seconds;
 use crate::verdict::{self, Tested};
@@ -236,7 +236,9 @@ impl Test<'_> {
     fn conclude(&self, tested: &mut Tested, simplify: Option<Simplify>) -> io::Result<Value> {
         let folder = self.store(tested)?;
         tested.run.recording.command = self.options.repeat_command(&tested.run.plan, &folder);
-        report::write(&folder, &tested.run.recording, None, self.player)?;
+        let states = tested.states();
+        let whole = Stored(&tested.run.recording, states.as_ref());
+        report::write_stored(&folder, whole, None, self.player)?;
         if let Err(error) = store::link(&folder) {
             let warning = format!("Warning: Synod cannot link store/latest to this run: {error}");
             self.say([(Tone::Warning, warning)]);
@@ -250,7 +252,9 @@ impl Test<'_> {
             let small_folder = folder.join("shrunk");
             small.run.recording.command = self.options.replay_command(&small_folder);
             self.write(&small_folder, &small)?;
-            report::write(&folder, &tested.run.recording, Some(&small.run.recording), self.player)?;
+            let states = small.states();
+            let shrunk = Stored(&small.run.recording, states.as_ref());
+            report::write_stored(&folder, whole, Some(shrunk), self.player)?;
             facts["shrunk"] = json::run(&small, &small_folder);
             commands.extend(next_command("Replay the shrunk run", &small.run.recording.command));
         }

@@ -45,7 +45,8 @@ pub fn command() -> Command {
         .num_args(1..)
         .value_parser(value_parser!(OsString))
         .action(clap::ArgAction::Append);
-    let in_plan = flags::all().map(|flag| flag.get_id().clone()).filter(|id| id != "strict");
+    let in_plan = flags::all().map(|flag| flag.get_id().clone());
+    let in_plan = in_plan.filter(|id| id != "strict" && id != "raft");
     let replay = flag("replay", "FOLDER", "Repeats the requests and faults of a stored run")
         .value_parser(value_parser!(PathBuf));
     let seconds = |text: &str| flags::parse_number(text, 0.0, 1e6).map(Duration::from_secs_f64);
@@ -181,6 +182,7 @@ impl<'a> Options<'a> {
             None => flags::read(arguments, seed)?.into_iter().map(Plan::new).collect(),
         };
         first[0].settings.is_strict |= arguments.get_flag("strict");
+        first[0].settings.checks_raft |= arguments.get_flag("raft");
         let launch = Launch {
             bin: arguments.get_one("bin").cloned().unwrap_or_default(),
             arguments: arguments.get_many("arguments").into_iter().flatten().cloned().collect(),

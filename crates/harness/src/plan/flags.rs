@@ -70,6 +70,7 @@ fn test_flags() -> Vec<Arg> {
         flag("seed", "N", "The same seed gives the same run [default: a random one]")
             .value_parser(value_parser!(u64)),
         switch("strict", "Also fails for mistakes that Maelstrom does not notice"),
+        switch("raft", "Also checks the states that a Raft prints to standard error"),
         flag("availability", "SHARE", "How many operations must succeed: 0 to 1, or total")
             .value_parser(parse_availability),
         flag("consistency-models", "LIST", "The isolation levels that transactions must satisfy")
@@ -182,6 +183,7 @@ impl Flags<'_> {
             max_writes_per_key: self.value("max-writes-per-key"),
             seed: self.optional("seed").unwrap_or(seed),
             is_strict: self.value("strict"),
+            checks_raft: self.value("raft"),
             limits: challenges::LIMITS.into_iter().find(|limits| limits.challenge == challenge),
         };
         if settings.time_limit_ns / settings.nemesis_interval_ns > 2 * FAULTS_MAX {
@@ -279,7 +281,8 @@ impl From<Settings> for Vec<String> {
         ];
         let flags = flags.into_iter().filter(|(_, value)| !value.is_empty());
         let words = flags.flat_map(|(name, value)| [name.to_owned(), value]);
-        words.chain(settings.is_strict.then(|| "--strict".to_owned())).collect()
+        let switches = [("--strict", settings.is_strict), ("--raft", settings.checks_raft)];
+        words.chain(switches.into_iter().filter(|it| it.1).map(|it| it.0.to_owned())).collect()
     }
 }
 
@@ -372,7 +375,7 @@ mod tests {
     #[test]
     fn settings_survive_being_written_as_flags() {
         let own =
-            "-n a --nodes b,d --nemesis kill,pause --availability 0.5 --time-limit 1.001 --client-timeout 2 --strict"
+            "-n a --nodes b,d --nemesis kill,pause --availability 0.5 --time-limit 1.001 --client-timeout 2 --strict --raft"
                 .to_owned();
         for flags in
             challenges::NAMES.map(|name| format!("--challenge {name}")).into_iter().chain([own])

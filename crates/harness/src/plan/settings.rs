@@ -28,6 +28,8 @@ pub struct Settings {
     pub max_writes_per_key: u64,
     pub seed: u64,
     pub is_strict: bool,
+    /// Whether the nodes' standard error is checked as the log of a Raft.
+    pub checks_raft: bool,
     pub limits: Option<Limits>,
 }
 

@@ -8,7 +8,7 @@ use flate2::write::GzEncoder;
 use serde::de::IgnoredAny;
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::io::{self, BufWriter, Read};
 
 /// The name of the recording in the folder of a test.
@@ -22,23 +22,30 @@ const UNPACKED_BYTES_MAX: u64 = 500 << 20;
 
 // These limits hold for each run. They keep the file quick to write, and small enough for a browser.
 const MESSAGES_MAX: usize = 1_000_000;
-const LOG_LINES_MAX: usize = 300_000;
+pub const LOG_LINES_MAX: usize = 300_000;
 const BODY_BYTES_MAX: usize = 48 << 20;
 const LOG_BYTES_MAX: usize = 16 << 20;
 const OPERATION_VALUE_BYTES_MAX: usize = 200;
 
+/// A run, and the field `raft` of its file.
+#[derive(Clone, Copy)]
+pub struct Stored<'a>(pub &'a Recording, pub Option<&'a Value>);
+
 /// Returns the file with these runs.
-pub fn encode(whole: Option<&Recording>, shrunk: Option<&Recording>) -> io::Result<Vec<u8>> {
+pub fn encode(whole: Option<Stored>, shrunk: Option<Stored>) -> io::Result<Vec<u8>> {
     #[derive(Serialize)]
     struct File<'a> {
         synod_recording: u64,
-        whole: Option<Run<'a>>,
-        shrunk: Option<Run<'a>>,
+        whole: Option<Stored<'a>>,
+        shrunk: Option<Stored<'a>>,
     }
-    let file = File { synod_recording: VERSION, whole: whole.map(Run), shrunk: shrunk.map(Run) };
+    packed(&File { synod_recording: VERSION, whole, shrunk })
+}
+
+pub fn packed(file: &impl Serialize) -> io::Result<Vec<u8>> {
     let mut out =
         BufWriter::with_capacity(1 << 16, GzEncoder::new(Vec::new(), Compression::fast()));
-    serde_json::to_writer(&mut out, &file)?;
+    serde_json::to_writer(&mut out, file)?;
     out.into_inner()?.finish()
 }
 
@@ -81,11 +88,9 @@ fn unpacked(bytes: &[u8]) -> Box<dyn Read + '_> {
     if bytes.starts_with(GZIP_START) { Box::new(GzDecoder::new(bytes)) } else { Box::new(bytes) }
 }
 
-struct Run<'a>(&'a Recording);
-
-impl Serialize for Run<'_> {
+impl Serialize for Stored<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Run(run) = self;
+        let Stored(run, raft) = self;
         let messages = &run.messages[..run.messages.len().min(MESSAGES_MAX)];
         let logs = &run.logs[..run.logs.len().min(LOG_LINES_MAX)];
         let body_limit = length_limit(messages.iter().map(|it| it.body.len()), BODY_BYTES_MAX);
@@ -131,6 +136,9 @@ impl Serialize for Run<'_> {
         map.serialize_entry("operations", &Rows(operations))?;
         map.serialize_entry("messages", &Rows(messages))?;
         map.serialize_entry("logs", &Rows(logs))?;
+        if let Some(raft) = raft {
+            map.serialize_entry("raft", raft)?;
+        }
         map.end()
     }
 }

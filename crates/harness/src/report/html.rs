@@ -42,17 +42,26 @@ impl Report<'_> {
             table(self.whole),
             self.charts.concat()
         );
-        let body = match self.player {
-            None => format!(r#"<main class="test-report">{text}</main>"#),
-            Some((player, file)) => format!(
-                "<div id=\"recording\" class=\"recording-page\" hidden></div>\n\
-                 <section class=\"test-report\" aria-label=\"Report\">{text}</section>\n\
-                 <script type=\"text/plain\" id=\"recording-file\">{}</script>\n{player}",
-                BASE64_STANDARD.encode(file)
-            ),
-        };
-        document(&title, &body)
+        below_player(&title, &text, self.player)
     }
+}
+
+pub fn of_log(title: &str, text: &str, player: Option<(&str, &[u8])>) -> String {
+    let text = format!(r#"<pre class="log-report" tabindex="0">{}</pre>"#, escaped(text));
+    below_player(title, &(element("h1", title) + &text), player)
+}
+
+fn below_player(title: &str, text: &str, player: Option<(&str, &[u8])>) -> String {
+    let body = match player {
+        None => format!(r#"<main class="test-report">{text}</main>"#),
+        Some((player, file)) => format!(
+            "<div id=\"recording\" class=\"recording-page\" hidden></div>\n\
+             <section class=\"test-report\" aria-label=\"Report\">{text}</section>\n\
+             <script type=\"text/plain\" id=\"recording-file\">{}</script>\n{player}",
+            BASE64_STANDARD.encode(file)
+        ),
+    };
+    document(title, &body)
 }
 
 /// The chart of operations as a page, under the name that Maelstrom uses.

@@ -84,7 +84,7 @@ fn report_of(run: &Recording) -> String {
 
 #[test]
 fn the_file_has_the_format_that_the_page_reads() {
-    let file = encode(Some(&lost_broadcast()), None).unwrap();
+    let file = encode(Some(Stored(&lost_broadcast(), None)), None).unwrap();
     let mut text = String::new();
     flate2::read::GzDecoder::new(&file[..]).read_to_string(&mut text).unwrap();
     let parse = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
@@ -93,7 +93,7 @@ fn the_file_has_the_format_that_the_page_reads() {
 
 #[test]
 fn a_damaged_or_newer_file_is_refused() {
-    let file = encode(Some(&lost_broadcast()), None).unwrap();
+    let file = encode(Some(Stored(&lost_broadcast(), None)), None).unwrap();
     assert!(is_recording(&file) && !is_recording(b"{:type :invoke}"));
     assert_eq!(verify(&file), Ok(()));
     for length in 0..file.len() {

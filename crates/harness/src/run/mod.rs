@@ -4,6 +4,7 @@ mod abort;
 mod adversary;
 mod nemesis;
 mod nodes;
+mod states;
 #[cfg(all(test, target_os = "linux", target_arch = "x86_64"))]
 mod tests;
 mod traffic;
@@ -19,6 +20,7 @@ use crate::plan::Plan;
 use crate::recording::Recording;
 use std::ffi::OsString;
 use std::path::PathBuf;
+use synod_check::raft;
 use synod_supervisor::{Cluster, Limits, Program, Time};
 
 /// Says whether to give up.
@@ -84,6 +86,8 @@ pub struct Run {
     pub main_start: u64,
     /// Why the run ended early.
     pub abort: Option<Abort>,
+    /// With `--raft`: the nodes' states, and for each its row in the recording's log.
+    pub raft: Option<Result<(raft::Run, Vec<Option<usize>>), raft::Refusal>>,
 }
 
 impl Run {

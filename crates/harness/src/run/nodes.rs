@@ -83,6 +83,7 @@ impl World<'_> {
     pub fn start_node(&mut self, node: usize) -> Result<(), Abort> {
         if !self.nodes[node].is_up && !self.nodes[node].has_spun {
             self.cluster.start(node)?;
+            self.states.iter_mut().for_each(|states| states.on_start(node));
             self.nodes[node].is_up = true;
             self.greet(node, Greeting::Init);
         }
@@ -91,6 +92,7 @@ impl World<'_> {
 
     pub fn kill_node(&mut self, node: usize) {
         self.cluster.kill(node);
+        self.states.iter_mut().for_each(|states| states.on_kill(self.now, node));
         let Node { has_spun, held, .. } = std::mem::take(&mut self.nodes[node]);
         self.nodes[node].has_spun = has_spun;
         held.into_iter().for_each(|id| self.settle(id, Fate::ReceiverDown));
@@ -269,6 +271,7 @@ impl World<'_> {
         if self.watch.logs_stderr {
             (self.watch.print)(self.now, &format!("{}: {line}", self.plan.settings.nodes[node]));
         }
+        self.states.iter_mut().for_each(|states| states.on_line(self.now, node, &line));
         if self.traffic.log(self.now, node, line) {
             self.log.remark(
                 "The nodes logged so much that Synod dropped the older lines.",

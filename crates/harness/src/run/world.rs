@@ -3,6 +3,7 @@
 use super::adversary::{Adversary, Field};
 use super::nemesis::Nemesis;
 use super::nodes::{Greeting, Node};
+use super::states::States;
 use super::traffic::Traffic;
 use super::{Abort, AbortKind, Run, Watch};
 use crate::Workload;
@@ -33,6 +34,7 @@ pub struct World<'a> {
     pub network: Network,
     pub nemesis: Nemesis,
     pub traffic: Traffic,
+    pub states: Option<States>,
     pub log: Log,
     /// Whether the main phase has begun.
     pub has_begun: bool,
@@ -57,6 +59,7 @@ impl<'a> World<'a> {
             network: Network::new(&plan.settings, is_virtual),
             nemesis: Nemesis::default(),
             traffic: Traffic::default(),
+            states: plan.settings.checks_raft.then(|| States::new(&plan.settings.nodes)),
             log: Log::default(),
             has_begun: false,
             is_virtual,
@@ -165,6 +168,7 @@ impl<'a> World<'a> {
         let has_spun = self.nodes.iter().any(|node| node.has_spun);
         Run {
             plan,
+            raft: self.states.map(|states| states.finish(recording.logs.len())),
             recording,
             history,
             request_ids,

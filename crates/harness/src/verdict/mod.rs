@@ -4,6 +4,7 @@ mod causes;
 mod chances;
 mod figures;
 mod overwrite;
+mod raft;
 mod trail;
 
 pub use chances::is_unlucky;
@@ -65,6 +66,7 @@ pub fn judge(run: Run, stop: Stop) -> Tested {
         Ok(analysis) => tested.add_analysis(analysis, &figures),
         Err(abort) => tested.add_abort(abort, &figures),
     };
+    tested.add_raft();
     tested.results = figures.results(&tested.run, analysis.as_ref().ok());
     tested.run.recording.warnings =
         tested.warnings.iter().map(|warning| warning.headline.clone()).collect();

@@ -5,6 +5,7 @@ mod bad_programs;
 mod chances;
 mod failures;
 mod hunts;
+mod raft;
 mod runs;
 mod surroundings;
 mod workloads;

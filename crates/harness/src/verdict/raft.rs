@@ -1,0 +1,49 @@
+//! `--raft`: adds the check of the nodes' state lines to a run's verdict.
+
+use super::{Problem, Tested};
+use crate::recording::{ActorId, Failure, LOG_LINES_MAX, Verdict};
+use serde_json::Value;
+use synod_check::Answer;
+use synod_check::raft::Finding;
+
+impl Tested {
+    /// A broken rule is the likely cause of any wrong answer, so its problems come first.
+    pub(super) fn add_raft(&mut self) {
+        let warn = |headline| Failure { headline, ..Failure::default() };
+        let report = match &self.run.raft {
+            None => return,
+            Some(Ok((run, _))) => run.check(),
+            Some(Err(refusal)) => return self.warnings.push(warn(refusal.to_string())),
+        };
+        let nodes = &self.run.plan.settings.nodes;
+        let problem = |finding: &Finding| {
+            let node = nodes.iter().position(|name| *name == finding.node);
+            let failure = Failure {
+                details: vec![format!("The rule: {}", finding.demand)],
+                nodes: Vec::from_iter(node.map(|node| node as ActorId)),
+                ..warn(finding.to_string())
+            };
+            Problem { kind: Some(finding.rule.to_owned()), failure, causes: Vec::new() }
+        };
+        self.problems.splice(..0, report.findings.iter().map(problem));
+        match report.verdict {
+            Answer::No => {
+                self.run.recording.verdict = Verdict::Invalid;
+                self.problems[0].failure.details.clone_from(&report.explanation);
+            }
+            // The short runs of a hunt need not have a leader.
+            Answer::Unknown if !self.run.plan.is_hunted => {
+                self.warnings.push(warn(report.summary.clone()))
+            }
+            _ => {}
+        }
+        self.figures.extend(report.lines().into_iter().skip_while(|line| *line != report.summary));
+    }
+
+    /// The field `raft` of the recording's file. Only the runs that are stored need it.
+    pub fn states(&self) -> Option<Value> {
+        let (run, rows) = self.run.raft.as_ref()?.as_ref().ok()?;
+        let in_file = Vec::from_iter(rows.iter().map(|row| row.filter(|row| *row < LOG_LINES_MAX)));
+        Some(run.states(&run.check(), &in_file))
+    }
+}
