@@ -5,16 +5,10 @@ import { appendFileSync, mkdtempSync, rmSync, statSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { registers, transactions } from "./histories/made.mjs";
-import { measure } from "./histories/measure.mjs";
+import { measure, optimisedProgram } from "./histories/measure.mjs";
 
 const TARGET = process.env.CARGO_TARGET_DIR ?? "target";
 const VERDICTS = ["valid", "invalid", "unknown"];
-
-function buildSynod() {
-  const env = { ...process.env, SYNOD_PAGE: "none" };
-  execFileSync("cargo", ["build", "--quiet", "--release", "--bin", "synod"], { env, stdio: "inherit" });
-  return join(TARGET, "release", "synod");
-}
 
 function installAdya() {
   const root = join(TARGET, "peers");
@@ -23,7 +17,7 @@ function installAdya() {
   return join(root, "bin", "adya");
 }
 
-const synod = process.env.SYNOD_PROGRAM ?? buildSynod();
+const synod = optimisedProgram();
 const adya = process.env.SYNOD_ADYA ?? installAdya();
 const folder = mkdtempSync(join(tmpdir(), "synod-bench-"));
 const file = join(folder, "history.edn");

@@ -16,6 +16,7 @@ const BENCHES = [
   "text",
   "check",
   "histories",
+  "raft-logs",
   "challenges",
   "programs",
   "exercises",

@@ -1,10 +1,19 @@
 // Measures one run of a program.
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 
 const SECONDS_MAX = 45;
 const BYTES_MAX = 6 * 2 ** 30;
+
+/** The program that SYNOD_PROGRAM names, or else a new build. */
+export function optimisedProgram() {
+  if (process.env.SYNOD_PROGRAM) return process.env.SYNOD_PROGRAM;
+  const env = { ...process.env, SYNOD_PAGE: "none" };
+  execFileSync("cargo", ["build", "--quiet", "--release", "--bin", "synod"], { env, stdio: "inherit" });
+  return join(process.env.CARGO_TARGET_DIR ?? "target", "release", "synod");
+}
 
 /** A number from the status of a process, or 0 if it has ended. @param {number} pid @param {string} field */
 function statusOf(pid, field) {

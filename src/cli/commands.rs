@@ -23,6 +23,7 @@ mod files;
 mod folder;
 mod options;
 mod page;
+mod raft_log;
 mod ready;
 
 // The work, and the process that does it.

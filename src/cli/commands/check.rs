@@ -1,9 +1,10 @@
-//! `synod check`: checks histories and explains violations.
+//! `synod check`: checks histories and explains violations. It hands the logs of a Raft to `raft_log`.
 
 use super::files::{self, in_file, name_of};
 use super::folder::{Surroundings, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
+use super::raft_log::{self, Batch};
 use super::text::{self, Text};
 use super::{batch, console, isolation, junit, picture, verdict};
 use clap::builder::PossibleValue;
@@ -13,7 +14,7 @@ use serde_json::{Value, json};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Duration, Instant};
 use synod::base::InvalidValue;
 use synod::check::transactions::ElleResult;
@@ -32,12 +33,14 @@ A history as CSV, with the times of each call and return. JSON Lines have the sa
   Ada,write,x,2,,20,
   Bo,read,x,,2,30,40
 Keep an operation that timed out, without its return: it may still take effect.
-`synod open FILE` draws a history in the browser.";
+A Raft in any language prints a line whenever a node's state changes. Other output may stay.
+  {\"node\":1,\"nodes\":3,\"term\":4,\"role\":\"follower\",\"vote\":2,\"commit\":3,\"log\":[1,1,2,4]}
+`synod open FILE` draws a history or such a log in the browser.";
 
 pub fn command() -> Command {
-    let files = "Histories, or the folder of a Jepsen or Maelstrom test [default: standard input]";
+    let files = "Histories, logs of a Raft, or the folder of a Jepsen or Maelstrom test [default: standard input]";
     Command::new("check")
-        .about("Checks histories: exit code 0 good, 1 violated, 2 unreadable, 3 undecided")
+        .about("Checks histories and Raft logs: exit code 0 good, 1 violated, 2 unreadable, 3 undecided")
         .after_help(AFTER_HELP)
         .arg(options::input("files", "FILE", files).num_args(0..))
         .arg(
@@ -46,7 +49,7 @@ pub fn command() -> Command {
                 .alias("verbose")
                 .default_value_if("output", "json", "true"),
         )
-        .arg(options::path("html", "Writes a page with the drawing of the history"))
+        .arg(options::path("html", "Writes a page with the drawing of the history or the log"))
         .arg(options::path(
             "explain",
             "Writes the few operations or transactions that show a violation, as a history",
@@ -58,7 +61,7 @@ pub fn command() -> Command {
 
 /// The options that say how to check a history.
 pub fn search_options() -> [Arg; 9] {
-    let model = "The type of the object, or the workload of transactions [default: inferred from the history]";
+    let model = "The type of the object, the workload of transactions, or raft [default: inferred from the file]";
     let initial = "The initial value of each register, the permits of a semaphore, \
         or the total or first balances of a bank, as JSON";
     let memory = "The memory limit of a search [default: 1024; 256 for sequential consistency]";
@@ -89,17 +92,26 @@ fn model_names() -> Vec<PossibleValue> {
             "elle-rw-register",
         ]),
     ];
-    Kind::ALL.into_iter().map(|kind| kind.name().into()).chain(workloads).collect()
+    let kinds = Kind::ALL.into_iter().map(|kind| kind.name().into());
+    kinds.chain(workloads).chain([raft_log::MODEL.into()]).collect()
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let inputs = inputs(args);
     let is_stdout_taken = options::is_stdout_taken(args, &["html", "junit", "explain"])?;
     if let Some(to) = path_of(args, "html") {
-        let [input] = inputs[..] else {
-            return Err("--html draws one history: name one file".to_owned());
+        let is_log = |file: &&Path| {
+            let read = is_kept(file).then(|| files::read(file).unwrap_or_default());
+            read.is_some_and(|it| {
+                raft_log::has_states(args, &it) && !raft_log::is_history(args, &it)
+            })
         };
-        files::protect_input(to, &history_in(input).unwrap_or_default())?;
+        if inputs.len() > 1 && !inputs.iter().all(is_log) {
+            return Err("--html draws one history: name one file".to_owned());
+        }
+        for input in &inputs {
+            files::protect_input(to, &history_in(input).unwrap_or_default())?;
+        }
         files::protect_other_format(to, "HTML", &["<!doctype html", "<html"])?;
     }
     if let Some(to) = path_of(args, "explain") {
@@ -109,8 +121,10 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         files::protect_input(to, &history_in(input).unwrap_or_default())?;
         isolation::protect_history(to)?;
     }
+    let logs = Batch::default();
     batch::for_each_file(args, "check", &inputs, |file| {
-        check_file(args, file, &inputs, is_stdout_taken)
+        logs.outcome_of(file)
+            .map_or_else(|| check_file(args, file, &inputs, &logs, is_stdout_taken), Ok)
     })
 }
 
@@ -138,12 +152,28 @@ fn check_file(
     args: &ArgMatches,
     file: &Path,
     inputs: &[&Path],
+    logs: &Batch,
     is_stdout_taken: bool,
 ) -> Result<Outcome, String> {
     let name = name_of(file);
     let is_json = args.get_flag("json");
-    let result = match read_history(file) {
+    let earlier = inputs.iter().take_while(|other| **other != file).count();
+    let result = match read_history(file, logs) {
         Ok((bytes, folder)) => {
+            if raft_log::has_states(args, &bytes) {
+                if !raft_log::is_history(args, &bytes) {
+                    return logs.check(
+                        args,
+                        (file, bytes),
+                        &inputs[earlier + 1..],
+                        is_stdout_taken,
+                    );
+                }
+                console::eprint_line(&in_file(
+                    file,
+                    "this is a history. To check its states of Raft, add --model raft.",
+                ));
+            }
             let mut extras = Extras::default();
             extras.long_excerpts = args.contains_id("explain");
             judge(args, bytes.into(), folder.as_ref(), extras)
@@ -182,8 +212,8 @@ fn check_file(
         isolation::write_excerpt(to, &judgement)?;
     }
     if let Some(folder) = path_of(args, "directory") {
-        let number = inputs.iter().take_while(|other| **other != file).count() + 1;
-        let folder = if inputs.len() > 1 { &folder.join(number.to_string()) } else { folder };
+        let folder =
+            if inputs.len() > 1 { &folder.join((earlier + 1).to_string()) } else { folder };
         isolation::write_directory(folder, inputs, &judgement, &text)?;
     }
     let outcome = Outcome::new(verdict::exit_of(&judgement), verdict::verdict(&judgement), &text);
@@ -194,9 +224,9 @@ fn check_file(
     Ok(outcome)
 }
 
-fn read_history(input: &Path) -> Result<(Vec<u8>, Option<Surroundings>), String> {
+fn read_history(input: &Path, logs: &Batch) -> Result<(Vec<u8>, Option<Surroundings>), String> {
     let file = history_in(input)?;
-    let bytes = files::read(&file)?;
+    let bytes = logs.read(&file)?;
     if recording::is_recording(&bytes) {
         let open = shell::command("open", &[shell::path(&file)]);
         return Err(in_file(&file, format!("this is a recording, not a history. Use `{open}`.")));
@@ -206,14 +236,16 @@ fn read_history(input: &Path) -> Result<(Vec<u8>, Option<Surroundings>), String>
 
 /// Prints the command that draws a history with the same options, unless it came through a pipe.
 fn suggest_open(args: &ArgMatches, input: &Path) {
-    let is_kept = |file: &PathBuf| {
-        !files::is_stream(file) && !file.starts_with("/dev/stdin") && file.is_file()
-    };
-    if let Some(file) = history_in(input).ok().filter(is_kept) {
+    if let Some(file) = history_in(input).ok().filter(|file| is_kept(file)) {
         let words = [vec![shell::path(&file)], shell::given(args, search_options())].concat();
         let open = shell::command("open", &words);
         console::eprint(&Text::new().command("Open it in the page", &open));
     }
+}
+
+/// Whether an input can be read again.
+pub fn is_kept(file: &Path) -> bool {
+    !files::is_stream(file) && !file.starts_with("/dev/stdin") && file.is_file()
 }
 
 /// Says why a file is not a valid history: in one line, and in full with advice.

@@ -1,4 +1,4 @@
-//! `synod open`: shows a scenario, a counterexample, a history or a recording of `synod test` in the page.
+//! `synod open`: shows a scenario, a counterexample, a history, the log of a Raft or a recording of `synod test` in the page.
 //!
 //! This program checks a history itself, and the page draws the result. So the page shows the verdict of `synod check`, which
 //! also depends on the other files in the folder of a test.
@@ -10,7 +10,7 @@ use super::options::{self, flag, path_of};
 use super::outcome::Exit;
 use super::server::{self, Private, Server, UNCACHED};
 use super::text::{self, Text};
-use super::{check, play, ready, verdict};
+use super::{check, play, raft_log, ready, verdict};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 use serde::Serialize;
@@ -30,11 +30,11 @@ const MEGABYTES_MAX: usize = 500;
 const AHEAD_EVENTS_MAX: u32 = 200_000;
 
 pub fn command() -> Command {
-    let file = "A scenario, a counterexample, a history, a recording, the folder of a test, \
+    let file = "A scenario, a counterexample, a history, the logs of a Raft, a recording, the folder of a test, \
         a name from `synod list scenarios`, or - for standard input";
     Command::new("open")
-        .about("Shows a scenario, a counterexample, a history or a recorded test in the browser")
-        .arg(options::input("file", "FILE", file).required(true))
+        .about("Shows a scenario, a counterexample, a history, a Raft log or a recorded test in the browser")
+        .arg(options::input("file", "FILE", file).required(true).num_args(1..))
         .args(browser_options())
         .args(check::search_options().map(|option| option.help_heading("Options for a history")))
 }
@@ -60,6 +60,11 @@ struct About<'a> {
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let file = path_of(args, "file").expect("clap requires the file");
+    if options::paths_of(args, "file").len() > 1 {
+        let inputs =
+            options::paths_of(args, "file").into_iter().map(|it| Ok((it, files::read(it)?)));
+        return show_logs(args, &inputs.collect::<Result<Vec<_>, String>>()?);
+    }
     if let Some(ready) = ready::find(file)? {
         refuse_search_options(args, file, "a scenario")?;
         let route = format!("#/{}?lesson={}", ready.protocol, ready.name);
@@ -72,6 +77,12 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let bytes = files::read(&path)?;
     if path.ends_with(recording::FILE_NAME) || recording::is_recording(&bytes) {
         return show_recording(args, &path, bytes);
+    }
+    if raft_log::has_states(args, &bytes)
+        && !raft_log::is_history(args, &bytes)
+        && !is_scenario(file, &bytes, None)
+    {
+        return show_logs(args, &[(file, bytes)]);
     }
     let name = name_of(file);
     let folder = Surroundings::of(&path);
@@ -88,7 +99,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
                 About { name, judgement: Some(&judgement), folder, options, ahead_ms: None };
             ("histories".to_owned(), private(file, bytes, &about)?)
         }
-        Err(invalid) if is_scenario(file, &bytes, &invalid) => {
+        Err(invalid) if is_scenario(file, &bytes, Some(&invalid)) => {
             refuse_search_options(args, file, "a scenario")?;
             scenario_page(file, &bytes)?
         }
@@ -115,15 +126,30 @@ fn show_recording(args: &ArgMatches, file: &Path, bytes: Vec<u8>) -> Result<Exit
     show(args, &name_of(file), &format!("{UNCACHED}#/recording?file={}", private.id), Some(private))
 }
 
+/// Only the logs of a Raft can be several files.
+fn show_logs(args: &ArgMatches, inputs: &[raft_log::Input]) -> Result<Exit, String> {
+    if let Some((other, _)) = inputs.iter().find(|(_, bytes)| !raft_log::has_states(args, bytes)) {
+        return Err(in_file(other, "this is no Raft log, so name it alone"));
+    }
+    let file = inputs[0].0;
+    raft_log::refuse_options(args, file)?;
+    let logs = raft_log::read(inputs).map_err(|refusal| refusal.to_string())?;
+    let report = logs.run.check();
+    print(&raft_log::describe(&report, inputs).1)?;
+    let about = About { name: name_of(file), ..About::default() };
+    let private = private(file, logs.recording(&report).to_string().into_bytes(), &about)?;
+    show(args, &name_of(file), &format!("{UNCACHED}#/raft-log?file={}", private.id), Some(private))
+}
+
 /// Whether a file that is no history is meant to be a scenario. It may still be an invalid one.
-fn is_scenario(file: &Path, bytes: &[u8], not_a_history: &InvalidValue) -> bool {
+fn is_scenario(file: &Path, bytes: &[u8], not_a_history: Option<&InvalidValue>) -> bool {
     let text = play::decode(file, bytes).unwrap_or_default();
     match serde_json::from_str::<BTreeMap<String, IgnoredAny>>(&text) {
         Ok(fields) => {
             let is_history = ["history", "operations"].iter().any(|it| fields.contains_key(*it));
             fields.contains_key("protocol") && !is_history
         }
-        Err(_) => not_a_history.found == "a scenario",
+        Err(_) => not_a_history.is_some_and(|it| it.found == "a scenario"),
     }
 }
 
