@@ -3,6 +3,7 @@
 use super::error::{ErrorParts, thrown};
 use super::to_js;
 use crate::base::InvalidValue;
+use crate::check::raft::Logs;
 use crate::check::transactions::{Example, Workload};
 use crate::check::workloads::{Folder, examine_folder};
 use crate::check::{Budget, CheckOptions, Examination, Extras, FORMS, Kind, Limits, examine_file};
@@ -11,7 +12,7 @@ use serde::Deserialize;
 use serde::de::{IntoDeserializer, value};
 use serde_json::{Value, json};
 use std::borrow::Cow;
-use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
+use wasm_bindgen::prelude::{JsCast, JsError, JsValue, wasm_bindgen};
 
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"import type { AnomalyExample, Judgement } from "./types.js";
@@ -201,6 +202,21 @@ fn judge_with(
     };
     let judgement = options.extras().and_then(|extras| judge(&terms, extras, &on_progress));
     to_js(&judgement.map_err(|invalid| thrown(&invalid))?)
+}
+
+/// Checks the logs of one run of a Raft. Returns the recording that the page plays, as JSON.
+///
+/// # Errors
+/// An `Error` whose message names the line that cannot be checked, and says what to print.
+#[wasm_bindgen(js_name = recordRaftLogs)]
+pub fn record_raft_logs(names: Vec<String>, files: Vec<Uint8Array>) -> Result<String, JsError> {
+    if names.is_empty() || names.len() != files.len() {
+        return Err(JsError::new("Give at least one file, and a name for each."));
+    }
+    let files = Vec::from_iter(files.iter().map(Uint8Array::to_vec));
+    let logs = Logs::read(names.into_iter().zip(files.iter().map(Vec::as_slice)));
+    let logs = logs.map_err(|refusal| JsError::new(&refusal.to_string()))?;
+    Ok(logs.recording(&logs.run.check()).to_string())
 }
 
 /// The formats that `check` reads, as a phrase for error messages.

@@ -213,5 +213,13 @@ export const STATES = {
       await shown(page, "#editor-inside .gone");
     },
   ],
+  "the check of a Raft": [
+    (page) => page.goto("./#/raft-log").then(() => shown(page, "#raft-log textarea")),
+    async (page) => {
+      await page.getByRole("link", { name: "See an example with a bug" }).click();
+      await shown(page, "#raft-log .story h1");
+    },
+    press("Details"),
+  ],
   "a recording": [dropRecording, press("Details")],
 };

@@ -104,6 +104,7 @@ function sourcesByAddress() {
   /** @type {Record<string, string>} */
   const sources = {
     "icon.svg": "www/app/icon.svg",
+    "raft.log": "examples/raft.log",
     "recording.json": "www/content/recording.json",
     "sandbox.html": "www/lib/sandbox.html",
   };

@@ -71,6 +71,10 @@ const OTHERS = {
     title: "The recording",
     load: async () => (await import("../features/recording/page.js")).RecordingPage,
   },
+  "raft-log": {
+    title: "The check of a Raft",
+    load: async () => (await import("../features/recording/raft/page.js")).RaftLogPage,
+  },
   cluster: {
     title: "The real cluster",
     load: async () => (await import("../features/cluster/page.js")).ClusterPage,

@@ -17,6 +17,7 @@ const TOOLS = {
   playlist: { group: LECTURERS, label: "Playlists", about: "Put runs in order for a lecture" },
   hunt: { group: ENGINEERS, label: "Hunt for bugs", about: "Search for a run that breaks a protocol" },
   histories: { group: ENGINEERS, label: "Check a history", about: "Was your database consistent?" },
+  "raft-log": { group: ENGINEERS, label: "Check your Raft", about: "Which line of its log breaks a rule?" },
   recording: { group: ENGINEERS, label: "Replay a test", about: "Watch where your own program failed" },
 };
 

@@ -69,12 +69,12 @@ export function selectField(event) {
   /** @type {HTMLInputElement} */ (event.currentTarget).select();
 }
 
-/** A listener for the `change` of a file input. @param {(file: File) => unknown} take */
+/** A listener for the `change` of a file input. @param {(...files: File[]) => unknown} take */
 export const onFile = (take) => (/** @type {Event} */ event) => {
   const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-  const file = input.files?.[0];
+  const files = [...(input.files ?? [])];
   input.value = ""; // So that the same file can be chosen again.
-  if (file) take(file);
+  if (files.length > 0) take(...files);
 };
 
 /**

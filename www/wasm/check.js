@@ -9,9 +9,10 @@ import start, {
   folderFiles,
   historyFormats,
   historyInFolder,
+  recordRaftLogs,
 } from "../pkg/check.js";
 
-export { checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder };
+export { checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder, recordRaftLogs };
 
 export const started = once(start);
 

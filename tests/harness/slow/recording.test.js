@@ -307,3 +307,26 @@ test("a recording with any one wrong field is refused clearly, or plays", async 
     parent[key] = right;
   }
 });
+
+test("with the states of a Raft, a finding stands between the message that caused it and the reply", async () => {
+  const whole = sample().whole;
+  const [from, to, sent, delay] = whole.messages.find(
+    ([from, to, , , fate]) => from < 3 && to < 3 && fate === "delivered",
+  );
+  const at = sent + delay;
+  whole.messages.push([to, from, at, 1_000_000, "delivered", '{"type":"late_reply"}']);
+  whole.logs = [[at, to, "the state line"]];
+  whole.raft = {
+    states: [[0, "n2.log:1", to, "leader", 3, null, 0, 0, 1, false, [[1, 2, null]]]],
+    findings: [{ state: 0, rule: "a-rule", entry: 1, headline: "A finding", why: "A rule.", cause: "" }],
+    summary: "",
+    report: [],
+  };
+  const playback = await open(whole, null);
+  const { headline, mark } = playback.story();
+  const { events, run } = playback.excerpt;
+  assert.deepEqual([headline, run.messages[mark.messages[0].id].from], ["A finding", from]);
+  assert.equal(events[playback.player.position].kind, "send");
+  for (const size of SIZES) assert.ok(drawn(playback, size).parts.has(`node ${to} entry 1`));
+  assert.match(cardOf(drawn(playback), to), new RegExp(`${run.actors[to].name} term 3`));
+});

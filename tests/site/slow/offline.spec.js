@@ -40,7 +40,7 @@ for (const isSample of [true, false])
       page.on("pageerror", (error) => errors.push(String(error)));
       await page.goto("./#/raft");
       await installed(page);
-      const others = ["home", "learn", "editor", "lab", "histories", "position", "quiz", "hunt", "experiments", "exercises", "playlist", "compare", "embed"]; // prettier-ignore
+      const others = ["home", "learn", "editor", "lab", "histories", "raft-log", "position", "quiz", "hunt", "experiments", "exercises", "playlist", "compare", "embed"]; // prettier-ignore
       await context.setOffline(true);
       for (const name of isSample ? SAMPLE : [...Object.keys(TITLES), ...others]) {
         await page.goto("about:blank");

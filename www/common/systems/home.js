@@ -22,13 +22,14 @@ export const drawFacts = ({ idea, guarantee, cost, users }) =>
  * @param {Record<string, unknown>} [instead] what replaces a link, by its label
  */
 export function drawLinks(system, { paper, firstChapter }, instead = {}) {
-  const { title, chapter = "", exercise = "" } = PROTOCOLS[system];
+  const { title, chapter = "", exercise = "", tool } = PROTOCOLS[system];
   const links = {
     Cluster: ownHash(system),
     Scenarios: withFields(ownHash(system), { list: "scenarios" }),
     Chapter: routeHash("learn", { chapter: firstChapter ?? chapter }),
     Puzzles: routeHash("learn", { puzzle: "", protocol: system }),
     Exercise: routeHash("exercises", { lesson: exercise }),
+    ...(tool && { [tool.label]: routeHash(tool.page) }),
   };
   return html`<div class="system-links" role="group" aria-label=${`More on ${title}`}>
     ${Object.entries(links).map(([label, href]) => instead[label] ?? html`<a href=${href}>${label}</a>`)}

@@ -6,6 +6,7 @@ import { icon } from "../../lib/icons.js";
 import { changeHash, routeHash } from "../../run/links/route.js";
 import { MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
 import { canChange } from "./change.js";
+import { drawTool } from "./task.js";
 
 /** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
@@ -38,7 +39,7 @@ export function drawDone(exercise, page) {
       ${drawFinding(exercise, page)}
       <p class="exercise-onward">
         ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
-        ${canChange(exercise) ? html`<a href=${changeHash(id)}>Change a rule</a>` : nothing}
+        ${canChange(exercise) ? html`<a href=${changeHash(id)}>Change a rule</a>` : nothing} ${drawTool(id)}
       </p>
     </div>
   </div>`;

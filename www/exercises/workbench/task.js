@@ -4,6 +4,7 @@ import { Check as Tick, Gauge } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
+import { PROTOCOLS } from "../../run/catalog/titles.js";
 import { routeHash } from "../../run/links/route.js";
 import { MISSES, MISSES_TITLE } from "../judge/misses.js";
 import { CALLS, HANDLERS, PYTHON_NOTES } from "./api.js";
@@ -89,8 +90,14 @@ function drawPartLinks({ work, editor }) {
   return links.length > 0 ? html`<p>Go to: ${links}</p>` : nothing;
 }
 
+/** A link to the page that checks a program of this protocol in any language, if there is one. @param {string} id */
+export function drawTool(id) {
+  const tool = Object.values(PROTOCOLS).find(({ exercise }) => exercise === id)?.tool;
+  return tool && html`<a href=${routeHash(tool.page)}>${tool.label} in any language</a>`;
+}
+
 /** The pane "How it works". A class has no handlers, and the exercise's text says what it can call. @param {Exercise} exercise @param {Language} language */
-export function drawAbout({ goal, text, isClass }, language) {
+export function drawAbout({ id, goal, text, isClass }, language) {
   const calls = html`<h2>What a node can do</h2>
     <dl class="exercise-calls">
       ${[...HANDLERS, ...CALLS].map(
@@ -102,7 +109,8 @@ export function drawAbout({ goal, text, isClass }, language) {
   const python = html`<h2>How this Python differs</h2>
     ${paragraphs(isClass ? PYTHON_NOTES.slice(0, 1) : PYTHON_NOTES)}`;
   return html`<p><strong>${goal}</strong></p>
-    ${paragraphs(text)} ${isClass ? nothing : calls} ${language === "python" ? python : nothing}
+    ${paragraphs(text)} ${drawTool(id)} ${isClass ? nothing : calls}
+    ${language === "python" ? python : nothing}
     <h2 id="exercise-misses" tabindex="-1">${MISSES_TITLE}</h2>
     ${paragraphs(MISSES)}`;
 }

@@ -4,7 +4,7 @@ import { fieldOf, html, keyed, nothing, onSubmit } from "../../lib/dom.js";
 import { choice, toggle } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { drawSteps, drawTransport } from "../../run/panels/transport.js";
-import { inSeconds, VERDICTS } from "./words.js";
+import { VERDICTS, whenWords } from "./words.js";
 
 /** @import { Viewer } from "./viewer.js" */
 
@@ -14,6 +14,12 @@ const SPEEDS = [
   [0.01, "1/100 of real time"],
   [0.1, "1/10 of real time"],
   [1, "Real time"],
+];
+/** The states of a plain log are 10 ms apart. @type {typeof SPEEDS} */
+const LOG_SPEEDS = [
+  [0, "4 states a second"],
+  [0.2, "20 states a second"],
+  [2, "200 states a second"],
 ];
 const HAS_KEYS = /^(lin-kv|kafka|txn-.*)$/;
 
@@ -36,15 +42,19 @@ export function drawHead(viewer) {
       ${toggle("Shrunk run", run === shrunk, () => viewer.play(shrunk))}
       ${toggle("Whole run", run === whole, () => viewer.play(whole))}
     </div>`;
-  return html`<button
-      class="quiet recording-verdict"
-      data-verdict=${run.verdict}
-      title="Show the verdict with its details"
-      @click=${openVerdict}
-    >
-      ${run.workload}: <b>${VERDICTS[run.verdict]}${warnings}</b>
-    </button>
-    ${runs ?? nothing} ${keyed(viewer.playback, drawFilter(viewer))}
+  const verdict = html`<button
+    class="quiet recording-verdict"
+    data-verdict=${run.verdict}
+    title="Show the verdict with its details"
+    @click=${openVerdict}
+  >
+    ${run.isLog ? "Raft log" : run.workload}: <b>${VERDICTS[run.verdict]}${warnings}</b>
+  </button>`;
+  // A plain log has no messages to follow, or to draw in a diagram.
+  if (run.isLog)
+    return html`${verdict}
+      <div class="recording-filter">${viewer.tools}</div>`;
+  return html`${verdict} ${runs ?? nothing} ${keyed(viewer.playback, drawFilter(viewer))}
     <div class="segments" role="group" aria-label="How the run is shown">
       ${toggle("Cluster", state.now.face === "cluster", () => state.set({ face: "cluster" }))}
       ${toggle("Timeline", state.now.face === "time", () => state.set({ face: "time" }))}
@@ -95,12 +105,13 @@ export const drawZoom = ({ diagram }) =>
 
 /** @param {Viewer} viewer */
 export function drawMoves({ playback, state }) {
+  const { excerpt, player } = playback;
   const back = { label: "Back", ...playback.move(-1) };
   const next = { label: "Next step", ...playback.move(1) };
-  return html`<div class="transport">${drawTransport(playback.player, back, next)}</div>
+  return html`<div class="transport">${drawTransport(player, back, next)}</div>
     <div class="steps-host">
-      ${playback.isGuided ? drawSteps(playback, (index) => playback.goTo(index)) : nothing}
+      ${playback.isGuided || playback.hasFindings ? drawSteps(playback, (index) => playback.goTo(index)) : nothing}
     </div>
-    <time>${inSeconds(playback.player.now)}</time>
-    ${choice("Speed", state.now.speed, SPEEDS, (speed) => state.set({ speed: Number(speed) }))}`;
+    <time>${whenWords(excerpt, excerpt.events[player.position - 1], player.now)}</time>
+    ${choice("Speed", state.now.speed, excerpt.run.isLog ? LOG_SPEEDS : SPEEDS, (speed) => state.set({ speed: Number(speed) }))}`;
 }

@@ -21,17 +21,29 @@ export function eventsOf(run) {
     if (fate !== "in_flight")
       events.push({ at: ended, kind: isLost(message) ? "lose" : "deliver", actor: to, about });
   }
-  run.logs.forEach(({ at, node }, about) => events.push({ at, kind: "log", actor: node, about }));
-  if (run.failure) {
+  const states = new Set(run.raft?.states.map(({ row }) => row));
+  run.logs.forEach(({ at, node }, about) => {
+    // In a plain log, the other lines stand with the state above them.
+    if (!states.has(about) && !run.isLog) events.push({ at, kind: "log", actor: node, about });
+  });
+  for (const { id, row, node } of run.raft?.states ?? [])
+    if (row >= 0) events.push({ at: run.logs[row].at, kind: "state", actor: node, about: id });
+  // A finding in the states has its own moment.
+  if (run.failure && !run.raft?.findings.length) {
     const wrong = run.failure.operations.at(-1);
     const actor = wrong?.answerer ?? run.failure.nodes[0] ?? -1;
     events.push({ at: wrong?.end ?? run.end, kind: "failure", actor, about: -1 });
   }
   // The sort is stable. So at equal times, a message arrives after it was sent and before its reply is sent.
-  return attachLogs(
-    events.sort((a, b) => a.at - b.at),
-    run.isVirtual ? HANDLING_MS.virtual : HANDLING_MS.real,
-  );
+  events.sort((a, b) => a.at - b.at);
+  // A node prints its state before it sends.
+  events.forEach((event, place) => {
+    const isOwnSend = (/** @type {RunEvent | undefined} */ other) =>
+      other?.kind === "send" && other.at === event.at && other.actor === event.actor;
+    for (let k = place; event.kind === "state" && isOwnSend(events[k - 1]); k--)
+      [events[k - 1], events[k]] = [event, events[k - 1]];
+  });
+  return attachLogs(events, run.isVirtual ? HANDLING_MS.virtual : HANDLING_MS.real);
 }
 
 /** @param {RunEvent[]} all @param {number} handling_ms */

@@ -41,6 +41,8 @@ export class Excerpt {
     /** By actor: the events that deliver a message to it, and the events with its log lines. */
     this.deliveries = run.actors.map(() => /** @type {number[]} */ ([]));
     this.logged = run.actors.map(() => /** @type {number[]} */ ([]));
+    /** By actor: the events with its states of Raft. */
+    this.stated = run.actors.map(() => /** @type {number[]} */ ([]));
     this.events.forEach((event, id) => this.index(event, id));
     this.messages = run.messages.filter(({ id }) => this.sentBy[id] !== NEVER);
     const { nodes, others, places } = placesOf(run, this.messages);
@@ -58,6 +60,7 @@ export class Excerpt {
     const word = wordPattern(text);
     return ({ kind, about }) => {
       if (kind === "failure") return failure !== null;
+      if (kind === "state") return true;
       return kind === "log" ? word.test(run.logs[about].text) : kind === "fault" || shown[about] === 1;
     };
   }
@@ -68,6 +71,7 @@ export class Excerpt {
     if (kind === "deliver" || kind === "lose") this.endedBy[about] = id;
     if (kind === "deliver") this.deliveries[actor].push(id);
     if (kind === "log" || (kind === "deliver" && this.logsOf.has(about))) this.logged[actor].push(id);
+    if (kind === "state") this.stated[actor].push(id);
     if (kind === "fault") this.faults.push({ ...this.run.faults[about], event: id });
   }
 
@@ -84,10 +88,23 @@ export class Excerpt {
     return kind === "send" || kind === "deliver" || kind === "lose" ? this.run.messages[about] : undefined;
   }
 
-  /** The log lines that an event wrote. @param {RunEvent} event */
-  linesOf({ kind, about }) {
+  /** The state of Raft that an event prints. @param {RunEvent | undefined} event */
+  stateOf(event) {
+    return event?.kind === "state" ? this.run.raft?.states[event.about] : undefined;
+  }
+
+  /** The log lines that an event wrote, apart from its state. @param {RunEvent} event */
+  linesOf({ kind, about, at }) {
+    const { logs, raft, isLog } = this.run;
+    if (isLog) {
+      const from = firstWhere(logs.length, (row) => logs[row].at >= at);
+      const to = firstWhere(logs.length, (row) => logs[row].at > at);
+      return logs
+        .slice(from, to)
+        .flatMap(({ text }, k) => (from + k === raft?.states[about].row ? [] : text));
+    }
     const lines = kind === "log" ? [about] : kind === "deliver" ? (this.logsOf.get(about) ?? []) : [];
-    return lines.map((line) => this.run.logs[line].text);
+    return lines.map((line) => logs[line].text);
   }
 
   /** How many events have happened at a time. @param {number} ms */

@@ -3,7 +3,7 @@
 import { isGzip, streamText } from "../../lib/bytes.js";
 import { unicodeEncodingOf } from "../../lib/encoding.js";
 
-/** @import { Failure, Fault, Message, Operation, Recording, Run, StoryStep } from "./types" */
+/** @import { Failure, Fault, Message, Operation, RaftLog, RaftState, Recording, Run, StoryStep } from "./types" */
 
 const VERSION = 1;
 /** A string in Chromium cannot be much longer. */
@@ -12,7 +12,8 @@ const NODES_MAX = 1000;
 const FATES = /** @type {const} */ (["delivered", "partitioned", "receiver_down", "in_flight"]);
 const FAULTS = /** @type {const} */ (["partition", "heal", "kill", "restart", "pause", "resume"]);
 const INCOMPLETE = "This recording is damaged or incomplete. Get a new copy of it.";
-const OTHER_FILE = "This file is not a recording. Choose recording.json.gz in the folder of a test.";
+const OTHER_FILE =
+  "This file is not a recording. Choose recording.json.gz in the folder of a test. The log of a Raft belongs on Tools → Check your Raft.";
 
 /** Throws an error with a message for the user. @param {Blob} file @returns {Promise<Recording>} */
 export async function readRecording(file) {
@@ -85,8 +86,17 @@ function runOf(run) {
   const story = list(run.story ?? [], "the story").map((step) => storyStepOf(step, messages));
   const wrong = failure?.operations.at(-1);
   if (wrong && story.length > 0) wrong.answerer = failure?.nodes[0] ?? wrong.node;
+  const logs = list(run.logs, "the log").map((row) => ({
+    at: time(row[0], "a log line's time"),
+    node: node(row[1], actors, "a log line's node"),
+    text: text(row[2], "a log line's text"),
+  }));
+  const raft = run.raft == null ? null : raftOf(run.raft, { actors, logs });
   return {
     ...{ actors, messages, operations, failure, story },
+    logs,
+    raft,
+    isLog: raft !== null && run.workload === "raft-log",
     workload: text(run.workload, "the workload"),
     command: text(run.command, "the command"),
     isVirtual: run.virtual_time === true,
@@ -97,10 +107,71 @@ function runOf(run) {
     faults: list(run.faults, "the list of faults")
       .map((fault) => faultOf(fault, actors))
       .sort((a, b) => a.at - b.at),
-    logs: list(run.logs, "the log").map((row) => ({
-      at: time(row[0], "a log line's time"),
-      node: node(row[1], actors, "a log line's node"),
-      text: text(row[2], "a log line's text"),
+  };
+}
+
+/**
+ * @param {any} raft
+ * @param {Pick<Run, "actors" | "logs">} run
+ * @returns {RaftLog}
+ */
+function raftOf(raft, run) {
+  const what = "a state of Raft";
+  const states = list(raft.states, what).map((row, id) => stateOf(row, id, run));
+  /** @type {RaftLog["entries"]} */
+  const entries = run.actors.map(() => new Map());
+  const [earlier, latest] = /** @type {RaftState[][]} */ ([[], []]);
+  for (const state of states) {
+    state.before = latest[state.node];
+    latest[state.node] = state;
+    if (state.before) state.before.restartsNext = state.isRestart;
+    if (state.row < 0) earlier[state.node] = state;
+    const own = entries[state.node];
+    for (const entry of state.added) own.get(entry.index)?.push(entry) ?? own.set(entry.index, [entry]);
+  }
+  const findings = list(raft.findings, what).map((finding) => {
+    const [rule, headline, why, cause] = texts(
+      [finding.rule, finding.headline, finding.why, finding.cause],
+      what,
+    );
+    const state = itemAt(finding.state, states, what);
+    return state.row < 0
+      ? refuse(what)
+      : { state, rule, entry: count(finding.entry ?? 0, what), headline, why, cause };
+  });
+  const hasCommands = states.some(({ added }) => added.some(({ command }) => command !== null));
+  const digits = String(states.reduce((most, { last }) => Math.max(most, last), 0)).length;
+  const [summary, report] = [text(raft.summary, what), texts(raft.report, what)];
+  return { states, earlier, entries, hasCommands, digits, findings, summary, report };
+}
+
+/**
+ * @param {any} row
+ * @param {number} id
+ * @param {Pick<Run, "actors" | "logs">} run
+ * @returns {RaftState}
+ */
+function stateOf(row, id, { actors, logs }) {
+  const what = "a state of Raft";
+  const textOrNull = (/** @type {unknown} */ value) => (value === null ? null : text(value, what));
+  return {
+    id,
+    row: row[0] === null ? -1 : itemAt(row[0], logs, what) && row[0],
+    place: text(row[1], what),
+    node: node(row[2], actors, what),
+    role: text(row[3], what),
+    term: count(row[4], what),
+    vote: textOrNull(row[5]),
+    commit: count(row[6], what),
+    snapshot: count(row[7], what),
+    last: count(row[8], what),
+    isRestart: row[9] === true,
+    restartsNext: false,
+    added: list(row[10], what).map((it) => ({
+      state: id,
+      index: count(it[0], what),
+      term: count(it[1], what),
+      command: textOrNull(it[2]),
     })),
   };
 }

@@ -12,10 +12,14 @@ import { Viewer } from "./viewer.js";
 /** The test that www/content/recording.json has recorded. */
 const EXAMPLE_COMMAND = "synod test --challenge 3c --bin examples/broadcast.py --seed 1";
 
-/** @param {string} name */
-async function fetchExample(name) {
-  if (name !== "broadcast") throw new Error(`There is no example “${name}” here.`);
-  const response = await fetch(new URL("recording.json", document.baseURI));
+/**
+ * @param {string} name what the address asks for
+ * @param {string} known the name of the page's example
+ * @param {string} file
+ */
+export async function fetchExample(name, known, file) {
+  if (name !== known) throw new Error(`There is no example “${name}” here.`);
+  const response = await fetch(new URL(file, document.baseURI));
   if (!response.ok) throw new Error("The example cannot be fetched.");
   return response.blob();
 }
@@ -26,12 +30,21 @@ export class RecordingPage {
   /** The example goes when its address does, so that "Back" leads to the instructions. A user's file stays. */
   showsExample = false;
 
-  /** @param {HTMLElement} host */
-  constructor(host) {
+  /**
+   * @param {HTMLElement} host
+   * @param {{ page: string, status: string, hasSeveral?: boolean }} [kind] for a page that plays other files
+   */
+  constructor(host, kind = { page: "recording", status: "Reading the recording…" }) {
+    this.kind = kind;
     render(
       html`<main class="recording-start"></main>
         <div class="recording-host" hidden></div>
-        <input type="file" hidden @change=${onFile((file) => this.openFile(file))} />`,
+        <input
+          type="file"
+          hidden
+          ?multiple=${kind.hasSeveral}
+          @change=${onFile((...files) => this.openFiles(files))}
+        />`,
       host,
     );
     const [start, viewer, input] = /** @type {HTMLElement[]} */ ([...host.children]);
@@ -39,7 +52,7 @@ export class RecordingPage {
     this.choose = () => input.click();
     this.viewer = new Viewer(viewer, html`<button class="quiet" @click=${this.choose}>Open a file</button>`);
     this.drawStart({});
-    onFileDrop(host, ({ files }) => files[0] && this.openFile(files[0]));
+    onFileDrop(host, ({ files }) => this.openFiles([...files]));
   }
 
   /** @param {Route} route */
@@ -50,21 +63,35 @@ export class RecordingPage {
     }
     this.showsExample = !file && Boolean(example);
     if (file) await this.open(fetchServedFile(file).then(({ content }) => content));
-    else if (example) await this.open(fetchExample(example));
+    else if (example) await this.open(this.example(example));
     else this.viewer.playback?.player.pause();
   }
 
-  /** @param {File} file */
-  openFile(file) {
-    writeRoute(routeHash("recording"));
+  /** @param {string} name */
+  example(name) {
+    return fetchExample(name, "broadcast", "recording.json");
+  }
+
+  /**
+   * @param {File[]} files
+   * @returns {Promise<Blob>}
+   */
+  async recordingOf(files) {
+    return files[0];
+  }
+
+  /** @param {File[]} files */
+  openFiles(files) {
+    if (files.length === 0) return;
+    writeRoute(routeHash(this.kind.page));
     this.showsExample = false;
-    void this.open(file);
+    void this.open(this.recordingOf(files));
   }
 
   /** @param {Blob | Promise<Blob>} file */
   async open(file) {
     const turn = ++this.opened;
-    this.drawStart({ status: "Reading the recording…" });
+    this.drawStart({ status: this.kind.status });
     try {
       const recording = await readRecording(await file);
       if (turn !== this.opened) return;
@@ -78,30 +105,33 @@ export class RecordingPage {
   /** @param {{ status?: string, error?: string }} words */
   drawStart({ status, error }) {
     [this.start.hidden, this.viewer.host.hidden] = [false, true];
-    render(
-      html`<h1>Replay a test of your own program</h1>
-        <p>
-          <code>synod test</code> runs a program that you wrote for Maelstrom, and records the run. Drop the
-          file <code>store/latest/recording.json.gz</code> here to play it. The file stays on your computer.
-        </p>
-        <button class="primary" @click=${this.choose}>Open a file</button>
-        <p role="status">${status}</p>
-        <p role="alert">${error}</p>
-        <h2>An example</h2>
-        <p>
-          A small Python program passes each value on to its neighbours. After a partition, one node lacks a
-          value. Why?
-        </p>
-        <a class="button secondary" href=${routeHash("recording", { example: "broadcast" })}
-          >Watch the example</a
-        >
-        <h2>Record it yourself</h2>
-        <p>
-          Run these commands in a checkout of Synod. The first one installs the program <code>synod</code>,
-          and needs Rust. The guide <code>docs/guides/test-a-program.md</code> leads from there to the fix.
-        </p>
-        <div>${["cargo install --locked --path .", EXAMPLE_COMMAND].map(drawCommand)}</div>`,
-      this.start,
-    );
+    const news = html`<p role="status">${status}</p>
+      <p role="alert">${error}</p>`;
+    render(this.instructions(news), this.start);
+  }
+
+  /** @param {unknown} news how the opening of a file goes */
+  instructions(news) {
+    return html`<h1>Replay a test of your own program</h1>
+      <p>
+        <code>synod test</code> runs a program that you wrote for Maelstrom, and records the run. Drop the
+        file <code>store/latest/recording.json.gz</code> here to play it. The file stays on your computer.
+      </p>
+      <button class="primary" @click=${this.choose}>Open a file</button>
+      ${news}
+      <h2>An example</h2>
+      <p>
+        A small Python program passes each value on to its neighbours. After a partition, one node lacks a
+        value. Why?
+      </p>
+      <a class="button secondary" href=${routeHash("recording", { example: "broadcast" })}
+        >Watch the example</a
+      >
+      <h2>Record it yourself</h2>
+      <p>
+        Run these commands in a checkout of Synod. The first one installs the program <code>synod</code>, and
+        needs Rust. The guide <code>docs/guides/test-a-program.md</code> leads from there to the fix.
+      </p>
+      <div>${["cargo install --locked --path .", EXAMPLE_COMMAND].map(drawCommand)}</div>`;
   }
 }

@@ -1,4 +1,5 @@
 // The picture of a recorded run: clients, nodes and services. A node's state is unknown, so its card shows what it received.
+// The nodes of a Raft may have printed their states. Then they stand on the ring.
 
 import { Database, User } from "lucide";
 import { drawCard, HEAD_TALL } from "../../run/picture/cards.js";
@@ -7,6 +8,7 @@ import { ringLayout } from "../../run/picture/layout.js";
 import { endName, routeOf } from "../../run/picture/routes.js";
 import { oneLine, summaryOf } from "./bodies.js";
 import { drawCycle } from "./cycle.js";
+import { drawStates } from "./raft/picture.js";
 import { inSeconds, nodeNames, operationWords, withoutTime } from "./words.js";
 
 /** @import { Excerpt } from "./excerpt.js" */
@@ -51,10 +53,18 @@ export const viewOf = (excerpt, trail) => ({
 function draw(drawing, moment, excerpt, trail) {
   if (moment.mark.focus?.cycle) return drawCycle(drawing, excerpt, moment.mark.focus.cycle);
   const { area, clients, services } = arrange(drawing, moment, excerpt);
-  for (const [id, box] of ringLayout(drawing, moment, CARDS, { area, gap: 56 })) {
-    drawing.names.set(endName(id), excerpt.nameAt(id));
-    drawNode(drawing, moment, excerpt, trail, id, box);
-    if (moment.mark.wrong?.includes(endName(id))) drawing.take(grown(box, OUTLINE));
+  const { raft } = excerpt.run;
+  excerpt.nodes.forEach((_, id) => drawing.names.set(endName(id), excerpt.nameAt(id)));
+  if (raft) {
+    const whole = drawing.area;
+    drawing.area = area;
+    drawStates(drawing, moment, excerpt, raft);
+    drawing.area = whole;
+  } else {
+    for (const [id, box] of ringLayout(drawing, moment, CARDS, { area, gap: 56 })) {
+      drawNode(drawing, moment, excerpt, trail, id, box);
+      if (moment.mark.wrong?.includes(endName(id))) drawing.take(grown(box, OUTLINE));
+    }
   }
   for (const [place, box] of clients) drawOther(drawing, place, excerpt.nameAt(place), box, User);
   for (const [place, box] of services) drawOther(drawing, place, excerpt.nameAt(place), box, Database);
@@ -96,7 +106,9 @@ function arrange({ area: whole, isNarrow }, { isStep, mark }, { others, run, pla
   const [clients, services] = ["client", "service"].map((role) => {
     const places = others.flatMap((other, k) => (other.role === role ? [-k - 1] : []));
     const shown = places.filter((place) => !isStep || named.includes(place));
-    const room = shown.length > 0 ? Math.min(STRIP[side], whole[side] / 5) : 0;
+    // The rows of a Raft need the room more than the labels do.
+    const most = run.raft ? OTHER[side] + 16 : Math.min(STRIP[side], whole[side] / 5);
+    const room = shown.length > 0 ? most : 0;
     const strip = { ...whole, [side]: OTHER[side] };
     area[side] -= room;
     if (role === "client") area[axis] += room;

@@ -5,10 +5,11 @@ import { Player } from "../../run/player/player.js";
 import { Stepper } from "../../run/story/stepper.js";
 import { Excerpt } from "./excerpt.js";
 import { viewOf } from "./picture.js";
+import { findingSteps } from "./raft/states.js";
 import { Replay } from "./replay.js";
 import { stepsOf } from "./steps.js";
 import { trailOf } from "./trail.js";
-import { eventWords, fateWords, inSeconds, sizeWords } from "./words.js";
+import { eventWords, fateWords, sizeWords, whenWords } from "./words.js";
 
 /** @import { Run, Subject } from "./types" */
 
@@ -31,8 +32,11 @@ export class Playback {
   constructor(run, subject, onChange) {
     this.excerpt = new Excerpt(run, subject);
     this.trail = trailOf(this.excerpt);
-    this.steps = stepsOf(this.excerpt, this.trail);
-    this.isGuided = this.steps.length > 1;
+    const findings = findingSteps(this.excerpt);
+    /** The findings in a Raft's states are moments of the run. Back and Next then move by events, to show what led there. */
+    this.hasFindings = findings.length > 0;
+    this.steps = this.hasFindings ? findings : stepsOf(this.excerpt, this.trail);
+    this.isGuided = this.steps.length > 1 && !this.hasFindings;
     this.view = viewOf(this.excerpt, this.trail);
     this.replay = new Replay(this.excerpt);
     this.player = new Player(INFO, {
@@ -46,11 +50,12 @@ export class Playback {
     const from = subject ? 0 : (run.operations[0]?.start ?? 0);
     /** The first event of the workload, or of the subject. */
     this.first = this.excerpt.events.findIndex(({ kind, at }) => kind === "send" && at >= from);
-    // Without steps, the only stop is the opening moment.
-    const events = this.steps.length > 0 ? this.steps.map(({ event }) => event) : [this.first];
+    // Without steps, the only stop is the opening moment. That of a plain log is its end.
+    const opening = run.isLog ? this.excerpt.events.length - 1 : this.first;
+    const events = this.steps.length > 0 ? this.steps.map(({ event }) => event) : [opening];
     // The overview shows the failure, but it counts as earlier than every event.
     const stops = events.map((event, k) => ({
-      place: k === 0 ? { position: -1, now: 0 } : this.placeAfter(event),
+      place: k === 0 && !this.hasFindings ? { position: -1, now: 0 } : this.placeAfter(event),
     }));
     /** @type {Stepper} */
     this.tour = new Stepper(this.player, stops, { seek: (index) => this.player.seekEvent(events[index]) });
@@ -64,6 +69,7 @@ export class Playback {
 
   /** The step that is shown, or -1. A user who goes to the same event in another way sees the words of the event. */
   get index() {
+    if (this.hasFindings) return this.tour.index;
     return this.tour.isAtLast ? this.tour.last : -1;
   }
 
@@ -95,13 +101,15 @@ export class Playback {
     const { player } = this;
     if (!player.playing) return void player.tick(realNow);
     // From the overview and from the end, Play starts at the beginning.
-    if (this.index === 0 || player.goesOn) {
+    if ((this.index === 0 && !this.hasFindings) || player.goesOn) {
       player.seekPlace(this.placeAfter(this.first));
       player.endAt(this.replay.end_ms);
     }
     this.tour.leave();
     const pace = speed > 0 ? { speed, stop_ms: Infinity } : this.automaticPace();
-    player.playTo({ now: pace.stop_ms }, realNow, pace.speed);
+    const next = this.hasFindings ? this.tour.stops[this.reached + 1]?.place : undefined;
+    if (!next || next.now > pace.stop_ms) player.playTo({ now: pace.stop_ms }, realNow, pace.speed);
+    else if (player.playTo(next, realNow, pace.speed)) player.pause();
   }
 
   /** A message may take a thousandth of the time between two requests, so no fixed speed shows both. */
@@ -129,8 +137,10 @@ export class Playback {
     const plain = { mark: {}, isStep: false, broken: false };
     if (this.index === 0 || player.playing || !event) return { ...plain, ...this.summary() };
     const message = excerpt.messageOf(event);
-    const why = message ? fateWords(excerpt, message) : `This happens at ${inSeconds(event.at)}.`;
+    const why = message ? fateWords(excerpt, message) : `This happens at ${whenWords(excerpt, event)}.`;
+    const state = excerpt.stateOf(event);
     const mark = {
+      ...(state && { outline: [excerpt.partOf(state.node)] }),
       messages: message ? [{ id: message.id }] : [],
       focus: { lacking: event.kind === "failure" },
     };
@@ -139,6 +149,10 @@ export class Playback {
 
   summary() {
     const { subject, carriers, run } = this.excerpt;
+    if (run.isLog && run.raft) {
+      const [headline, ...rest] = run.raft.summary.split(/(?<=\.) /);
+      return { headline: headline.replace(/\.$/, ""), why: [...rest, run.raft.report.at(-1)].join(" ") };
+    }
     if (!subject) return { headline: HEADLINES[run.verdict], why: `It has ${sizeWords(this.excerpt)}.` };
     const name = `${subject.kind} ${subject.text}`;
     if (carriers.size === 0)

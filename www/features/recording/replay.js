@@ -6,6 +6,7 @@ import { FLAG } from "../../run/stage/frame.js";
 import { CODE, KIND, MARK, SEEN, WORLD } from "../../run/spacetime/data.js";
 import { isLost, isReply, summaryOf, typeOf } from "./bodies.js";
 import { NEVER } from "./excerpt.js";
+import { stateAt } from "./raft/states.js";
 import { eventWords } from "./words.js";
 
 /** @import { Excerpt } from "./excerpt.js" */
@@ -30,6 +31,7 @@ const KINDS = {
   deliver: KIND.deliver,
   lose: KIND.lose,
   log: KIND.step,
+  state: KIND.step,
   failure: KIND.violation,
 };
 
@@ -114,8 +116,15 @@ export class Replay {
     const cuts = excerpt.faultAt(-1, position)?.links ?? [];
     const flights = this.flying().slice(-FLIGHTS_MAX);
     const data = [now_ms, position, nodes.length, 0, flights.length, others.length, position, cuts.length];
-    for (const node of nodes)
-      data.push(FAULTS[excerpt.faultAt(node, position)?.kind ?? "restart"].status, 0, 0, 0);
+    for (const node of nodes) {
+      const isDown = stateAt(excerpt, node, position)?.role === "down";
+      data.push(
+        FAULTS[isDown ? "kill" : (excerpt.faultAt(node, position)?.kind ?? "restart")].status,
+        0,
+        0,
+        0,
+      );
+    }
     for (const message of flights) {
       const { id, from, to, sent } = message;
       const flags = (isReply(message) ? FLAG.reply : 0) | (isLost(message) ? FLAG.lost : 0);
@@ -181,8 +190,11 @@ export class Replay {
   }
 
   marks() {
-    const { faults, events } = this.excerpt;
-    const failure = events.findLastIndex(({ kind }) => kind === "failure");
+    const { faults, events, run } = this.excerpt;
+    const found = run.raft?.findings[0]?.state;
+    const failure = events.findLastIndex((event) =>
+      found ? this.excerpt.stateOf(event) === found : event.kind === "failure",
+    );
     const marks = faults.flatMap(({ event, at, kind }) => [event, at, FAULTS[kind].code]);
     return failure < 0 ? marks : [...marks, failure, events[failure].at, CODE.violation];
   }

@@ -6,7 +6,7 @@ import { toggle } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { oneLine } from "./bodies.js";
-import { eventWords, inSeconds, leftOutWords, sizeWords } from "./words.js";
+import { eventWords, leftOutWords, sizeWords, whenWords } from "./words.js";
 
 /** @import { Viewer } from "./viewer.js" */
 
@@ -74,29 +74,55 @@ function drawEvent(viewer, id, isCurrent) {
   const isOpen = isCurrent && !player.playing;
   const most = isOpen ? LIMITS.current : LIMITS.other;
   const lines = excerpt.linesOf(event);
-  const body = isOpen && excerpt.messageOf(event)?.body;
+  const { logs, raft } = excerpt.run;
+  const state = excerpt.stateOf(event);
+  const body = isOpen && (state ? logs[state.row].text : excerpt.messageOf(event)?.body);
+  const finding = raft?.findings.find((it) => it.state === state);
   return html`<li
-    data-kind=${event.kind}
+    data-kind=${finding ? "failure" : event.kind}
     class=${id < player.position ? "" : "soft"}
     aria-current=${isCurrent}
   >
     <button tabindex="-1" @click=${() => viewer.openEvent(id)}>
-      <time>${inSeconds(event.at)}</time> <span>${eventWords(excerpt, event)}</span>
+      <time>${whenWords(excerpt, event)}</time> <span>${eventWords(excerpt, event)}</span>
     </button>
     ${body ? html`<code>${oneLine(body, most.length)}</code>` : nothing}
+    ${isOpen && finding ? html`<p class="note">The usual cause: ${finding.cause}</p>` : nothing}
     ${lines.slice(0, most.lines).map((line) => html`<samp>${oneLine(line, most.length)}</samp>`)}
     ${lines.length > most.lines ? html`<p class="note">${counted(lines.length - most.lines, "more line")}</p>` : nothing}
   </li>`;
 }
 
+/** The rows of a table must not break. @param {string[]} lines */
+const drawReport = (lines) =>
+  lines
+    .map((line) => oneLine(line, LIMITS.current.length))
+    .join("\n")
+    .split(/((?:^.* \| (?:entry|term)\b.*$\n?)+)/m)
+    .flatMap((part, k) =>
+      k % 2 === 1
+        ? html`<pre tabindex="0" role="group" aria-label="The nodes’ states">${part}</pre>`
+        : part
+            .trim()
+            .split("\n")
+            .map((line) => html`<p>${line}</p>`),
+    );
+
 /** @param {import("./excerpt.js").Excerpt} excerpt */
 function drawDetails(excerpt) {
-  const { failure, warnings, command, isVirtual, end, workload } = excerpt.run;
+  const { warnings, command, isVirtual, end, workload, raft, isLog } = excerpt.run;
+  const report = raft ? drawReport(raft.report) : nothing;
+  if (isLog)
+    return html`<div class="recording-details" role="group" aria-label="Details" tabindex="0">
+      ${report}
+    </div>`;
+  // A finding in the states is the failure, and the report has it.
+  const failure = raft?.findings.length ? null : excerpt.run.failure;
   return html`<div class="recording-details" role="group" aria-label="Details" tabindex="0">
     ${failure ? html`<p><b>${failure.headline}</b></p>` : nothing}
     ${failure?.details.map((line) => html`<p class="verbatim">${line}</p>`)}
     ${failure && workload.startsWith("txn") ? html`<p>To see all anomalies as pictures, use “synod open” on this test’s history.edn.</p>` : nothing}
-    ${warnings.map((line) => html`<p class="verbatim"><b>Warning:</b> ${line}</p>`)}
+    ${report} ${warnings.map((line) => html`<p class="verbatim"><b>Warning:</b> ${line}</p>`)}
     <p>
       The run has ${sizeWords(excerpt)}. It takes ${(end / 1000).toFixed(1)} s of
       ${isVirtual ? "virtual" : "real"} time.

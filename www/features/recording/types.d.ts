@@ -20,7 +20,48 @@ export interface Run {
   logs: { at: number; node: number; text: string }[];
   faults: Fault[];
   operations: Operation[];
+  raft: RaftLog | null;
+  /** Whether the run is only the log of a Raft. It then has no messages, and its times only order its lines. */
+  isLog: boolean;
 }
+
+/** The states that the nodes of a Raft have printed, and what the check has found in them. */
+export interface RaftLog {
+  states: RaftState[];
+  /** By node: its state before the first line that the recording has. */
+  earlier: RaftState[];
+  /** By node and index: each entry that it has had there. */
+  entries: Map<number, RaftEntry[]>[];
+  hasCommands: boolean;
+  /** Those of the highest index. */
+  digits: number;
+  findings: { state: RaftState; rule: string; entry: number; headline: string; why: string; cause: string }[];
+  summary: string;
+  /** The lines that `synod check` prints. */
+  report: string[];
+}
+
+export interface RaftState {
+  id: number;
+  /** An index into the run's log lines, or -1. */
+  row: number;
+  /** Such as "line 7". */
+  place: string;
+  node: number;
+  role: string;
+  term: number;
+  vote: string | null;
+  commit: number;
+  snapshot: number;
+  last: number;
+  isRestart: boolean;
+  restartsNext: boolean;
+  added: RaftEntry[];
+  before?: RaftState;
+}
+
+/** `state` is the one that added it. */
+export type RaftEntry = { state: number; index: number; term: number; command: string | null };
 
 export interface Message {
   id: number;
@@ -78,10 +119,10 @@ export type Subject = { kind: "value" | "key"; text: string };
 
 export interface RunEvent {
   at: number;
-  kind: "send" | "deliver" | "lose" | "log" | "fault" | "failure";
+  kind: "send" | "deliver" | "lose" | "log" | "state" | "fault" | "failure";
   /** -1 for the whole network. */
   actor: number;
-  /** An index into the run's messages, log lines or faults. */
+  /** An index into the run's messages, log lines, states or faults. */
   about: number;
 }
 

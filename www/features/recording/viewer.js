@@ -11,6 +11,7 @@ import { RecordingDiagram } from "./diagram.js";
 import { NEVER } from "./excerpt.js";
 import { Playback } from "./playback.js";
 import { drawSide, nearEvents } from "./side.js";
+import { whenWords } from "./words.js";
 
 /** @import { Recording, Run, Subject } from "./types" */
 
@@ -85,8 +86,10 @@ export class Viewer {
     this.recording = recording;
     this.play(/** @type {Run} */ (recording.shrunk ?? recording.whole));
     // No single message explains an anomaly of transactions.
-    const { workload, failure } = this.playback.excerpt.run;
-    this.state.set({ side: failure && workload.startsWith("txn") ? "details" : "events" });
+    const { workload, failure, isLog } = this.playback.excerpt.run;
+    // A log without a finding ends with facts.
+    const hasDetails = isLog ? !this.playback.hasFindings : failure && workload.startsWith("txn");
+    this.state.set({ side: hasDetails ? "details" : "events", ...(isLog && { face: "cluster", speed: 0 }) });
   }
 
   /** @param {Run} run @param {Subject | null} [subject] */
@@ -143,7 +146,11 @@ export class Viewer {
       { ...COMMON.on, run: () => this.moveByEvent(1) },
       { ...COMMON.back, run: () => this.moveByEvent(-1) },
       { ...COMMON.start, run: () => playback.player.seek(0) },
-      { ...COMMON.face, run: () => state.set({ face: state.now.face === "time" ? "cluster" : "time" }) },
+      {
+        ...COMMON.face,
+        run: () => state.set({ face: state.now.face === "time" ? "cluster" : "time" }),
+        when: () => !playback.excerpt.run.isLog,
+      },
     ];
   }
 
@@ -162,6 +169,12 @@ export class Viewer {
     if (face === "time") this.diagram.drawPlayback(playback);
     else this.stage.draw(playback, story, realNow, { node: marked });
     this.timeline.draw(player, null);
+    const { excerpt } = playback;
+    if (excerpt.run.isLog)
+      this.timeline.slider.setAttribute(
+        "aria-valuetext",
+        whenWords(excerpt, excerpt.events[player.position - 1]),
+      );
     if (player.playing || (face === "cluster" && this.stage.isMoving)) drawSoon(this.draw);
   };
 

@@ -2,6 +2,7 @@
 
 import { counted, listed } from "../../lib/format.js";
 import { oneLine, summaryOf } from "./bodies.js";
+import { stateWords } from "./raft/states.js";
 
 /** @import { Excerpt } from "./excerpt.js" */
 /** @import { Fault, Message, Operation, Run, RunEvent } from "./types" */
@@ -13,6 +14,10 @@ export const VERDICTS = { valid: "Valid", invalid: "Invalid", unknown: "No verdi
 
 /** @param {number} ms */
 export const inSeconds = (ms) => `${(ms / 1000).toFixed(4)} s`;
+
+/** When an event happens. A plain log has lines in place of a clock. @param {Excerpt} excerpt @param {RunEvent | undefined} event */
+export const whenWords = (excerpt, event, ms = event?.at ?? 0) =>
+  excerpt.run.isLog ? oneLine(excerpt.stateOf(event)?.place ?? "the start", 40) : inSeconds(ms);
 
 /** A time of day with or without its date, or the seconds since 1970, with the field name and brackets around it. */
 const TIME_STAMP =
@@ -57,6 +62,7 @@ export function eventWords(excerpt, { kind, actor, about }) {
   const { run, nameOf } = excerpt;
   if (kind === "fault") return faultWords(excerpt, run.faults[about]);
   if (kind === "failure") return run.failure?.headline ?? "";
+  if (kind === "state" && run.raft) return stateWords(excerpt, run.raft.states[about]);
   if (kind === "log") return `${nameOf(actor)} writes to its log`;
   const message = run.messages[about];
   const [from, to, what] = [nameOf(message.from), nameOf(message.to), oneLine(summaryOf(message), 44)];
@@ -77,10 +83,13 @@ export const sizeWords = ({ nodes, run }) =>
   ]);
 
 /** Says what the file lacks. @param {Run} run */
-export const leftOutWords = ({ leftOut: { messages, logs, bodies } }) =>
+export const leftOutWords = ({ isLog, leftOut: { messages, logs, bodies } }) =>
   [
     messages > 0 && `The recording lacks the last ${counted(messages, "message")}.`,
-    logs > 0 && `The recording lacks the last ${counted(logs, "log line")}.`,
+    logs > 0 &&
+      isLog &&
+      `The log is long, so ${counted(logs, "line")} of it cannot be played. All were checked.`,
+    logs > 0 && !isLog && `The recording lacks the last ${counted(logs, "log line")}.`,
     bodies > 0 && `The recording has shortened ${counted(bodies, "long message")}. The filter may miss them.`,
   ]
     .filter(Boolean)

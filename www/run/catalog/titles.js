@@ -14,7 +14,7 @@ import listed from "../../content/protocols.json" with { type: "json" };
  * @property {string} [firstChapter] if the course begins the system before its `chapter`
  */
 
-/** @type {Record<string, { title: string, motto?: string, home?: Home, chapter?: string, exercise?: string, source?: string, terms?: Record<string, string>, broken?: Record<string, string>, fields?: Record<string, string>, tries?: string[] }>} */
+/** @type {Record<string, { title: string, motto?: string, home?: Home, chapter?: string, exercise?: string, tool?: { label: string, page: string }, source?: string, terms?: Record<string, string>, broken?: Record<string, string>, fields?: Record<string, string>, tries?: string[] }>} */
 export const PROTOCOLS = listed;
 
 export const TITLES = Object.fromEntries(Object.entries(PROTOCOLS).map(([name, { title }]) => [name, title]));

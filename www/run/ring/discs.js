@@ -70,6 +70,17 @@ export function drawDiscs(drawing, moment, discs, seats, rooms) {
 }
 
 /**
+ * What a node is called, longest first. A recorded run has names of its own.
+ * @param {Drawing} drawing
+ * @param {number} id
+ */
+export function namesOf({ names }, id) {
+  const name = names.get(`node ${id}`) ?? String(id);
+  // Addresses differ at their ends.
+  return [`Node ${name}`, name, ...(name.length > 3 ? [`…${name.slice(-4)}`, name.slice(-2)] : [])];
+}
+
+/**
  * A disc with all that a fault changes.
  * @param {NodeSummary} node
  * @param {Disc} [disc]
@@ -131,8 +142,7 @@ function drawDisc(drawing, moment, { id, status }, box, { epoch, colour, tone, t
   const at = { x: x + (hasCrown && !isNamed ? 8 : 0), y: y - (hasEpoch ? (isNamed ? 4 : 9) : 0) };
   if (hasCrown) drawing.icon(Crown, isNamed ? { x, y: at.y - 16 } : { x: x - 8, y: at.y }, 15, "on");
   if (face.height < 15) return;
-  const names = [...(isNamed ? [`Node ${id}`] : []), String(id), ""];
-  drawing.text(names, at, {
+  drawing.text([...namesOf(drawing, id).slice(isNamed ? 0 : 1), ""], at, {
     ...style,
     size: face.height > 30 ? (isNamed && box.height < DISC.large ? 14 : 15) : 13,
     bold: true,

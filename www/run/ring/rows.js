@@ -7,7 +7,7 @@ import { textWidth } from "../picture/measure.js";
 import { cellWords } from "./as-text.js";
 import { drawCell, drawCells } from "./cells.js";
 import { placeColumns } from "./columns.js";
-import { lookOf } from "./discs.js";
+import { lookOf, namesOf } from "./discs.js";
 import { HEAD, LIST, ROW_HEAD } from "./sizes.js";
 
 /** @import { Disc, Log, Ring } from "./types" */
@@ -122,7 +122,7 @@ function drawTitles(drawing, { log }, places, corner) {
 function drawHead(drawing, { id }, { leads, tone, isStrong }, head) {
   const { y } = centreOf(head);
   const typed = drawing.typedNames[id];
-  const names = [...(typed && typed !== String(id) ? [`${id} (${typed})`] : []), `Node ${id}`, String(id)];
+  const names = [...(typed && typed !== String(id) ? [`${id} (${typed})`] : []), ...namesOf(drawing, id)];
   const style = { bold: true, colour: isStrong ? tone : "ink", room: head.width - 5 };
   const { x } = drawing.text(names, { x: head.x + head.width - 5, y }, { ...style, align: "end" });
   if (leads) drawing.icon(Crown, { x: x - 10, y }, 14, tone);

@@ -1,0 +1,157 @@
+// The guide's code prints lines that the check takes, and the page plays and draws a Raft's log.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { readRecording } from "../../../www/features/recording/file.js";
+import { Playback } from "../../../www/features/recording/playback.js";
+import { initSync, recordRaftLogs } from "../../../www/pkg/check.js";
+import { momentOf } from "../../../www/run/picture/moment.js";
+import { paint } from "../../../www/run/picture/paint.js";
+import { blocksOf } from "../../project/manual.js";
+
+initSync({ module: readFileSync("www/pkg/check_bg.wasm") });
+
+const EXAMPLE = readFileSync("examples/raft.log", "utf8");
+const codeIn = (wanted) =>
+  blocksOf("docs/guides/check-your-raft.md")
+    .find(({ language }) => language === wanted)
+    .text.trim();
+
+async function open(content) {
+  const { whole } = await readRecording(new Blob([recordRaftLogs(["out.log"], [Buffer.from(content)])]));
+  return new Playback(whole, null, () => {});
+}
+
+function drawn(playback, size = { width: 912, height: 440 }) {
+  playback.player.frame();
+  return paint(playback.view, undefined, momentOf(playback.player, playback.story()), size);
+}
+const rowsOf = (playback) => drawn(playback).rowsAsText.flatMap(({ lines }) => lines());
+
+test("the page, the example and the guide have the same printing code", () => {
+  for (const [language, ending] of Object.entries({ python: "py", go: "go" }))
+    assert.equal(readFileSync(`www/content/raft-log/state.${ending}.txt`, "utf8").trim(), codeIn(language));
+  assert.ok(
+    readFileSync("examples/raft.py", "utf8").includes(codeIn("python").replace(/^.*?(?=class)/s, "")),
+  );
+});
+
+/** Both programs lead term 2 with one entry, restart, and then lower their term. */
+async function assertPrints(log) {
+  const { raft } = (await open(log)).excerpt.run;
+  const states = raft.states.map(({ role, term, last, isRestart }) => [role, term, last, isRestart].join());
+  assert.deepEqual(states, ["leader,2,1,false", "follower,2,1,true", "follower,1,1,false"]);
+  assert.deepEqual(
+    raft.findings.map(({ rule }) => rule),
+    ["term-falls"],
+  );
+}
+
+test("the guide's Python prints each change once", async () => {
+  const program = `${codeIn("python")}
+from types import SimpleNamespace as Fields
+raft = Fields(id="a", cluster=["a"], term=2, role="leader", voted_for="a", commit_index=0, log=[Fields(term=2)])
+printer = StatePrinter()
+printer(raft); printer(raft)
+raft.role, printer = "follower", StatePrinter()
+printer(raft)
+raft.term = 1
+printer(raft)`;
+  await assertPrints(spawnSync("python3", ["-c", program]).stderr);
+});
+
+const hasGo = spawnSync("go", ["version"]).status === 0;
+test("the guide's Go prints each change once", { skip: !hasGo && "it needs Go" }, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "synod-go-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const program = `package main
+import ("encoding/json"; "fmt"; "sync"; "time")
+${codeIn("go")}
+type Entry struct{ Term int }
+type Raft struct { mu stateLock; me, currentTerm, role, votedFor, commitIndex int; peers []int; log []Entry; dead bool }
+func (rf *Raft) killed() bool { return rf.dead }
+func (rf *Raft) do(change func()) { rf.mu.Lock(); defer rf.mu.Unlock(); change() }
+func start(role int) *Raft {
+	rf := &Raft{currentTerm: 2, role: role, peers: []int{0}, log: []Entry{{0}, {2}}}
+	rf.do(func() {})
+	rf.mu.raft, rf.mu.boot = rf, time.Now().UnixNano()
+	rf.do(func() {})
+	return rf
+}
+func main() {
+	old := start(2)
+	old.do(func() {})
+	old.dead = true
+	rf := start(0)
+	old.do(func() { old.currentTerm = 9 })
+	rf.do(func() { rf.currentTerm = 1 })
+}`;
+  writeFileSync(join(folder, "main.go"), program);
+  await assertPrints(execFileSync("go", ["run", "main.go"], { cwd: folder }));
+});
+
+test("a log opens at its first finding, with the entry marked", async () => {
+  for (const content of [EXAMPLE, gzipSync(EXAMPLE)]) {
+    const playback = await open(content);
+    const { headline, why, mark, broken } = playback.story();
+    assert.equal(headline, "Node 0 leads term 3, and commits entry 2 of term 1 by counting copies");
+    assert.match(why, /^At line 29\. A leader counts copies .* A file must hold one run\.$/);
+    assert.deepEqual([mark.wrong, broken], [["node 0 entry 2"], true]);
+    for (const size of [undefined, { width: 366, height: 420 }])
+      assert.ok(drawn(playback, size).parts.has("node 0 entry 2"));
+    const [first, , third] = rowsOf(playback);
+    assert.match(first, /Leader, term 3.* entry 2: term 1, x=2, committed\. vote: 0$/);
+    assert.match(third, /Leader, term 2.* entry 2: term 2, x=3, not committed\. vote: 2$/);
+    const { events } = playback.excerpt;
+    assert.deepEqual(playback.excerpt.linesOf(events[playback.player.position - 1]), [
+      "node 0 applies x=2",
+      "test: disconnect node 0, and reconnect node 2",
+    ]);
+  }
+});
+
+test("Back and Next move by states, and Play stops at the next finding", async () => {
+  const playback = await open(EXAMPLE);
+  playback.move(-1).run();
+  assert.equal(playback.story().headline, "Node 1 adds entry 2");
+  assert.match(rowsOf(playback)[0], /entry 2: term 1, x=2, not committed/);
+  playback.move(1).run();
+  assert.equal(playback.index, 0);
+  playback.player.play();
+  for (let ms = 0; playback.player.playing && ms < 60_000; ms += 16) playback.tick(ms, 0);
+  assert.match(playback.story().headline, /^Node 2 leads term 4 without entry 2 of term 1/);
+  playback.move(1).run();
+  assert.equal(playback.story().headline, "Node 1 removes entry 2, adds entry 2");
+});
+
+test("the ring has the nodes' own names, and a stopped leader has no crown", async () => {
+  const line = (node, role, more) => JSON.stringify({ node, term: 1, role, commit: 0, log: [], ...more });
+  const log = [
+    line("n10", "leader"),
+    line("n2", "follower"),
+    line("n10", "follower", { boot: 2 }),
+    line("n2", "down"),
+  ];
+  const playback = await open(log.join("\n"));
+  assert.equal(playback.story().headline, "No rule of Raft is broken in 4 state lines of 2 nodes");
+  assert.match(rowsOf(playback)[0], /^n2, Crashed/);
+  assert.ok(drawn(playback).texts.some(({ text }) => text === "Node n10"));
+  playback.player.seekEvent(0);
+  assert.match(rowsOf(playback)[1], /^n10, Leader/);
+  playback.player.seekEvent(1);
+  assert.match(rowsOf(playback)[1], /^n10, Restarts next/);
+});
+
+test("of a long log the page plays the part around the first finding", async () => {
+  const line = (node, term, log) => `${JSON.stringify({ node, term, role: "follower", commit: 0, log })}\n`;
+  const playback = await open(line(0, 5, [4, 5]) + line(1, 2, []).repeat(125_000) + line(1, 1, []));
+  assert.match(playback.story().why, /^At line 125002\./);
+  assert.ok(playback.excerpt.events.every(({ at }, id) => at === 10 * id));
+  assert.equal(playback.player.position, 120_000);
+  assert.equal(playback.excerpt.run.leftOut.logs, 5002);
+  assert.match(rowsOf(playback)[0], /term 5\. entry 1: 4, not committed\. entry 2: 5/);
+});
