@@ -5,8 +5,7 @@ import { fieldOf, html, onSubmit } from "../../../lib/dom.js";
 import { loadAdvice } from "../../../lib/single-file.js";
 import { escapeControls } from "../../../lib/text.js";
 import { routeHash } from "../../../run/links/route.js";
-import GO from "../../../content/raft-log/state.go.txt?raw";
-import PYTHON from "../../../content/raft-log/state.py.txt?raw";
+import PRINTING from "../../../content/raft-printing.json" with { type: "json" };
 import { RecordingPage, fetchExample } from "../page.js";
 
 const MEGABYTES_MAX = 256;
@@ -111,12 +110,12 @@ export class RaftLogPage extends RecordingPage {
         Print before you send, never in the middle of a change, and without a buffer. Put one test into one
         file, or into one file for each node.
       </p>
-      ${drawCode("Python", "Call this after each message and each timer, and before you send.", PYTHON)}
+      ${drawCode("Python", "Call this after each message and each timer, and before you send.", PRINTING.python.join("\n"))}
       ${drawCode(
         "Go",
         html`Give <code>rf.mu</code> this type. Once a node has read its stored state, set
           <code>rf.mu.raft, rf.mu.boot = rf, time.Now().UnixNano()</code>.`,
-        GO,
+        PRINTING.go.join("\n"),
       )}`;
   }
 }
