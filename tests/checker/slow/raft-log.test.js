@@ -33,7 +33,7 @@ function drawn(playback, size = { width: 912, height: 440 }) {
 const rowsOf = (playback) => drawn(playback).rowsAsText.flatMap(({ lines }) => lines());
 
 test("the page, the example and the guide have the same printing code", () => {
-  const shown = JSON.parse(readFileSync("www/content/raft-printing.json", "utf8"));
+  const shown = JSON.parse(readFileSync("www/features/recording/raft/printing.json", "utf8"));
   for (const language of ["python", "go"]) assert.equal(shown[language].join("\n"), codeIn(language));
   assert.ok(
     readFileSync("examples/raft.py", "utf8").includes(codeIn("python").replace(/^.*?(?=class)/s, "")),

@@ -5,8 +5,8 @@ import { fieldOf, html, onSubmit } from "../../../lib/dom.js";
 import { loadAdvice } from "../../../lib/single-file.js";
 import { escapeControls } from "../../../lib/text.js";
 import { routeHash } from "../../../run/links/route.js";
-import PRINTING from "../../../content/raft-printing.json" with { type: "json" };
 import { RecordingPage, fetchExample } from "../page.js";
+import PRINTING from "./printing.json" with { type: "json" };
 
 const MEGABYTES_MAX = 256;
 /** A longer text would make the field slow, so it is checked without being shown. */
