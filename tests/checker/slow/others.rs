@@ -219,6 +219,12 @@ fn what_cannot_be_read_is_refused_by_name() {
 }
 
 #[test]
+fn a_key_may_look_like_code() {
+    let put = json!({ "client": 0, "id": 1, "op": { "put": ["(def a 1)", 1] }, "call_ms": 600, "return_ms": 640, "result": "ok", "error": null });
+    assert_eq!(judged(&json!([put]).to_string()).linearizable, Some(Answer::Yes));
+}
+
+#[test]
 fn a_text_is_no_number() {
     let entry = |op: &str, field: &str, value: Value, call: u32| json!({ "process": 0, "op": op, "key": "x", field: value, "call": call, "return": call + 1 });
     let operations = [entry("put", "value", json!(1), 0), entry("get", "result", json!("1"), 2)];

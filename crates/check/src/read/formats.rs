@@ -261,13 +261,12 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Content, Inva
     if !log.is_empty() || log.remarks.is_of_test(!log.disturbances.is_empty()) {
         return Ok(Content::Log(log, Written::Lines));
     }
-    refuse_clojure_code(text, first, first_line)?;
-    if is_list {
-        let history = InvalidValue::read_text(text)
-            .map_err(|invalid| InvalidValue { expected: FORMS.to_owned(), ..invalid })?;
-        return from_report::read_list(history, overrides).map(Content::report);
-    }
-    Err(unknown_form(text))
+    let invalid = match is_list.then(|| InvalidValue::read_text(text)) {
+        Some(Ok(list)) => return from_report::read_list(list, overrides).map(Content::report),
+        Some(Err(invalid)) => InvalidValue { expected: FORMS.to_owned(), ..invalid },
+        None => unknown_form(text),
+    };
+    refuse_clojure_code(text, first, first_line).and(Err(invalid))
 }
 
 /// Refuses a history inside code, as in `(def h [...])`. `first` is the text's first sign, in this `line`.
