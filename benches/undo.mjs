@@ -1,5 +1,5 @@
-// How often an undo glues two words together, in random runs of two writers who are always in sync. Yjs plays the same runs.
-// `node benches/undo.mjs [runs]`. Needs www/pkg, and `npm ci --prefix benches/peers`.
+// How often an undo glues two words together or tears one, in random runs of two writers who are always in sync.
+// Yjs plays the same runs. `node benches/undo.mjs [runs]` needs www/pkg, and `npm ci --prefix benches/peers`.
 import { createRequire } from "node:module";
 
 // The tests' typists have no types. A computed address keeps them out of the type check.
@@ -11,50 +11,75 @@ const ACTS = 12;
 
 /** @typedef {{ text: () => string, edit: (who: number, from: number, to: number, words: string) => void, undo: (who: number) => void }} Pair */
 
-/** Each word is unique, and has the form `w7x`. @param {string} text */
-const gluedIn = (text) => text.split("xw").length - 1;
+/** A word has the form `w7x`. A writer can give it an ending `e7y` or a beginning `b7y`, which have its number. @param {string} text */
+function faultsIn(text) {
+  const runs = text.match(/\w+/g) ?? [];
+  const glued = runs.flatMap((run) => run.match(/w\d+x/g)?.slice(1) ?? []);
+  // An ending whose word is gone has no right place.
+  const isTorn = (/** @type {string} */ run, /** @type {string} */ number) =>
+    text.includes(`w${number}x`) && !run.includes(`w${number}x`);
+  const torn = runs.flatMap((run) => run.match(/(?<=[be])\d+/g)?.filter((it) => isTorn(run, it)) ?? []);
+  return { glued: glued.length, torn: torn.length };
+}
 
 /**
- * Plays edits that leave the words apart, and undos. Returns whether an undo has glued words.
+ * Plays edits that leave the words apart and whole, and undos. Returns whether an undo has glued words, or has torn one.
  * @param {number} seed
  * @param {(first: string, play: (pair: Pair) => void) => Promise<void>} open
  */
-async function glues(seed, open) {
-  let [count, isGlued] = [0, false];
+async function harmOf(seed, open) {
+  let [count, last] = [0, 0];
+  const harm = { glued: false, torn: false };
   const below = (/** @type {number} */ end) => {
     seed = (Math.imul(seed ^ (seed >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;
     return Math.floor((seed / 2 ** 32) * end);
   };
   const word = () => `w${count++}x`;
-  const line = () => Array.from({ length: 1 + below(4) }, word).join(" ");
+  const signed = () => word() + ["", "", ",", "."][below(4)];
+  const line = () => Array.from({ length: 1 + below(4) }, signed).join(" ");
   await open(`${line()}\n${line()}\n${line()}${below(2) ? "\n" : ""}`, (pair) => {
-    for (let act = 0; act < ACTS && !isGlued; act++) {
+    for (let act = 0; act < ACTS; act++) {
       const [text, who] = [pair.text(), below(2)];
-      const words = [...text.matchAll(/w\d+x/g)];
-      const { index: from = 0, 0: chosen = "" } = words[below(words.length)] ?? {};
-      const to = from + chosen.length;
+      const words = [...text.matchAll(/\w*w(\d+)x\w*([,.]*)/g)];
+      if (words.length === 0) return;
+      // Half of the edits are at the word before or behind the last edit.
+      const near = words.filter(({ index }) => index < last).length - below(2);
+      const picked = (below(2) && words[near]) || words[below(words.length)];
+      const { index: from, 0: chosen, 1: number, 2: signs } = picked;
+      const [to, stop] = [from + chosen.length - signs.length, from + chosen.length];
       const start = text.lastIndexOf("\n", from) + 1;
       const end = `${text}\n`.indexOf("\n", to);
       /** @type {[number, number, string][]} */
       const edits = [
         [from, from, `${word()} `],
-        [to, to, ` ${word()}`],
+        [stop, stop, ` ${word()}`],
         [from, to, word()],
-        text[to] === " " ? [from, to + 1, ""] : [from - Number(text[from - 1] === " "), to, ""],
+        [from, stop, `${word()}.`],
+        [to, to, `e${number}y`],
+        [from, from, `b${number}y`],
+        [stop, stop, ","],
+        text[stop] === " " ? [from, stop + 1, ""] : [from - Number(text[from - 1] === " "), stop, ""],
+        [to, end, ""],
         [start, Math.min(text.length, end + 1), ""],
         [end, end, `\n${word()}`],
-        [text.length, text.length, text.endsWith("x") ? ` ${word()}` : word()],
+        [text.length, text.length, /\S$/.test(text) ? ` ${word()}` : word()],
       ];
-      const edit = edits.at(below(edits.length + 3));
-      if (edit) pair.edit(who, ...edit);
-      else pair.undo(who);
-      isGlued = !edit && gluedIn(pair.text()) > gluedIn(text);
+      const edit = edits.at(below(edits.length + 5));
+      if (edit) {
+        pair.edit(who, ...edit);
+        last = edit[0] + edit[2].length;
+        continue;
+      }
+      pair.undo(who);
+      const [before, after] = [faultsIn(text), faultsIn(pair.text())];
+      harm.glued ||= after.glued > before.glued;
+      harm.torn ||= after.torn > before.torn;
     }
   });
-  return isGlued;
+  return harm;
 }
 
-/** @type {Record<string, Parameters<typeof glues>[1]>} */
+/** @type {Record<string, Parameters<typeof harmOf>[1]>} */
 const LIBRARIES = {
   Synod: (first, play) =>
     withTypists(2, first, (/** @type {any[]} */ ...all) =>
@@ -91,7 +116,10 @@ const LIBRARIES = {
 };
 
 for (const [name, open] of Object.entries(LIBRARIES)) {
-  let glued = 0;
-  for (let seed = 1; seed <= RUNS; seed++) glued += Number(await glues(seed, open));
-  console.log(`${name}: an undo glues words in ${glued} of ${RUNS} runs`);
+  let [glued, torn] = [0, 0];
+  for (let seed = 1; seed <= RUNS; seed++) {
+    const harm = await harmOf(seed, open);
+    [glued, torn] = [glued + Number(harm.glued), torn + Number(harm.torn)];
+  }
+  console.log(`${name}: of ${RUNS} runs, an undo glues words in ${glued}, and tears one in ${torn}`);
 }

@@ -3,12 +3,15 @@
 //! Enter at the end of a line and Enter at the start of the next one give the same text. Only the second leaves the
 //! first line alone. Two writers who delete one line must also delete the same line break.
 //!
-//! It also chooses the side of deleted letters on which typing begins, because an undo can bring them back. At a word's end
-//! that is behind them, up to the first deleted line break. At a line's start it is behind the deleted lines. With the
-//! deleted letters in brackets:
+//! It also chooses the side of deleted letters on which typing begins, because an undo can bring them back. The typed letters
+//! should then still be in their word. At a word's end, typing goes behind deleted letters that would continue the word, up to
+//! the first deleted line break. At a word's start, it goes behind those that would not join the word. At a line's start, it
+//! goes behind the deleted lines. With the deleted letters in brackets:
 //!
 //! ```text
 //! on Friday[Monday]      and " at ten" give     on Friday[Monday] at ten
+//! Room 4[, floor 2]      and "1" give           Room 41[, floor 2]
+//! the [big ]cup          and "tea" give         the [big ]teacup
 //! One⏎[Two⏎]             and "Three" give       One⏎[Two⏎]Three
 //! ```
 //!
@@ -46,8 +49,13 @@ impl Replica {
             len == 0 && index <= self.len() && !goes_on && self.deleted_at() != Some(index);
         let has_letters = end < self.len() && !self.is_break(end);
         let is_prefix = starts_line && (has_letters || begins_typing) && !text.ends_with('\n');
-        let is_suffix = begins_typing && self.ends_word(index);
-        if !adds_line && !adds_last_line && !is_prefix && !is_suffix {
+        if begins_typing
+            && !adds_line
+            && let Some(left) = self.side_of_word(index, text)
+        {
+            return self.insert_after(left, text);
+        }
+        if !adds_line && !adds_last_line && !is_prefix {
             return self.replace(index, len, text);
         }
         if len > 0 {
@@ -114,15 +122,22 @@ impl Replica {
         later.take_while(|&place| self.tree.span(place).dels > 0)
     }
 
-    /// Whether a letter or a digit stands before `index`, and none behind it.
-    fn ends_word(&mut self, index: usize) -> bool {
-        let mut is_letter = |index: usize| {
-            index < self.len() && {
-                let place = self.tree.visible(index as u32);
-                self.letter_at(place).starts_with(char::is_alphanumeric)
-            }
-        };
-        index > 0 && is_letter(index - 1) && !is_letter(index)
+    /// The deleted letter behind which `text` stays in its word. There is none if it stays so in front of them.
+    fn side_of_word(&mut self, index: usize, text: &str) -> Option<Place> {
+        let before = index.checked_sub(1).map(|it| self.tree.visible(it as u32));
+        let after = (index < self.len()).then(|| self.tree.visible(index as u32));
+        let is_letter = |place: Place| self.letter_at(place).starts_with(char::is_alphanumeric);
+        let is_blank = |place: Place| self.letter_at(place).starts_with(char::is_whitespace);
+        let deleted = || self.deleted_after(before);
+        if after.is_some_and(is_letter) {
+            let is_start = !before.is_some_and(is_letter) && text.ends_with(char::is_alphanumeric);
+            return is_start.then(|| deleted().last().filter(|&it| !is_letter(it)))?;
+        }
+        // A word includes its signs, as in `Ada.[Bo.]`. For a typed blank, so does the deleted one in `Ada["Bo"]`.
+        let reach = if text.starts_with(' ') { 2 } else { 1 };
+        let continues = deleted().take(reach).take_while(|&it| !is_blank(it)).any(is_letter);
+        let is_end = continues && !is_blank(before?);
+        deleted().take_while(|&it| is_end && !self.has_break_at(it)).last()
     }
 
     fn insert_after(&mut self, left: Place, text: &str) -> Result<(), Error> {

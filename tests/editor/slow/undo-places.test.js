@@ -11,6 +11,14 @@ const CASES = [
   ["One\nTwo\n", "|Two\n|", "", "One\n|", "Three", "One\nTwo\nThree"],
   ["One\nTwo\nEnd", "|Two\n|", "", "|End", "The ", "One\nTwo\nThe End"],
   ["One\nTwo\nEnd", "|Two\n|", "", "One|", " more", "One more\nTwo\nEnd"],
+  ["Room 4, floor 2", "|, floor 2|", "", "4|", "1", "Room 41, floor 2"],
+  ["The cup and a plate.", "| and a plate|", "", "cup|", "s", "The cups and a plate."],
+  ["The cup and a plate\nEnd", "| and a plate|", "", "cup|", " of tea", "The cup of tea and a plate\nEnd"],
+  ["Call Bo.\nEnd", "|Call Bo.|", "Write to Ada.", "Ada.|", " Today.", "Call Bo. Today.\nEnd"],
+  ["On Monday we rest", "|Monday|", "Friday", "Friday|", "s", "On Mondays we rest"],
+  ['Call "Bo"\nEnd', '|"Bo"|', "Ada", "Ada|", " now", 'Call "Bo" now\nEnd'],
+  ["The big cup", "|big |", "", "|cup", "tea", "The big teacup"],
+  ["One\nFloor 2, 14\n", "|Floor 2, |", "", "|14", "3", "One\nFloor 2, 314\n"],
 ];
 
 for (const [first, old, fresh, place, typed, expected] of CASES)
