@@ -59,7 +59,11 @@ impl Replica {
     /// Applies changes made elsewhere, from [`changes_since`](Replica::changes_since),
     /// [`take_changes`](Replica::take_changes) or [`encode`](Replica::encode). They may come in any
     /// order and any number of times. Returns how the visible text changed.
+    /// No bytes are no changes, as for `take_changes`. So a store must itself notice a piece that has lost all its bytes.
     pub fn apply(&mut self, bytes: &[u8]) -> Result<Vec<Patch>, Error> {
+        if bytes.is_empty() {
+            return Ok(Vec::new());
+        }
         if encode::is_document(bytes) {
             let other = Replica::decode(bytes, self.name())?;
             return Ok(if self.is_untouched() {

@@ -7,7 +7,7 @@ use crate::check::raft::Logs;
 use crate::check::transactions::{Example, Workload};
 use crate::check::workloads::{Folder, examine_folder};
 use crate::check::{Budget, CheckOptions, Examination, Extras, FORMS, Kind, Limits, examine_file};
-use js_sys::{Date, Function, Object, Reflect, Uint8Array};
+use js_sys::{ArrayBuffer, Date, Function, Object, Reflect, Uint8Array};
 use serde::Deserialize;
 use serde::de::{IntoDeserializer, value};
 use serde_json::{Value, json};
@@ -30,7 +30,7 @@ export interface CheckOptions {
   consistency?: string | null; anomalies?: string | null; allow?: string | null; progress?: (done: number) => void;
 }
 /** The files of a folder, by their paths in it. */
-export type FolderFiles = Record<string, Uint8Array | string | undefined>;"#;
+export type FolderFiles = Record<string, Uint8Array | ArrayBuffer | string | undefined>;"#;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -103,7 +103,7 @@ pub fn check(
 /// As `check`; or the file is in another encoding.
 #[wasm_bindgen(js_name = checkFile, unchecked_return_type = "Judgement")]
 pub fn check_file(
-    bytes: Vec<u8>,
+    #[wasm_bindgen(unchecked_param_type = "Uint8Array | ArrayBuffer | number[]")] bytes: Vec<u8>,
     #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
     judge_with(options, |terms, extras, on_progress| {
@@ -145,6 +145,7 @@ fn bytes_in(files: &JsValue, path: &str) -> Result<Option<Vec<u8>>, InvalidValue
     if file.is_undefined() {
         return Ok(None);
     }
+    let file = if file.has_type::<ArrayBuffer>() { Uint8Array::new(&file).into() } else { file };
     let bytes = file.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
     let bytes = bytes.or_else(|| file.as_string().map(String::into_bytes));
     bytes.map(Some).ok_or_else(|| wrong(path, "a Uint8Array or a string"))

@@ -61,7 +61,7 @@ struct WebConflict<'a> {
 #[wasm_bindgen(js_class = TextReplica)]
 impl WebTextReplica {
     /// Gives the same text as `replace`. Lines that it adds or deletes merge as whole lines, whichever keys made the edit.
-    /// The text is UTF-8, as for `replaceWithUtf8`.
+    /// The text is UTF-8, as for `replaceWithUtf8`. The npm package also takes a string.
     ///
     /// # Errors
     /// As for `replaceWithUtf8`.

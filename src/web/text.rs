@@ -153,7 +153,11 @@ impl WebTextReplica {
     /// When the bytes are damaged or are not a whole document.
     #[doc(hidden)]
     #[wasm_bindgen(js_name = decode)]
-    pub fn open(bytes: &[u8], name: Option<String>) -> Result<WebTextReplica, JsError> {
+    pub fn open(
+        #[wasm_bindgen(unchecked_param_type = "Uint8Array | ArrayBuffer | number[]")]
+        bytes: &[u8],
+        name: Option<String>,
+    ) -> Result<WebTextReplica, JsError> {
         let replica = LazyReplica::decode(bytes, name_or_random(name)?).map_err(wrong)?;
         Ok(WebTextReplica::of(replica))
     }
@@ -234,7 +238,7 @@ impl WebTextReplica {
     }
 
     /// Applies changes or a whole document made elsewhere, in any order and any number of times.
-    /// Returns how the text changed.
+    /// Returns how the text changed. The empty result of `takeChanges` changes nothing.
     ///
     /// # Errors
     /// When the bytes are damaged or say something impossible; the replica is as it was.

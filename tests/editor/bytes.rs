@@ -253,7 +253,8 @@ fn damaged_bytes_are_refused_and_change_nothing() {
                 assert!(reader.apply(&bytes).is_err(), "byte {at}, bit {bit}");
             }
             assert!(Replica::decode(&sound[..at], ReplicaId(2)).is_err());
-            assert!(reader.apply(&sound[..at]).is_err());
+            // No bytes are what `take_changes` returns without changes.
+            assert_eq!(reader.apply(&sound[..at]).ok(), (at == 0).then(Vec::new));
         }
     }
     assert_eq!(reader.text(), "mine");

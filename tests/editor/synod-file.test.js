@@ -58,3 +58,8 @@ test("another file under such a name is refused, and not imported as a text", as
     bad: true,
   });
 });
+
+test("a file with an empty document is damaged", async () => {
+  const packed = await packText({ ...file, document: new Uint8Array() });
+  await assert.rejects(unpackText(await bytesOf(packed)), /missing or invalid/);
+});

@@ -41,6 +41,10 @@ test("stored payloads open", () => {
   assert.deepEqual(unseal(reader, "signal", payloadOf("signal")), { hello: true });
 });
 
+test("an empty piece of an update is invalid", () => {
+  assert.throws(() => new RoomCopy().apply({ changes: [new Uint8Array()], annotations: "[]" }));
+});
+
 test("a snapshot keeps changes that wait for a lost record", () => {
   const [copy, next] = [new RoomCopy(), new RoomCopy()];
   copy.apply(unseal(reader, "record", payloadOf("record")));

@@ -1,4 +1,5 @@
 // The checker's functions, with clear errors for a history of the wrong type. The wasm bindings would misread it.
+import { bytesOf } from "../lib/bytes.js";
 
 /** @param {Pick<typeof import("../pkg/check.js"), "check" | "checkFile">} wasm */
 export const checks = (wasm) => ({
@@ -10,8 +11,9 @@ export const checks = (wasm) => ({
     );
   },
   /** @type {typeof wasm.checkFile} */
-  checkFile(bytes, options) {
-    if (ArrayBuffer.isView(bytes) || Array.isArray(bytes)) return wasm.checkFile(bytes, options);
+  checkFile(file, options) {
+    const bytes = bytesOf(file);
+    if (bytes) return wasm.checkFile(bytes, options);
     throw new TypeError("checkFile takes the bytes of a file as a Uint8Array, such as readFileSync(path).");
   },
 });

@@ -12,6 +12,8 @@ export class TabSync extends BareSync {
    * @param {import("../pkg/text.js").TabAnnotations | null} [annotations] replaces the journal
    */
   constructor(replica, channel, hooks, annotations) {
+    // The bindings would read each number as the same empty name.
+    if (typeof channel !== "string") throw new TypeError("TabSync: the channel must be a string");
     const journal = annotations === undefined ? journalOf(replica) : null;
     journal?.record();
     super(replica, channel, hooks, journal ?? annotations);

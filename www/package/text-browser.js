@@ -1,7 +1,10 @@
 // `synod/text` for bundlers: the text type alone. A top-level `await` here would break bundles that are no ES modules.
-import start from "../pkg/text.js";
+import { guardText } from "../lib/text-arguments.js";
+import start, { TabSync as BareSync, TextReplica } from "../pkg/text.js";
 
-export { TextReplica } from "../pkg/text.js";
+guardText(TextReplica, BareSync);
+
+export { TextReplica };
 export { TabSync } from "./tab-sync.js";
 
 /** @type {typeof import("./text.js").init} */

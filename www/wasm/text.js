@@ -1,7 +1,10 @@
 // The only file that imports the wasm module of the text types, for the editor and the lab.
 
 import { once } from "../lib/once.js";
+import { guardText } from "../lib/text-arguments.js";
 import start, { TabSync, TextLab, TextReplica, labAlgorithms } from "../pkg/text.js";
+
+guardText(TextReplica, TabSync);
 
 export { TextLab, labAlgorithms };
 export const { siteName } = TextLab;

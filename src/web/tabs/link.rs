@@ -169,7 +169,7 @@ impl Link {
             return self.ignore(Ignored::Invalid);
         }
         if let Some(changes) = &message.changes
-            && !self.apply(changes, data)?
+            && (changes.is_empty() || !self.apply(changes, data)?)
         {
             return self.ignore(Ignored::Invalid);
         }

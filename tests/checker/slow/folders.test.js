@@ -17,7 +17,7 @@ import { OUTSIDE } from "../../../tools/public-data.js";
 import { answer } from "../../../www/features/histories/answer.js";
 import { readFolder } from "../../../www/features/histories/folder.js";
 import { headline, objectWords, summary } from "../../../www/features/histories/words.js";
-import { checkFolder } from "../../../www/package/node.js";
+import { checkFile, checkFolder } from "../../../www/package/node.js";
 import { findProgram } from "../../relay/program.js";
 
 const PROGRAM = await findProgram();
@@ -226,4 +226,13 @@ test("the package refuses files that are neither bytes nor text", () => {
   assert.throws(() => checkFolder("t", null), { name: "HistoryError", path: "files" });
   assert.throws(() => checkFolder("t", { "history.edn": 7 }), { path: "history.edn" });
   assert.equal(checkFolder("g-set/1", { "history.edn": LAGGING_SET }).verdict, "yes");
+});
+
+test("the package takes a file as an ArrayBuffer", () => {
+  const bytes = new TextEncoder().encode(
+    "{:type :invoke, :f :read, :process 0}\n{:type :ok, :f :read, :value 2, :process 0}",
+  );
+  assert.equal(checkFile(bytes.buffer).linearizable, checkFile(bytes).linearizable);
+  const judged = (file) => checkFolder("register/1", { "history.edn": file }).linearizable;
+  assert.equal(judged(bytes.buffer), judged(bytes));
 });

@@ -311,3 +311,10 @@ test("a restore asks about Bob's words although Ann has moved them", () => {
   assert.deepEqual(restoreKeeping(ann, first), { Bob: THREE });
   assert.equal(read(ann), THREE + ONE + TWO);
 });
+
+test("an empty piece of the storage counts as damaged", () => {
+  const [text, other] = [editor(), editor()];
+  write(other, ONE);
+  assert.equal(text.takeAll([new Uint8Array(), other.replica.encode()]), 1);
+  assert.equal(read(text), ONE);
+});

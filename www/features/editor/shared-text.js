@@ -362,6 +362,8 @@ export class SharedText {
 
   /** Applies others' changes, and stores them soon. @param {Uint8Array} changes @param {Exclude<Origin, "own">} [origin] */
   takeIn(changes, origin = "relay") {
+    // The replica would take it as no changes, but nobody stores or sends those.
+    if (changes.length === 0) throw new Error("the changes are empty");
     if (this.held) {
       this.held.push([changes, origin]);
       return;

@@ -70,6 +70,7 @@ export async function unpackText(bytes) {
   const isValid =
     typeof title === "string" &&
     typeof document === "string" &&
+    document.length > 0 &&
     document.length % 4 === 0 &&
     !/[^A-Za-z0-9+/]/.test(document.replace(/==?$/, "")) &&
     Array.isArray(authors) &&

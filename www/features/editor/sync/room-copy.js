@@ -25,7 +25,8 @@ export class RoomCopy {
   apply(update) {
     const { changes, annotations } = fieldsOf(update);
     const entries = JSON.parse(String(annotations));
-    const hasChanges = Array.isArray(changes) && changes.every((each) => each instanceof Uint8Array);
+    const hasChanges =
+      Array.isArray(changes) && changes.every((each) => each instanceof Uint8Array && each.length > 0);
     if (!hasChanges || !Array.isArray(entries) || !entries.every(isEntry))
       throw new TypeError("invalid update");
     for (const each of changes) {
