@@ -3,6 +3,7 @@
 use super::answer::{Answers, Finding};
 use super::any::{Position, Reading};
 use super::error::PositionError;
+use super::names::ALL_NODES;
 use serde::Serialize;
 use std::fmt;
 use std::mem::discriminant;
@@ -62,7 +63,7 @@ impl Analysis {
         };
         writeln!(f, "The text is read as:")?;
         text.lines().take(lines_above).try_for_each(|line| writeln!(f, "  {line}"))?;
-        let rows = || text.lines().skip(lines_above).enumerate();
+        let rows = || text.lines().skip(lines_above).filter(|it| *it != ALL_NODES).enumerate();
         let width = rows().map(|(node, _)| names.subject(node).chars().count()).max();
         for (node, line) in rows() {
             let (name, width) = (names.subject(node) + ":", width.unwrap_or(0) + 1);

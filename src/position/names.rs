@@ -2,6 +2,24 @@
 
 use crate::base::words::{joined, listed};
 use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::str::FromStr;
+
+/// A comment which tells the reader that no line is a title. `www/common/position/sheet.js` writes it too.
+pub(super) const ALL_NODES: &str = "# Each line is a node.";
+
+/// Writes the lines of a position, and then [`ALL_NODES`] if they would not read back without it, as `Servers: 3` does not.
+pub(super) fn write_readable<P: FromStr + PartialEq>(
+    f: &mut fmt::Formatter<'_>,
+    position: &P,
+    lines: &str,
+) -> fmt::Result {
+    f.write_str(lines)?;
+    match lines.parse::<P>() {
+        Ok(read) if read == *position => Ok(()),
+        _ => writeln!(f, "{ALL_NODES}"),
+    }
+}
 
 /// The names that the user has typed, one for each node. A node without a name goes by its number, from 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

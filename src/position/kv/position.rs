@@ -3,10 +3,10 @@
 use crate::base::words::joined;
 use crate::position::error::PositionError;
 use crate::position::limits::{NODES_MAX, VERSIONS_MAX, WRITERS_MAX, check_nodes, check_word};
-use crate::position::names::Names;
+use crate::position::names::{Names, write_readable};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use std::fmt;
+use std::fmt::{self, Write as _};
 
 /// The replicas of one key. It is within the [limits](crate::position::limits). Its vectors need not come from a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -182,12 +182,13 @@ impl fmt::Display for Version {
 /// Writes the text that reads back as this position.
 impl fmt::Display for Position {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "R = {}", self.r)?;
+        let mut text = String::new();
+        writeln!(text, "R = {}", self.r)?;
         for (node, versions) in self.replicas.iter().enumerate() {
             let versions =
                 if versions.is_empty() { "-".to_owned() } else { joined(versions, "; ") };
-            writeln!(f, "{}{versions}", self.names.label(node))?;
+            writeln!(text, "{}{versions}", self.names.label(node))?;
         }
-        Ok(())
+        write_readable(f, self, &text)
     }
 }

@@ -5,9 +5,9 @@ use super::votes::distinct;
 use crate::base::words::joined;
 use crate::position::error::PositionError;
 use crate::position::limits::{NODES_MAX, NODES_MIN, check_nodes, check_word, quoted};
-use crate::position::names::Names;
+use crate::position::names::{Names, write_readable};
 use serde::{Deserialize, Serialize, Serializer};
-use std::fmt;
+use std::fmt::{self, Write as _};
 use std::str::FromStr;
 
 /// The most ballots in typed events. A run has two steps for each.
@@ -242,15 +242,16 @@ impl fmt::Display for Acceptor {
 /// Writes the text that reads back as this position.
 impl fmt::Display for Position {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut text = String::new();
         for (node, acceptor) in self.acceptors.iter().enumerate() {
             // Without a name, the first event could be taken for one.
             let name = self.names.typed(node).map_or(format!("Node {node}"), str::to_owned);
             match self.events.get(node).map(Vec::as_slice) {
-                None => writeln!(f, "{}{acceptor}", self.names.label(node)),
-                Some([]) => writeln!(f, "{name}: -"),
-                Some(events) => writeln!(f, "{name}: {}", joined(events, " ")),
+                None => writeln!(text, "{}{acceptor}", self.names.label(node)),
+                Some([]) => writeln!(text, "{name}: -"),
+                Some(events) => writeln!(text, "{name}: {}", joined(events, " ")),
             }?;
         }
-        Ok(())
+        write_readable(f, self, &text)
     }
 }

@@ -4,9 +4,9 @@ use super::details::Details;
 use crate::base::words::{flag, joined};
 use crate::position::error::PositionError;
 use crate::position::limits::{ENTRIES_MAX, NODES_MAX, NODES_MIN, TERM_MAX, check_nodes};
-use crate::position::names::Names;
+use crate::position::names::{Names, write_readable};
 use serde::{Deserialize, Serialize};
-use std::fmt;
+use std::fmt::{self, Write as _};
 
 /// The logs of a Raft cluster. It is within the [limits](crate::position::limits), but need not be possible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -117,6 +117,7 @@ impl TryFrom<Unchecked> for Position {
 /// Writes the text that reads back as this position.
 impl fmt::Display for Position {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut text = String::new();
         for (node, log) in self.logs.iter().enumerate() {
             let entry =
                 |(term, index)| format!("{term}{}", "'".repeat(self.details.primes(node, index)));
@@ -127,12 +128,12 @@ impl fmt::Display for Position {
                 term if could_be_two_entries(&self.logs, node) => format!("[{term}]"),
                 terms => terms,
             };
-            write!(f, "{}{terms}", self.names.label(node))?;
+            write!(text, "{}{terms}", self.names.label(node))?;
             if let Some(term) = self.details.current_term(node) {
-                write!(f, " currentTerm={term}")?;
+                write!(text, " currentTerm={term}")?;
             }
-            writeln!(f, "{}", flag(self.is_down(node), "down"))?;
+            writeln!(text, "{}", flag(self.is_down(node), "down"))?;
         }
-        Ok(())
+        write_readable(f, self, &text)
     }
 }

@@ -2,6 +2,7 @@
 
 use super::lines::{Kind, Line};
 use super::name::{Grammar, Row, Style};
+use super::opening::Mode;
 use super::signs;
 use super::table::Table;
 use super::words::{NOTHING, TITLE, Vocabulary, first_word, words};
@@ -38,8 +39,8 @@ pub(super) fn are_in(lines: &[Line]) -> bool {
 }
 
 /// Returns the position, and notes on what was left out or assumed.
-pub(super) fn read(lines: &[Line]) -> Result<(Position, Vec<String>), PositionError> {
-    let mut table = Table::read(lines, &GRAMMAR)?;
+pub(super) fn read(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), PositionError> {
+    let mut table = Table::read(lines, &GRAMMAR, mode)?;
     table.refuse_later_indexes()?;
     let events = table.map(|row| events(&row.body))?;
     let note = "Each “p” is taken as a promise, and each “a” as a vote. Leave out a message that \

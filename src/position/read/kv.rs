@@ -2,6 +2,7 @@
 
 use super::lines::{Kind, Line, TAB, lines};
 use super::name::Grammar;
+use super::opening::Mode;
 use super::series::read_or_find;
 use super::signs::{self, CLOSING, OPENING, SEPARATORS};
 use super::table::Table;
@@ -26,11 +27,15 @@ pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), P
     let mut lines = Vec::from_iter(lines(text, None)?.into_iter().flat_map(equations));
     let sizes: Vec<Size> = lines.iter().filter_map(sizes_in).flatten().collect();
     lines.retain(|line| sizes_in(line).is_none());
-    read_or_find(&lines, &GRAMMAR, |lines| read_lines(lines, &sizes))
+    read_or_find(&lines, &GRAMMAR, |lines, mode| read_lines(lines, mode, &sizes))
 }
 
-fn read_lines(lines: &[Line], sizes: &[Size]) -> Result<(Position, Vec<String>), PositionError> {
-    let mut table = Table::read(lines, &GRAMMAR)?;
+fn read_lines(
+    lines: &[Line],
+    mode: Mode,
+    sizes: &[Size],
+) -> Result<(Position, Vec<String>), PositionError> {
+    let mut table = Table::read(lines, &GRAMMAR, mode)?;
     table.refuse_later_indexes()?;
     let mut replicas = table.map(|row| versions(&row.body))?;
     let r = check_sizes(sizes, replicas.len())?;

@@ -3,11 +3,12 @@
 use super::signs::without_pairs;
 use crate::position::error::PositionError;
 use crate::position::limits::TEXT_MAX;
+use crate::position::names::ALL_NODES;
 
 /// Ends a cell of a table. A bar between cells becomes a tab too.
 pub(super) const TAB: char = '\t';
 
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) struct Line {
     /// Its place in the text, from 1.
     pub number: usize,
@@ -27,6 +28,8 @@ pub(super) enum Kind {
     Dashes,
     /// A border of a table or of a block of code.
     Border,
+    /// The comment [`ALL_NODES`].
+    AllNodes,
 }
 
 /// Returns the lines without comments. A position on one line is split at `/`, or else at `other_separator`.
@@ -97,7 +100,8 @@ fn plain_sign(sign: char) -> Option<char> {
 fn line(number: usize, raw: &str) -> Option<Line> {
     let text = without_comment(raw);
     if text.len() < raw.len() && text.trim().is_empty() {
-        return None;
+        let mark = Line { number, text: String::new(), kind: Kind::AllNodes };
+        return (raw.trim() == ALL_NODES).then_some(mark);
     }
     let text = without_pairs(&without_pairs(text, "\""), "'");
     let kind = kind_of(&text);

@@ -13,6 +13,16 @@ use super::words::{
 };
 use crate::position::limits::{NODES_MIN, quoted};
 
+/// What the reader does with a line that has two readings.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Mode {
+    /// It fails, so that the next attempt can leave out a caption, or find a node in a title.
+    #[default]
+    Strict,
+    /// It takes the plain reading, and a note says so. Stored texts rely on that.
+    Lenient,
+}
+
 pub(super) enum Opening {
     Title,
     /// A row that numbers the columns.
@@ -30,7 +40,7 @@ pub(super) struct Candidate<'a> {
 }
 
 impl Candidate<'_> {
-    pub(super) fn classify(&self, grammar: &Grammar) -> Result<Opening, String> {
+    pub(super) fn classify(&self, grammar: &Grammar, mode: Mode) -> Result<Opening, String> {
         if self.names_columns(grammar) {
             let cause = match self.below {
                 [] => "This line seems to have several nodes.",
@@ -54,21 +64,26 @@ impl Candidate<'_> {
                 _ => is_prose(self.text) || has_title_word,
             };
             let is_title = is_title && (has_title_word || !self.may_have_data(grammar));
-            // As in `The logs are S1: 1,` above S2 to S5.
+            // As in `The logs are S1: 1,` above S2 to S5. `Without S1: who can win?` has no node.
             let is_next = |it: Member| {
                 let next = format!("{}{}", it.stem, it.id.saturating_add(1));
+                let rest = &self.text[it.body..];
+                let is_remark =
+                    is_prose(rest) && words(rest).count() > 1 && !has_row_of_numbers(rest);
                 below.first().is_some_and(|row| row.name.eq_ignore_ascii_case(&next))
+                    && (mode == Mode::Strict || !is_remark)
             };
             let is_title = is_title && !members_in(self.text).any(is_next);
             return Ok(if is_title { Opening::Title } else { Opening::Node });
         }
         // `Midterm 2019, problem 2` would be a promise and a vote.
         let is_dated = row.style == Style::Bare && is_date(&row.body) && is_prose(self.text);
-        let is_dated = is_dated && !below.iter().any(|it| is_date(&it.body));
+        let is_dated =
+            is_dated && mode == Mode::Strict && !below.iter().any(|it| is_date(&it.body));
         if is_heading(row) || is_dated || has_title_word && row.style != Style::Marked {
             return Ok(Opening::Title);
         }
-        match is_stray(row, below) {
+        match is_stray(row, below, mode) {
             true if below.iter().all(|other| other.style != row.style) => Ok(Opening::Title),
             true => Err(title_or_node(self.text, grammar)),
             false if self.may_be_header() => Err(title_or_node(self.text, grammar)),
@@ -147,22 +162,22 @@ impl Candidate<'_> {
 }
 
 /// Whether a row that can be read may still be a caption: its name is unlike the others, and at most a number follows.
-pub(super) fn is_stray(row: &Row, all: &[Row]) -> bool {
+pub(super) fn is_stray(row: &Row, all: &[Row], mode: Mode) -> bool {
+    let others = || all.iter().filter(|other| !std::ptr::eq(*other, row));
+    let is_bare = row.style == Style::Bare;
     // `Why?` would be an acceptor with an open promise.
-    if is_lone_number(row, all)
-        || row.style == Style::Bare
-            && row.body == "?"
-            && is_prose(&row.name)
-            && !shares_stem(row, all)
-    {
+    let is_question = is_bare && row.body == "?" && is_prose(&row.name) && !shares_stem(row, all);
+    // `Servers: 3` and `Next term: 4` show that they are captions. `Observer: 1` does not.
+    let is_plain_caption = words(&row.name).any(is_label) && is_number(row.body.trim())
+        || is_bare && (row.body.contains(':') || others().all(|it| it.style != row.style));
+    if (is_lone_number(row, all) || is_question) && (mode == Mode::Strict || is_plain_caption) {
         return true;
     }
-    let is_bare_number = row.style == Style::Bare && words(&row.body).count() == 1;
+    let is_bare_number = is_bare && words(&row.body).count() == 1;
     let is_thin = row.style != Style::Unnamed && (row.is_blank() || is_bare_number);
     if !is_thin || has_node_word(row) || shares_stem(row, all) {
         return false;
     }
-    let others = || all.iter().filter(|other| !std::ptr::eq(*other, row));
     let is_short = |row: &Row| row.stem().is_none_or(|stem| stem.chars().count() < 3);
     let is_in_series = |it: &Row| it.name.is_empty() || has_node_word(it) || shares_stem(it, all);
     if is_short(row) {
@@ -193,11 +208,15 @@ fn is_lone_number(row: &Row, all: &[Row]) -> bool {
 pub(super) fn is_caption(row: &Row) -> bool {
     let all = || words(&row.name).chain(words(&row.body));
     let is_title = TITLE.has(&row.name) && row.style == Style::Bare;
-    let has_label = is_title || all().any(|it| OTHER_STATE.has(it) || counts_nodes(it));
+    let has_label = is_title || all().any(is_label);
     // `Leader term: 4` is about a node, and `Leader: term 4` is one.
     let is_node =
         has_node_word(row) && !(row.style == Style::Bare && row.body.contains([':', '=']));
     has_label && all().filter(|it| has_digit(it)).count() == 1 && !is_node
+}
+
+fn is_label(word: &str) -> bool {
+    OTHER_STATE.has(word) || counts_nodes(word)
 }
 
 fn counts_nodes(word: &str) -> bool {

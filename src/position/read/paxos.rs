@@ -3,6 +3,7 @@
 use super::events;
 use super::lines::{Line, lines};
 use super::name::{Grammar, Row, Style};
+use super::opening::Mode;
 use super::series::read_or_find;
 use super::signs::{self, SEPARATORS};
 use super::table::{Table, shown};
@@ -74,11 +75,11 @@ pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), P
     read_or_find(&lines, grammar, read_lines)
 }
 
-fn read_lines(lines: &[Line]) -> Result<(Position, Vec<String>), PositionError> {
+fn read_lines(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), PositionError> {
     if events::are_in(lines) {
-        return events::read(lines);
+        return events::read(lines, mode);
     }
-    let mut table = Table::read(lines, &GRAMMAR)?;
+    let mut table = Table::read(lines, &GRAMMAR, mode)?;
     table.refuse_later_indexes()?;
     let columns = columns_of(&table)?;
     if let Some(header) = table
@@ -154,6 +155,11 @@ fn columns_of(table: &Table) -> Result<Vec<Field>, PositionError> {
     };
     let column =
         bare.clone().map(|it| &it.0).find(|it| Field::of_column(it).is_none() && !is_promise(it));
+    // `3 A@2` and `promised=3` in one column say themselves what they are, and so what a `3` below them is.
+    let is_plain = |row: &Row| {
+        signs::items(&row.body).len() != 1 && (own.len() == 1 || row.body.contains('='))
+    };
+    let column = column.filter(|_| table.mode == Mode::Strict || !table.rows.iter().any(is_plain));
     let unknown = unknown.next().zip(table.rows.iter().find(is_ambiguous));
     if let Some((label, row)) = unknown.or(column.zip(table.rows.first())) {
         let cause = format!(

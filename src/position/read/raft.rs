@@ -3,7 +3,7 @@
 use super::lines::{Line, lines};
 use super::log::{GRAMMAR, Log, has_term_letter, hole, is_variable};
 use super::name::{Row, Style};
-use super::opening::has_row_of_numbers;
+use super::opening::{Mode, has_row_of_numbers};
 use super::series::read_or_find;
 use super::signs::SEPARATORS;
 use super::table::Table;
@@ -20,8 +20,8 @@ pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), P
     read_or_find(&lines(text, Some(";"))?, &GRAMMAR, read_lines)
 }
 
-fn read_lines(lines: &[Line]) -> Result<(Position, Vec<String>), PositionError> {
-    let mut table = Table::read(lines, &GRAMMAR)?;
+fn read_lines(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), PositionError> {
+    let mut table = Table::read(lines, &GRAMMAR, mode)?;
     let mut logs = table.map(|row| Log::read(&row.body))?;
     check_header(&table)
         .and_then(|()| check_label(&logs, &table))
@@ -175,7 +175,8 @@ fn names_pairs(logs: &[Log], table: &Table) -> bool {
         let all = Vec::from_iter(words(&table.titles).filter(|word| !fillers.has(word)));
         let has = |pair: &[&str], end| pair.iter().any(|word| word.ends_with(end));
         let is_pair = |it| has(it, "term") && (has(it, "index") || has(it, "length"));
-        all.windows(2).any(is_pair) && !table.titles.contains("index 1")
+        let is_of_each = table.mode == Mode::Lenient && table.titles.contains("each index");
+        all.windows(2).any(is_pair) && !table.titles.contains("index 1") && !is_of_each
     };
     let are_tuples = table.rows.iter().any(|row| row.body.contains(['(', '<']));
     let says_last = table.titles.contains("last entr") || table.titles.contains("last log");

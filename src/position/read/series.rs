@@ -9,24 +9,46 @@
 
 use super::lines::{Kind, Line, TAB};
 use super::name::{Grammar, Row, Style};
-use super::opening::{has_node_word, has_row_of_numbers, is_caption, is_prose, title_or_node};
+use super::opening::{
+    Mode, has_node_word, has_row_of_numbers, is_caption, is_prose, title_or_node,
+};
 use super::signs::{CLOSING, OPENING};
 use super::table::LINES_MAX;
 use super::words::{DOWN, NODE, ROLE, Vocabulary, first_word, has_digit, is_number, words};
 use crate::position::error::PositionError;
 use crate::position::limits::NODES_MIN;
+use std::cmp::Ordering;
 
-/// Reads the lines as they are. If that fails, reads the nodes that stand among other words.
+/// Reads the lines as they are, or else the nodes that stand among other words, or else the lines leniently. The order must
+/// stay, because a text can pass several attempts with different nodes.
 pub(super) fn read_or_find<T>(
     lines: &[Line],
     grammar: &Grammar,
-    read: impl Fn(&[Line]) -> Result<T, PositionError>,
+    read: impl Fn(&[Line], Mode) -> Result<T, PositionError>,
 ) -> Result<T, PositionError> {
-    read(lines).or_else(|error| match rearranged(lines, grammar) {
-        Ok(lines) => read(&lines),
-        // About a whole line, the reader's own message says more.
-        Err(it) if error.line == Some(it.number) && lines.contains(&it) => Err(error),
-        Err(it) => Err(PositionError::at_line(it.number, title_or_node(&it.text, grammar))),
+    if let Ok(found) = read(lines, Mode::Strict) {
+        return Ok(found);
+    }
+    let pieces = rearranged(lines, grammar);
+    if let Some(found) = pieces.as_ref().ok().and_then(|it| read(it, Mode::Strict).ok()) {
+        return Ok(found);
+    }
+    // The first cause counts, unless the search has got past it, or has had to take a line apart.
+    read(lines, Mode::Lenient).map_err(|first| {
+        let has_read_rows = pieces.is_ok();
+        let Err(later) = pieces.and_then(|it| read(&it, Mode::Lenient)) else { return first };
+        let series = series(lines);
+        let members = |error: &PositionError| {
+            let is_there = |it: &&(usize, Member)| Some(lines[it.0].number) == error.line;
+            Vec::from_iter(series.iter().filter(is_there).map(|it| it.1.start))
+        };
+        let is_mixed = |error| members(error).iter().any(|start| *start > 0);
+        let is_past = match later.line.cmp(&first.line) {
+            Ordering::Less => has_read_rows || is_mixed(&later),
+            Ordering::Equal => false,
+            Ordering::Greater => has_read_rows || members(&first).is_empty(),
+        };
+        if is_past || is_mixed(&first) { later } else { first }
     })
 }
 
@@ -38,7 +60,7 @@ pub(super) struct Member {
     pub id: u32,
     /// Where the name and the body begin in the line.
     start: usize,
-    body: usize,
+    pub body: usize,
 }
 
 /// The member whose name ends this text. A remark may follow the name, as in `S1 (leader)`.
@@ -88,15 +110,21 @@ fn series(lines: &[Line]) -> Vec<(usize, Member)> {
     all().filter(|(_, it)| first.is_some_and(|first| is_in(&first.stem, it))).collect()
 }
 
-/// Gives each member a line. The error is a piece of text that can neither be read nor be left out.
-fn rearranged(lines: &[Line], grammar: &Grammar) -> Result<Vec<Line>, Line> {
+/// Gives each member a line. Fails at a piece of text that can neither be read nor be left out.
+fn rearranged(lines: &[Line], grammar: &Grammar) -> Result<Vec<Line>, PositionError> {
     let (series, mut result, mut seen) = (series(lines), Vec::new(), 0);
     for (at, line) in lines.iter().enumerate() {
         let text = line.text.as_str();
         let piece = |text: &str, kind| Line { text: text.to_owned(), kind, ..*line };
+        let doubt = |text: &str| PositionError::at_line(line.number, title_or_node(text, grammar));
+        // Only a new sentence behind a name can be a title. Otherwise the fault is in the node.
+        let fault_in = |rest: &str, piece: &str| match (grammar.check)(rest) {
+            Err(cause) if !rest.contains(". ") => PositionError::at_line(line.number, cause),
+            _ => doubt(piece),
+        };
         let left_over = |text: &str, is_inside| {
             let kind = kind_of(text, is_inside, &series, grammar);
-            kind.map(|kind| piece(text, kind)).ok_or_else(|| piece(text, Kind::Text))
+            kind.map(|kind| piece(text, kind)).ok_or_else(|| doubt(text))
         };
         let here = Vec::from_iter(series.iter().filter(|it| it.0 == at).map(|it| &it.1));
         let before = here.first().map_or(text, |it| &text[..it.start]);
@@ -111,7 +139,7 @@ fn rearranged(lines: &[Line], grammar: &Grammar) -> Result<Vec<Line>, Line> {
             // In `S1 = S2 = 1 2`, S1 is not empty.
             let is_last = end == text.len();
             let rest = text.get(member.body..end).filter(|it| is_last || !it.trim().is_empty());
-            let rest = rest.ok_or_else(|| piece(text, Kind::Text))?;
+            let rest = rest.ok_or_else(|| fault_in(&text[member.body..], text))?;
             // In `1, crashed S3: 1`, the word belongs to the next name.
             let is_lead = |word: &str| !is_last && word.trim().chars().all(char::is_alphabetic);
             let lead = rest.rsplit_once(", ").filter(|it| is_lead(it.1) && is_prose(it.1));
@@ -124,15 +152,14 @@ fn rearranged(lines: &[Line], grammar: &Grammar) -> Result<Vec<Line>, Line> {
                 continue;
             }
             // The rest of a mistyped log must not become a node, as `(add) 9` would in `S1: 8x(add) 9`.
-            match left_over(tail, is_inside)? {
-                it if it.kind == Kind::Text && !tail.contains([':', '=']) => return Err(it),
-                it => result.push(it),
-            }
+            let kept = left_over(tail, is_inside).ok();
+            let kept = kept.filter(|it| it.kind != Kind::Text || tail.contains([':', '=']));
+            result.push(kept.ok_or_else(|| fault_in(rest, tail))?);
         }
         // As in `matchIndex: S1=3, S2=2, S3=2`.
         let is_known = words(before).any(|it| Vocabulary("given logs promises promised").has(it));
         if are_bare && is_prose(before) && !is_known {
-            return Err(piece(before, Kind::Text));
+            return Err(doubt(before));
         }
     }
     Ok(result)

@@ -1,10 +1,13 @@
 //! Finds the lines that describe nodes, and their names.
 
+use super::doubts;
 use super::lines::{Kind, Line, TAB};
 use super::name::{Grammar, Row, Style};
-use super::opening::{Candidate, Opening, is_prose, is_sentence, is_stray, title_or_node};
+use super::opening::{Candidate, Mode, Opening, is_prose, is_sentence, is_stray, title_or_node};
 use super::signs;
-use super::words::{DOWN, NODE, OTHER_STATE, ROLE, TITLE, counts_up, first_word, has_digit, words};
+use super::words::{
+    DOWN, INDEX, NODE, OTHER_STATE, ROLE, TITLE, counts_up, first_word, has_digit, words,
+};
 use crate::base::printable;
 use crate::base::words::flag;
 use crate::position::error::PositionError;
@@ -26,17 +29,44 @@ pub(super) struct Table {
     pub later_indexes: Option<(usize, Vec<u32>)>,
     /// What was left out or assumed, in sentences.
     pub notes: Vec<String>,
+    pub mode: Mode,
+    /// The lines that are left out, and could be nodes.
+    left_out: Vec<Line>,
 }
 
 impl Table {
-    pub(super) fn read(lines: &[Line], grammar: &Grammar) -> Result<Table, PositionError> {
+    pub(super) fn read(
+        lines: &[Line],
+        grammar: &Grammar,
+        mode: Mode,
+    ) -> Result<Table, PositionError> {
         let texts: Vec<&Line> = lines.iter().filter(|line| line.kind == Kind::Text).collect();
         if let Some(line) = texts.get(LINES_MAX) {
             let cause = format!("A position has at most {LINES_MAX} lines, one for each node.");
             return Err(PositionError::at_line(line.number, cause));
         }
-        let mut table = Table::default();
-        let start = table.read_opening(lines, &texts, grammar)?;
+        let mut table = Table { mode, ..Table::default() };
+        if let Some(rows) = declared_rows(lines, &texts) {
+            table.rows = rows;
+            table.number_repeated_names();
+            return Ok(table);
+        }
+        table.find_rows(lines, &texts, grammar)?;
+        table.number_repeated_names();
+        table.notes.extend(doubts::outside_series(&table.rows));
+        let notes =
+            table.left_out.iter().filter_map(|it| doubts::with_cells(it, &table.rows, grammar));
+        table.notes.extend(notes);
+        Ok(table)
+    }
+
+    fn find_rows(
+        &mut self,
+        lines: &[Line],
+        texts: &[&Line],
+        grammar: &Grammar,
+    ) -> Result<(), PositionError> {
+        let start = self.read_opening(lines, texts, grammar)?;
         if start == texts.len() {
             let cause =
                 format!("There is no node. Write one line for each, as in “{}”.", grammar.example);
@@ -45,21 +75,20 @@ impl Table {
         }
         let first = lines.iter().position(|line| line == texts[start]);
         for (at, line) in lines.iter().enumerate().filter(|(_, it)| it.kind == Kind::Unread) {
-            table.notes.push(not_read(line.number, &line.text));
-            table.titles += &(line.text.to_lowercase() + "\n");
+            self.notes.push(not_read(line.number, &line.text));
+            self.left_out.push(line.clone());
+            self.titles += &(line.text.to_lowercase() + "\n");
             if Some(at) < first && texts[..start].iter().all(|it| it.number < line.number) {
-                table.header = Some(line.text.clone());
+                self.header = Some(line.text.clone());
             }
         }
-        table.rows = table.split_rows(&texts[start..], grammar);
-        for (row, line) in table.rows.iter().zip(&texts[start..]) {
-            check_row(row, &table.rows, &line.text, grammar)
+        self.rows = self.split_rows(&texts[start..], grammar);
+        for (row, line) in self.rows.iter().zip(&texts[start..]) {
+            check_row(row, &self.rows, &line.text, grammar, self.mode)
                 .map_err(|cause| PositionError::at_line(row.line, cause))?;
         }
-        table.join_names_with_next_lines();
-        table.check_unnamed(lines)?;
-        table.number_repeated_names();
-        Ok(table)
+        self.join_names_with_next_lines();
+        self.check_unnamed(lines)
     }
 
     /// The names. `Node 2` as the name of node 2 is no name.
@@ -136,10 +165,18 @@ impl Table {
             let is_set_off = is_set_off(line, &texts[at + 1..], lines);
             let candidate = Candidate { text, row: &rows[at], below: &rows[at + 1..], is_set_off };
             let refuse = |cause| PositionError::at_line(number, cause);
-            self.notes.push(match candidate.classify(grammar).map_err(refuse)? {
+            self.notes.push(match candidate.classify(grammar, self.mode).map_err(refuse)? {
                 Opening::Node => return Ok(at),
-                Opening::Title => not_read(number, text),
+                Opening::Title => {
+                    self.left_out.push(Line::clone(line));
+                    not_read(number, text)
+                }
                 Opening::Indexes(indexes) => {
+                    // As in `Host: 1 2`.
+                    let is_like_row = rows[at].style == Style::Marked || indexes.len() == 1;
+                    if is_like_row && !words(text).any(|it| INDEX.has(it)) {
+                        self.left_out.push(Line::clone(line));
+                    }
                     let more = flag(indexes[0] == 0, " The answers count entries from 1.");
                     self.later_indexes = (indexes[0] > 1).then_some((number, indexes));
                     format!("Line {number} is taken as a row of indexes.{more}")
@@ -211,7 +248,7 @@ impl Table {
             Kind::Blank => (first..last).contains(&line.number) && !is_spaced,
             Kind::EmptyCells => true,
             Kind::Dashes => line.number >= first || self.header.is_none(),
-            Kind::Text | Kind::Unread | Kind::Border => false,
+            Kind::Text | Kind::Unread | Kind::Border | Kind::AllNodes => false,
         };
         let cause =
             "This line may be a node that has nothing. If it is, write “-”. If not, remove it.";
@@ -237,6 +274,16 @@ impl Table {
     }
 }
 
+/// The rows, if the text says that each line is a node, and each has a name with a colon.
+fn declared_rows(lines: &[Line], texts: &[&Line]) -> Option<Vec<Row>> {
+    let row = |line: &&Line| {
+        let (name, body) = line.text.split_once(':')?;
+        Some(Row::named(line.number, name, Style::Marked, body))
+    };
+    let is_declared = !texts.is_empty() && lines.iter().any(|it| it.kind == Kind::AllNodes);
+    is_declared.then(|| texts.iter().map(row).collect())?
+}
+
 /// Quotes the whole text: the words that matter may be its last.
 fn not_read(line: usize, text: &str) -> String {
     format!("Not read: “{}” (line {line}).", shown(text))
@@ -255,7 +302,13 @@ fn cells_of<'a>(text: &'a str, separator: Option<&'a str>) -> impl Iterator<Item
 }
 
 /// Refuses a row that describes something other than a node.
-fn check_row(row: &Row, all: &[Row], text: &str, grammar: &Grammar) -> Result<(), String> {
+fn check_row(
+    row: &Row,
+    all: &[Row],
+    text: &str,
+    grammar: &Grammar,
+    mode: Mode,
+) -> Result<(), String> {
     let first = words(&row.name).next().unwrap_or_default();
     if DOWN.has(first) {
         return Err("Write “down” at the end of the line of each node that is down.".to_owned());
@@ -270,7 +323,7 @@ fn check_row(row: &Row, all: &[Row], text: &str, grammar: &Grammar) -> Result<()
         true => format!("{cause} If the line is no node, begin it with “# ”."),
         false => cause,
     })?;
-    if is_stray(row, all) { Err(title_or_node(text, grammar)) } else { Ok(()) }
+    if is_stray(row, all, mode) { Err(title_or_node(text, grammar)) } else { Ok(()) }
 }
 
 /// Whether a line stands apart from the rows below: only it has a border below it, or it has an empty corner.

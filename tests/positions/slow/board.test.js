@@ -282,3 +282,56 @@ test("a short note leaves the names beside their logs on paper", () => {
   assert.ok(name.x + name.width <= cell.x);
   assert.ok(drawing.texts.some(({ text }) => text === "Candidate"));
 });
+
+test("Rust reads the text of any names and cells as the board has them", async () => {
+  const NAMES = [
+    "Observer",
+    "Servers",
+    "Next term",
+    "Next term 4",
+    "Host",
+    "Name",
+    "N",
+    "Figure",
+    "None",
+    "Value",
+  ];
+  const STATES = {
+    raft: [
+      { cells: ["1"] },
+      { cells: ["1", "2"] },
+      { cells: [], currentTerm: 3 },
+      { cells: [], isDown: true },
+    ],
+    paxos: [{ cells: ["3"] }, { cells: ["3", "A", "2"] }],
+  };
+  const engine = testEngine();
+  for (const [protocol, states] of Object.entries(STATES))
+    for (const name of NAMES)
+      for (const state of states)
+        for (const place of [0, 1, 3]) {
+          const series = ["S1", "S2", "S3"].map((it) => ({ name: it, cells: ["1"] }));
+          const rows = series.toSpliced(place, 0, { name, ...state });
+          const text = textOf(LOOKS[protocol], { rows });
+          const { position } = await engine.read({ protocol, text });
+          assert.deepEqual(
+            position.names,
+            rows.map((row) => row.name),
+            text,
+          );
+        }
+  const { position } = await engine.read({
+    protocol: "raft",
+    text: withNames("1\n1\n1\n1\n", ["a", "b", "c", "Peers"]),
+  });
+  assert.equal(position.names.at(-1), "Peers");
+});
+
+test("the page finds the notes on doubtful lines, and no ready position has one", async () => {
+  const { doubts } = await analysed("raft", "Figure 7\nN: 1 2\nA: 1\nB: 1\nC: 1");
+  assert.match(doubts.join("|"), /^“N” counts as a node[^|]*$/);
+  const other = await analysed("raft", "S1: 1\nS2: 1\nS3: 1\nPeers: 1");
+  assert.match(other.doubts.join("|"), /^“Peers” does not count[^|]*$/);
+  for (const [protocol, examples] of Object.entries(EXAMPLES))
+    for (const { text } of examples) assert.deepEqual((await analysed(protocol, text)).doubts, []);
+});

@@ -7,6 +7,7 @@ mod findings;
 mod sample;
 
 mod built_runs;
+mod doubts;
 mod fuzzed;
 mod kv;
 mod notations;

@@ -476,7 +476,8 @@ fn words_above_or_below_the_nodes_are_quoted_whole() {
         for (text, line) in [(format!("{words}\n{logs}"), 1), (format!("{logs}{words}"), 4)] {
             let reading = Reading::of("raft", &text).expect(&text);
             assert_eq!(reading.text, logs, "{text}");
-            assert_eq!(reading.notes, [format!("Not read: “{words}” (line {line}).")]);
+            let notes = reading.notes.into_iter().filter(|it| !it.contains("does not count"));
+            assert_eq!(Vec::from_iter(notes), [format!("Not read: “{words}” (line {line}).")]);
         }
     }
 }
@@ -517,7 +518,7 @@ fn what_may_be_data_beside_a_series_is_refused() {
         ("S1: 1, S2: 1, S3: 1. S4 and S5 are empty.", 1, "a title or a node"),
         ("S1: 1, S2: 1, S3: 1\n2 2", 2, "no name"),
         ("S1: 1\nand one of term 2\nS2: 1\nS3: 1", 2, "not a node"),
-        ("Chief: 1\nS1: 1\nS2: 1\nS3: 1", 1, "a title or a node"),
+        ("S1: 1\nServers: 3\nS2: 1\nS3: 1", 2, "a title or a node"),
         ("S1 = S2 = [1, 2]\nS3 = [1]\nS4 = [1]", 1, "is not a term"),
         ("S1: 1 2, S2: 1, crashed S3: 1", 1, "“crashed” may be"),
         ("matchIndex: S1=3, S2=2, S3=2", 1, "“matchIndex:” may be"),

@@ -57,6 +57,11 @@ export class Draft {
     return { protocol: this.look.protocol, text: this.text };
   }
 
+  /** The notes on which lines are nodes. A wrong choice there changes the majority. */
+  get doubts() {
+    return this.notes.filter((note) => / counts? as a node \(line \d+\)\. If/.test(note));
+  }
+
   /** The answer to "Could this happen?", once there is one. */
   get possible() {
     return findingOf(this.answers, { ask: "possible" });

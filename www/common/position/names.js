@@ -2,7 +2,7 @@
 
 import { parseRoute } from "../../run/links/route.js";
 import { linkedPosition } from "./examples.js";
-import { nameOf, rowsOf, withNewNode } from "./sheet.js";
+import { endingFor, nameOf, rowsOf, withNewNode } from "./sheet.js";
 
 /**
  * The names of the position that a run has come from, by node. Empty if it has none.
@@ -33,5 +33,6 @@ export function withNames(text, names) {
     ),
   };
   while (sheet.rows.length < lines.length) sheet = withNewNode(sheet);
-  return lines.map((line, node) => `${nameOf(sheet, node)}: ${line}`).join("\n");
+  const shown = lines.map((_, node) => nameOf(sheet, node));
+  return [...lines.map((line, node) => `${shown[node]}: ${line}`), ...endingFor(shown)].join("\n");
 }

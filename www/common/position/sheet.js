@@ -17,6 +17,16 @@ const trimmed = (cells) => cells.slice(0, cells.findLastIndex((cell) => cell !==
 /** Matches a line whose start could be taken for a name: `x 1` or `1:2`, but not `A {x:1}`. */
 const LIKE_A_NAME = /^(\p{L}[^{([<@]*$|[^{([<@]*[:=])/u;
 
+/**
+ * The last lines of a text whose nodes have these names. A name outside a series, such as "Servers", could be taken for a title.
+ * So the text then ends in `ALL_NODES` of src/position/names.rs.
+ * @param {string[]} names
+ */
+export function endingFor(names) {
+  const patterns = new Set(names.map((name) => name.replace(/\d+$|(?<!\S)\p{L}$/u, "#")));
+  return patterns.size > 1 ? ["# Each line is a node."] : [];
+}
+
 /** Writes the text that Rust reads. @param {Look} look @param {Sheet} sheet */
 export function textOf(look, { rows, r }) {
   // Either all lines have a name, or none.
@@ -28,7 +38,8 @@ export function textOf(look, { rows, r }) {
     const term = currentTerm === undefined ? "" : ` currentTerm=${currentTerm}`;
     return `${isNamed ? `${nameOf({ rows }, node)}: ` : ""}${look.lineOf(cells)}${term}${isDown ? " down" : ""}`;
   });
-  return [...(r === undefined ? [] : [`R = ${r}`]), ...lines].join("\n");
+  const ending = endingFor(rows.map((_, node) => nameOf({ rows }, node)));
+  return [...(r === undefined ? [] : [`R = ${r}`]), ...lines, ...ending].join("\n");
 }
 
 /** Finds the first cell that must be filled before Rust can read the sheet. @param {Look} look @param {Sheet} sheet */

@@ -239,6 +239,7 @@ export class PositionView {
           <h1 class=${broken ? "broken" : nothing}>${headline}</h1>
           <p>${watch}</p>
         </div>
+        ${isText ? nothing : draft.doubts.map((note) => html`<p class="analysis-doubt">${note}</p>`)}
         <div class="analysis-body" aria-busy=${draft.isThinking}>
           <div class="analysis-position">
             ${board.host}
