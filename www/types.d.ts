@@ -265,6 +265,8 @@ export interface OwnView {
      * event's node.
      */
     node?: number | null;
+    /** What stays in force, such as a lease. It follows `watch`, and stays while that is left out. */
+    lasting?: string;
     /** The id of that event. A view need not set it. */
     event?: number;
     /** The node that `watch` is about. The inspector shows it after a crash or a violation. */

@@ -130,8 +130,9 @@ export class Film {
     // To open another client's card is an action too, although the run does not change.
     const opened = desk?.opened;
     const hasActed = last?.entries !== entries || last.played !== played || last.opened !== opened;
-    const log = director.guide.found?.log ?? { lines: [] };
-    for (const line of log.lines) if (!this.lines.has(line)) this.lines.set(line, line.headline);
+    const log = director.guide.found?.log ?? { actions: [], rows: [] };
+    for (const { stop: line } of [...log.actions, ...log.rows])
+      if (!this.lines.has(line)) this.lines.set(line, line.headline);
     const { isGliding } = motion;
     const frame = { story, log, moment, drawing, entries, played, opened, hasActed, isGliding };
     this.last = frame;

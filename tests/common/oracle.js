@@ -118,6 +118,43 @@ function* wordsOf({ player, story, moment }, { view, asksNodes = true }) {
   }
 }
 
+/** Whether a running node has a link from another one, or to one. */
+const isLinked = ({ nodes, cuts }, id, ends) =>
+  nodes.some(
+    (other) =>
+      other.id !== id && other.status === "up" && !cuts.some((cut) => String(cut) === String(ends(other.id))),
+  );
+const hears = (t, id) => isLinked(t, id, (other) => [other, id]);
+const isHeard = (t, id) => isLinked(t, id, (other) => [id, other]);
+
+/** What the page says of any protocol. A reason behind a wall must hold on the side of its subject. */
+const COMMON = [
+  [
+    /run now waits for node (\d+)’s (.*) timer\./,
+    (t, id, name) =>
+      t.sim
+        .node(id)
+        .timers.some(({ timer }) =>
+          timer.replace("patience", "request").replaceAll("_", " ").startsWith(name),
+        ),
+  ],
+  [/Node (\d+) cannot hear the others/, (t, id) => !hears(t, id) && isHeard(t, id)],
+  [/Node (\d+) cannot be heard/, (t, id) => hears(t, id) && !isHeard(t, id)],
+  [
+    /Node (\d+)’s clock runs ([\d.]+)% (slow|fast)/,
+    (t, id, share, way) =>
+      Math.abs(t.sim.node(id).drift_ppm / (way === "slow" ? -1e4 : 1e4) / share - 1) < 0.01,
+  ],
+  [
+    /^(?:Your|Client (\d+)’s) request .*cannot finish yet\nNode (\d+) reaches/,
+    (t, client, id) => !t.sim.clients()[client ?? t.moment.you].cut_from.includes(id),
+  ],
+  [
+    /Node (\d+) has answered, and no forged message/,
+    (t, id) => t.nodes.every((node) => !node.forges || t.isCut(node.id, id)),
+  ],
+];
+
 const numbered = (group) => (/^-?\d+$/.test(group) ? Number(group) : group);
 
 /** Each pattern with the flags that find all its matches in each line. */
@@ -156,7 +193,9 @@ export function falsehoodsIn(oracle, seen, heard = new Set()) {
   const lesson = (seen.lesson ?? []).map((text) => ({ text, headline: "" }));
   if (truth.drawings.length > 0) oracle.judge(truth);
   return [
-    ...[...wordsOf(truth, seen)].flatMap((said) => falseIn(truth, oracle.sentences, said, heard)),
+    ...[...wordsOf(truth, seen)].flatMap((said) =>
+      falseIn(truth, [...COMMON, ...oracle.sentences], said, heard),
+    ),
     ...lesson.flatMap((said) => falseIn(truth, oracle.lessons, said, heard)),
   ];
 }

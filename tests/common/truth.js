@@ -8,12 +8,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { codeOf } from "../../www/run/story/code.js";
+import { cellOf, scenarioOfCell, situationNamed } from "../../www/common/systems/situations.js";
 import { momentOf } from "../../www/run/picture/moment.js";
 import { picturesOf } from "../../www/run/picture/paint.js";
 import { waitingWords } from "../../www/run/story/waiting.js";
 import { Film } from "./film.js";
 import { FREE_SIZES, FreeRun, freePlay } from "./free-play.js";
-import { faultsOf, guided, lessonsOf } from "./lessons.js";
+import { directorOf, faultsOf, guided, lessonsOf } from "./lessons.js";
 import { falsehoodsIn, judgeRun } from "./oracle.js";
 import { randomMove } from "./random-moves.js";
 import { momentsIn, readyRuns } from "./ready-runs.js";
@@ -251,6 +252,16 @@ export function testTruth(protocol, oracle, { variants, paintsReady = false, rar
   test(`${protocol}: the words are true in ready runs`, { skip: Boolean(SYNOD_SEED) }, () =>
     tryReady(protocol, oracle, paintsReady, heard),
   );
+  const cells = cellsWithFaults(protocol);
+  if (cells.length > 0)
+    test(`${protocol}: each step is true on both sides of a wall, and beside a liar`, async () => {
+      for (const scenario of cells) {
+        const run = new FreeRun(await directorOf(scenario));
+        run.player.seek(scenario.open_ms);
+        while (run.director.guide.hasNext) judgeRun(oracle, run, run.next(), [], heard);
+        run.player.close();
+      }
+    });
   if (variants) {
     const judge = (run, story, drawings) => judgeRun(oracle, run, story, drawings, heard);
     const runs = (seeds, way) => (context) => {
@@ -276,6 +287,12 @@ export function testTruth(protocol, oracle, { variants, paintsReady = false, rar
     );
   });
 }
+
+/** The runs of "Six ways to agree" in which the nodes' views differ most. */
+const cellsWithFaults = (protocol) =>
+  ["split", "outage", "liar"]
+    .map(situationNamed)
+    .flatMap((row) => (cellOf(row, protocol).until_ms ? scenarioOfCell(row, protocol) : []));
 
 async function tryReady(protocol, oracle, paints, heard) {
   /** The first failure of each kind. */

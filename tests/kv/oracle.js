@@ -153,7 +153,29 @@ const ofKey =
     !t.said.isShown ||
     t.drawings.flatMap(({ drawing }) => t.shownIn(drawing) ?? []).every((key) => holds(t, key, ...groups));
 
+const ORDINALS = ["first", "second", "third", "fourth", "fifth"];
+
 const sentences = [
+  [
+    /“([^”]*)” has seen node (\d+)’s (\w+) write, and “([^”]*)” has not/,
+    (t, one, node, nth, other) => {
+      const counter = ORDINALS.indexOf(nth) + 1;
+      const writesOf = (name) =>
+        t.facts("wrote").filter(({ version }) => abbreviates(`${name}`, textOf(version.value)));
+      return (
+        writesOf(one).some(({ dot }) => dot === `${node}:${counter}`) &&
+        writesOf(other).some(({ context }) => (context?.clock?.[node] ?? 0) < counter)
+      );
+    },
+  ],
+  [
+    /^Node (\d+) holds “[^”]*” for nodes? ([\d, and]+)$/,
+    ofKey((t, key, id, ids) =>
+      numbersIn(`${ids}`).every((other) =>
+        t.versionsAt(id, key).some((own) => !t.versionsAt(other, key).some((each) => each.id === own.id)),
+      ),
+    ),
+  ],
   [
     /\b[Nn]odes? (\d+(?:(?:, | and )\d+)*) (?:has|have|keeps|reports) “([^”]*)”/,
     ofKey((t, key, ids, name) => numbersIn(`${ids}`).every((id) => t.has(id, key, name))),

@@ -65,8 +65,9 @@ class Ledger {
     if (name === "accepted") this.vote(1, ballot, value, node);
   }
 
-  takeMessage({ kind, body, from }) {
-    if (kind === "Accepted")
+  takeMessage({ kind, body, from, copy }) {
+    // A copy adds no vote: it repeats one, or is forged.
+    if (kind === "Accepted" && !copy)
       body.values.forEach((value, k) => this.vote(body.slot + k, body.ballot, value, from.node));
   }
 

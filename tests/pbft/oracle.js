@@ -143,6 +143,32 @@ const sentences = [
     / lies\b/,
     ofEach((t, id) => t.views.some(({ replica, faulty }) => faulty && replica === t.view(id).replica)),
   ],
+  [
+    /^Node (\d+) lies.*\n.* (?:Nodes? ([\d, and]+)|(\d+) replicas) hears? the truth/,
+    (t, liar, ids, count) => {
+      const reached = t.nodes.flatMap(({ id }) =>
+        id === liar || t.cuts.some(([from, to]) => from === liar && to === id) ? [] : id,
+      );
+      return count ? count < reached.length : numbersIn(String(ids)).every((id) => reached.includes(id));
+    },
+  ],
+  [
+    /Only nodes? ([\d, and]+) ha(?:s|ve) left the view/,
+    (t, ids) =>
+      numbersIn(String(ids)).every((id) =>
+        t.nodes.every(
+          (node) =>
+            node.status !== "up" || node.role === "changing view" || t.view(node.id).view < t.view(id).view,
+        ),
+      ),
+  ],
+  [
+    /node (\d+), the primary, had (crashed|been paused|given|sent|kept|lied)/,
+    (t, id, deed) =>
+      ({ crashed: ["crash", "disk_loss"], "been paused": ["pause"] })[deed]?.some((name) =>
+        t.events.some((event) => event.name === name && event.node === id),
+      ) ?? t.view(id).faulty,
+  ],
   [/ (accepts? .* as|the primary, proposes .* as) number/, ofEach(hasAccepted)],
   [/ is prepared as number (\d+)/, (t, seq) => t.facts("prepared").some((fact) => fact.seq === seq)],
   [/ is executed as number (\d+)/, (t, seq) => t.views.some(({ executed }) => executed >= seq)],

@@ -156,6 +156,10 @@ const sentences = [
     /It has committed everything up to entry (\d+)/,
     ofIt((t, id, index) => t.view(id).commit === index && t.view(id).log.last === index),
   ],
+  [
+    /Node (\d+) has a read lease/,
+    (t, id) => t.sim.node(id).clock_ms < t.sim.node(id).view.lease_until_ms + 0.01,
+  ],
   [/Node (\d+) commits entry (\d+)/, (t, id, index) => t.view(id).commit >= index],
   [/Node (\d+) copies entr(?:y|ies) (\d+)/, (t, id, first) => t.leads(id) && t.view(id).commit === first - 1],
   [

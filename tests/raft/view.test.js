@@ -24,7 +24,7 @@ test("the headline follows a run from the first timeout to the second leader", (
   };
   follow(400);
   assert.match(lines.join("\n"), /asks for votes in term 1/);
-  assert.match(lines.join("\n"), /copies entr(y|ies)/);
+  assert.match(lines.join("\n"), /leads term 1/);
   const leader = momentOf(info, sim).nodes.find((node) => node.role === "leader");
   assert.ok(leader);
   sim.apply({ do: "crash", node: leader.id });
@@ -73,7 +73,7 @@ test("copies are counted that a follower has confirmed, not logs that are as lon
 });
 
 test("entries that were under way when the leader crashed are safe only once they are committed", () => {
-  assert.match(headlineOf("leader-crash", 695).headline, /^Node 3 copies entries 10 and 11/);
+  assert.match(headlineOf("leader-crash", 695).headline, /^Node 3 leads term 1/);
   assert.match(
     headlineOf("leader-crash", 880).watch,
     /^Entries 10 and 11 .* can be committed only together with/,

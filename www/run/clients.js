@@ -27,21 +27,31 @@ export const clientCuts = (clients) =>
 const DRIFT_MAX = 500_000;
 
 /**
- * Returns the reading and the rate of a client's clock at `now`. An accurate clock has pace 1.
- * @param {ScriptEntry[]} script in time order
- * @param {number} client
- * @param {number} now
- * @returns {{ shows: number, pace: number }}
+ * The clock of a node or a client after some entries of a script. At the time t, it shows `offset + pace * t`. `ahead` is
+ * the sum of its jumps.
+ * @param {ScriptEntry[]} entries in time order
+ * @param {Peer} owner
  */
-export function clientClock(script, client, now) {
-  let [since, shown, pace] = [0, 0, 1];
-  for (const entry of script) {
-    if (entry.at_ms > now) break;
-    if (entry.do !== "skew_client" || entry.client !== client) continue;
-    shown += (entry.at_ms - since) * pace + (entry.ahead_ms ?? 0);
-    since = entry.at_ms;
-    const drift = Math.max(-DRIFT_MAX, Math.min(DRIFT_MAX, entry.drift_ppm ?? 0));
-    pace = 1 + drift / 1_000_000;
+export function clockOf(entries, { node, client }) {
+  let [offset, pace, ahead] = [0, 1, 0];
+  for (const entry of entries) {
+    if (!(
+      (entry.do === "skew" && entry.node === node) ||
+      (entry.do === "skew_client" && entry.client === client)
+    ))
+      continue;
+    const next = 1 + Math.max(-DRIFT_MAX, Math.min(DRIFT_MAX, entry.drift_ppm ?? 0)) / 1_000_000;
+    offset += (pace - next) * entry.at_ms + (entry.ahead_ms ?? 0);
+    [pace, ahead] = [next, ahead + (entry.ahead_ms ?? 0)];
   }
-  return { shows: shown + (now - since) * pace, pace };
+  return { offset, pace, ahead };
+}
+
+/** Returns the reading and the rate of a client's clock at `now`. @param {ScriptEntry[]} script @param {number} client @param {number} now */
+export function clientClock(script, client, now) {
+  const { offset, pace } = clockOf(
+    script.filter(({ at_ms }) => at_ms <= now),
+    { client },
+  );
+  return { shows: offset + pace * now, pace };
 }

@@ -47,7 +47,7 @@ test("siblings have their whole vectors, and a dropped one says so", async () =>
   const kept = await drawn("two-themes", 400);
   assert.deepEqual(
     [1, 2].map((k) => textsIn(kept, `version ${k} at 0`).at(-1)),
-    ["(1, 0)", "(0, 1)"],
+    ["node 0: 1", "node 1: 1"],
   );
   const lost = await drawn("two-themes", 285, { rule: 0 });
   assert.deepEqual(textsIn(lost, "version 1 at 0"), ["theme dark", "Dropped"]);

@@ -35,8 +35,8 @@ test("a certificate names its request, its count and its voters", async () => {
 
 test("the cluster shows each replica's votes, and the quorum of a certificate", async () => {
   const drawing = painted(await atStep("three-phases", "First certificate"), SIZES.laptop, "cluster");
-  assert.deepEqual(textsIn(drawing, "prepares 2"), ["2 of 3", "from 0, 2"]);
-  assert.match(drawing.spoken, /Certificate for A: nodes \d, \d, \d\./);
+  assert.deepEqual(textsIn(drawing, "prepares 2"), ["2 of 3", "view 0: 0, 2"]);
+  assert.match(drawing.spoken, /Certificate for A in view 0: nodes \d, \d, \d\./);
 });
 
 test("two conflicting certificates are red without a step, and only liars send lies", async () => {

@@ -140,7 +140,7 @@ test("on a low phone, the page scrolls only for a picture that needs the room", 
   await openOwn(page, "kv");
   await page.getByRole("button", { name: "Put", exact: true }).click();
   await page.evaluate(() => window.synod.player.seek(window.synod.player.now + 100));
-  await expect(page.locator("#stage svg").getByText(/^drink = tea/)).toHaveCount(3);
+  await expect(page.locator("#stage svg").getByText(/^tea/)).toHaveCount(3);
 
   // The ring keeps the room that its messages need.
   await openOwn(page, "raft");

@@ -37,8 +37,7 @@ for (const [protocol, requestOf] of Object.entries(REQUESTS))
         run.player.play();
         for (const { drawing } of new Film(run, run.view.play.picture, size).take(100)) {
           assert.ok(drawing.columns.length > 0);
-          // In a view change of PBFT, one column spans the first two.
-          grids.add(gridOf({ ...drawing, columns: drawing.columns.slice(protocol === "pbft" ? -4 : 0) }));
+          grids.add(gridOf(drawing));
           for (const part of partsLike(drawing, /^node \d entry/)) {
             const text = textsIn(drawing, part).join();
             assert.equal(text, words.get(part) || text, part);
@@ -51,7 +50,39 @@ for (const [protocol, requestOf] of Object.entries(REQUESTS))
       assert.equal(grids.size, 1, [...grids].join("\n"));
     });
 
-for (const protocol of ["raft", "paxos", "locks"])
+test("PBFT's columns keep their places and titles in a view change, and the picture says why it came", async () => {
+  const run = await freePlay("pbft");
+  run.act({ do: "crash", node: 0 });
+  run.act(request({ put: ["x", 42] }));
+  const [grids, texts] = [new Set(), new Set()];
+  while ((run.next(), run.stop)) {
+    const drawing = run.paint("cluster", FREE_SIZES.laptop);
+    grids.add(`${gridOf(drawing)} ${drawing.columns.slice(1).map(({ column }) => column?.title)}`);
+    for (const { text } of drawing.texts) texts.add(text);
+    assert.ok(drawing.parts.has("report 1"));
+  }
+  assert.equal(grids.size, 1, [...grids].join("\n"));
+  const drawing = run.paint("cluster", FREE_SIZES.laptop);
+  assert.match([...texts].join("\n"), /^Why view 1\? .*ode 0.*had crashed/m);
+  assert.match(textsIn(drawing, "prepares 1").join(), /v(iew )?1/);
+});
+
+test("a version of the store keeps its cell and its vector through a conflict and a join", async () => {
+  const run = await freePlay("kv");
+  const put = (value, node, client) => ({ ...request({ put: ["drink", value] }, node), client });
+  const seen = new Set();
+  for (const action of [put("tea", 0, 0), put("coffee", 2, 1), { do: "join" }]) {
+    run.act(action);
+    run.player.seek(run.player.now + 400);
+    const drawing = run.paint("replicas", FREE_SIZES.laptop);
+    const { x, width } = drawing.parts.get("version 1 at 0");
+    seen.add(`${x} ${width} ${textsIn(drawing, "version 1 at 0")}`);
+  }
+  assert.equal(seen.size, 1, [...seen].join("\n"));
+  assert.match([...seen][0], /tea,node 0: 1$/);
+});
+
+for (const protocol of ["raft", "paxos", "locks", "pbft"])
   test(`the grid of each scenario of ${protocol} is the same at all its steps`, async () => {
     for (const lesson of lessonsOf(protocol)) {
       const director = await guided(lesson);

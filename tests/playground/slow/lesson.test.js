@@ -134,7 +134,7 @@ for (const protocol of SYSTEMS)
         // The first step is no stop, so its author may have seen an invitation.
         if (name === "Start") seen.watch = shown.watch;
         // The author's picture keeps the subject of an earlier step there, and a lesson has no list of those.
-        if (name === "Start" && (director.free.log.explained || !director.guide.story().isStanding))
+        if (name === "Start" && (director.free.log.deciding || !director.guide.story().isStanding))
           seen.picture = shown.picture;
         // A ready scenario keeps a place for its later clients, and the lesson may end before they come.
         if (!player.isOwn && lastClientOf(player) > lastClientOf(file)) seen.picture = shown.picture;

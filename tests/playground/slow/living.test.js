@@ -83,6 +83,83 @@ test("a stored cluster speeds up smoothly while something waits, and only then",
   assert.ok(factors.slice(1).every((factor, k) => Math.abs(Math.log(factor / factors[k])) < 0.1));
 });
 
+test("after a long partition, Paxos acts within 10 s of the heal, and the sentence names the timer", async () => {
+  for (const cut_ms of [430, 860, 1300, 1700]) {
+    const { film, player } = await running("paxos");
+    player.act({ do: "isolate", node: 0 });
+    player.act(request({ propose: "A" }, { node: 0 }));
+    player.seek(player.now + cut_ms);
+    player.act({ do: "heal" });
+    const frames = film.take(10_000, ({ story }) => /is chosen/.test(story.headline));
+    assert.match(frames.at(-1).story.headline, /^A is chosen/, `${cut_ms} ms`);
+    for (const { story } of frames.filter(({ moment }) => moment.haste > 2))
+      assert.match(story.watch, /messages were lost.*waits for node 0’s ballot timer\.$/);
+  }
+});
+
+test("a cluster at rest keeps its speed, although a tombstone's timer runs", async () => {
+  const { film, player } = await running("kv");
+  for (const op of [{ put: ["drink", "tea"] }, { delete: ["drink"] }]) {
+    player.act(request(op, { node: 0 }));
+    player.seek(player.now + 80);
+  }
+  player.seek(player.now + 9500);
+  const frames = film.take(5000);
+  assert.match(frames.at(-1).story.headline, /tombstone stays/);
+  assert.ok(frames.every(({ moment }) => moment.haste === 1));
+});
+
+for (const [protocol, actions, variant, note, sentence] of [
+  [
+    "locks",
+    [{ do: "skew_client", client: 0, drift_ppm: -500_000 }],
+    {},
+    /Clock 50% slow/,
+    /Your clock runs 50% slow/,
+  ],
+  [
+    "paxos",
+    [{ do: "skew", node: 1, drift_ppm: 250_000 }],
+    {},
+    /Clock 25% fast/,
+    /Node 1’s clock runs 25% fast/,
+  ],
+  [
+    "raft",
+    [0, 1].map((from) => ({ do: "cut", from, to: 2, one_way: true })),
+    {},
+    /Cannot hear/,
+    /Node 2 cannot hear.*Node 2 keeps starting/,
+  ],
+  [
+    "kv",
+    [0, 1].map((to) => ({ do: "cut", from: 2, to, one_way: true })),
+    {},
+    /Cannot be heard/,
+    /Node 2 cannot be heard/,
+  ],
+  ["raft", [write(42, 0)], { options: { reads: "lease" } }, /has a read lease/, /Node 0 has a read lease/],
+])
+  test(`${protocol}: what is in force stays in sight: ${note.source}`, async () => {
+    const run = await freePlay(protocol, variant);
+    run.act(actions);
+    run.player.seek(run.player.now + 500);
+    assert.match(run.story().watch, sentence);
+    const { texts } = run.paint(run.view.play.picture, FREE_SIZES.laptop);
+    assert.match(texts.map(({ text }) => text).join(" "), note);
+  });
+
+test("a read lease leaves the picture when it ends", async () => {
+  const { film, player } = await running("raft", { options: { reads: "lease" } });
+  player.act({ do: "isolate", node: 0 });
+  const frames = film.take(5000);
+  for (const { drawing, moment } of frames) {
+    const isDrawn = drawing.texts.some(({ text }) => /lease/.test(text));
+    if (moment.nodes.every(({ epoch }) => epoch === 1))
+      assert.equal(isDrawn, moment.now < moment.detail(0).view.lease_until_ms);
+  }
+});
+
 test("time stands still while the user aims, and does not catch up", async () => {
   const { film, player, run } = await running("raft");
   const { now } = player;

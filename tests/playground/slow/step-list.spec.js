@@ -1,7 +1,7 @@
 // The list beside the headline, and the keys of Present.
 import { expect, test } from "@playwright/test";
 import { button } from "../../common/controls.js";
-import { chooseOnNode, openOwn, openRun } from "../../common/runs.js";
+import { chooseMore, chooseOnNode, openOwn, openRun } from "../../common/runs.js";
 
 const lines = (page) => page.locator(".step-list li button:visible");
 
@@ -33,9 +33,36 @@ test("a line shows its reason and leads back, and “All steps” has the rest",
   await expect(lines(page)).toHaveCount(2);
 });
 
-test("a phone shows the deciding step with its reason", async ({ page }) => {
+test("a phone shows the fault, and the deciding step with its reason", async ({ page }) => {
   await replaceLeader(page, 390, 844);
-  await expect(lines(page)).toHaveText([/is elected/]);
+  await expect(lines(page)).toHaveText([/You crashed/, /is elected/]);
+});
+
+test("one line keeps the actions, and a click on a link offers to cut it", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openOwn(page, "raft");
+  const [a, b] = await Promise.all(
+    [1, 2].map((id) => page.locator(`[data-target="node ${id}"]`).boundingBox()),
+  );
+  await page.mouse.click((a.x + b.x + a.width) / 2, (a.y + b.y + a.height) / 2);
+  await page.getByRole("menuitem", { name: "Cut it only from node 1 to node 2" }).click();
+  await button(page, "Write").click();
+  await expect(page.locator(".step-actions")).toHaveText(/You cut the link.*→.*write x = 42/s);
+  expect(await page.evaluate(() => window.synod.player.frame().everyCut())).toEqual([[1, 2]]);
+});
+
+test("on a phone, a notice leaves the card free, and “Scenarios” is whole", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openOwn(page, "kv");
+  await button(page, "Put").click();
+  await chooseMore(page, "Start again");
+  const [notice, card] = await Promise.all(
+    [".notice", '[data-target="client 0"]'].map((each) => page.locator(each).boundingBox()),
+  );
+  expect(notice.y).toBeGreaterThan(card.y + card.height);
+  expect(await page.locator("#scenarios span").evaluate((span) => span.scrollWidth - span.clientWidth)).toBe(
+    0,
+  );
 });
 
 test("while a run plays, a screen reader hears the lines, and not the headline", async ({ page }) => {

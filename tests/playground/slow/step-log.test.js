@@ -4,14 +4,29 @@ import { test } from "node:test";
 import { STEADY } from "../../../www/run/player/pace.js";
 import { Director } from "../../../www/run/story/director.js";
 import { FlickerGuard } from "../../../www/run/story/flicker-guard.js";
-import { linesFor } from "../../../www/run/story/step-log.js";
-import { FreeRun, freePlay } from "../../common/free-play.js";
+import { StepLogs } from "../../../www/run/story/step-log.js";
+import { FREE_SIZES, FreeRun, freePlay } from "../../common/free-play.js";
+import { randomMove } from "../../common/random-moves.js";
+import { seeded } from "../../common/truth.js";
 
 const request = (op, node) => ({ do: "request", client: 0, op, node });
 const write = (node) => request({ put: ["x", 42] }, node);
 const crash = { do: "crash", node: 0 };
 const wordsOf = (lines) => lines.map(({ headline }) => headline);
-const linesOf = (run) => wordsOf(run.director.free.log.lines);
+const stopsIn = (rows) => rows.map(({ stop }) => stop);
+const linesIn = ({ actions, rows }) => wordsOf(stopsIn([...actions, ...rows]));
+const linesOf = (run) => linesIn(run.director.free.log);
+/** Lists with room for so many steps and actions. */
+const logsFor = (steps, actions = 4) =>
+  new StepLogs({ hasRows: ({ rows }) => rows.length <= steps, hasActions: (all) => all.length <= actions });
+/** Plays an experiment: actions, and the virtual milliseconds between them. */
+async function played(protocol, moves, variant) {
+  const run = await freePlay(protocol, variant);
+  for (const move of moves)
+    if (typeof move === "number") run.player.seek(run.player.now + move);
+    else run.act(move);
+  return run;
+}
 
 /** Plays some virtual time, and returns the words on screen in each frame of 40 ms. */
 function watch(run, ms) {
@@ -44,8 +59,8 @@ for (const [protocol, actions, state, lines, reason] of [
     "pbft",
     [crash, write()],
     /wait for .* a number/,
-    /^You asked.*on to the primary.*time out.*accept the result/,
-    /3 matching votes/,
+    /^You crashed.*You asked.*time out.*becomes the primary.*accept the result/,
+    /waited too long: node 0, the primary, had crashed/,
   ],
   [
     "paxos",
@@ -69,8 +84,10 @@ for (const [protocol, actions, state, lines, reason] of [
     const run = await after(protocol, actions);
     const stories = watch(run, 300);
     assert.ok(stories.some(({ headline }) => state.test(headline)));
-    for (const sentence of new Set(stories.map((story) => story.watch).filter(Boolean))) {
-      const seconds = stories.filter((story) => story.watch === sentence).length / 25;
+    // The name of a timer joins a sentence that is already there.
+    const parts = stories.flatMap((story) => story.watch.split(/ (?=The run now waits)/));
+    for (const sentence of new Set(parts.filter(Boolean))) {
+      const seconds = stories.filter((story) => story.watch.includes(sentence)).length / 25;
       assert.ok(seconds >= sentence.split(" ").length / 5, `${seconds} s for “${sentence}”`);
     }
     assert.match(linesOf(run).join(" | "), lines);
@@ -91,25 +108,116 @@ for (const [protocol, actions, state, lines, reason] of [
   });
 }
 
-test("a short list keeps the explained step, then the action, then the newest line", async () => {
-  const run = await after("raft", [write(0)]);
-  watch(run, 60);
+test("a short list keeps the explained step, then the newest line, and marks the gap", async () => {
+  const run = await played("raft", [write(0), 60]);
   const [asked, added, commits, confirmed] = linesOf(run);
+  const logs = [1, 2, 3].map((count) => logsFor(count).after(run.director.free.news));
+  assert.deepEqual(logs.map(linesIn), [
+    [asked, commits],
+    [asked, commits, confirmed],
+    [asked, added, commits, confirmed],
+  ]);
   assert.deepEqual(
-    [1, 2, 3, 4].map((count) => wordsOf(linesFor(run.director.free.log, count))),
-    [[commits], [asked, commits], [asked, commits, confirmed], [asked, added, commits, confirmed]],
+    logs.map(({ rows }) => rows.map(({ gap }) => gap >= 0)),
+    [[true], [true, false], [false, false, false]],
   );
 });
 
-test("the next action begins a new list, and Undo brings the old one back", async () => {
-  const run = await after("raft", [write(0)]);
-  watch(run, 60);
+test("the list keeps the last four actions, and Undo brings an older one back", async () => {
+  const restart = { do: "restart", node: 0 };
+  const run = await played("raft", [write(0), 60, crash, 200, restart, 100, { do: "pause", node: 0 }, 10]);
   const before = linesOf(run);
-  run.act(crash);
-  assert.deepEqual([linesOf(run), run.director.free.log.explained], [["You crashed node 0"], undefined]);
+  assert.deepEqual(before.slice(0, 3), [
+    "You asked to write x = 42",
+    "You crashed node 0",
+    "You restarted node 0",
+  ]);
+  run.act({ do: "resume", node: 0 });
+  assert.doesNotMatch(linesOf(run).join(), /x = 42/);
+  assert.equal(linesOf(run)[0], "You crashed node 0");
   run.player.undo();
   assert.deepEqual(linesOf(run), before);
 });
+
+test("where few actions fit, the fault stays, and then the newest", async () => {
+  const run = await played("raft", [{ do: "isolate", node: 0 }, write(0), 100, { do: "heal" }, 100]);
+  const actionsIn = (count) => wordsOf(stopsIn(logsFor(3, count).after(run.director.free.news).actions));
+  assert.deepEqual([1, 2].map(actionsIn), [
+    ["You cut off node 0"],
+    ["You cut off node 0", "You healed all links"],
+  ]);
+});
+
+test("a step that a healthy run lacks outranks routine ones, unless `told` has no such rank", async () => {
+  const moves = [{ do: "partition", groups: [[0, 1]] }, write(), 250, { do: "heal" }, 400];
+  const { director, player, view } = await played("pbft", moves);
+  const log = logsFor(3).after(director.free.news);
+  assert.match(
+    linesIn(log).join(" | "),
+    /^You cut off.*write.*healed.*time out.*becomes the primary.*accept/,
+  );
+  assert.match(log.explained.why, /waited too long while links were cut/);
+  // The picture follows the run all the same.
+  assert.match(log.deciding.headline, /have prepared/);
+  const story = { ...view.play.story, told: { ...view.play.story.told, unusual: undefined } };
+  const plain = new Director(player, { ...view, play: { ...view.play, story } }).free.news;
+  assert.doesNotMatch(logsFor(3).after(plain).explained.headline, /becomes the primary/);
+});
+
+test("three replicas that keep the same siblings share a line, whose reason compares the vectors", async () => {
+  const put = (value, node, client) => ({ ...request({ put: ["drink", value] }, node), client });
+  const { log } = (await played("kv", [put("tea", 0, 0), put("coffee", 2, 1), 100])).director.free;
+  const shared = log.rows.filter(({ stop }) => /as siblings/.test(stop.headline));
+  assert.deepEqual(
+    shared.map(({ stop, count }) => [stop, count]),
+    [[log.explained, 3]],
+  );
+  assert.match(log.explained.why, /“tea” has seen node 0’s first write, and “coffee” has not/);
+});
+
+test("a lost write no longer waits, in the list or below the headline", async () => {
+  const run = await played("raft", [{ do: "isolate", node: 0 }, write(0), 100, { do: "heal" }, 70]);
+  assert.ok(run.player.waiting.length > 0);
+  assert.match(run.director.free.log.explained.headline, /is lost/);
+  assert.doesNotMatch([run.story().watch, ...linesOf(run)].join(), /still waits|cannot finish/);
+});
+
+for (const protocol of ["raft", "paxos", "pbft", "kv", "locks", "sequence"])
+  test(`${protocol}: in random play, a line that has left does not return, and a jump gives the same list`, async () => {
+    const [run, random] = [await freePlay(protocol), seeded(7)];
+    for (let k = 0; k < 12; k++) {
+      const drawing = run.paint(run.view.play.picture, FREE_SIZES.laptop);
+      run.player.act(randomMove({ ...run, drawing }, random)?.actions ?? []);
+      run.player.seek(run.player.now + 90);
+    }
+    // As in the page, a long reason leaves less room.
+    const room = {
+      hasRows: ({ rows, explained }) => rows.length + (explained?.why.length ?? 0) / 90 <= 5,
+      hasActions: (all) => wordsOf(stopsIn(all)).join().length < 80,
+    };
+    const [logs, stops, gone] = [new StepLogs(room), run.director.free.news, new Set()];
+    let shown = [];
+    for (const count of stops.keys()) {
+      const { actions, rows } = logs.after(stops.slice(0, count + 1));
+      const now = stopsIn([...actions, ...rows]);
+      assert.deepEqual(wordsOf(now.filter((stop) => gone.has(stop))), []);
+      for (const stop of shown) if (!now.includes(stop)) gone.add(stop);
+      shown = now;
+    }
+    assert.ok(gone.size > 5);
+    assert.deepEqual(linesIn(new StepLogs(room).after(stops)), wordsOf(shown));
+  });
+
+for (const protocol of ["raft", "paxos", "pbft", "kv", "sequence"])
+  test(`${protocol}: fast traffic has one headline, which is not the run's title`, async () => {
+    const run = await freePlay(protocol);
+    run.own.setSwitch("traffic", true);
+    run.player.seek(run.player.now + 500);
+    run.player.setSpeed(4 * STEADY);
+    const headlines = new Set(watch(run, 500).map(({ headline }) => headline));
+    assert.equal(headlines.size, 1, [...headlines].join(" | "));
+    assert.ok(!headlines.has(run.player.scenario.title));
+  });
 
 test("a view without `told` lists every step", async () => {
   const { player, view } = await freePlay("raft");
@@ -117,7 +225,7 @@ test("a view without `told` lists every step", async () => {
   const run = new FreeRun(new Director(player, { ...view, play }));
   run.act(write(0));
   const stops = [run.stop, ...run.stops()];
-  assert.deepEqual(linesOf(run), wordsOf(stops));
+  assert.deepEqual(wordsOf(run.director.free.news.filter(({ listed }) => listed)), wordsOf(stops));
 });
 
 test("a stale read stays the explained step, also if it is found after its line was read", async () => {
@@ -147,7 +255,7 @@ test("a dropped response explains the wait, and the end does not doubt that the 
   run.act({ do: "drop", message: reply.id });
   assert.match(watch(run, 20).at(-1).watch, /^The request still waits\. The response was lost/);
   watch(run, 200);
-  assert.match(run.director.free.log.lines.at(-1).why, /^A node has answered your request/);
+  assert.match(run.director.free.log.rows.at(-1).stop.why, /^A node has answered your request/);
 });
 
 test("the deprecated `narrator.toHeadline` still goes to the next step", async () => {

@@ -218,7 +218,7 @@ test("the line of an action stays as it was, while the sentence counts the votes
   const { headline, watch } = run.act([{ do: "drop", message: 27 }]);
   assert.match(watch, /It has 1 of the 3 votes/);
   run.player.seek(162);
-  const [line] = run.director.free.log.lines;
+  const [line] = run.director.free.log.last;
   assert.deepEqual([line.headline, line.why], [headline, watch]);
   assert.match(run.story().watch, /It has 2 of the 3 votes/);
 });

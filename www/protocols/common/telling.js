@@ -5,6 +5,9 @@ import { statusWords } from "./words.js";
 
 export { who, whose } from "../../run/story/requests.js";
 
+/** Traffic has ended after this long without a request, in virtual milliseconds. */
+const TRAFFIC_MS = 400;
+
 /** Nodes by their epochs, the latest first. @param {NodeSummary[]} nodes */
 export const latestFirst = (nodes) => nodes.toSorted((a, b) => b.epoch - a.epoch);
 
@@ -67,4 +70,18 @@ export function nextElection(state, up, who, stands) {
 /** The newest of the leaders that are down or stand still. @param {StageState} state @returns {NodeSummary | undefined} */
 export function fallenLeader({ nodes }) {
   return latestFirst(nodes.filter((node) => node.status !== "up" && node.role === "leader"))[0];
+}
+
+/**
+ * Whether only traffic is going on: clients keep making requests that nobody follows, and none of the user's is open.
+ * The states of such a request pass faster than a headline can be read, so a view gives them one headline.
+ * @param {Moment} moment
+ */
+export function hasOnlyTraffic({ clientStates, scenario, now }) {
+  const clients = clientStates();
+  if (clients.some(({ is_own, waiting }) => is_own && waiting)) return false;
+  if (clients.some(({ is_automatic }) => is_automatic)) return true;
+  const last = scenario.script?.findLast((entry) => entry.do === "request" && entry.at_ms <= now);
+  const client = last?.do === "request" && now - last.at_ms < TRAFFIC_MS && clients[last.client ?? -1];
+  return Boolean(client && !client.is_own && clients.some(({ is_own }) => is_own));
 }

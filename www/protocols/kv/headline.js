@@ -2,14 +2,14 @@
 
 import { capital, counted, nodesListed } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
-import { reachable } from "../common/telling.js";
+import { hasOnlyTraffic, reachable } from "../common/telling.js";
 import { subject } from "../common/words.js";
 import { guaranteesOf } from "./cluster.js";
 import { versionsAt } from "./events.js";
 import { historyOf, latest } from "./history.js";
 import { showsKeys } from "./key-cards.js";
 import { WRONG_MERGES } from "./reasons.js";
-import { sceneOf } from "./scene.js";
+import { owedBy, sceneOf } from "./scene.js";
 import { joined } from "./step.js";
 import { MADE, assignment, byCount, keyWords, values, withValue } from "./words.js";
 
@@ -54,11 +54,11 @@ function ofKey(scene, up) {
   const isUp = (/** @type {number} */ id) => up.some((node) => node.id === id);
   const heldBy = (/** @type {number} */ id) => ({ id, versions: keptBy(id)?.versions ?? [] });
   const keepers = holders.filter(keptBy).sort((a, b) => a - b);
-  const standIn = keepers.find((id) => isUp(id) && keptBy(id)?.owed.length);
+  const standIn = keepers.find((id) => isUp(id) && owedBy(scene, id).length > 0);
   if (standIn !== undefined)
     return {
       node: standIn,
-      headline: `Node ${standIn} holds ${name} for ${nodesListed(keptBy(standIn)?.owed ?? [])}`,
+      headline: `Node ${standIn} holds ${name} for ${nodesListed(owedBy(scene, standIn))}`,
       watch: guaranteesOf(moment).keeps_hints
         ? "It offers the key again and again, until the handoff gets through."
         : HINT_DROPPED,
@@ -72,6 +72,9 @@ function ofKey(scene, up) {
       headline: `No replica of ${name} is running`,
       watch: "A node keeps its versions on disk, so they return with it.",
     };
+  const isWell = running.length === all.length && moment.cuts.length === 0;
+  if (isWell && running.every(({ versions }) => versions.length <= 1) && hasOnlyTraffic(moment))
+    return { headline: `The replicas serve a stream of requests for ${name}`, watch: idleText(scene) };
   const other = running.find((each) => formOf(each) !== formOf(first));
   if (other) return differing(scene, first, other);
   const away = all.find((each) => formOf(each) !== formOf(first));

@@ -20,6 +20,7 @@ import { operationOf, originOf } from "./events.js";
  * @property {number} node its coordinator
  * @property {boolean} isCovered whether the context in its response covers it
  * @property {number} number counts the writes to its key from 1
+ * @property {number} place where the pictures put it among its siblings, from 0. It takes over that of a version that it replaces
  * @property {Value} value
  * @property {string[]} read the versions that its client had read
  * @property {string[]} replaces those of them that it replaces
@@ -70,8 +71,11 @@ import { operationOf, originOf } from "./events.js";
 
 /** @typedef {{ event: number, at: number, node: number, item: Item, way: string, from: number }} Change a node stores other versions */
 /** @typedef {{ event: number, at: number, node: number, write: Write }} Drop a node drops a write because of its timestamp */
-/** @typedef {{ writes: Write[], calls: Call[], changes: Change[], drops: Drop[] }} KeyRecord */
+/** @typedef {{ writes: Write[], standing: Write[], calls: Call[], changes: Change[], drops: Drop[] }} KeyRecord `standing`: the latest writes that no other has replaced */
 /** @typedef {{ event: number, request: TraceEvent, write?: Write, end?: TraceEvent }} Request */
+
+/** With timestamps, writes that no other has replaced pile up. */
+const STANDING_MAX = 12;
 
 /** The number of entries before a position. @param {{ event: number }[]} list @param {number} position */
 const countBefore = (list, position) => firstWhere(list.length, (k) => list[k].event >= position);
@@ -122,7 +126,7 @@ export class History {
 
   /** @param {string} key */
   recordOf(key) {
-    const record = this.keys.get(key) ?? { writes: [], calls: [], changes: [], drops: [] };
+    const record = this.keys.get(key) ?? { writes: [], standing: [], calls: [], changes: [], drops: [] };
     this.keys.set(key, record);
     return record;
   }
@@ -168,17 +172,22 @@ export class History {
     const previous = writes.findLast((each) => each.dot.actor === dot.actor)?.dot.counter ?? 0;
     const skips = previous > (context[dot.actor] ?? 0) && previous < dot.counter;
     const { client, serial, node } = originOf(id);
+    const replaces = notesOf(event).wrote?.replaces ?? [];
+    const record = this.recordOf(item.key);
+    record.standing = record.standing.filter((each) => !replaces.includes(each.id));
+    let place = 0;
+    while (record.standing.some((each) => each.place === place)) place++;
     /** @type {Write} */
     const write = {
       ...{ node, request: { client, serial }, isCovered: notesOf(event).wrote?.is_covered ?? false },
       ...{ event: event.id, at: event.at_ms, id, key: item.key, number: writes.length + 1 },
-      ...{ value, read, context, dot },
-      replaces: notesOf(event).wrote?.replaces ?? [],
+      ...{ value, read, context, dot, replaces, place },
       vector: item.versions.find((each) => each.id === id)?.clock ?? { ...context, [dot.actor]: dot.counter },
       needsDots: skips || Boolean(writes.at(-1)?.needsDots),
       before: changes.findLast(({ node }) => node === event.node)?.item ?? null,
     };
     writes.push(write);
+    record.standing = [...record.standing.slice(-STANDING_MAX), write];
     this.writes.set(id, write).set(id.split("@")[0], write);
     const request = this.requests.get(client)?.at(-1);
     if (request && !request.end && keyOf(operationOf(request.request)) === item.key) request.write ??= write;

@@ -1,6 +1,5 @@
 // The nodes in a row. A large cluster has cards for the nodes that store the key, and small boxes for the others.
 
-import { duration } from "../../lib/format.js";
 import { drawCard } from "../../run/picture/cards.js";
 import { lineLayout, ringLayout } from "../../run/picture/layout.js";
 
@@ -58,11 +57,5 @@ export function drawOthers(drawing, moment, ids, area) {
   for (const [id, box] of seats) drawCard(drawing, moment.nodes[id], box, {});
 }
 
-/** Returns the words for a node that joins or leaves, or whose clock has jumped. @param {Moment} moment @param {NodeSummary} node */
-export function standingOf({ scenario: { script = [] }, isBefore }, { id, role }) {
-  if (role in MEMBERSHIP) return [MEMBERSHIP[role]];
-  let ahead = 0;
-  for (const entry of script)
-    if (entry.do === "skew" && entry.node === id && !isBefore(entry.at_ms)) ahead += entry.ahead_ms ?? 0;
-  return ahead > 0 ? [`Clock ${duration(ahead)} ahead`, "Fast clock"] : [];
-}
+/** Returns the words for a node that joins or leaves. @param {NodeSummary} node */
+export const standingOf = ({ role }) => (role in MEMBERSHIP ? [MEMBERSHIP[role]] : []);

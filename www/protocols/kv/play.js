@@ -47,7 +47,16 @@ export const play = {
     told: {
       decisions: ["acknowledged", "answered", "quorum_missed", { rule: "ask_stand_ins" }],
       outcomes: ["repaired", "handed_over", { rule: "same_data" }],
-      others: ["wrote", "took", "ring_changed", "emptied", "reaped", { rule: "different_data" }],
+      others: ["wrote", "took", "reaped"],
+      unusual: [
+        "quorum_missed",
+        "repaired",
+        "handed_over",
+        "ring_changed",
+        "emptied",
+        { rule: "ask_stand_ins" },
+        { rule: "different_data" },
+      ],
     },
     decisions: [violated, ...writeStops, ...requestStops, ...repairStops, ...ringStops, handled],
     code,

@@ -1,9 +1,11 @@
 // Says why a node has dropped a version, or keeps several.
 
 import { capital } from "../../lib/format.js";
+import { joined } from "../common/step.js";
 import { who, whose } from "../common/telling.js";
 import { guaranteesOf } from "./cluster.js";
 import { kvOptions } from "./counts.js";
+import { actorWords } from "./events.js";
 import { historyOf, latest } from "./history.js";
 import { byCount, values, withValue } from "./words.js";
 
@@ -20,6 +22,28 @@ export const WRONG_MERGES = {
     "Here a rule is left out, so a write does not replace the versions that its client has seen.",
 };
 
+/** Whether each version has a vector of its own, and the reader sees it. @param {Moment} moment */
+function comparesVectors({ options, mark }) {
+  const { resolver, clocks } = kvOptions(options);
+  return resolver !== "lww" && clocks !== "server_vv" && mark.focus?.vectors !== false;
+}
+
+/** Whether the context of one write covers the dot of another. @param {Write} write @param {Write} other */
+const hasSeen = ({ context }, { dot }) => (context[dot.actor] ?? 0) >= dot.counter;
+
+/** "node 0’s first write": the write that a dot stands for. @param {Write} write */
+function writeWords({ dot: { actor, counter } }) {
+  const nth = ["first", "second", "third", "fourth", "fifth"][counter - 1];
+  return `${actorWords(actor)}’s ${nth ? `${nth} write` : `write number ${counter}`}`;
+}
+
+/** Why neither of two vectors covers the other, or "" if one does. @param {Moment} moment @param {Write} a @param {Write} b */
+function comparison(moment, a, b) {
+  if (!comparesVectors(moment) || hasSeen(a, b) || hasSeen(b, a) || values([a]) === values([b])) return "";
+  const [first, second] = [values([a]), values([b])];
+  return `${capital(first)} has seen ${writeWords(a)}, and ${second} has not. Only ${second} has seen ${writeWords(b)}, so neither vector covers the other.`;
+}
+
 /** @param {Moment} moment @param {Write[]} gone at least one @param {Write[]} kept what the node has now */
 export function whyGone(moment, gone, kept) {
   const { resolver, mutant, clocks } = kvOptions(moment.options);
@@ -30,7 +54,12 @@ export function whyGone(moment, gone, kept) {
   if (heir && unseen.length === 0) {
     const seen = gone.filter(({ id }) => heir.replaces.includes(id));
     const phrase = heir.value === null ? "the delete" : `writing ${values([heir])}`;
-    return `${capital(who(moment, heir.request.client))} had seen ${values(seen)} before ${phrase}.`;
+    const read = `${capital(who(moment, heir.request.client))} had seen ${values(seen)} before ${phrase}.`;
+    const isCovered =
+      comparesVectors(moment) && heir.value !== null && seen.every((old) => hasSeen(heir, old));
+    return isCovered
+      ? `${read} The vector of ${values([heir])} has ${seen.length === 1 ? writeWords(seen[0]) : "their writes"} too, so it is newer.`
+      : read;
   }
   const what = capital(values(unseen));
   if (resolver === "lww")
@@ -53,7 +82,8 @@ export function whyBeside(moment, write, others) {
   if (others.some(({ request }) => request.client === client && request.serial === serial))
     return "Two coordinators have taken the same request, and each has made a version of it.";
   const own = others.filter(({ request }) => request.client === client);
-  if (own.length === 0) return `${capital(they)} had not seen ${values(others)}.`;
+  if (own.length === 0)
+    return joined(`${capital(they)} had not seen ${values(others)}.`, comparison(moment, others[0], write));
   const calls = historyOf(moment).keys.get(write.key)?.calls ?? [];
   const isConfirmed = calls.some((call) => call.write === own[0] && !call.failed && call.event < write.event);
   const cause = !isConfirmed

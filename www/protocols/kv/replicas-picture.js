@@ -9,7 +9,7 @@ import { quoted } from "./events.js";
 import { keysColumn, onlyFills, otherKeysColumn, showsKeys, writtenKeys } from "./key-cards.js";
 import { standingOf } from "./node-row.js";
 import { quorumsOf } from "./quorums.js";
-import { READ_COLOUR, colourOfWrite, isReplaced, sceneOf } from "./scene.js";
+import { READ_COLOUR, colourOfWrite, isReplaced, owedBy, sceneOf } from "./scene.js";
 import { settingsDialog } from "./settings.js";
 import { offerSiblings } from "./siblings.js";
 import { versionColumns } from "./version-cards.js";
@@ -57,9 +57,11 @@ function draw(drawing, moment) {
   drawRing(drawing, moment, {
     disc: (node) => ({
       colour: "soft",
-      ...(hasKeys ? keysLook(moment, node) : ids.includes(node.id) && lookOf(scene, quorums, node)),
+      ...(hasKeys ? keysLook(node) : ids.includes(node.id) && lookOf(scene, quorums, node)),
     }),
-    columns: hasKeys ? [keysColumn(drawing, scene, ids)] : [...versionColumns(scene, ids), ...others],
+    columns: hasKeys
+      ? [keysColumn(drawing, scene, ids)]
+      : [...versionColumns(scene, drawing.isNarrow), ...others],
     first: ids,
     quorums: [rival, write, read].flatMap((each) =>
       each ? haloOf(scene, each, each === read ? "read" : "write") : [],
@@ -99,13 +101,9 @@ function drawSettings(drawing, scene, quorums, hasKeys, area) {
   drawing.part("caption", boundsOf([name, box]));
 }
 
-/**
- * @param {Moment} moment
- * @param {NodeSummary} node
- * @returns {Disc}
- */
-function keysLook(moment, node) {
-  const standing = standingOf(moment, node);
+/** @param {NodeSummary} node @returns {Disc} */
+function keysLook(node) {
+  const standing = standingOf(node);
   return {
     role: [...standing, counted(node.glance.keys, "key")],
     colour: "ink",
@@ -122,9 +120,9 @@ function keysLook(moment, node) {
  */
 function lookOf(scene, { write, read }, node) {
   const { id } = node;
-  const { owed = [], versions = [] } = scene.keptBy(id) ?? {};
+  const [{ versions = [] } = {}, owed] = [scene.keptBy(id), owedBy(scene, id)];
   const strong = (/** @type {string[]} */ role, colour = "ink") => ({ role, colour, active: true });
-  const standing = standingOf(scene.moment, node);
+  const standing = standingOf(node);
   const arrival = arrivalAt(scene, id);
   const colour = colourOfWrite(scene.history.writes.get(versions.at(-1)?.id ?? ""));
   if (standing.length > 0) return strong(standing);

@@ -103,3 +103,11 @@ export const hidesResults = ({ moment }) => moment.mark.focus?.results === false
 /** Whether a version is shown as replaced by a later write. @param {Scene} scene @param {string} id */
 export const isReplaced = ({ writes, moment }, id) =>
   !hidesResults({ moment }) && writes.some(({ replaces }) => replaces.includes(id));
+
+/** The nodes for which a node keeps the key, and which lack one of its versions. After a join, it offers the key to all. @param {Scene} scene @param {number} id */
+export function owedBy({ keptBy }, id) {
+  const { owed = [], versions = [] } = keptBy(id) ?? {};
+  const has = (/** @type {number} */ node) =>
+    versions.every((own) => keptBy(node)?.versions.some((each) => each.id === own.id));
+  return owed.filter((node) => !has(node)).sort((a, b) => a - b);
+}

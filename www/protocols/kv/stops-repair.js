@@ -1,6 +1,6 @@
 // The stops of what brings replicas up to date: read repair, hinted handoff and syncs. And the end of a tombstone.
 
-import { capital, nodesListed } from "../../lib/format.js";
+import { capital, lowerFirst, nodesListed } from "../../lib/format.js";
 import { DOOMED } from "../../run/picture/chosen-messages.js";
 import { actionOf } from "../../run/story/actions.js";
 import { statusWords } from "../common/words.js";
@@ -9,7 +9,7 @@ import { guaranteesOf, replicasOf } from "./cluster.js";
 import { hasManyKeys } from "./key-cards.js";
 import { keptOf } from "./scene.js";
 import { focusOn, joined, milestone, receiversOf, stopAt } from "./step.js";
-import { holding, mergeOf } from "./stops-writes.js";
+import { UNUSUAL, holding, mergeOf } from "./stops-writes.js";
 import { byCount, keyWords, values } from "./words.js";
 
 /** @typedef {import("./step.js").Step} Step */
@@ -41,8 +41,8 @@ function merged(step) {
   const isRepair = fact.way === "read" || fact.way === "repair";
   return {
     name: isRepair ? `Node ${id} is repaired` : name,
-    headline: isRepair ? `Read repair: ${headline.replace("Node", "node")}` : headline,
-    ...{ why: joined(source, why), claims: holding(step, fact.item) },
+    headline: isRepair ? `Read repair: ${lowerFirst(headline)}` : headline,
+    ...{ ...UNUSUAL, why: joined(source, why), claims: holding(step, fact.item) },
     mark: { focus: isConflict || isRepair ? focusOn(key) : focusOnMove(moment, key) },
     repeats: `${fact.way} ${isConflict} ${moment.scenario.clients?.count ? "" : id}`,
   };

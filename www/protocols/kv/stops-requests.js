@@ -131,7 +131,7 @@ const got = {
         ? "That write has lost to a later timestamp."
         : "No node in the read quorum had it.";
       return {
-        ...{ ...common, name: "Stale read", repeats: "stale read" },
+        ...{ ...common, name: "Stale read", repeats: "stale read", listed: "reason", isUnusual: true },
         headline: `Stale read: ${lowerFirst(reads)}`,
         why: `The store had confirmed ${what} before this read began. ${cause}`,
         mark: { ...mark, outline: [], wrong: [client], notes: { [client]: `Stale: missed ${what}` } },

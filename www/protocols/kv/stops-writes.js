@@ -24,6 +24,9 @@ import { assignment, byCount, keyWords, values, withValue } from "./words.js";
 /** @typedef {import("./events.js").Item} Item */
 /** @typedef {Pick<import("./step.js").Telling, "name" | "headline" | "why">} Words */
 
+/** The rank of siblings, hints, repairs and dropped writes. Their events are those of any other write. */
+export const UNUSUAL = /** @type {const} */ ({ listed: "reason", isUnusual: true });
+
 /** The writes that made an item's versions. @param {Moment} moment @param {Item} item */
 const keptIn = (moment, { versions }) =>
   writesOf(
@@ -113,13 +116,14 @@ function wrote(step) {
   const [kept, gone] = [keptIn(moment, fact.item), writesOf(moment, notesOf(event).wrote?.removed ?? [])];
   const words = kept.includes(write) ? outcomeOf(step, write, kept, gone) : notKept(step, write, kept);
   const lacks = step.reports("acknowledged") ? "" : lacksQuorum(moment, id, request.client);
-  const isLong = words.why.length > 100 && !lacks;
+  const isLong = (kept.length > 1 || gone.length > 0) && !lacks && !step.reports("acknowledged");
   return {
     ...{ ...words, request, isStuck: Boolean(lacks) },
     why: joined(words.why, !isLong && nextOfWrite(step, lacks)),
     mark: { focus: focusOn(key, request) },
     claims: holding(step, fact.item),
-    ...(!isFollowed(step, request.client) && { repeats: words.name.replace(/\d+/, "") }),
+    ...((isNews || gone.length > 1 || !kept.includes(write)) && UNUSUAL),
+    ...(!isFollowed(step, request.client) && { repeats: `wrote ${kept.length > 1} ${gone.length > 0}` }),
   };
 }
 
@@ -191,7 +195,12 @@ function stored(step) {
   if (!write || !(isNews ? isWatched : isFollowed)(step, write.request.client)) return null;
   const { added, ...words } = mergeOf(step);
   const { request } = write;
-  const common = { request, mark: { focus: focusOn(key, request) }, claims: holding(step, fact.item) };
+  const common = {
+    request,
+    mark: { focus: focusOn(key, request) },
+    claims: holding(step, fact.item),
+    ...(isNews && UNUSUAL),
+  };
   if (step.reports("hinted"))
     return {
       ...common,
@@ -199,11 +208,11 @@ function stored(step) {
       headline: `Node ${id} holds ${writeWords(moment, write)} for node ${body.hint}`,
       why: `It is no replica of this key, but its response counts. It hands the copy over when it reaches node ${body.hint}.`,
     };
-  const why = joined(
-    words.why,
-    added.length === 1 && holdersWords(moment, added[0]),
-    `Node ${id} replies to node ${from}.`,
-  );
+  // The reason for siblings is long enough.
+  const rest =
+    !step.reports("conflict") &&
+    joined(added.length === 1 && holdersWords(moment, added[0]), `Node ${id} replies to node ${from}.`);
+  const why = joined(words.why, rest);
   return { ...common, ...words, why, ...(!isFollowed(step, request.client) && { repeats: "merge" }) };
 }
 

@@ -77,7 +77,7 @@ function drawCluster(drawing, scene) {
       drawing,
       node,
       box,
-      { role: [...standingOf(moment, node), height < 40 && values ? `has ${values}` : ""] },
+      { role: [...standingOf(node), height < 40 && values ? `has ${values}` : ""] },
       cards.length > 0 && box.width >= NAMED ? drawBody : undefined,
     );
     offerSiblings(drawing, scene, node.id);

@@ -1,6 +1,6 @@
 // The versions that a node stores for a key, side by side: each with its value, and its vector below.
 
-import { centreOf, columnsOf, rowsOf } from "../../run/picture/geometry.js";
+import { centreOf, clamp, columnsOf, rowsOf } from "../../run/picture/geometry.js";
 import { textWidth, wrapText } from "../../run/picture/measure.js";
 import { originOf, valueWords } from "./events.js";
 import { colourOfWrite, isReplaced } from "./scene.js";
@@ -12,17 +12,17 @@ import { colourOfWrite, isReplaced } from "./scene.js";
 /** @import { Cell, Column } from "../../run/ring/types" */
 
 const CHIP = { width: 58, height: 22 };
-/** Up to so many versions have the same place in each row. */
-const ALIGNED_MAX = 3;
+/** A row has so many places for versions. A version has the same one in each row, for as long as it lives. */
+const PLACES = 3;
 const LOST_MAX = 2;
 
 /** The words on a version's card. @param {unknown} value */
 export const cardText = (value) => (value === null ? "tombstone" : valueWords(value));
 
-/** The text of a version's card. A number stands with its key if there is room. @param {Scene} scene @param {unknown} value @param {boolean} [hasKey] whether any value does */
-export const textsOf = ({ key }, value, hasKey = false) => ({
+/** The text of a version's card. A number stands with its key if there is room. @param {Scene} scene @param {unknown} value */
+export const textsOf = ({ key }, value) => ({
   text: cardText(value),
-  longer: typeof value === "number" || (hasKey && value !== null) ? `${key} = ${cardText(value)}` : undefined,
+  longer: typeof value === "number" ? `${key} = ${cardText(value)}` : undefined,
 });
 
 /** Draws a value as large as fits, on several lines if necessary. @param {Drawing} drawing @param {Box} box @param {Card} card */
@@ -55,7 +55,7 @@ export function cardsAt(scene, id) {
     const write = scene.history.writes.get(version);
     const card = {
       write,
-      ...textsOf(scene, value, scene.isFree && versions.length === 1),
+      ...textsOf(scene, value),
       colour: colourOfWrite(write),
     };
     if (versions.some(({ read }) => read.includes(version)))
@@ -117,12 +117,25 @@ export function drawChips(drawing, box, cards, nameOf) {
 }
 
 /**
- * "[1, 0, 2]".
+ * "(1, 0, 2)", below a title that names the columns.
  * @param {{ actor: string }[]} columns
  * @param {Vector} vector
  */
 export const vectorWords = (columns, vector) =>
   `(${columns.map(({ actor }) => vector[actor] ?? 0).join(", ")})`;
+
+/**
+ * "node 0: 1, node 2: 3", and shorter. It names the counters that are not zero, so it needs no title, and a join changes nothing.
+ * @param {Scene["columns"]} columns
+ * @param {Vector} vector
+ */
+export function countersOf(columns, vector) {
+  const used = columns.filter(({ actor }) => vector[actor] > 0);
+  return [
+    used.map(({ actor, kind, name }) => `${kind} ${name}: ${vector[actor]}`).join(", ") || "nothing",
+    used.map(({ actor, kind, name }) => `${kind[0]}${name}:${vector[actor]}`).join(" ") || "–",
+  ];
+}
 
 /**
  * What orders a version: its timestamp, its vector, or its context and dot.
@@ -132,59 +145,60 @@ export const vectorWords = (columns, vector) =>
 function orderOf({ moment, options, columns, isDotted }, { write }) {
   if (!write || moment.mark.focus?.vectors === false || options.clocks === "server_vv") return [];
   if (options.resolver === "lww") return [`timestamp ${timestampOf(write)}`, timestampOf(write)];
-  const vector = vectorWords(columns, isDotted ? write.context : write.vector);
-  const dot = `${columns.find(({ actor }) => actor === write.dot.actor)?.name}:${write.dot.counter}`;
-  return isDotted
-    ? [`read ${vector}, dot ${dot}`, `${vector} dot ${dot}`, `dot ${dot}`]
-    : [vector, vector.replaceAll(" ", "")];
+  if (!isDotted) return countersOf(columns, write.vector);
+  const [context, dot] = [write.context, { [write.dot.actor]: write.dot.counter }].map((each) =>
+    countersOf(columns, each),
+  );
+  return [
+    `read ${context[0]}; dot ${dot[0]}`,
+    `read ${context[1]}, dot ${dot[1]}`,
+    `${context[1]} dot ${dot[1]}`,
+    `dot ${dot[1]}`,
+  ];
 }
 
+/** How many places a row has. A lesson needs no more than it has writes. @param {Moment} moment */
+const placesOf = ({ uses }) =>
+  uses && !uses.hasWorkload ? clamp(uses.ops.filter((op) => op.get === undefined).length, 1, PLACES) : PLACES;
+
 /**
- * The versions of the shown key. Each is the part "version K at N".
+ * The versions of the shown key. Each is the part "version K at N". Only a row with more versions than places divides anew.
  * @param {Scene} scene
- * @param {number[]} ids the nodes that may have one
+ * @param {boolean} isNarrow
  * @returns {Column[]}
  */
-export function versionColumns(scene, ids) {
+export function versionColumns(scene, isNarrow) {
   const { key, columns, options, moment } = scene;
-  const numberOf = (/** @type {Card} */ { write }) => write?.number ?? 0;
-  const stored = new Map(ids.map((id) => [id, cardsAt(scene, id)]));
-  const numbers = [...new Set([...stored.values()].flat().map(numberOf))].sort((a, b) => a - b);
+  // On a phone, a third place would leave no room for the vectors.
+  const count = Math.min(placesOf(moment), isNarrow ? 2 : PLACES);
   /** @param {number} id @returns {Cell[]} */
   const cells = (id) => {
-    const own = stored.get(id) ?? cardsAt(scene, id);
-    const isAligned = stored.has(id) && numbers.length <= ALIGNED_MAX && !numbers.includes(0);
-    return (isAligned ? numbers.map((number) => own.find((card) => numberOf(card) === number)) : own).map(
-      (card) => {
-        if (!card) return {};
-        const { longer, text, colour, look, fault } = card;
-        return {
-          text: longer && numbers.length === 1 ? [longer, text] : text,
-          sub: fault ?? orderOf(scene, card),
-          colour,
-          look,
-          part: `version ${numberOf(card)} at ${id}`,
-        };
-      },
-    );
+    /** @type {(Cell | undefined)[]} */
+    const row = Array(count).fill(undefined);
+    for (const card of cardsAt(scene, id)) {
+      const { longer, text, colour, look, fault, write } = card;
+      const own = options.resolver === "lww" ? 0 : (write?.place ?? 0) % count;
+      const place = row[own] ? [...row, undefined].indexOf(undefined) : own;
+      const part = `version ${write?.number ?? 0} at ${id}`;
+      row[place] = {
+        text: longer ? [longer, text] : text,
+        sub: fault ?? orderOf(scene, card),
+        colour,
+        look,
+        part,
+      };
+    }
+    return row.map((cell) => cell ?? {});
   };
   const showsVectors = moment.mark.focus?.vectors !== false && options.resolver !== "lww";
-  const hasVectors = showsVectors && columns.length > 0;
-  const actors = `(${columns[0]?.kind} ${columns.map(({ name }) => name).join(", ")})`;
-  const name = key ? `versions of “${key}”` : "versions";
-  /** @type {Column} */
-  const versions = { key: "versions", title: [name, key], letters: [18, 56], cells };
   const isShared = options.clocks === "server_vv" && showsVectors;
-  if (!hasVectors && !isShared) return [versions];
-  if (!isShared)
-    return [
-      { ...versions, title: [`${name}, with vectors ${actors}`, `“${key}”, vectors ${actors}`, name, key] },
-    ];
-  const shared = (/** @type {number} */ id) => ({
-    text: hasVectors ? vectorWords(columns, scene.keptBy(id)?.clock ?? {}) : "",
-  });
-  return [
-    versions,
-    { title: hasVectors ? [`vector ${actors}`, "vector"] : "vector", letters: [8, 18], cells: shared },
-  ];
+  const name = key ? `versions of “${key}”` : "versions";
+  const title = [...(key && showsVectors && !isShared ? [`${name}, with their vectors`] : []), name, key];
+  const shared = (/** @type {number} */ id) => {
+    const { clock } = scene.keptBy(id) ?? {};
+    return { text: clock ? countersOf(columns, clock) : "" };
+  };
+  /** @type {Column[]} */
+  const vector = isShared ? [{ title: "vector", letters: [8, 18], cells: shared }] : [];
+  return [{ key: "versions", title, letters: [18, 56], cells }, ...vector];
 }

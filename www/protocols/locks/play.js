@@ -44,11 +44,9 @@ export const play = {
     told: {
       decisions: ["campaigned", "granted", "queued", "deadlock", "released", "reentered"],
       outcomes: ["elected", "expired", "written", "write_refused"],
-      others: [
-        "stepped_down",
-        "wait_ended",
-        { rule: "append_command" },
-        { kind: "keep_alive" },
+      others: [{ rule: "append_command" }, { kind: "keep_alive" }],
+      unusual: [
+        ...["campaigned", "elected", "stepped_down", "deadlock", "expired", "write_refused", "wait_ended"],
         { body: { refused: "expired" } },
       ],
     },

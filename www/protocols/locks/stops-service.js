@@ -106,7 +106,7 @@ function campaigned(event, moment, { previous }) {
       hopeless,
       other
         ? `Node ${other.id} still leads the lock service.`
-        : "Without a leader, the service grants no lock and ends no lease.",
+        : `Without a leader, ${leadersOf(moment).length > 0 ? "its side" : "the service"} grants no lock and ends no lease.`,
     ),
     repeats: hopeless ? "cannot win" : "stands",
   };

@@ -2,7 +2,7 @@
 
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { joined } from "../common/step.js";
-import { latestFirst, nextTimer } from "../common/telling.js";
+import { hasOnlyTraffic, latestFirst, nextTimer } from "../common/telling.js";
 import { statusWords, subject } from "../common/words.js";
 import { historyOf } from "./history.js";
 import { leaderHeadline } from "./leader-headline.js";
@@ -56,7 +56,8 @@ function single(state, up) {
   const working = latestFirst(active.filter((node) => !node.glance.backs_off));
   // A proposer that comes after the choice shows how Paxos finds the chosen value.
   const isRecovering = !design && working.length > 0 && (!vote || working[0].epoch > orderOf(vote.ballot));
-  if (learnt.length > 0 && !(alwaysPrepares && isRecovering)) return decided(moment, up, learnt, vote.value);
+  if (learnt.length > 0 && !(alwaysPrepares && isRecovering && !hasOnlyTraffic(moment)))
+    return decided(moment, up, learnt, vote.value);
   if (design && !vote) {
     const stuck = active.map(({ id }) => outOfReach(moment, id)).find(Boolean);
     return { headline: "No value is chosen yet", watch: joined(tooFewVotes(moment), stuck ?? RISKS.design) };
@@ -158,7 +159,7 @@ function alone(moment, id) {
         stuck ||
         joined(
           `It has received ${promised.length} of the ${counted(needed, "promise")} it needs.`,
-          reportedSoFar(viewOf(moment, id), options, moment),
+          unanswered(moment, id) || reportedSoFar(viewOf(moment, id), options, moment),
         ),
     };
   // Where a rule is left out, it may propose another value than it must.
@@ -169,9 +170,15 @@ function alone(moment, id) {
     watch: joined(
       whyProposed(must, options),
       stuck || `It has received ${accepted.length} of the ${counted(needed, "vote")} it needs.`,
+      !stuck && unanswered(moment, id),
     ),
   };
 }
+
+/** That no message of a proposer is on its way, and no reply to it. @param {Moment} moment @param {number} id */
+const unanswered = ({ flights }, id) =>
+  !flights.some(({ from, to }) => from === id || to === id) &&
+  "No other reply is on its way: messages were lost or refused. It tries again when its timer runs out.";
 
 /** @param {import("../../pkg/types").PaxosMustView | null | undefined} must @param {ProtocolOptions} options */
 function whyProposed(must, options) {

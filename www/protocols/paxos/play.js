@@ -52,7 +52,9 @@ export const play = {
     told: {
       decisions: ["refused", "proposed"],
       outcomes: ["chosen", "elected"],
-      others: ["prepared", "stepped_down", { rule: "assign_slot" }, { rule: "redirect" }],
+      others: [{ rule: "assign_slot" }, { rule: "redirect" }],
+      // A first ballot begins in the step of its request.
+      unusual: ["prepared", "refused", "elected", "stepped_down"],
     },
     decisions: [
       sharedBallotStop,

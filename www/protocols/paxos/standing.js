@@ -74,6 +74,8 @@ export function promiseWords(moment) {
 export function reportedSoFar({ proposer, wish }, options, moment) {
   if (moment && !guaranteesOf(moment).adopts_reported)
     return "It will propose its own value, whatever the acceptors report.";
+  if (!proposer?.must && moment && historyOf(moment).chosen.length > 0 && staysChosen(moment))
+    return "A value is chosen already, so every quorum has an acceptor that reports it.";
   if (!proposer?.must)
     return `If no acceptor reports a value, it is free to propose ${wish ? quoted(wish) : "any value"}.`;
   const { acceptor, value, ballot } = proposer.must;

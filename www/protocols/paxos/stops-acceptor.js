@@ -203,6 +203,7 @@ function learnt({ moment, id, view, fact: { value }, from, message, context }) {
     ),
     mark: view.wish ? proposerMark(moment, id) : markOf([`node ${id}`]),
     listed: !view.wish ? false : message?.kind === "Promise" ? "reason" : "line",
+    isUnusual: insteadOfWish(view, value) !== "",
   };
 }
 

@@ -115,7 +115,7 @@ function asked(_, moment, { events, isByUser, common }) {
     };
   const isNew = events.some(({ name }) => name === "prepared");
   return {
-    name: `You propose ${brief(value)}`,
+    name: `You propose ${brief(value)} at node ${id}`,
     headline: `You asked node ${id} to propose ${quoted(value)}`,
     why: reaction(moment, id, isNew),
     mark: proposerMark(moment, id),
@@ -177,7 +177,10 @@ function proposed(step) {
   if (bound) {
     const verb = options.mutant || options.design ? "adopts" : "must propose";
     const name = `Node ${id} ${instead ? "adopts" : "proposes"} ${brief(value)}`;
-    return words(name, `Node ${id} ${verb} ${quoted(value)}${instead}`, whyAdopted(step));
+    return {
+      ...words(name, `Node ${id} ${verb} ${quoted(value)}${instead}`, whyAdopted(step)),
+      isUnusual: true,
+    };
   }
   const name = `Node ${id} proposes ${brief(value)}`;
   if (uses("ignore_reported_value"))

@@ -18,7 +18,7 @@ export function stuck({ client, node }, moment) {
     return lacks.length > 0 && lacks.every(Boolean) ? `No node can become the leader. ${lacks[0]}` : "";
   }
   const isTravelling = moment.flights.some(({ from, to }) => [from, to].includes(-client - 1));
-  const asked = leaders.find(({ id }) => id === node);
+  const asked = leaders.find(({ id }) => id === node && !moment.clientCuts.get(client)?.includes(id));
   return asked && !isTravelling ? lacksQuorum(moment, asked.id, votes) : "";
 }
 

@@ -8,6 +8,7 @@ import { nounOf, nounOfDigest } from "./step.js";
 import { replacementWords, whyNoQuorum } from "./waiting.js";
 import { ENDLESS_MS, actionsOf, replicasOf, toleranceWords, voteNoun } from "./words.js";
 import { joined } from "../common/step.js";
+import { hasOnlyTraffic } from "../common/telling.js";
 import { statusWords, subject } from "../common/words.js";
 
 /** After this long without a milestone, the words name the next timeout; in virtual milliseconds. */
@@ -66,7 +67,9 @@ function awaited({ nodes, recent, options, moment }, wanted, there) {
 
 /** What is said besides of replicas that have left a view in which the others go on. @param {StageState} state @param {NodeSummary[]} up */
 function alone({ moment }, up) {
-  const left = up.filter((node) => node.role === "changing view");
+  // A replica that wants the view in which the others are will enter it.
+  const current = Math.max(...up.map((node) => (node.role === "changing view" ? 0 : node.glance.view)));
+  const left = up.filter((node) => node.role === "changing view" && node.glance.view > current);
   if (left.length === 0 || !clusterOf(moment).goes_on) return "";
   const [has, it] = left.length === 1 ? ["has", "It"] : ["have", "They"];
   const { checkpoint_interval: interval = 10 } = moment.options;
@@ -109,12 +112,13 @@ function working(state, up) {
       state,
       at.map((wait) => wait.node),
     ) + alone(state, up);
+  if (!rest && same.length === at.length && hasOnlyTraffic(moment)) return null;
   const { headline, watch } =
     same.length < at.length ? disagreement(state, number) : progress(state, number, digest, same);
   return {
     headline,
     watch: watch + rest,
-    mark: { outline: [], focus: { number, digest, view: node.glance.view } },
+    mark: { outline: [], focus: { number, digest, view: node.glance.view, change: undefined } },
   };
 }
 
@@ -169,7 +173,10 @@ function unordered(state, up, some) {
   const rest = nextTimeout(state, waits) + alone(state, up);
   const about = (/** @type {Mark["focus"]} */ focus) => ({
     node: first.id,
-    mark: { outline: waits.map(({ id }) => `node ${id}`), focus: { view: first.glance.view, ...focus } },
+    mark: {
+      outline: waits.map(({ id }) => `node ${id}`),
+      focus: { view: first.glance.view, change: undefined, ...focus },
+    },
   });
   const they = waits.length === 1 ? "It has" : "They have";
   if (wait.for === "gap")
@@ -242,7 +249,9 @@ function resting(state, up, details) {
   const view = Math.max(...(here.length > 0 ? here : up).map((node) => node.glance.view));
   const primary = up.find((node) => node.role === "primary" && node.glance.view === view);
   const executed = Math.max(...nodes.map((node) => executedBy(state, node)));
-  const behind = up.filter((node) => node.glance.executed < executed);
+  // Under traffic, some replica is always one request ahead.
+  const lead = Number(hasOnlyTraffic(state.moment));
+  const behind = up.filter((node) => node.glance.executed + lead < executed);
   const liars = nodes.filter((node) => node.conduct.length > 0);
   const absent = nodes[primaryOf(state.moment, view)];
   const who = primary
@@ -254,7 +263,9 @@ function resting(state, up, details) {
   const log =
     executed === 0
       ? "Nothing is executed yet."
-      : `${which} replicas ${done === 1 && replicas > 1 ? "has" : "have"} executed everything up to number ${executed}.`;
+      : lead > 0
+        ? `The highest executed number is ${executed}.`
+        : `${which} replicas ${done === 1 && replicas > 1 ? "has" : "have"} executed everything up to number ${executed}.`;
   const lone = alone(state, up);
   const asks = behind.some((node) => node.role !== "changing view")
     ? " Once a replica notices that it is behind, it asks the others for what it has missed."

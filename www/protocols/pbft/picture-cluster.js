@@ -1,11 +1,13 @@
 // The picture of the cluster: each replica's row has its certificates for one number, and the requests that it has executed.
 
 import { centreOf } from "../../run/picture/geometry.js";
+import { markedParts } from "../../run/picture/marks.js";
 import { drawRing } from "../../run/ring/ring.js";
+import { lastWanted, whyChanged } from "./changes.js";
 import { viewTimerOf } from "./cluster.js";
 import { LEGEND, drawLegend, executedAt, lastExecuted, replicaLook } from "./pieces.js";
-import { EMPTY, FORGED } from "./record.js";
-import { certificatesAt, requestOf, roundOf, viewChangesAt } from "./round.js";
+import { FORGED } from "./record.js";
+import { certificatesAt, changeOf, orderingOf, requestOf, viewChangesAt } from "./round.js";
 
 /** @import { Cell, Column, Log, Quorum } from "../../run/ring/types" */
 /** @import { Certificate, Round } from "./round.js" */
@@ -14,8 +16,10 @@ import { certificatesAt, requestOf, roundOf, viewChangesAt } from "./round.js";
 export const cluster = {
   title: "Cluster",
   draw(drawing, moment) {
-    const round = roundOf(moment);
-    const { checkpoints } = moment.mark.focus ?? {};
+    const round = orderingOf(moment);
+    const { checkpoints, change } = moment.mark.focus ?? {};
+    const isCheckpoint = (/** @type {string} */ part) => part.startsWith("checkpoint");
+    const hasCheckpoints = moment.uses?.focus.checkpoints ?? markedParts(moment.mark).some(isCheckpoint);
     const disc = (/** @type {NodeSummary} */ node) => replicaLook(moment, node);
     drawing.colourOfEpoch = () => "soft";
     // A frame has no time to read the state of a large cluster.
@@ -29,15 +33,20 @@ export const cluster = {
         foot: { height: LEGEND, draw },
       });
     }
+    const wanted = change ?? lastWanted(moment);
+    const causes = whyChanged(moment, wanted);
     drawRing(drawing, moment, {
       disc: (node) => ({ ...disc(node), timer: viewTimerOf(moment, node.id) }),
-      // In a view change and for checkpoints, one column spans the first two. So all others keep their places.
+      // A run keeps its columns, whatever the replicas do. In a lesson about checkpoints, those replace the view change.
       columns: [
-        ...(checkpoints ? checkpointColumns : round.isChange ? changeColumns : voteColumns)(round),
+        ...voteColumns(round),
+        ...(hasCheckpoints ? checkpointColumns(round) : []),
+        ...(hasCheckpoints && moment.uses && !moment.uses.focus.change ? [] : [changeColumn(round)]),
         ...(drawing.hasCards || round.record.key ? [valueColumn(round)] : []),
       ],
       log: logOf(round),
-      quorums: checkpoints ? [] : quorumsOf(round),
+      quorums: checkpoints || change ? [] : quorumsOf(round),
+      remark: wanted > 0 ? [...causes.map((cause) => `Why view ${wanted}? ${cause}`), ""] : undefined,
       foot: { height: LEGEND, draw: (box) => drawLegend(drawing, round, box) },
     });
   },
@@ -74,12 +83,21 @@ function valueColumn({ record, views }) {
 }
 
 /** A cell that fills up with votes. @param {Certificate} certificate @returns {Cell} */
-export function certificateCell({ request, voters, needed, isFull, isWrong, isGrey, oldView }) {
+export function certificateCell({ request, voters, needed, isFull, isWrong, isGrey, view }) {
   const ids = voters.toSorted((a, b) => a - b).join(", ");
   return {
     text: [`${voters.length} of ${needed}`, `${voters.length}/${needed}`],
     sub:
-      oldView === undefined ? (ids ? [`from ${ids}`, ids] : []) : [`in view ${oldView}`, `view ${oldView}`],
+      view === undefined
+        ? ids
+          ? [`from ${ids}`, ids]
+          : []
+        : [
+            ...(ids
+              ? [`view ${view}: ${ids}`, `v${view}: ${ids}`, `v${view}:${ids.replaceAll(" ", "")}`]
+              : []),
+            `view ${view}`,
+          ],
     colour: isWrong ? "bad" : isGrey ? "soft" : (request?.colour ?? "ink"),
     look: isFull ? "solid" : "dashed",
     share: isFull ? 0 : voters.length / needed,
@@ -112,7 +130,11 @@ function voteColumns(round) {
           each.fate !== "lost",
       );
       const told = lie && {
-        sub: [`node ${lie.from} said ${requestOf(round, lie)?.letter}`, `lie by ${lie.from}`],
+        sub: [
+          `node ${lie.from} said ${requestOf(round, lie)?.letter}`,
+          `v${certificate.view}: lie by ${lie.from}`,
+          `lie by ${lie.from}`,
+        ],
       };
       return { ...certificateCell(certificate), ...told, part: `${key}s ${id}` };
     },
@@ -151,35 +173,44 @@ function requestCell(round, id) {
     : {};
 }
 
-/** @param {Round} round @returns {Column[]} */
-function changeColumns(round) {
-  const reportOf = (/** @type {number} */ id) =>
-    round.said.find(({ phase, from }) => phase === "view change" && from === id);
-  /** @param {number} id @returns {Cell[]} */
-  const claims = (id) => {
-    const own = reportOf(id);
-    if (!own) return [];
-    const look = { look: /** @type {const} */ ("open"), isWrong: Boolean(own.lie) };
-    const cells = own.claims.slice(-3).map(({ digest, seq }) => {
-      const request = round.named(digest);
-      return {
-        ...look,
-        text: request === EMPTY ? ["empty", "–"] : wordsOf(request),
-        sub: [`number ${seq}`, String(seq)],
-        colour: request.colour,
-      };
-    });
-    return cells.length > 0 ? cells : [{ ...look, text: "nothing" }];
+/** While a replica waits for a view, its cell counts the view changes, and says what it has reported. @param {Round} round @returns {Column} */
+function changeColumn({ moment, record }) {
+  /** @param {number} id @returns {Cell} */
+  const cells = (id) => {
+    const { role, glance } = moment.nodes[id];
+    const [part, shown] = [`view changes ${id}`, moment.isStep && moment.mark.focus?.change];
+    const round = shown || role === "changing view" ? changeOf(moment, shown || glance.view) : null;
+    const own = round?.said.find(({ phase, from }) => phase === "view change" && from === id);
+    if (round && own) {
+      const letters = own.claims
+        .slice(-3)
+        .map(({ digest }) => round.named(digest).letter)
+        .join(", ");
+      const sub = letters
+        ? [`reports ${letters}`, `has ${letters}`, letters]
+        : ["reports nothing", "nothing"];
+      return { ...certificateCell(viewChangesAt(round, id)), sub, isWrong: Boolean(own.lie), part };
+    }
+    if (glance.view === 0) return { part };
+    const hasLied = record.lies.some(
+      ({ node, kind }) => node === id && ["false_report", "false_view"].includes(kind),
+    );
+    const sub = role === "changing view" ? "wanted" : hasLied ? ["has lied", "lied"] : "entered";
+    return {
+      text: `view ${glance.view}`,
+      sub,
+      look: role === "changing view" ? "dashed" : "open",
+      colour: "ink",
+      isWrong: hasLied,
+      part,
+    };
   };
-  return [
-    { title: ["has prepared", "prepared"], letters: [14.8, 27], cells: claims, part: (id) => `report ${id}` },
-    {
-      title: [`want view ${round.view}`, `want v${round.view}`],
-      letters: [7.4, 13],
-      cells: (id) =>
-        reportOf(id) ? { ...certificateCell(viewChangesAt(round, id)), part: `view changes ${id}` } : {},
-    },
-  ];
+  return {
+    title: ["view change", "new view", "view"],
+    letters: [7.4, 13],
+    cells,
+    part: (id) => `report ${id}`,
+  };
 }
 
 /** @param {Round} round @returns {Column[]} */
@@ -195,7 +226,11 @@ function checkpointColumns({ views, cluster }) {
       needed,
       isFull: last.stable,
     });
-    return { ...votes, sub: `${last.stable ? "stable " : ""}at ${last.seq}`, part: `checkpoint ${id}` };
+    return {
+      ...votes,
+      sub: [`${last.stable ? "stable " : ""}at ${last.seq}`, `at ${last.seq}`],
+      part: `checkpoint ${id}`,
+    };
   };
   /** @param {number} id @returns {Cell} */
   const kept = (id) => {
@@ -205,7 +240,7 @@ function checkpointColumns({ views, cluster }) {
     };
   };
   return [
-    { title: "checkpoint", letters: [14.8, 27], cells: checkpoint },
+    { title: ["checkpoint", "check."], letters: [7.4, 14], cells: checkpoint },
     { title: ["log holds", "log"], letters: [7.4, 13], cells: kept },
   ];
 }
@@ -222,8 +257,12 @@ function quorumsOf(round) {
     .flatMap(({ faulty }, id) => (faulty ? [] : certificatesAt(round, id).slice(k, k + 1)))
     .filter(({ isFull }) => isFull);
   const byLetter = new Map(full.reverse().map((each) => [each.request?.letter, each]));
-  return [...byLetter.values()].flatMap(({ request, voters }) => {
-    const label = `${k === 0 ? "Certificate" : "Commits"} for ${request?.name ?? request?.letter}: nodes ${voters.toSorted((a, b) => a - b).join(", ")}`;
-    return request ? { nodes: voters, colour: request.colour, column: ["prepare", "commit"][k], label } : [];
+  return [...byLetter.values()].flatMap(({ request, voters, view }) => {
+    const label = `${k === 0 ? "Certificate" : "Commits"} for ${request?.name ?? request?.letter}`;
+    const ids = `nodes ${voters.toSorted((a, b) => a - b).join(", ")}`;
+    const labels = [`${label} in view ${view}: ${ids}`, `${label}: ${ids}`];
+    return request
+      ? { nodes: voters, colour: request.colour, column: ["prepare", "commit"][k], label: labels }
+      : [];
   });
 }

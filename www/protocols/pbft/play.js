@@ -59,7 +59,15 @@ export const play = {
         { rule: "relay_request" },
       ],
       outcomes: ["view_entered", "state_fetched"],
-      others: [{ rule: "execute" }, { rule: "refuse_message" }],
+      others: [{ rule: "execute" }],
+      unusual: [
+        "view_change_started",
+        "view_entered",
+        "new_view_refused",
+        "state_fetched",
+        { rule: "relay_request" },
+        { rule: "refuse_message" },
+      ],
     },
     decisions: [
       ...faultStops,

@@ -26,6 +26,7 @@ import { knowledgeOf } from "./record.js";
  * @property {boolean} isFull
  * @property {boolean} [isWrong] whether it conflicts with that of another honest replica
  * @property {boolean} [isGrey] whether its replica misbehaves, so that nothing depends on it
+ * @property {number} [view] the one in which its votes were cast
  * @property {number} [oldView] its view, if that is not the one shown
  */
 
@@ -38,13 +39,24 @@ export const roundOf = (moment) => moment.memo(chooseRound);
  * @returns {Round}
  */
 function chooseRound(moment) {
-  const knowledge = knowledgeOf(moment);
+  const knowledge = moment.memo(knowledgeOf);
   const { number, change } = moment.mark.focus ?? {};
-  const seq = number ?? (knowledge.violated || undefined);
-  const view = change ?? (seq === undefined ? changingView(moment, knowledge) : -1);
+  const view = change ?? (number === undefined && !knowledge.violated ? changingView(moment, knowledge) : -1);
+  return view >= 0 ? changeOf(moment, view) : orderingOf(moment);
+}
+
+/** The change to one view. @param {Moment<PbftView>} moment @param {number} view @returns {Round} */
+export function changeOf(moment, view) {
+  const knowledge = moment.memo(knowledgeOf);
   const said = knowledge.said.filter((each) => CHANGES.includes(each.phase) && each.view === view);
-  const choice = view >= 0 ? { isChange: true, seq: 0, view, said } : ordering(moment, knowledge, seq);
-  return { ...knowledge, ...choice, moment };
+  return { ...knowledge, isChange: true, seq: 0, view, said, moment };
+}
+
+/** The ordering of the number that a step has chosen, or else of the newest. @param {Moment<PbftView>} moment @returns {Round} */
+export function orderingOf(moment) {
+  const knowledge = moment.memo(knowledgeOf);
+  const seq = moment.mark.focus?.number ?? (knowledge.violated || undefined);
+  return { ...knowledge, ...ordering(moment, knowledge, seq), moment };
 }
 
 /** The view that the replicas are changing to, or -1. @param {Moment} moment @param {Knowledge} knowledge */
@@ -123,6 +135,7 @@ export function certificatesAt(round, id) {
     request: named(slot.digest),
     seq: slot.seq,
     isGrey: moment.nodes[id].conduct.length > 0,
+    view: entered,
     oldView: entered < round.view ? entered : undefined,
   };
   const isRival = (/** @type {typeof slot} */ other) =>

@@ -4,6 +4,7 @@ import { capital, counted, duration, listed } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
 import { statusWords } from "../common/words.js";
+import { whyChanged } from "./changes.js";
 import { guaranteesOf, primaryOf, viewOf, viewTimerOf } from "./cluster.js";
 import { GROUP_MS, arriving, each, followed, milestone, nodesWhere, nounOf, nounOfDigest } from "./step.js";
 import { alike, outlineOf, some, stopAt, theyDo } from "./step.js";
@@ -74,9 +75,19 @@ function left(step) {
   const doubles = guaranteesOf(moment).doubles_timeout
     ? ` The timeout doubles to ${duration(viewOf(moment, id).patience_ms)}.`
     : "";
+  // On the two sides of a wall, they may wait for different requests.
+  const awaits = new Set(
+    timedOut.flatMap((other) =>
+      ids.includes(Number(other.node)) ? JSON.stringify(other.notes?.view_change_started?.awaited) : [],
+    ),
+  );
+  const waited =
+    awaits.size > 1
+      ? "Their requests have"
+      : `${capital(nounOf(moment, record.withId(awaited && requestName(awaited))))} has`;
   const cause = event.rules?.includes("skip_view")
     ? `${ids.length === 1 ? "It has" : "They have"} waited too long for view ${old} to begin.${doubles}`
-    : `${capital(nounOf(moment, record.withId(awaited && requestName(awaited))))} has waited too long${ids.includes(primary) ? "" : `, so ${ids.length === 1 ? "it gives" : "they give"} up on node ${primary}`}.`;
+    : `${waited} waited too long${ids.includes(primary) ? "" : `, so ${ids.length === 1 ? "it gives" : "they give"} up on node ${primary}`}.`;
   return {
     name: ids.length === 1 ? `Node ${id} times out` : "Replicas time out",
     headline:
@@ -117,23 +128,21 @@ function carriedOver(step, chosen) {
 
 /** @param {Step} step @returns {Telling} */
 function begun(step) {
-  const { moment, event, id, fact, context, record, lies } = step;
+  const { moment, event, id, fact, lies } = step;
   const { voters, chosen } = event.notes?.view_entered ?? {};
-  const order = /** @type {any} */ (context.events.find(({ name }) => name === "ordered")?.fact)?.ordered;
   const isSilent = lies.some(({ kind, message }) => kind === "silence" && message === "NewView");
   const lie = lies.some(({ kind }) => kind === "false_view")
     ? "It lies: its new view ignores their reports, and begins with an empty number."
     : isSilent &&
       `It sends its new view to ${lies.filter(({ message }) => message === "NewView").length < moment.nodes.length - 1 ? "only some of the others" : "nobody"}.`;
-  const proposes =
-    order &&
-    `It proposes ${nounOf(moment, record.withId(requestName(order.request)))} as number ${order.seq}.`;
   return {
     name: `Node ${id} takes over`,
     headline: `Node ${id} becomes the primary of view ${fact.view}`,
     why: joined(
-      `It has the view changes of ${some(voters)}.`,
-      lie || joined(carriedOver(step, chosen), proposes),
+      whyChanged(moment, fact.view)[0],
+      `Node ${id} has the view changes of ${some(voters)}.`,
+      hiding(step, voters),
+      lie || carriedOver(step, chosen),
     ),
     ...aboutChange(step, "new view", [id]),
     repeats: `begins ${fact.view}`,

@@ -47,7 +47,8 @@ function replied(step) {
   const waits = `${clientDoes(moment, client, "wait")} for ${cluster.needed.replies} replies with the same result.`;
   return {
     name: isLie ? "A false reply" : "First reply",
-    listed: isLie && "line",
+    listed: isLie && "reason",
+    isUnusual: isLie,
     headline: `Node ${from} ${isLie ? `lies to ${who(moment, client)}: it replies` : `replies to ${who(moment, client)}:`} “${result}”`,
     why: `${isLie ? "The reply is signed, and looks like a true one." : "One reply proves nothing, because its sender may be a liar."} ${waits}`,
     ...aboutReply(step, request.known, [`node ${from}`, `client ${client}`]),

@@ -84,7 +84,7 @@ function madeLiar({ moment, id, context, cluster }) {
     : [];
   return {
     ...common,
-    name: `You make node ${id} lie`,
+    name: `You made node ${id} lie`,
     headline: `You made node ${id}${role === "primary" ? ", the primary," : ""} a liar`,
     why: joined(
       plan?.(audience ? some(audience.filter((node) => node !== id)) : "the others", role === "primary"),

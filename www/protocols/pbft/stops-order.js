@@ -3,7 +3,7 @@
 import { capital, counted } from "../../lib/format.js";
 import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
-import { reachable, whose } from "../common/telling.js";
+import { obstacleWords, reachWords, reachable, whose } from "../common/telling.js";
 import { guaranteesOf, primaryOf, viewOf } from "./cluster.js";
 import { lieOf } from "./messages.js";
 import { GROUP_MS, aboutNumber, arriving, digestOf, each, followed, liesAbout, milestone } from "./step.js";
@@ -52,7 +52,8 @@ function falseOrder({ moment, id, fact: { view, seq }, lies, record }, request) 
   const deceived = hearing(kind);
   const rest = nodesWhere(moment, (node) => node.id !== id && !told.some(({ to }) => to === node.id));
   const noun = nounOf(moment, request);
-  const truth = rest.length > 0 && `${theyDo(moment, rest, "hears", "hear")} the truth.`;
+  const informed = rest.filter((other) => !obstacleWords(moment, id, other));
+  const truth = informed.length > 0 && `${theyDo(moment, informed, "hears", "hear")} the truth.`;
   const second = record.secondStories.get(`${view} ${seq}`)?.seq;
   const name = `Node ${id} lies`;
   switch (kind) {
@@ -113,7 +114,11 @@ function ordered(step) {
   if (!followed(step, request)) return null;
   const place = { view: fact.view, seq: fact.seq, digest: digestOf(step, request) };
   const isAlone = moment.nodes.length > 1 && reachable(moment, id).length === 1;
-  const obstacle = whyNoQuorum(moment) || (isAlone && "But it is cut off from all running backups.");
+  const obstacle =
+    whyNoQuorum(moment) ||
+    (isAlone
+      ? "But it is cut off from all running backups."
+      : reachWords(moment, id, step.cluster.needed.prepares, undefined, "replica"));
   const lie = falseOrder(step, request);
   return {
     name: `It gets number ${place.seq}`,
@@ -121,6 +126,7 @@ function ordered(step) {
     why: `It sends each backup a pre-prepare. ${obstacle || "The primary may be a liar, so the backups will compare what it has told them."}`,
     ...lie,
     listed: lie ? "reason" : "line",
+    isUnusual: Boolean(lie),
     ...aboutNumber(step, place, "pre-prepare", [id]),
     claims: { primary: { node: id, view: place.view }, accepted: [{ ...place, nodes: [id] }] },
   };
@@ -179,6 +185,7 @@ function accepted(step) {
         : `${each(ids)} tells all the others in a prepare.`,
     ),
     ...aboutNumber(step, place, "pre-prepare", ids, "Prepare"),
+    ...(lie && { listed: "line", isUnusual: true }),
     repeats: `accepted ${view} ${digest}`,
     claims: { accepted: groups },
   };
@@ -222,6 +229,7 @@ function prepared(step) {
         : "A lower number has to be executed first.",
     ),
     ...aboutNumber(step, place, "prepare", ids, "Commit"),
+    ...(lie && { listed: "line", isUnusual: true }),
     repeats: `prepared ${place.view} ${place.seq} ${place.digest}`,
     claims: { prepared: { ...place, nodes: ids } },
   };
@@ -300,6 +308,7 @@ function executed(step) {
       headline: `Node ${id} catches up, and executes ${noun} as number ${place.seq}`,
       why: "It has only now got the votes that it needs. Another replica has executed this request already.",
       repeats: `late ${id}`,
+      isUnusual: true,
     };
   const verbs = cluster.has_commit_phase
     ? ["commits and executes", "commit and execute"]

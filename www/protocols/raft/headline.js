@@ -2,10 +2,19 @@
 
 import { capital, counted, listed, nodesListed } from "../../lib/format.js";
 import { holdsAll } from "../../run/controls/verbs.js";
+import { oneWayNodes } from "../../run/picture/lasting.js";
 import { statusWords, stretch, subject } from "../common/words.js";
-import { fallenLeader, latestFirst, nextElection, obstacleWords } from "../common/telling.js";
+import { fallenLeader, hasOnlyTraffic, latestFirst, nextElection, obstacleWords } from "../common/telling.js";
 import { contentAt, entryFacts, guaranteesOf } from "./cluster.js";
-import { lacksQuorum, lacksReplies, reachOf, whyCannotWin, whyNoLeader } from "./reach.js";
+import {
+  lacksQuorum,
+  lacksReplies,
+  leadersOf,
+  leaseOf,
+  reachOf,
+  whyCannotWin,
+  whyNoLeader,
+} from "./reach.js";
 import { joined } from "./step.js";
 import { changeOf } from "./stops-members.js";
 import { effectOf, keyOf, showsTerms } from "./values.js";
@@ -15,7 +24,7 @@ const withTerm = ({ moment }, words, term) => (showsTerms(moment) ? ` ${words} $
 
 /** @param {StageState} state @returns {Headline} */
 export function raftHeadline(state) {
-  const words = standing(state);
+  const words = { ...standing(state), lasting: joined(disturbance(state), leaseWords(state)) };
   const { of, entry } = state.moment.mark.focus ?? {};
   const resting = words.calm && !words.mark && state.nodes[words.node ?? -1];
   // A leader at rest keeps the quorum of its last decision in the picture.
@@ -25,6 +34,22 @@ export function raftHeadline(state) {
   const none = { entry: undefined, counted: undefined, votes: undefined, round: undefined };
   const ended = words.mark ? { ...none, at: undefined, lost: undefined } : none;
   return { ...words, mark: { focus: { ...ended, ...words.mark?.focus, told: true } } };
+}
+
+/** A leader that is cut off answers reads for as long as its lease runs. @param {StageState} state */
+function leaseWords({ moment }) {
+  const holders = leadersOf(moment).filter(({ id }) => leaseOf(moment, id));
+  return (
+    holders.length > 0 &&
+    `${subject(holders, "has a read lease, so it answers", "have read leases, so they answer")} reads without asking.`
+  );
+}
+
+/** What a node that hears nobody does to the others, unless a rule protects their leader. @param {StageState} state */
+function disturbance({ moment, options }) {
+  if (options?.pre_vote || options?.protect_leader !== false) return "";
+  const id = oneWayNodes(moment).deaf.find((each) => moment.nodes[each].role === "candidate");
+  return id !== undefined && `Node ${id} keeps starting elections, and its later term deposes a leader.`;
 }
 
 /** @param {StageState} state @returns {Headline} */
@@ -203,7 +228,10 @@ function leading(state, leader) {
     };
   const special = changing(state, leader) ?? oldOnMajority(state, leader);
   if (special) return special;
-  if (last > commit) {
+  const hasOld = () =>
+    viewOf(state, id).log.entries.some((entry) => entry.index > commit && entry.term < epoch);
+  const isBusy = hasOnlyTraffic(state.moment);
+  if (last > commit && (!isBusy || hasOld())) {
     const { op } = contentAt(state.moment, id, last);
     const what = op?.put && last === commit + 1 ? ` (${effectOf(op)})` : "";
     return {
@@ -214,8 +242,9 @@ function leading(state, leader) {
       calm: true,
     };
   }
-  const done =
+  const settled =
     commit === 0 ? "It has committed nothing yet." : `It has committed everything up to entry ${commit}.`;
+  const done = isBusy ? "It copies each new entry to the others, and then commits it." : settled;
   const { among, members } = reachOf(state.moment, id).voters;
   const rest =
     state.nodes.length === 1

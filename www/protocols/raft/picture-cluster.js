@@ -11,6 +11,7 @@ import { addToKey, commandOf, textsOf } from "./cells.js";
 import { requestLines } from "./clients.js";
 import { drawHarm, drawLoss, harmOf } from "./harm.js";
 import { quorumsOf } from "./quorums.js";
+import { leaseOf } from "./reach.js";
 import { Scene } from "./scene.js";
 import { showsTerms, showsValues, valueAt } from "./values.js";
 
@@ -65,6 +66,10 @@ export function discOf(scene, node) {
   const [words, news] = [roleWords(moment, node), newsOf(scene, node)];
   // All timers have one scale, so the shortest belongs to the node that acts next.
   const whole_ms = Number(moment.options.election_timeout_ms?.[1] ?? 0);
+  // A leader's arc shows its read lease while that runs. No lease is longer than the shortest election timeout.
+  const due_ms = leads && status !== "crashed" ? leaseOf(moment, id) : 0;
+  const lease = { set_ms: due_ms - Number(moment.options.election_timeout_ms?.[0]), due_ms, colour: "good" };
+  if (due_ms) news.push("has a read lease", "has lease");
   return {
     role: [...news.map((each) => `${words[0]}, ${each}`), ...words],
     epoch: epoch > 0 ? [`term ${epoch}`, `t${epoch}`] : [],
@@ -75,7 +80,7 @@ export function discOf(scene, node) {
         : undefined,
     active: role.endsWith("candidate"),
     fate,
-    timer: electionTimer(nodes, node, whole_ms),
+    timer: due_ms ? lease : electionTimer(nodes, node, whole_ms),
   };
 }
 
@@ -229,7 +234,7 @@ function valueColumns(scene) {
   return [{ title: [`${key} is`, key], letters: [isFree ? 4.6 : 6, 9], isAfterLog: true, cells }];
 }
 
-/** Says which leader has a clock that drifts, where leases depend on it. @param {Drawing} drawing @param {Scene} scene */
+/** Says how much a leader whose clock drifts believes to be left of its lease. @param {Drawing} drawing @param {Scene} scene */
 function noteClocks(drawing, { moment, leaders }) {
   if (moment.options.reads !== "lease") return;
   for (const { id } of leaders) {
@@ -237,8 +242,7 @@ function noteClocks(drawing, { moment, leaders }) {
     const card = drawing.parts.get(`node ${id}`);
     if (!card || drift === 0) continue;
     const left = Math.ceil((view.lease_until_ms ?? 0) - clock);
-    const lease = left > 0 ? `By that clock, its lease has ${left} ms left.` : "The lease has ended.";
-    const clockWords = `Its clock is ${Math.abs(drift) / 10000}\u00a0% ${drift < 0 ? "slow" : "fast"}`;
-    drawing.note(`${clockWords}\n${lease}`, grown(card, 6), { colour: "warn", optional: true });
+    const lease = left > 0 ? `By its clock, its lease has ${left} ms left` : "Its lease has ended";
+    drawing.note(lease, grown(card, 6), { colour: "warn", optional: true });
   }
 }

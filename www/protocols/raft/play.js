@@ -36,21 +36,19 @@ export const play = {
   nodeVerbs,
   story: {
     told: {
-      decisions: [
-        "campaigned",
-        "committed",
-        "reads_served",
-        { rule: "back_up" },
-        { rule: "wait_for_own_term" },
-      ],
+      decisions: ["campaigned", "committed", "reads_served", { rule: "wait_for_own_term" }],
       outcomes: ["elected", "truncated", "config_committed", "snapshot_installed"],
       others: [
-        "stepped_down",
         "config_appended",
         { rule: "append_command" },
         { rule: "redirect" },
-        { rule: "count_vote" },
         { rule: "read_waits_for_round" },
+      ],
+      unusual: [
+        ...["campaigned", "elected", "stepped_down", "truncated", "config_committed", "snapshot_installed"],
+        { rule: "count_vote" },
+        { rule: "back_up" },
+        { rule: "wait_for_own_term" },
       ],
     },
     decisions: [

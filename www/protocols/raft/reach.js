@@ -1,14 +1,22 @@
 // Whom a node reaches, and whether that is enough to commit or to win an election.
 
 import { counted, nodesListed } from "../../lib/format.js";
+import { whenClockShows } from "../../run/picture/lasting.js";
 import { reachedBy } from "../../run/picture/reach.js";
 import { latestFirst, reachWords } from "../common/telling.js";
 import { subject } from "../common/words.js";
-import { supportOf } from "./cluster.js";
+import { supportOf, viewOf } from "./cluster.js";
 
 /** The nodes that run and think that they lead, the newest first. @param {Moment} moment */
 export const leadersOf = ({ nodes }) =>
   latestFirst(nodes.filter(({ status, role }) => status === "up" && role === "leader"));
+
+/** The virtual time at which a leader's read lease ends, or 0 if it has none now. @param {Moment} moment @param {number} id */
+export function leaseOf(moment, id) {
+  const until = moment.options.reads === "lease" && viewOf(moment, id).lease_until_ms;
+  const due_ms = until ? whenClockShows(moment, id, until) : 0;
+  return due_ms > 0 && moment.isBefore(due_ms) ? due_ms : 0;
+}
 
 /** What the nodes that a node reaches can do for it. @param {Moment} moment @param {number} id */
 export const reachOf = (moment, id) => supportOf(moment, id, reachedBy(moment, { node: id }));

@@ -221,9 +221,11 @@ function campaigned(step) {
       ? "Enough nodes would vote for it."
       : !isForced && silenceOf(step, fact.term - 1);
   const isBehind = context.events.some(({ rules }) => rules?.includes("ask_first_while_behind"));
+  // The cause may end with another node.
+  const it = cause ? `Node ${id}` : "It";
   const does = isAsking
-    ? `It ${isBehind ? "is still catching up, so it " : ""}raises its term only if a majority would vote for it.`
-    : `It moves to term ${fact.term} and votes for itself.`;
+    ? `${it} ${isBehind ? "is still catching up, so it " : ""}raises its term only if a majority would vote for it.`
+    : `${it} moves to term ${fact.term} and votes for itself.`;
   const isYours = isForced && context.isByUser;
   const hopeless = !supportOf(moment, id, [id]).is_quorum && whyCannotWin(moment, id);
   return {

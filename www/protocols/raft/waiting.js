@@ -24,7 +24,11 @@ export function stuck(request, moment) {
   const copies = copiesOf(moment, request);
   if (copies.some((copy) => copy.is_committed)) return whyUnanswered(moment, request, true);
   const holder = leaders.find(({ id }) => copies.some(({ node }) => node === id));
-  const asked = holder ?? leaders.find(({ id }) => id === request.node);
+  // A leader on the other side of a wall is not why this client waits.
+  const reached = reachedBy(moment, { client: request.client });
+  const asked = [holder, leaders.find(({ id }) => id === request.node)].find(
+    (node) => node && reached.includes(node.id),
+  );
   const isTaken = !moment.flights.some(({ from }) => from === -request.client - 1);
   if (!isTaken) return "";
   const lacks = asked && lacksReplies(moment, asked.id);

@@ -1,6 +1,7 @@
 // How the replicas' texts stand, in one sentence, and the reason in another.
 
 import { counted } from "../../lib/format.js";
+import { hasOnlyTraffic } from "../common/telling.js";
 import { subject } from "../common/words.js";
 import { gapsOf, guaranteesOf } from "./cluster.js";
 import { lackWords, waitsFor } from "./gaps.js";
@@ -38,6 +39,15 @@ export function sequenceHeadline({ moment }) {
   const live = liveNodes(moment);
   if (live.length === 0)
     return { headline: "Every replica has crashed", watch: "Restart one to edit the text again." };
+  const isWell =
+    moment.cuts.length + moment.violations.length === 0 &&
+    moment.nodes.every(({ status, glance }) => status === "up" && glance.waiting === 0);
+  if (isWell && live.length > 1 && hasOnlyTraffic(moment))
+    return {
+      headline: "The replicas exchange a stream of edits",
+      watch: "Each shows its own edits at once, and sends them to the others.",
+      calm: true,
+    };
   const gap = gapWords(moment);
   const texts = textCount(moment);
   if (texts > 1)

@@ -43,6 +43,7 @@ export const play = {
       decisions: ["waits", { rule: "send_missing_edits" }, { rule: "refuse_edit" }],
       outcomes: [],
       others: ["took", "wrote", { kind: "lose" }],
+      unusual: ["waits", { rule: "send_missing_edits" }, { rule: "refuse_edit" }],
     },
     decisions: [...editStops, ...mergeStops],
     code,

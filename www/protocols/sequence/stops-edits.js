@@ -171,7 +171,7 @@ export const editStops = [
   {
     when: { kind: "action", name: "isolate" },
     tell: ({ node }, _, { isByUser }) => ({
-      name: `Node ${node} goes offline`,
+      name: isByUser ? `You took node ${node} offline` : `Node ${node} goes offline`,
       headline: isByUser ? `You took node ${node} offline` : `Node ${node} goes offline`,
       why: "No message reaches it or leaves it. Its text stays, and edits there need no other replica.",
       claims: { offline: node },
@@ -193,7 +193,7 @@ export const editStops = [
           ? `${subject(away, "is", "are")} still offline.`
           : "No replica that is up lacks an edit.";
       return {
-        name: `${back} online`,
+        name: isByUser ? `You brought ${nodesListed(ids)} online` : `${back} online`,
         headline: isByUser ? `You brought ${nodesListed(ids)} online` : `${back} online again`,
         why: gapWords(moment) || rest,
         mark: { outline: ids.map((id) => `node ${id}`) },

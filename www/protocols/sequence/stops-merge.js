@@ -64,6 +64,7 @@ function tellOrder({ moment, node, order }) {
     mark: { focus: { letters: [first.id, second.id] } },
     claims: { order },
     listed: "reason",
+    isUnusual: true,
   };
 }
 
@@ -88,6 +89,7 @@ function tellMeeting({ moment, node, anchored }) {
       mark: { focus: { letters: [word.id] } },
       claims: { meeting: { word, after } },
       listed: "reason",
+      isUnusual: true,
     };
   }
   return undefined;
@@ -104,6 +106,7 @@ function tellRelease({ moment, node, from, edits, released }) {
     mark: { focus: focusOn(edits) },
     claims: { released },
     listed: "reason",
+    isUnusual: true,
   };
 }
 

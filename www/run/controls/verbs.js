@@ -232,6 +232,24 @@ export function holdsAll({ script = [], network }, now) {
   return last?.do === "manual" ? last.on : network?.manual === true;
 }
 
+/** What the user can do to a link that works. @param {Peer} from @param {number} to a node */
+export function cutVerbs({ node: from, client = -1 }, to) {
+  if (from === undefined)
+    return verb(true, "cut", "Cut this link", { do: "cut_client", client, nodes: [to] });
+  const oneWay = (/** @type {number} */ from, /** @type {number} */ to) =>
+    verb(true, `cut ${from}`, `Cut it only from node ${from} to node ${to}`, {
+      do: "cut",
+      from,
+      to,
+      one_way: true,
+    });
+  return [
+    ...verb(true, "cut", "Cut this link", { do: "cut", from, to }),
+    ...oneWay(from, to),
+    ...oneWay(to, from),
+  ];
+}
+
 /** What the user can do to the whole network. @param {Pick<Context, "moment">} context */
 export function linkVerbs({ moment: { cuts, clientCuts, scenario, now } }) {
   const on = !holdsAll(scenario, now);

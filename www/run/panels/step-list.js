@@ -4,22 +4,42 @@ import { repeat } from "lit-html/directives/repeat.js";
 import { openDialog } from "../../lib/dialog.js";
 import { html, nothing, render } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
+import { lowerFirst } from "../../lib/format.js";
+import { textWidth, wrapText } from "../picture/measure.js";
 import { clockWords } from "../player/pace.js";
-import { linesFor } from "../story/step-log.js";
+import { StepLogs } from "../story/step-log.js";
 
-/** @import { FreeStop, StepLog } from "../story/types" */
+/** @import { FreeStop, Row, StepLog } from "../story/types" */
 
-const LINES_MAX = 5;
+/** A screen reader hears at most so many new lines at once. */
+const SPOKEN_MAX = 5;
+/** In a wide band, in letters' heights: a line's dot, "All steps", the marks of a gap and of a shared line, and a line's height. */
+const [DOT, LINK, MARKS, LINE] = [1.3, 5, 3, 1.23];
 
 /** @param {FreeStop} stop */
 const kindOf = ({ kind, broken }) => (broken ? "is-violation" : kind === "action" ? "is-action" : "");
+
+/** "You crashed node 0", "healed all links". Only the first of a series keeps its subject. @param {Row[]} actions @param {"headline" | "name"} form */
+function phrasesOf(actions, form) {
+  const all = actions.map(({ stop }) => stop[form]);
+  return all.map((words, k) =>
+    k === 0
+      ? words
+      : all[k - 1].startsWith("You ")
+        ? lowerFirst(words.replace(/^You /, ""))
+        : lowerFirst(words),
+  );
+}
 
 export class StepList {
   host = Object.assign(document.createElement("div"), { className: "step-list", ariaLive: "off" });
   /** A screen reader hears each new line from here, also if the list has no room for it. */
   voice = Object.assign(document.createElement("div"), { className: "hidden", ariaLive: "polite" });
-  /** @type {StepLog} */
-  log = { lines: [] };
+  /** The stops that the list is made of. @type {FreeStop[]} */
+  stops = [];
+  /** The width for the actions and for the steps, the size of the letters, and the number of lines. */
+  room = { actions: 0, width: 0, size: 0, lines: 0 };
+  logs = new StepLogs();
 
   /**
    * @param {HTMLElement} band it holds the headline and its sentence
@@ -37,47 +57,92 @@ export class StepList {
 
   /** Call this when the words have changed. Returns whether the list has changed too. @param {Story} story */
   update({ isStanding, isUrgent, watch }) {
-    const { band, log: before } = this;
+    const { band, stops: before } = this;
     const { guide, player } = this.director();
-    const log = guide.found?.log ?? { lines: [] };
-    const { lines, explained } = log;
+    const stops = (this.stops = guide.found?.news.filter(({ listed }) => listed) ?? []);
     const live = player.playing && isStanding ? "off" : "polite";
     if (band.ariaLive !== live) band.ariaLive = live;
-    band.classList.toggle("has-lines", lines.length > 0);
-    band.classList.toggle("list-first", Boolean(isStanding && (!watch || (explained && !isUrgent))));
-    if (lines.length === before.lines.length && lines.at(-1) === before.lines.at(-1)) return false;
-    this.log = log;
+    band.classList.toggle("has-lines", stops.length > 0);
+    band.classList.toggle(
+      "list-first",
+      Boolean(isStanding && (!watch || (guide.found?.log.explained && !isUrgent))),
+    );
+    if (stops.length === before.length && stops.at(-1) === before.at(-1)) return false;
     // At a paused step, the headline is read out instead.
-    const news = live === "off" ? lines.slice(-LINES_MAX).filter((line) => !before.lines.includes(line)) : [];
+    const news = live === "off" ? stops.slice(-SPOKEN_MAX).filter((line) => !before.includes(line)) : [];
     render(news.map(({ headline }) => `${headline}.`).join(" "), this.voice);
     this.draw();
     return true;
   }
 
-  /** Draws as many lines as fit. The length of the reason decides that, so it has to measure. */
   draw() {
-    const { host, log } = this;
-    let count = Math.min(LINES_MAX, log.lines.length);
-    do render(count > 0 ? this.template(linesFor(log, count)) : nothing, host);
-    while (--count > 0 && host.scrollHeight > host.clientHeight + 1);
+    if (this.stops.length > 0) this.measure();
+    render(this.stops.length > 0 ? this.template(this.logs.after(this.stops)) : nothing, this.host);
   }
 
-  /** @param {FreeStop[]} lines */
-  template(lines) {
-    const { explained } = this.log;
+  /** Reads the band's size. The words are measured without the browser, because each earlier list counts too. */
+  measure() {
+    const { band, host } = this;
+    const [outer, own] = [band, host].map((each) => getComputedStyle(each));
+    const [isWide, size] = [own.position === "absolute", parseFloat(own.fontSize)];
+    const left = isWide ? band.clientWidth / 2 + DOT * size : parseFloat(outer.paddingLeft);
+    const width = band.clientWidth - left - parseFloat(outer.paddingRight);
+    const height = band.clientHeight - parseFloat(outer.paddingTop) - parseFloat(outer.paddingBottom);
+    const lines = isWide ? Math.floor((height + 1) / (LINE * size)) : Infinity;
+    const room = { actions: width - (isWide ? LINK * size : 0), width, size, lines };
+    if (JSON.stringify(room) === JSON.stringify(this.room)) return;
+    const linesOf = (/** @type {string} */ text, less = 0) =>
+      wrapText(text, width - less * size, size).length;
+    this.room = room;
+    this.logs = new StepLogs({
+      hasActions: (actions) => this.fits(actions, "name"),
+      hasRows: ({ actions, rows, explained }) =>
+        rows.reduce((sum, { stop }) => sum + linesOf(stop.headline, MARKS), actions.length > 0 ? 1 : 0) +
+          (explained ? linesOf(explained.why, 1) : 0) <=
+        lines,
+    });
+  }
+
+  /** Whether some actions fit into one line. @param {Row[]} actions @param {"headline" | "name"} form */
+  fits(actions, form) {
+    const { size, actions: width } = this.room;
+    return textWidth(`… ${phrasesOf(actions, form).join(" → ")}`, size, true) <= width;
+  }
+
+  /** @param {StepLog} log */
+  template({ last, actions, rows, explained }) {
+    const gap = html`<span class="step-mark" title="“All steps” has what is left out here">… </span>`;
+    const gapBefore = (/** @type {Row} */ row) => (row.gap >= (last[0]?.from ?? 0) ? gap : nothing);
     // The class "term" gives a line the tooltip that definitions have.
-    const item = (/** @type {FreeStop} */ stop) =>
-      html`<li class="${kindOf(stop)} ${stop === (explained ?? lines.at(-1)) ? "is-main" : ""}">
-        <button class="term" data-means=${stop.why || stop.headline} @click=${() => this.goTo(stop)}>
-          <span>${stop.headline}</span>
-        </button>
+    const button = (/** @type {FreeStop} */ stop, words = stop.headline) =>
+      html`<button
+        class="term"
+        aria-label=${words === stop.headline ? nothing : stop.headline}
+        data-means=${stop.why || stop.headline}
+        @click=${() => this.goTo(stop)}
+      >
+        <span>${words}</span>
+      </button>`;
+    const phrases = phrasesOf(actions, this.fits(actions, "headline") ? "headline" : "name");
+    const action = (/** @type {Row} */ row, /** @type {number} */ k) => [
+      k > 0 ? " → " : "",
+      gapBefore(row),
+      button(row.stop, phrases[k]),
+    ];
+    const newest = rows.at(-1)?.stop;
+    const main = explained ?? (newest === this.stops.at(-1) && newest);
+    const item = (/** @type {Row} */ { stop, count }, /** @type {number} */ k) =>
+      html`<li class="${kindOf(stop)} ${stop === main ? "is-main" : ""}">
+        ${gapBefore(rows[k])}${button(stop)}
+        ${count > 1 ? html`<span class="step-mark" title="Similar steps before this one">+${count - 1}</span>` : nothing}
         ${stop === explained ? html`<span class="step-reason">${stop.why}</span>` : nothing}
       </li>`;
     return html`<button class="all-steps" aria-haspopup="dialog" @click=${() => this.openAll()}>
         All steps
       </button>
       <ol aria-label="What has happened">
-        ${repeat(lines, (stop) => stop, item)}
+        ${actions.length > 0 ? html`<li class="step-actions is-action">${actions.map(action)}${actions.at(-1)?.stop === last.at(-1) ? nothing : [" → ", gap]}</li>` : nothing}
+        ${repeat(rows, ({ stop }) => stop, item)}
       </ol>`;
   }
 

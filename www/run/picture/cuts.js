@@ -113,6 +113,9 @@ export function drawLink(drawing, moment, from, to) {
   if (!route || (isCut && !areApart(drawing, from, to))) return;
   const curve = isCut ? startOf(route, wallOn(drawing, route) ?? 0.5) : route;
   if (!isCut) drawBridges(drawing, curve);
+  // Its points lie close enough for a click between them.
+  for (const point of isCut ? [] : pointsAlong(curve))
+    drawing.links.push({ from: { client }, to: node, line: [point, point] });
   drawing.on("lines", () => {
     drawing.curve(curve, { stroke: "soft", dash: "4 5" });
     if (isCut) drawing.take(drawing.cross(curve[2]));

@@ -128,6 +128,8 @@ export class Drawing {
     this.editors = [];
     /** The broken links that a click mends. @type {{ box: Box, label: string, action: Action }[]} */
     this.breaks = [];
+    /** The lines of links that work, from a node or a client to a node. @type {{ from: Peer, to: number, line: [Point, Point] }[]} */
+    this.links = [];
     /** Where the user can hit a message: `box` is its label, or else its disc. Without a `label` it has no button. `shared` has the words of a label that stands for all copies in `stack`. @type {{ id: number, box: Box, disc?: Box, label: string, shared?: string, stack?: { id: number, label: string }[] }[]} */
     this.messages = [];
     /** The messages that are under way. A test follows them from frame to frame. @type {{ id: number, at: Point, route: Curve, share: number, look: string }[]} */

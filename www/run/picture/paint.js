@@ -3,6 +3,7 @@
 import { drawWithCards } from "../controls/clients.js";
 import { drawCuts } from "./cuts.js";
 import { Drawing } from "./drawing.js";
+import { noteLastingFaults } from "./lasting.js";
 import { drawKey, drawMarks, drawNotes } from "./marks.js";
 import { drawMessages } from "./messages.js";
 import { drawWalls } from "./walls.js";
@@ -48,6 +49,7 @@ export function paintStill(view, picture, moment, size, { motion, canAct = false
   drawWalls(drawing, moment);
   if (drawing.wantsMessages) drawCuts(drawing, moment);
   drawLinks?.();
+  noteLastingFaults(drawing, moment);
   drawMarks(drawing, moment);
   return drawing;
 }

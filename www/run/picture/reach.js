@@ -12,3 +12,7 @@ export function reachedBy({ nodes, cuts, clientCuts }, { node, client = -1 }) {
   const cutOff = new Set(cuts.flatMap(([from, to]) => (from === node ? [to] : to === node ? [from] : [])));
   return running.includes(node) ? running.filter((id) => !cutOff.has(id)) : [];
 }
+
+/** Whether a node forges senders, or has a link from one that does. @param {Pick<Moment, "nodes" | "cuts">} moment @param {number} id */
+export const hearsForger = ({ nodes, cuts }, id) =>
+  nodes.some((node) => node.forges && !cuts.some(([from, to]) => from === node.id && to === id));

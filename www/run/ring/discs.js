@@ -108,8 +108,10 @@ function drawLinks(drawing, { cuts }, seats) {
   let data = "";
   for (const [a, from] of seats)
     for (const [b, to] of seats)
-      if (a < b && !cuts.some((link) => link.includes(a) && link.includes(b)))
+      if (a < b && !cuts.some((link) => link.includes(a) && link.includes(b))) {
+        drawing.links.push({ from: { node: a }, to: b, line: [centreOf(from), centreOf(to)] });
         data += `M${xy(centreOf(from))}L${xy(centreOf(to))}`;
+      }
   drawing.on("bands", () =>
     drawing.path(data, { stroke: "mark", width: 1, opacity: cuts.length > 0 ? 0.6 : 0.25 }),
   );

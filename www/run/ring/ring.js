@@ -38,7 +38,7 @@ export function drawRing(drawing, moment, ring) {
   ring.block?.draw(rooms.block);
   ring.foot?.draw(rooms.foot);
   quorums.forEach((quorum, k) => drawHalos(drawing, quorum, seats, k));
-  drawCaptions(drawing, quorums, rooms.captions);
+  drawCaptions(drawing, quorums, rooms.captions, ring.remark);
 }
 
 /**
@@ -61,14 +61,17 @@ function drawHalos(drawing, { nodes, colour, label }, seats, level) {
  * @param {Drawing} drawing
  * @param {Quorum[]} quorums
  * @param {Box} room
+ * @param {Ring["remark"]} remark
  */
-function drawCaptions(drawing, quorums, room) {
+function drawCaptions(drawing, quorums, room, remark) {
   const lines = rowsOf(room, Math.floor(room.height / CAPTION));
   const style = {
     size: room.width > 400 ? 15 : 13,
     room: room.width,
     align: /** @type {const} */ ("middle"),
   };
+  const free = remark && lines.length > quorums.length && lines.pop();
+  if (remark && free) drawing.text(remark, centreOf(free), { ...style, size: 13, colour: "soft" });
   quorums.slice(0, lines.length).forEach(({ label, colour, part }, k) => {
     const wordings = [label].flat().map((each) => each.split("\n"));
     const isAlone = quorums.length < lines.length;

@@ -18,6 +18,8 @@ export interface Ring {
   first?: number[];
   /** The first two are drawn. */
   quorums?: Quorum[];
+  /** A line below the rows, if the quorums leave one free. */
+  remark?: Words;
   /** What a client without the user's card shows below its name. If not all lines fit, the last ones stay. */
   client?(id: number): Cell[][];
   /** False leaves out those clients. */

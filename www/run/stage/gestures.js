@@ -4,7 +4,7 @@
 //   on a message   it drops the message, if it ends off the picture
 //   elsewhere      a line partitions the nodes, and a loop cuts off those inside it
 //
-// A click on a wall heals it.
+// A click on a wall heals it, and one on a link offers to cut that.
 
 import { notice } from "../../lib/notices.js";
 import { Drawing, xy } from "../picture/drawing.js";
@@ -12,7 +12,7 @@ import { cutAlong, cutAround, isLoop, toggleLink } from "../picture/drawn-line.j
 import { between, centreOf, contains, distance, distanceToLine, grown } from "../picture/geometry.js";
 import { textWidth, wrapText } from "../picture/measure.js";
 import { markupOf } from "../picture/slide.js";
-import { showCell } from "./menus.js";
+import { showCell, showLink } from "./menus.js";
 
 /**
  * @typedef {object} Press
@@ -32,6 +32,8 @@ const LINE_MIN = 40;
 const EDGE = 16;
 /** A click this near to a wall heals it. */
 const WALL_REACH = 12;
+/** The same for a link. Several may pass close to each other. */
+const LINK_REACH = 9;
 /** These take a click, also where a message touches them. */
 const BUTTONS = ".target:is(.node, .client), .controls";
 /** What to do, while a drag would have no effect. */
@@ -95,6 +97,14 @@ export class Gestures {
     return walls.some(([from, , to]) => distanceToLine([from, to], point) <= WALL_REACH);
   }
 
+  /** The nearest link at a point, if the user may cut links. @param {Point} point */
+  linkAt(point) {
+    const { drawing, callbacks } = this.stage;
+    const gapTo = (/** @type {Drawing["links"][number]} */ { line }) => distanceToLine(line, point);
+    const near = (callbacks.act && drawing?.links.filter((link) => gapTo(link) <= LINK_REACH)) || [];
+    return near.sort((a, b) => gapTo(a) - gapTo(b)).at(0);
+  }
+
   /** @param {PointerEvent} event */
   onDown(event) {
     // A second finger is a pinch, not a line.
@@ -118,7 +128,7 @@ export class Gestures {
       const isOnControl = event.target instanceof Element && event.target.closest(BUTTONS);
       const isOnMessage = (this.isOnMessage = !isOnControl && this.messageAt(to) >= 0);
       stage.host.classList.toggle("on-message", isOnMessage);
-      stage.host.classList.toggle("on-wall", !isOnMessage && this.isOnWall(to));
+      stage.host.classList.toggle("on-wall", !isOnMessage && (this.isOnWall(to) || Boolean(this.linkAt(to))));
       return;
     }
     if (event.pointerId !== press.pointer) return;
@@ -140,8 +150,10 @@ export class Gestures {
     else if (press?.isDrag) this.advise(press);
     if (!press || press.isDrag || press.node >= 0) return;
     const [row] = [...(this.stage.drawing?.rows ?? [])].find(([, box]) => contains(box, press.from)) ?? [];
-    if (press.message >= 0) this.stage.openMessage(press.message, { x: event.clientX, y: event.clientY });
+    const [link, at] = [this.linkAt(press.from), { x: event.clientX, y: event.clientY }];
+    if (press.message >= 0) this.stage.openMessage(press.message, at);
     else if (this.isOnWall(press.from)) callbacks.act?.({ do: "heal" });
+    else if (link) showLink(this.stage, link, at);
     else if (row !== undefined) showCell(this.stage, row, press.from);
   }
 

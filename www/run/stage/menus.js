@@ -3,6 +3,7 @@
 import { capital, nodesListed, peerName } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
 import { clientClock } from "../clients.js";
+import { cutVerbs } from "../controls/verbs.js";
 import { plainLabel } from "../picture/chosen-messages.js";
 
 /** @typedef {import("../controls/types").Verb} Verb */
@@ -62,6 +63,12 @@ export function showCell({ drawing, callbacks, host, scale }, id, point) {
   showMenu({ x: beside.right, y: beside.top, beside, title, text }, [
     { label: `Open the menu of node ${id}`, run: openNode },
   ]);
+}
+
+/** Offers to cut a link. @param {import("./stage.js").Stage} stage @param {Drawing["links"][number]} link @param {Point} at */
+export function showLink({ callbacks }, { from, to }, at) {
+  const items = itemsOf(cutVerbs(from, to), ({ intent }) => callbacks.act?.(/** @type {Action} */ (intent)));
+  showMenu({ ...at, title: `Link between ${peerName(from)} and node ${to}` }, items);
 }
 
 /** Names a message as its label in the picture does. @param {MessageDetail} message @param {StageView} view @param {Moment} moment */

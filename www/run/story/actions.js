@@ -13,6 +13,7 @@ import { who } from "./requests.js";
  * @property {string} [timer] the timer that it has made run out, in words
  * @property {Record<string, string>} [conducts] the label of each way to misbehave
  * @property {Action[]} [gesture] all actions that were done together with it
+ * @property {string} [at] follows the words of a request: " at node 2"
  * @property {number} [you] the user's client
  */
 /** An action as its event has it. @typedef {Action & { no_effect?: boolean }} Done */
@@ -64,7 +65,7 @@ function phraseOf(action, names) {
       return [`made the ${timer} of ${node} run out`, `timed out ${node}`];
     case "request": {
       const words = names.op?.(action.op);
-      if (words) return [`asked to ${words}`, words];
+      if (words) return [`asked to ${words}${names.at ?? ""}`, words + (names.at ?? "")];
       return [action.node == null ? "sent a request" : `sent a request to ${node}`, "sent a request"];
     }
     case "conduct":
@@ -172,7 +173,9 @@ export function scriptActionWords(event, names, sender) {
       const op = names.op?.(action.op);
       const id = action.client ?? sender;
       const client = id === undefined ? "A client" : `Client ${id}`;
-      return op ? words(`${client} asks to ${op}`, capital(op)) : words(event.text, "A request");
+      return op
+        ? words(`${client} asks to ${op}${names.at ?? ""}`, `${client}: ${op}${names.at ?? ""}`)
+        : words(event.text, "A request");
     }
     case "link": {
       const { from, to, latency_ms, loss, duplicate, reorder } = action;

@@ -61,7 +61,7 @@ const topics = new WeakMap();
 export function codeOf({ player, view, guide, free, tour, lesson }) {
   const all = view.play?.story?.code?.(player.scenario.options ?? {}) ?? [];
   const isFree = guide.found ? !free.isRacing : lesson?.play && guide.index >= 0;
-  const stop = isFree && ((!player.playing && free.stop) || free.log.explained);
+  const stop = isFree && ((!player.playing && free.stop) || free.log.deciding);
   // The line of a single event would stay lit too briefly to be read.
   const last = stop || player.playing ? [] : lastStepOf(player).filter(({ at_ms }) => at_ms === player.now);
   const events = stop ? player.simulation.trace(stop.from, stop.place.position) : last;

@@ -4,9 +4,9 @@
 // Stops come faster than anybody can read. So a free run has two places for words, each with one job:
 //
 // - The headline says how things stand (headline.js). It is computed from the moment, so it cannot fall behind. Only at
-//   a paused stop does it tell that stop. `FlickerGuard` leaves out words that would pass too fast to be read.
-// - The list keeps what happened (step-log.js): the user's last action, and the stops since. A line is true of its own
-//   moment, and never changes. The newest deciding step also shows its reason.
+//   a paused stop does it tell that stop. `FlickerGuard` leaves out a sentence that would pass too fast to be read.
+// - The list tells the experiment (step-log.js): the user's last actions, and the stops since. A line is true of its own
+//   moment. One of them also shows its reason.
 //
 // For example, the user crashes Raft's leader:
 //
@@ -19,10 +19,13 @@
 // If something goes unsaid, give the view's headline words for that state, or add the kind of step to `told`.
 
 import { memoizeLast } from "../../lib/memo.js";
+import { momentOf } from "../picture/moment.js";
 import { glidingSpeed, prefersStillness, speedBetween, stopsAtSteps } from "../player/pace.js";
 import { SAME_MS } from "../player/player.js";
+import { headlineOf } from "../stage/view-data.js";
 import { freeStory } from "./headline.js";
-import { logOf } from "./step-log.js";
+import { followedRequests } from "./requests.js";
+import { StepLogs } from "./step-log.js";
 import { StopFinder } from "./stop-finder.js";
 import { order } from "./stepper.js";
 
@@ -34,8 +37,10 @@ const NEAR_MS = 3000;
 const PASSING_MS = 100;
 /** From there it looks this far, and so does playback. */
 const FAR_MS = 12_000;
-/** How many events a search for the next stop reads: for Next in a run with an end, in one without, for a sentence, and in one frame. */
-const EVENTS = { ending: 20_000, endless: 4000, sentence: 200, frame: 24 };
+/** A wait for a timer is long from this time on: 3.5 s on screen. */
+const LONG_MS = 50;
+/** How many events a search for the next stop reads: for Next in a run with an end, in one without, for the end of a wait, for a sentence, and in one frame. */
+const EVENTS = { ending: 20_000, endless: 4000, wait: 800, sentence: 200, frame: 24 };
 /** Above this speed, playback is too fast for stops. */
 const TOLD_SPEED_MAX = 1 / 10;
 /** `follow` passes at most this many stops. */
@@ -49,6 +54,7 @@ export class FreeStepper {
   index = -1;
   reached = -1;
   found = this;
+  logs = new StepLogs();
   /** The target of a glide, and the run's edition and position at its start. @type {(Target & { edition: number, from: number }) | null} */
   target = null;
 
@@ -58,9 +64,8 @@ export class FreeStepper {
     this.view = view;
     this.finder = new StopFinder(player, view);
     this.stops = this.finder.list;
-    this.briskOptions = view.play?.cluster?.options;
     /** @type {ReturnType<typeof memoizeLast<boolean>>} */
-    this.briskOf = memoizeLast();
+    this.waitingAt = memoizeLast();
   }
 
   /** The stop at the current moment. @returns {FreeStop | undefined} */
@@ -83,13 +88,17 @@ export class FreeStepper {
     return this.stops.slice(0, finder.countUpTo(player.position));
   }
 
-  /** The list of what has happened. The steps that have set a cluster up are no news, unless the user goes back to them. */
+  /** The stops for the list. Those that have set a cluster up are no news, unless the user goes back to them. */
+  get news() {
+    const [{ passed }, opens] = [this, this.player.scenario.open_ms ?? 0];
+    return this.player.now < opens
+      ? passed
+      : passed.filter((stop) => stop.place.now >= opens || stop.isByUser);
+  }
+
+  /** The list of what has happened, in a box of any size. */
   get log() {
-    const { now, scenario } = this.player;
-    const opens = scenario.open_ms ?? 0;
-    const log = logOf(this.passed);
-    if (now < opens || log.lines[0]?.isByUser) return log;
-    return logOf(log.lines.filter(({ place }) => place.now >= opens));
+    return this.logs.after(this.news);
   }
 
   get hasNext() {
@@ -132,12 +141,30 @@ export class FreeStepper {
     return player.playing && !this.target && player.speed > TOLD_SPEED_MAX && !stopsAtSteps();
   }
 
-  /** Whether the run has the timers of a new cluster. Its waits are short, so its clock never speeds up. */
-  get isBrisk() {
-    const { isCluster, scenario } = this.player;
-    const isUsual = (/** @type {[string, unknown]} */ [name, ms]) =>
-      !name.endsWith("_ms") || String(Object(scenario.options)[name]) === String(ms);
-    return isCluster && this.briskOf(scenario, () => Object.entries(this.briskOptions ?? {}).every(isUsual));
+  /** Whether a request is open, or the view's headline tells more than routine work. */
+  get isWaiting() {
+    const { player, view } = this;
+    return this.waitingAt(`${player.histories} ${player.position}`, () => {
+      // Playback asks before it has read the frame of an action.
+      player.frame();
+      const moment = momentOf(player);
+      return followedRequests(view, moment, player.isCluster).length > 0 || !headlineOf(player, view).calm;
+    });
+  }
+
+  /**
+   * The event of the timer that ends a long wait, if the run is in one. The clock speeds up towards it, and the sentence
+   * names it. A cluster at rest has timers too, such as that of a tombstone, but nobody waits for them.
+   * @param {number} [last] the position up to which it may look ahead
+   */
+  awaited(last = this.player.position + EVENTS.sentence) {
+    const { now } = this.player;
+    const timer = this.isWaiting
+      ? this.finder.next(Math.min(this.end, now + FAR_MS), last)?.timer
+      : undefined;
+    return timer && timer.at_ms > now && timer.at_ms - (this.latest?.place.now ?? 0) >= LONG_MS
+      ? timer
+      : undefined;
   }
 
   /** Whether no stop comes before a time that is near. @param {number} ms */
@@ -244,16 +271,14 @@ export class FreeStepper {
       if (finder.edition !== target.edition || this.playUpTo(target.now, realNow, speed)) this.land();
       return;
     }
-    const since = this.latest?.place.now ?? 0;
-    const { isBrisk } = this;
-    const next = finder.next(
-      Math.min(end, player.now + (isBrisk ? PASSING_MS : FAR_MS)),
-      finder.to + EVENTS.frame,
-    );
-    // Nothing in the user's own cluster waits for a random fault.
-    const isCalm = isBrisk || (player.isCluster && next?.kind === "action");
-    const until = next?.place.now ?? (end < Infinity ? Math.min(end, finder.reached_ms) : 0);
-    const speed = isCalm ? player.speed : speedBetween(player, since, until);
+    const { isCluster } = player;
+    const last = finder.to + EVENTS.frame;
+    const next = finder.next(Math.min(end, player.now + (isCluster ? PASSING_MS : FAR_MS)), last);
+    // A script's run hurries to whatever comes next. One's own cluster only shortens the wait for a timer.
+    const until = isCluster
+      ? this.awaited(Math.min(last, player.position + EVENTS.wait))?.at_ms
+      : (next?.place.now ?? (end < Infinity ? Math.min(end, finder.reached_ms) : 0));
+    const speed = speedBetween(player, this.latest?.place.now ?? 0, until ?? 0);
     if (!next || !(next.broken || stopsAtSteps())) player.playTo({ now: Infinity }, realNow, speed);
     else if (this.playUpTo(next.place.now, realNow, speed)) this.goToStop(next);
   }

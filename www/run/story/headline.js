@@ -1,9 +1,12 @@
 // The headline of a free run and the sentence below it. At a paused stop they tell that stop. At any other moment they
-// say how things stand, and why a request still waits.
+// say how things stand, why a request still waits and for which timer, and which faults stay in force.
 
+import { lastingFaults } from "../picture/lasting.js";
 import { momentOf } from "../picture/moment.js";
 import { headlineOf } from "../stage/view-data.js";
 import { partsAtFault } from "../words/broken.js";
+import { timerWords } from "./actions.js";
+import { whose } from "./requests.js";
 import { focusOf } from "./stop-writer.js";
 import { whyRequestsWait } from "./waiting.js";
 
@@ -11,6 +14,8 @@ import { whyRequestsWait } from "./waiting.js";
 
 /** A scenario's own sentence stays at least and at most this long after its opening, in virtual milliseconds. */
 const LEAD_IN = { min_ms: 10, max_ms: 500 };
+/** The sentence names at most so many faults that stay in force. */
+const LASTING_MAX = 2;
 const INVITATION = "Send a request from your card, click a node, or draw a line between nodes.";
 
 /** Where a scenario opens, in virtual milliseconds. @param {Scenario} scenario */
@@ -38,11 +43,23 @@ export function freeStory(free, hasStops) {
       isUrgent: true,
     };
   // The picture keeps the subject of the reason in the list, such as a quorum, unless the headline has its own.
-  const focus = { ...usual, ...latest?.mark.focus, ...(latest && free.log.explained?.mark.focus) };
+  const focus = { ...usual, ...latest?.mark.focus, ...(latest && free.log.deciding?.mark.focus) };
   const story = standing(player, view, focus);
-  const waits = hasStops && !story.broken && whyRequestsWait(view, momentOf(player, story), player.isCluster);
-  return withLeadIn(player, waits ? { ...story, watch: waits, isUrgent: true } : story, latest);
+  if (story.broken) return story;
+  const moment = momentOf(player, story);
+  const waits = hasStops && whyRequestsWait(view, moment, player.isCluster);
+  const timer = hasStops && free.awaited();
+  const faults = lastingFaults(moment).flatMap(({ sentence }) => sentence || []);
+  const lasting = [...faults.slice(0, LASTING_MAX), story.lasting].filter(Boolean).join(" ");
+  const watch = [waits || story.watch, timer && timerSentence(moment, timer), lasting]
+    .filter(Boolean)
+    .join(" ");
+  return withLeadIn(player, { ...story, watch, lasting, isUrgent: Boolean(waits || timer) }, latest);
 }
+
+/** @param {Moment} moment @param {TraceEvent} event of a node's timer, or of a client's */
+const timerSentence = (moment, { node, client, name }) =>
+  `The run now waits for ${node === null ? `${whose(moment, Number(client))} timeout` : `node ${node}’s ${timerWords(name)}`}.`;
 
 /**
  * @param {Player} player

@@ -11,9 +11,9 @@ import { listingOf } from "./step-log.js";
 /** How many stops with the same key are told after an action. */
 const TOLD_MAX = 2;
 /** A request is examined after this long without a stop, and again whenever that time has doubled, in virtual milliseconds. */
-const STUCK_MS = { usual: 100, brisk: 30 };
+const STUCK_MS = { usual: 100, short: 30 };
 /** A client with a shorter timeout than this would give up before the usual time has passed. */
-const BRISK_TIMEOUT_MS = 250;
+const SHORT_TIMEOUT_MS = 250;
 /** The list reads on through this many events. A moment that is further away is distant. */
 const NEAR = 2000;
 /** After a jump to a distant moment, the list begins this many events before it. A reload waits for them. */
@@ -138,9 +138,9 @@ export class StopFinder {
     const writer = new StopWriter(lookahead, this.view, events, this.list, this.focus);
     const found = writer.tell();
     if (found && this.isNews(found))
-      return this.add({ ...found, isByUser: writer.origin === "user" }, events[0].id);
-    const isBrisk = Number(lookahead.scenario.clients?.timeout_ms) < BRISK_TIMEOUT_MS;
-    const stuck_ms = STUCK_MS[isBrisk ? "brisk" : "usual"];
+      return this.add({ ...found, isByUser: writer.origin === "user", isDeed: writer.isDeed }, events[0].id);
+    const stuck_ms =
+      STUCK_MS[Number(lookahead.scenario.clients?.timeout_ms) < SHORT_TIMEOUT_MS ? "short" : "usual"];
     const periods = (/** @type {number} */ ms) =>
       Math.floor(Math.log2(Math.max(0.5, (ms - (previous?.place.now ?? 0)) / stuck_ms)));
     if (periods(this.reached_ms) === periods(before_ms) || !this.hasRequests()) return true;
@@ -172,9 +172,29 @@ export class StopFinder {
     const mark = { outline: partsOf(found.event), ...found.mark, focus };
     const place = { position: this.to, now: this.reached_ms };
     const { simulation } = /** @type {Lookahead} */ (this.lookahead);
-    const listed = listingOf(found, this.view.play?.story?.told, simulation);
-    this.list.push({ ...found, place, mark, from, listed });
+    const listing = listingOf(found, this.view.play?.story?.told, simulation);
+    const timer = found.kind === "stuck" ? undefined : this.timerBehind(found.event);
+    this.list.push({
+      timer,
+      sort: `${found.kind} ${found.event.kind}`,
+      ...found,
+      ...listing,
+      place,
+      mark,
+      from,
+    });
     return true;
+  }
+
+  /** Follows the causes of an event back to a timer, but not past the last stop. @param {TraceEvent} event @returns {TraceEvent | undefined} */
+  timerBehind(event) {
+    if (event.kind === "action" || event.id < (this.list.at(-1)?.place.position ?? this.from))
+      return undefined;
+    if (["fire", "retry", "give_up"].includes(event.kind)) return event;
+    const { simulation } = /** @type {Lookahead} */ (this.lookahead);
+    return event.cause === null
+      ? undefined
+      : this.timerBehind(simulation.trace(event.cause, event.cause + 1)[0]);
   }
 
   /** The stops from the start of the run up to the player's moment. */

@@ -6,6 +6,7 @@ import { capital, listed, nodesListed, peerName, spaced } from "../../lib/format
 import { brokenWords, partsAtFault, violationWords } from "../words/broken.js";
 import { stageStateOf } from "../stage/view-data.js";
 import { plainLabel, senderOf } from "../picture/chosen-messages.js";
+import { hearsForger } from "../picture/reach.js";
 import { actionOf, messageWords, scriptActionWords, timerWords, userActionWords } from "./actions.js";
 import {
   ENDS,
@@ -21,7 +22,7 @@ import { whyStuck, whyTargetFails, whyUnheard } from "./waiting.js";
 
 /** @import { RequestId } from "../../types.js" */
 /** @import { FreeStop, OpenRequest, StepContext, Telling } from "./types" */
-/** @typedef {Telling & Pick<FreeStop, "kind" | "event" | "reason" | "isByUser">} Found */
+/** @typedef {Telling & Pick<FreeStop, "kind" | "event" | "reason" | "isByUser" | "isDeed" | "sort">} Found */
 
 /** @param {RequestId} a @param {RequestId} [b] */
 const isSameRequest = (a, b) => a.client === b?.client && a.serial === b.serial;
@@ -108,6 +109,12 @@ export class StopWriter {
     ));
   }
 
+  /** To add a client, or to deliver a message by hand, only sets the stage. */
+  get isDeed() {
+    const { action, origin } = this;
+    return origin === "user" && action && action.name !== "deliver" && !isConnection(actionOf(action));
+  }
+
   /** How things stand after the step. */
   standing() {
     return this.view.headline(stageStateOf(this.lookahead, this.moment));
@@ -190,7 +197,15 @@ export class StopWriter {
         if (!told) continue;
         const repeats = [index, event.node, event.client, told.request?.client, told.request?.serial].join();
         const reason = told.isStuck ? this.reasonOf(told.request) : undefined;
-        return { repeats, ...told, ...this.deceit(told, event), reason, kind: "decision", event };
+        return {
+          repeats,
+          ...told,
+          ...this.deceit(told, event),
+          reason,
+          kind: "decision",
+          event,
+          sort: `${index} ${event.name}`,
+        };
       }
     return undefined;
   }
@@ -204,10 +219,13 @@ export class StopWriter {
   deceit({ headline }, event) {
     const { moment, events } = this;
     if (event.kind === "violation" || !moment.nodes.some(({ forges }) => forges)) return {};
-    if (event.kind === "answer") return { why: this.standing().watch, shows: [] };
     const id = events.find(({ kind }) => kind === "deliver")?.message;
     if (id == null) return {};
     const message = moment.message(id);
+    const { node = -1 } = message.from;
+    const honest = `Node ${node} has answered, and no forged message can reach it now.`;
+    if (event.kind === "answer")
+      return { why: hearsForger(moment, node) ? this.standing().watch : honest, shows: [] };
     const [forger, named] = [senderOf(moment, message), peerName(message.from)];
     if (forger === named) return {};
     return {
@@ -238,6 +256,11 @@ export class StopWriter {
       gesture: this.events.filter(({ kind }) => kind === "action").map(actionOf),
       message: message && messageWords(moment, message, this.labelOf(message)),
       timer: this.timer,
+      // Behind a wall, it matters whom a client asks.
+      at:
+        moment.cuts.length > 0 && action.do === "request" && action.node != null
+          ? ` at node ${action.node}`
+          : "",
     };
     if (action.do === "request" && request) {
       const isOthers = request.client !== moment.you;
@@ -309,6 +332,7 @@ export class StopWriter {
       why: watch,
       mark: { outline: partsOf({ node: node ?? null, client: null }), ...mark },
       repeats: step ?? `${event.name} ${event.node}`,
+      sort: event.name,
       kind: "decision",
       event,
     };

@@ -69,8 +69,10 @@ export interface Storyline {
   /**
    * The stops that get a line in the list beside the headline. Those that decide an action, or end one, also show their
    * reason; `others` do not. Actions, responses, waits and violations always get a line. Without `told`, every stop does.
+   * `unusual` names the stops that a healthy run lacks. They get a line, and outrank the rest. The reason in sight is that
+   * of the newest one among `decisions` and `outcomes`, or else of the newest one.
    */
-  told?: { decisions: EventNames; outcomes: EventNames; others?: EventNames };
+  told?: { decisions: EventNames; outcomes: EventNames; others?: EventNames; unusual?: EventNames };
   /** The pseudocode for a run with these options. It should show a rule that is left out as such. */
   code?: (options: ProtocolOptions) => Rule[];
   /** Why the nodes cannot finish a request now. Returns "" if the request only takes its time. */
@@ -147,6 +149,8 @@ export interface Telling {
    * of event has several meanings, such as the vote that completes a quorum.
    */
   listed?: "line" | "reason" | false;
+  /** Whether a healthy run lacks it. `told` gives the default, as for `listed`. */
+  isUnusual?: boolean;
   /** Whether the words describe a violation. */
   broken?: boolean;
   /** Texts that both the words and the picture must contain, such as "x = 42". Tests check them. */
@@ -167,13 +171,35 @@ export interface FreeStop extends Telling {
   reason?: string;
   /** Whether its step is an action of the user. */
   isByUser?: boolean;
+  /** Whether that action belongs to the experiment, and so into the list's first line. */
+  isDeed?: boolean;
+  /** The event in which a timer of a node or a client ran out and set it off, if one did since the stop before. */
+  timer?: TraceEvent;
+  /** Its kind, for stops that may share a line: its decision, or else its event's kind. */
+  sort?: string;
 }
 
-/** What has happened: the user's last action, and the listed stops since. */
+/** A line of the list, or one action in its first line. */
+export interface Row {
+  stop: FreeStop;
+  rank: number;
+  /** How many consecutive stops of one kind share it. `stop` is the last of them. */
+  count: number;
+  /** The `from` of the last stop before it that had no room, or -1. */
+  gap: number;
+}
+
+/** What has happened. step-log.js has the rules. */
 export interface StepLog {
-  lines: FreeStop[];
+  /** The user's last actions, and those of them that fit. */
+  last: FreeStop[];
+  actions: Row[];
+  /** The steps since the first of those. */
+  rows: Row[];
   /** The line whose reason is in sight. */
   explained?: FreeStop;
+  /** The step that the picture and the pseudocode follow. It is never older than the last action. */
+  deciding?: FreeStop;
 }
 
 /** A line of pseudocode. Two spaces indent it by one level. */

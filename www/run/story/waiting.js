@@ -1,6 +1,6 @@
 // Says why a request cannot finish, and what a node waits for. A system adds the reasons that its protocol has.
 
-import { capital, counted } from "../../lib/format.js";
+import { capital, counted, lowerFirst } from "../../lib/format.js";
 import { FLAG } from "../stage/frame.js";
 import { clientDoes, followedRequests, hasLostReply, isOneOfSeveral, whose } from "./requests.js";
 
@@ -19,6 +19,9 @@ const heldIn = ({ flights, nodes, pausedClients }) =>
 
 /** Returns "" if the request only takes its time. @param {View} view @param {Moment} moment @param {OpenRequest} request */
 export function whyStuck(view, moment, request) {
+  // A client that does not ask again may still listen, but there is nothing to wait for.
+  if (moment.scenario.clients?.attempts === 1 && view.play?.card?.(moment.options)?.isLost?.(moment, request))
+    return "";
   const held = heldIn(moment);
   return (
     whyUnheard(moment, request) ||
@@ -75,7 +78,8 @@ export function whyTargetFails(moment, { client, node }) {
   if (!target || (isAnswered && !cut.includes(target.id)) || asksSeveral(moment, client)) return "";
   const { attempts = 0 } = moment.scenario.clients ?? {};
   const isLast = attempts > 0 && (moment.clientStates()[client]?.waiting?.attempt ?? 0) >= attempts;
-  const retry = `${isLast ? `${does("give")} up` : `${does("ask")} again`} after a timeout.`;
+  // Another node may have the request by now, and answer it.
+  const retry = `If nobody answers in time, ${lowerFirst(isLast ? `${does("give")} up` : `${does("ask")} again`)}.`;
   if (target.status !== "up")
     return `Node ${target.id} ${statusWords(target)}, so it does not answer. ${retry}`;
   return `${does("are", "is")} cut off from node ${target.id}. ${retry}`;

@@ -6,7 +6,7 @@ import { headlineOf } from "../../../run/stage/view-data.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
 import { defineLesson } from "../../../run/picture/uses.js";
-import { logOf } from "../../../run/story/step-log.js";
+import { StepLogs } from "../../../run/story/step-log.js";
 import { StopFinder } from "../../../run/story/stop-finder.js";
 import { Player } from "../../../run/player/player.js";
 import { partsAtFault } from "../../../run/words/broken.js";
@@ -45,7 +45,7 @@ export class Board {
     defineLesson(player, game.puzzle.run, game.puzzle);
     player.judgeNow();
     const finder = new StopFinder(player, view, game.puzzle.focus);
-    const { explained } = logOf(
+    const { deciding: explained } = new StepLogs().after(
       finder.all().filter(({ place }) => place.now >= (game.puzzle.run.open_ms ?? 0)),
     );
     finder.free();

@@ -27,18 +27,18 @@ function drawHelp({ commands, view, info }) {
         Point at a message to hold time. Red means lost, crashed or violated.
       </p>
       <p>
-        The headline says how things stand. The list beside it keeps your last action and the steps since.
-        Point at a line for its reason, or click it to go back there. In Present, all arrow keys go from step
-        to step.
+        The headline says how things stand. The list beside it keeps your last actions and the main steps
+        since. Point at a line for its reason, or click it to go back there. In Present, all arrow keys go
+        from step to step.
       </p>
     </section>
     <section>
       <h2>Changing the run</h2>
       <p>
         In your own cluster, and after “Try it yourself”, you send requests from your card. Click a node, a
-        client or a message to act on it. Draw a line between nodes to partition them, and click the wall to
-        heal it. Drag from node to node to cut or heal their link. Drag a message off the picture to drop it.
-        With the keyboard,
+        client, a link or a message to act on it. Draw a line between nodes to partition them, and click the
+        wall to heal it. Drag from node to node to cut or heal their link. Drag a message off the picture to
+        drop it. With the keyboard,
         <kbd>c</kbd> cuts links, Tab reaches the wall and the messages, and <kbd>Delete</kbd> drops a message.
         Undo takes back your last action. If you go back and change something, the old run is kept as a
         branch.

@@ -1,0 +1,76 @@
+// Faults that stay in force, and that neither a wall nor a node's look shows: a clock that is wrong, and a node whose links
+// work in one direction only. Each gets a note in every picture, and a sentence below the headline.
+
+import { capital, duration } from "../../lib/format.js";
+import { clockOf } from "../clients.js";
+import { grown } from "./geometry.js";
+
+/** More such faults than this would crowd out the rest. */
+const NOTED_MAX = 4;
+
+/** The entries of each script that set a clock. A script with traffic is long. @type {WeakMap<ScriptEntry[], ScriptEntry[]>} */
+const skews = new WeakMap();
+
+/** The entries that have set a clock by now. @param {Moment} moment */
+function skewsOf({ scenario: { script = [] }, isBefore }) {
+  const all =
+    skews.get(script) ?? script.filter((entry) => entry.do === "skew" || entry.do === "skew_client");
+  skews.set(script, all);
+  return all.filter(({ at_ms }) => !isBefore(at_ms));
+}
+
+/** The virtual time at which a node's clock shows some time, if nobody sets it again. @param {Moment} moment @param {number} node @param {number} shown_ms */
+export function whenClockShows(moment, node, shown_ms) {
+  const { offset, pace } = clockOf(skewsOf(moment), { node });
+  return (shown_ms - offset) / pace;
+}
+
+/** @param {Moment} moment */
+function wrongClocks(moment) {
+  const all = skewsOf(moment);
+  const partOf = (/** @type {Peer} */ { node, client }) =>
+    node === undefined ? `client ${client}` : `node ${node}`;
+  const owners = new Map(all.map((entry) => [partOf(Object(entry)), /** @type {Peer} */ (entry)]));
+  return [...owners].flatMap(([part, owner]) => {
+    const { pace, ahead } = clockOf(all, owner);
+    if (pace === 1) return ahead > 0 ? { part, note: `Clock ${duration(ahead)} ahead`, sentence: "" } : [];
+    const rate = `${Number(Math.abs(100 * (pace - 1)).toPrecision(3))}% ${pace < 1 ? "slow" : "fast"}`;
+    const whose = owner.client === moment.you ? "Your" : `${capital(part)}’s`;
+    const sentence = `${whose} clock runs ${rate}, so its timers run out ${pace < 1 ? "late" : "early"}.`;
+    return { part, note: `Clock ${rate}`, sentence };
+  });
+}
+
+/** The running nodes that hear no other but are heard, and the other way round. @param {Pick<Moment, "nodes" | "cuts">} moment */
+export function oneWayNodes({ nodes, cuts }) {
+  const up = cuts.length > 0 ? nodes.flatMap(({ id, status }) => (status === "up" ? id : [])) : [];
+  const cut = new Set(cuts.map(String));
+  const hears = (/** @type {number} */ id) => up.some((from) => from !== id && !cut.has(`${from},${id}`));
+  const isHeard = (/** @type {number} */ id) => up.some((to) => to !== id && !cut.has(`${id},${to}`));
+  const deaf = up.filter((id) => !hears(id) && isHeard(id));
+  // One cut between two nodes needs only one name.
+  return { deaf, mute: deaf.length > 0 ? [] : up.filter((id) => hears(id) && !isHeard(id)) };
+}
+
+/** @param {Moment} moment @returns {{ part: string, note: string, sentence: string }[]} */
+export function lastingFaults(moment) {
+  const { deaf, mute } = oneWayNodes(moment);
+  const fault = (/** @type {string} */ note, /** @type {string} */ rest) => (/** @type {number} */ id) => ({
+    part: `node ${id}`,
+    note,
+    sentence: `Node ${id} ${rest}.`,
+  });
+  return [
+    ...deaf.map(fault("Cannot hear", "cannot hear the others, but its own messages arrive")),
+    ...mute.map(fault("Cannot be heard", "cannot be heard, but messages to it arrive")),
+    ...wrongClocks(moment),
+  ].slice(0, NOTED_MAX);
+}
+
+/** @param {Drawing} drawing @param {Moment} moment */
+export function noteLastingFaults(drawing, moment) {
+  for (const { part, note } of lastingFaults(moment)) {
+    const box = drawing.parts.get(part);
+    if (box) drawing.note(note, grown(box, 3), { colour: "warn", optional: true });
+  }
+}
