@@ -160,7 +160,6 @@ test("during playback, the words on screen are those of the moment that is drawn
   const run = new FreeRun(
     await directorOf({ protocol: "raft", nodes: 3, clients: { count: 2 }, until_ms: 2000 }),
   );
-  run.player.seek(600);
   const caption = new FlickerGuard();
   const sentences = new Set();
   for (const realNow of run.frames(400)) {
