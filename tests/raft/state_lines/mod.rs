@@ -9,7 +9,9 @@ mod forms;
 mod rules;
 mod simulated;
 
+use crate::common::seeds::seeds;
 use serde_json::{Value, json};
+use synod::base::{Chance, Draws};
 use synod::check::Answer;
 use synod::check::raft::{Logs, Refusal, Report};
 
@@ -65,4 +67,27 @@ fn lines(states: &str) -> String {
 fn the_fuzzers_findings_and_our_example_have_its_properties() {
     findings::replay("tests/data/fuzz/raft_logs", raft_logs::check);
     raft_logs::check(include_bytes!("../../../examples/raft.log"));
+}
+
+#[test]
+fn random_states_have_the_fuzzers_properties() {
+    for seed in seeds(300) {
+        let mut draws = Draws::new(Chance::from_seed(seed));
+        let (mut boots, mut states) = ([1; 3], vec![START.to_owned()]);
+        for _ in 0..draws.between(1, 12) {
+            let [node, term, snapshot] = [2, 4, 2].map(|most| draws.between(0, most));
+            let log = Vec::from_iter((0..draws.between(0, 3)).map(|_| draws.between(1, 3)));
+            let commit = draws.between(0, snapshot + log.len() as u64);
+            let (role, vote) =
+                (draws.one(&["F", "F", "C", "L", "D"]), draws.one(&["-", "?", "0", "1", "2"]));
+            boots[node as usize] += draws.one(&[0, 0, 1]);
+            let more = format!("snapshot={snapshot} boot={}", boots[node as usize]);
+            let from = draws.one(&["", "", "", "from=2"]);
+            states
+                .push(format!("{node} {term} {role} {vote} {commit} {} {more} {from}", json!(log)));
+        }
+        let text = lines(&states.join(";"));
+        let result = std::panic::catch_unwind(|| raft_logs::check(text.as_bytes()));
+        assert!(result.is_ok(), "seed {seed}:\n{text}");
+    }
 }
