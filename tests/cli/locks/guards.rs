@@ -75,8 +75,8 @@ fn a_node_says_when_it_cannot_read_another() {
     write!(link, "GET /peer HTTP/1.1\r\n{head}\r\n\r\n{{}}\n").unwrap();
     // The node closes the link.
     link.read_to_end(&mut Vec::new()).unwrap();
-    let (process, mut log) = cluster.nodes[0].take().unwrap();
-    drop(process);
+    // Another thread writes the line, so the node must live until it has come.
+    let (_process, mut log) = cluster.nodes[0].take().unwrap();
     assert!(line_with("refuses node 1", &mut log).contains("unreadable"));
 }
 
