@@ -100,3 +100,13 @@ test("a sync shares a buffer, and refuses a string", (t) => {
   sync.share(own.slice().buffer);
   assert.deepEqual(sent, [own]);
 });
+
+test("an index that is no number is refused, and not read as 0", () => {
+  const replica = written();
+  for (const wrong of ["end", undefined, NaN, 2 ** 32]) {
+    assert.throws(() => replica.insert(wrong, "!"), /^TypeError: insert: argument 1 must be an index/);
+    assert.throws(() => replica.delete(0, wrong), /^TypeError: delete: argument 2/);
+  }
+  replica.insert("5", "!");
+  assert.equal(replica.text(), "hello!");
+});

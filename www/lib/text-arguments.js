@@ -19,6 +19,8 @@ const UTF8 = {
   wants: "a string or UTF-8",
   read: (it) => (typeof it === "string" ? encoder.encode(it) : bytesOf(it)),
 };
+/** The bindings would read anything else as 0, or wrap it around. @type {Kind} */
+const COUNT = { wants: "an index or a length", read: (it) => (Number(it) < 2 ** 32 ? Number(it) : null) };
 /** @type {Kind} */
 const CODE = { wants: "a code point", read: (it) => (Number.isInteger(it) ? it : null) };
 /** @type {Kind} */
@@ -31,12 +33,14 @@ const INDEXES = { wants: "a list of indexes", read: (it) => (it?.every?.(Number.
 
 /** The kinds of each method's arguments. Null leaves an argument as it is. */
 const OF_REPLICA = {
-  insert: [null, TEXT],
-  replace: [null, null, TEXT],
-  settleRange: [null, null, TEXT],
-  replaceWithScalar: [null, null, CODE],
-  replaceWithUtf8: [null, null, UTF8],
-  replaceByLines: [null, null, UTF8],
+  insert: [COUNT, TEXT],
+  delete: [COUNT, COUNT],
+  replace: [COUNT, COUNT, TEXT],
+  settleRange: [COUNT, COUNT, TEXT],
+  replaceWithScalar: [COUNT, COUNT, CODE],
+  replaceWithUtf8: [COUNT, COUNT, UTF8],
+  replaceByLines: [COUNT, COUNT, UTF8],
+  anchor: [COUNT],
   apply: [BYTES],
   applyQuietly: [BYTES],
   changesSince: [BYTES],
