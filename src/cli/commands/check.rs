@@ -260,7 +260,10 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
         "initial" if expected.starts_with("nothing") => "Leave the initial value out.".to_owned(),
         "initial" => "Set the initial value with --initial.".to_owned(),
         Folder::LEVEL_IN_LOG => "Choose another level with --consistency.".to_owned(),
-        _ => format!("Supported formats: {FORMS}. `synod check --help` has an example."),
+        _ => format!(
+            "Supported formats: {FORMS}. `synod check --help` has an example. \
+            If this is the log of a Raft, add --model raft."
+        ),
     };
     let text = Text::new().styled(text::BAD, &format!("{name}:")).plain(" ").line(&summary);
     (summary, text.line(&advice))

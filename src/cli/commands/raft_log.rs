@@ -128,7 +128,8 @@ impl Batch {
             }
             if let Some(node) = nodes_of(&bytes).into_iter().find(|it| !nodes.insert(it.clone())) {
                 console::eprint_line(&format!(
-                    "Several files have node {node}, so each is checked as a run of its own."
+                    "Several files have node {node}, so each is checked as a run of its own. \
+                    If they are one run, join each node's files in their order."
                 ));
                 return run.truncate(1);
             }

@@ -38,6 +38,8 @@ fn prefixes_and_encodings_change_nothing() {
         .chain(clean().replace('\n', "\r\n").encode_utf16().collect::<Vec<_>>());
     assert_eq!(outcome(&check_files(&[&Vec::from_iter(utf16.flat_map(u16::to_le_bytes))])), FOUND);
     assert_eq!(outcome(&check_files(&[&[b"caf\xe9 \0 ", clean().as_bytes()].concat()])), FOUND);
+    let cut = Vec::from_iter(format!("{}PASS", clean()).encode_utf16().flat_map(u16::to_le_bytes));
+    assert_eq!(outcome(&check_files(&[&cut[..cut.len() - 1]])), FOUND);
     // Two threads write into one line.
     assert_eq!(outcome(&check(&clean().replacen("}\n", "}", 1))), "term-falls:10");
 }
@@ -106,6 +108,23 @@ fn two_tests_in_one_file_are_refused() {
     let second =
         lines("0 0 F - 0 []; 1 0 F - 0 []; 2 0 F - 0 []; 1 1 C 1 0 []; 0 1 F 1 0 []; 1 1 L 1 0 []");
     assert_eq!(outcome(&check(&format!("{run}{second}"))), "refused:14");
+    // The former leader is back with an entry, but without its vote.
+    let late = lines(
+        "2 1 F 0 1 [1]; 1 1 C 1 0 [] boot=2; 2 1 F 1 0 [] boot=2; 1 1 L 1 0 [1]; 0 1 F - 1 [1] boot=2",
+    );
+    assert_eq!(outcome(&check(&format!("{run}{late}"))), "refused:14");
+    // The first election of the second test fails, and these nodes hear only of the next one.
+    let stored = "1 1 F 0 1 [1]; 0 1 L 0 1 [1]";
+    let later = "0 2 F 2 0 [] boot=2; 1 2 F 2 0 [] boot=2";
+    let blank = lines(&format!("{START}; {stored}; 0 0 F - 0 []; 1 0 F - 0 []; {later}"));
+    assert_eq!(outcome(&check(&blank)), "refused:15");
+    assert_eq!(outcome(&check(&lines(&format!("{START}; {stored}; {later}")))), "restart-loses:12");
+    // The second test has other names.
+    assert_eq!(
+        outcome(&check(&lines(&format!("{START}; 7 1 F - 0 []; 8 1 L 8 0 []")))),
+        "refused:10"
+    );
+    assert_eq!(outcome(&check(&lines(&format!("{START}; 7 1 F - 0 []")))), "ok");
     let alone = lines("0 1 L 0 0 [1] nodes=1; 0 1 L 0 2 [1,1]; 0 1 L 0 0 [1] boot=2");
     assert_eq!(outcome(&check(&alone)), "refused:3");
 }

@@ -1,9 +1,10 @@
 //! Logs as people save them.
 
 use super::line::{Found, lines_of, objects_in};
-use super::read::{Reader, Refusal, refusal};
+use super::read::{Reader, Refusal, refusal, refusal_at};
 use super::run::Run;
-use crate::read::encoding::into_text;
+use super::whole::extra_node;
+use crate::read::encoding::{into_text, text_of};
 use crate::read::gzip::unpacked;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -29,7 +30,11 @@ impl<'a> Logs<'a> {
             reader.read_file(&name, &text)?;
             texts.push(text);
         }
-        Ok(Logs { run: reader.finish()?, texts })
+        let run = reader.finish()?;
+        match extra_node(&run).filter(|_| !run.check().findings.is_empty()) {
+            Some(wrong) => Err(refusal_at(&run, wrong)),
+            None => Ok(Logs { run, texts }),
+        }
     }
 }
 
@@ -43,6 +48,12 @@ pub fn decode<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Refusal> 
             if found.starts_with("the byte") || found == "binary data" =>
         {
             Ok(String::from_utf8_lossy(&bytes).into_owned().into())
+        }
+        // The last character of a cut file.
+        Err((bytes, InvalidValue { found, .. }))
+            if found == "incomplete UTF-16" && bytes.len() % 2 == 1 =>
+        {
+            text_of(&bytes[..bytes.len() - 1]).map(|text| text.into_owned().into())
         }
         text => text.map_err(|(_, invalid)| invalid),
     });

@@ -20,6 +20,9 @@ pub const EXAMPLE: &str =
 /// What is wrong, and what to print.
 pub type Problem = (String, String);
 
+/// An entry's term, and its command as JSON.
+type Item = (Term, Option<Box<str>>);
+
 /// What an object in a line is, if it has to do with Raft.
 pub enum Found {
     State(Box<Fields>),
@@ -48,8 +51,7 @@ pub struct State {
     pub role: Role,
     pub term: Term,
     pub commit: Index,
-    /// Each entry's term, and its command as JSON.
-    pub log: Vec<(Term, Option<Box<str>>)>,
+    pub log: Vec<Item>,
     /// The empty name is no vote.
     pub vote: Option<String>,
     pub nodes: Option<u32>,
@@ -196,7 +198,7 @@ fn role_of(value: &Value) -> Option<Role> {
     Role::ALL.into_iter().find(|role| role.name().eq_ignore_ascii_case(&word))
 }
 
-fn log_of(log: Value) -> Result<Vec<(Term, Option<Box<str>>)>, Problem> {
+fn log_of(log: Value) -> Result<Vec<Item>, Problem> {
     let wrong = |verb, value: Value| {
         let advice = "Print a list with the term of each entry, or with [term, command] for each.";
         (format!("`log` {verb} {}", shortened(&value.to_string())), advice.to_owned())

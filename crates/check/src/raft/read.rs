@@ -36,6 +36,10 @@ pub(super) fn refusal(file: &str, line: u32, (problem, advice): Problem) -> Refu
     Refusal { file: file.to_owned(), line, problem, advice }
 }
 
+pub(super) fn refusal_at(run: &Run, (id, problem): (LineId, Problem)) -> Refusal {
+    refusal(run.file(run.line(id)), run.line(id).number, problem)
+}
+
 fn refuse<T>(problem: impl Into<String>, advice: &str) -> Result<T, Problem> {
     Err((problem.into(), advice.to_owned()))
 }
@@ -69,6 +73,7 @@ struct Life {
     boots: BTreeSet<String>,
     /// Whether its next line is a restart.
     has_stopped: bool,
+    is_blank: bool,
     /// Its replicas behind the snapshot, as places in the run's.
     log: VecDeque<usize>,
 }
@@ -160,10 +165,11 @@ impl Reader {
             let life = &mut self.lives[usize::from(node)];
             // The node has started again, and has not read its disk yet.
             if (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0) {
-                life.has_stopped = true;
+                (life.has_stopped, life.is_blank) = (true, true);
                 return Ok(());
             }
             line.is_restart = std::mem::take(&mut life.has_stopped) && previous != NO_LINE;
+            line.follows_blank = std::mem::take(&mut life.is_blank);
             line.vote = match state.vote.as_deref() {
                 None => Vote::NotPrinted,
                 Some("") => Vote::Nobody,
@@ -288,9 +294,6 @@ impl Reader {
         self.note_what_is_left_out();
         put_in_order(&mut self.run, &self.times);
         let mut run = self.run;
-        let refusal_at = |run: &Run, (id, problem): (LineId, Problem)| {
-            refusal(run.file(run.line(id)), run.line(id).number, problem)
-        };
         resolve_votes(&mut run).map_err(|wrong| refusal_at(&run, wrong))?;
         if let Some(wrong) = second_test(&run).filter(|_| !run.is_test) {
             return Err(refusal_at(&run, wrong));

@@ -65,6 +65,8 @@ pub struct Line {
     pub role: Role,
     pub vote: Vote,
     pub is_restart: bool,
+    /// Whether the node printed term 0 and an empty log just before. That line is not kept.
+    pub follows_blank: bool,
     pub term: Term,
     pub commit: Index,
     pub snapshot: Index,

@@ -253,7 +253,7 @@ impl<'a> Survey<'a> {
             let before = self.before(self.line(replica.removed));
             line.id == if before.role == Role::Down { before.previous } else { before.id }
         };
-        is_last_step && line.role == Role::Leader && self.size.is_none_or(|size| size == 1)
+        is_last_step && self.size.map_or(line.role == Role::Leader, |size| size == 1)
     }
 }
 

@@ -59,15 +59,17 @@ pub fn resolve_votes(run: &mut Run) -> Result<(), (LineId, Problem)> {
 }
 
 /// Finds where a second test begins: its nodes seem to restart with nothing. One such node may have crashed before its
-/// first write to disk, and so may two, unless one of them had led.
+/// first write to disk, and so may two, unless a former leader has lost its state too.
 pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
     let is_alone = run.size.unwrap_or(run.members().len() as u32) == 1;
     let (mut leaders, mut emptied, mut had_leader) = (BTreeSet::new(), BTreeSet::new(), false);
     let line = run.in_order().find(|line| {
-        if line.is_restart && starts_with_nothing(run, line, is_alone) {
-            emptied.insert(line.node);
-            had_leader |= leaders.contains(&line.node);
-        }
+        let is_early = line.is_restart && goes_back_to_start(run, line, is_alone);
+        // A node that is alone may lead, and add an entry, before its first line.
+        let is_empty = is_early && line.last <= first_of(run, line).last + u32::from(is_alone);
+        let is_new = is_empty || line.is_restart && !is_alone && comes_late_to_new_test(run, line);
+        emptied.extend(is_new.then_some(line.node));
+        had_leader |= (is_early || is_new) && leaders.contains(&line.node);
         if line.role == Role::Leader {
             leaders.insert(line.node);
         }
@@ -80,13 +82,39 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
     Some((line.id, (problem, advice.to_owned())))
 }
 
-fn starts_with_nothing(run: &Run, line: &Line, is_alone: bool) -> bool {
-    let (first, before) = (run.line(run.node(line.node).lines[0]), run.before(line));
+fn first_of<'a>(run: &'a Run, line: &Line) -> &'a Line {
+    run.line(run.node(line.node).lines[0])
+}
+
+/// Whether a restart has lost a term, a vote or a committed entry, and is back in the first term.
+fn goes_back_to_start(run: &Run, line: &Line, is_alone: bool) -> bool {
+    let before = run.before(line);
     let has_lost_vote = matches!(before.vote, Vote::For(_))
         && ![before.vote, Vote::NotPrinted].contains(&line.vote)
         && line.term == before.term;
     let has_lost =
         line.kept < before.committed || !is_alone && (line.term < before.term || has_lost_vote);
-    // A node that is alone may lead, and add an entry, before its first line.
-    has_lost && line.last <= first.last + u32::from(is_alone) && line.term <= first.term.max(1)
+    has_lost && line.term <= first_of(run, line).term.max(1)
+}
+
+/// A node's first line in a new test may have a later term already, or some entries. It then lacks a committed entry that it
+/// had on two lines, which no crash explains. A bug in storing does, so it takes two more signs of a new test.
+fn comes_late_to_new_test(run: &Run, line: &Line) -> bool {
+    let before = run.before(line);
+    let has_new_log = line.kept <= first_of(run, line).last;
+    let signs = [line.follows_blank, line.term < before.term, has_new_log];
+    line.kept < before.committed.min(run.before(before).last)
+        && signs.iter().filter(|it| **it).count() > 1
+}
+
+/// Two tests may give their nodes different names. A finding among too many nodes may compare one test with the other.
+pub fn extra_node(run: &Run) -> Option<(LineId, Problem)> {
+    let mut firsts = run.in_order().filter(|line| first_of(run, line).id == line.id);
+    let (size, members) = (run.size?, run.members().len());
+    let line = (members > size as usize).then(|| firsts.nth(size as usize))??;
+    let advice = "Check one test at a time. Leave out `nodes` if the members change.";
+    Some((
+        line.id,
+        (format!("`nodes` is {size}, and {members} nodes have lines"), advice.to_owned()),
+    ))
 }
