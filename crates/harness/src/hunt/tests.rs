@@ -16,6 +16,7 @@ fn scripts(jobs: usize, message: fn(u64) -> Option<String>) -> (BTreeMap<u64, Sc
         scripts.lock().unwrap().extend(plan.script.clone().map(|script| (seed, script)));
         let messages = Vec::from_iter(message(seed).map(|name| delivered(0, 1, 5, &name)));
         let run = Run {
+            raft: None,
             plan: plan.clone(),
             recording: cluster(messages),
             history: Vec::new(),

@@ -20,7 +20,6 @@ use crate::plan::Plan;
 use crate::recording::Recording;
 use std::ffi::OsString;
 use std::path::PathBuf;
-use synod_check::raft;
 use synod_supervisor::{Cluster, Limits, Program, Time};
 
 /// Says whether to give up.
@@ -86,8 +85,8 @@ pub struct Run {
     pub main_start: u64,
     /// Why the run ended early.
     pub abort: Option<Abort>,
-    /// With `--raft`: the nodes' states, and for each its row in the recording's log.
-    pub raft: Option<Result<(raft::Run, Vec<Option<usize>>), raft::Refusal>>,
+    /// What the nodes have printed for `--raft`.
+    pub raft: Option<states::Printed>,
 }
 
 impl Run {

@@ -2,6 +2,9 @@
 
 use synod_check::raft::{Reader, Refusal, Run};
 
+/// The nodes' states, and for each its row in the recording's log.
+pub type Printed = Result<(Run, Vec<Option<usize>>), Refusal>;
+
 pub struct States {
     /// A refusal ends the check.
     reader: Result<Reader, Refusal>,
@@ -42,8 +45,8 @@ impl States {
         self.lines += 1;
     }
 
-    /// The run, and for each of its states the row among the last `kept` lines.
-    pub fn finish(self, kept: usize) -> Result<(Run, Vec<Option<usize>>), Refusal> {
+    /// The recording has the last `kept` lines.
+    pub fn finish(self, kept: usize) -> Printed {
         let rows = self.rows.iter().map(|row| row.checked_sub(self.lines - kept));
         Ok((self.reader?.finish()?, rows.collect()))
     }
