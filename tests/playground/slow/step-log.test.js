@@ -132,7 +132,10 @@ test("the list keeps the last four actions, and Undo brings an older one back", 
     "You crashed node 0",
     "You restarted node 0",
   ]);
+  const gaps = () => run.director.free.log.actions.map(({ gap }) => gap >= 0);
+  assert.deepEqual(gaps(), [false, false, false, false]);
   run.act({ do: "resume", node: 0 });
+  assert.deepEqual(gaps(), [true, false, false, false]);
   assert.doesNotMatch(linesOf(run).join(), /x = 42/);
   assert.equal(linesOf(run)[0], "You crashed node 0");
   run.player.undo();

@@ -132,7 +132,10 @@ export class StepLogs {
       stop.kind === "stuck" &&
       before.rows.some((row) => row.rank === RANK.cause && row.stop.kind !== "stuck" && isAfterAction(row));
     const row = { stop, rank: isEffect ? RANK.trouble : rankOf(stop), count: 1, gap: -1 };
-    const actions = stop.isDeed ? this.fitActions([...before.actions.filter(isRecent), row]) : before.actions;
+    let actions = stop.isDeed ? this.fitActions([...before.actions.filter(isRecent), row]) : before.actions;
+    // An action that is too old for the line leaves a gap too.
+    if (stop.isDeed && before.last.length === ACTIONS_MAX)
+      actions = actions.with(0, { ...actions[0], gap: last[0].from });
     let rows = before.rows.filter((each) => isRecent(each) && !isOutdated(each, stop));
     const end = rows.at(-1);
     const isAlike = end && end.stop.sort === stop.sort && end.rank === row.rank && isAfterAction(end);
