@@ -67,6 +67,22 @@ test("an author's picture that reads the time is painted in each frame", async (
   assert.equal(asking.kept, 0);
 });
 
+test("a change of speed keeps the still part, unless the picture reads the speed", async () => {
+  const run = await freePlay("paxos");
+  run.act({ do: "isolate", node: 0 });
+  run.act({ do: "request", client: 0, op: { propose: "A" }, node: 0 });
+  run.player.seek(run.player.now + 430);
+  run.act({ do: "heal" });
+  const film = new Film(run, run.view.play.picture, SIZES[0]);
+  run.player.play();
+  film.take(5000, ({ moment }) => moment.haste > 1);
+  const { kept } = film.counts;
+  const frames = film.take(200);
+  assert.ok(frames.at(-1).moment.haste > frames[0].moment.haste);
+  assert.ok(film.counts.kept - kept > frames.length / 2);
+  assert.equal((await filmOf(({ haste }, write) => write(`${haste}`))).kept, 0);
+});
+
 test("a deadline paints the picture once more, and a live part moves without that", async () => {
   let deadline;
   const timed = await filmOf(({ isBefore, scenario }, write) => {

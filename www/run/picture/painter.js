@@ -6,10 +6,10 @@
 // One rule decides: the still part is kept while nothing that it has read can have changed. Events, marks, the size and
 // the user's typing are in a key. The time is watched instead, because most pictures never look at it:
 //
-//   the picture reads                          the still part is kept
-//   `moment.now`, or a fact of the cluster     not at all
-//   `moment.isBefore(ms)`                      until that time
-//   the time only inside `drawing.live`        until the key changes
+//   the picture reads                                   the still part is kept
+//   `moment.now`, `haste`, or a fact of the cluster     not at all
+//   `moment.isBefore(ms)`                               until that time
+//   the time only inside `drawing.live`                 until the key changes
 //
 // So a picture that knows nothing of this is always right, and one that uses the last two is also cheap. The films of
 // the tests compare each frame with one that is painted from nothing.
@@ -21,9 +21,9 @@ import { paintMoving, paintStill } from "./paint.js";
  * @param {Parameters<typeof paintStill>} given
  */
 function keyOf(...[view, picture, moment, size, { canAct, desk } = {}]) {
-  const { histories, position, nodes, mark, isStep, hasDots, haste, you, queued, violations } = moment;
+  const { histories, position, nodes, mark, isStep, hasDots, you, queued, violations } = moment;
   const typed = desk && [desk.isStill, desk.opened, ...desk.typed];
-  const shown = [picture, size, canAct, typed, mark, isStep, hasDots, haste];
+  const shown = [picture, size, canAct, typed, mark, isStep, hasDots];
   const run = [histories, position, nodes, you, queued, violations.length, moment.typedNames];
   return [view, moment.scenario, moment.uses, JSON.stringify([shown, run])];
 }
@@ -48,13 +48,14 @@ function copyOf(fields) {
  */
 function watchTime(moment) {
   const { cluster } = moment;
-  const clock = { now: moment.now, until: Infinity };
-  Object.defineProperty(moment, "now", {
-    get() {
-      clock.until = -Infinity;
-      return clock.now;
-    },
-  });
+  const clock = { now: moment.now, haste: moment.haste, until: Infinity };
+  for (const name of /** @type {const} */ (["now", "haste"]))
+    Object.defineProperty(moment, name, {
+      get() {
+        clock.until = -Infinity;
+        return clock[name];
+      },
+    });
   moment.isBefore = (ms) => {
     if (clock.now < ms) clock.until = Math.min(clock.until, ms);
     return clock.now < ms;
