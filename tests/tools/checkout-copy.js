@@ -3,7 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync } from "node:f
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 
-const COPIED = "tools www crates/wasm Cargo.toml Cargo.lock LICENSE-MIT package.json package-lock.json";
+const COPIED =
+  "tools www crates/wasm examples/raft.log Cargo.toml Cargo.lock LICENSE-MIT package.json package-lock.json";
 
 /** Returns the folder of the copy, which the caller removes. */
 export function copyCheckout() {
