@@ -130,3 +130,8 @@ test("a failed test plays from its folder, and from its report without a server"
   await expect(page.locator(".test-report").getByRole("img")).toHaveCount(5);
   expect(await barriersIn(page)).toEqual([]);
 });
+
+test("the log of a Raft opens at its finding, also in UTF-16", async ({ page }) => {
+  await page.goto(await open(write("out.log", utf16(readFileSync("examples/raft.log", "utf8")))));
+  await expect(page.locator("#raft-log .story h1")).toContainText("commits entry 2 of term 1");
+});
