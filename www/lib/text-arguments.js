@@ -57,14 +57,21 @@ const OF_REPLICA = {
   readJournal: [TEXT, null, BYTES],
 };
 
-/** Changes the classes in place, because `decode` makes no instance of a subclass. @param {Function} Replica @param {Function} Sync */
+/**
+ * Adds argument checks to the classes in place. A subclass would not do: `decode` returns an instance of the base class.
+ * @param {Function} Replica
+ * @param {Function} Sync
+ */
 export function guardText(Replica, Sync) {
   guard(Replica, { decode: [BYTES] });
   guard(Replica.prototype, OF_REPLICA);
   guard(Sync.prototype, { share: [BYTES] });
 }
 
-/** @param {any} owner @param {Record<string, (Kind | null)[]>} methods */
+/**
+ * @param {any} owner
+ * @param {Record<string, (Kind | null)[]>} methods
+ */
 function guard(owner, methods) {
   for (const [name, kinds] of Object.entries(methods)) {
     const unchecked = owner[name];

@@ -122,7 +122,8 @@ impl Replica {
         later.take_while(|&place| self.tree.span(place).dels > 0)
     }
 
-    /// The deleted letter behind which `text` stays in its word. There is none if it stays so in front of them.
+    /// Chooses where to insert `text` among deleted letters, so that it stays with its word if an undo restores them.
+    /// Returns the deleted letter to insert after, or `None` to insert before all of them.
     fn side_of_word(&mut self, index: usize, text: &str) -> Option<Place> {
         let before = index.checked_sub(1).map(|it| self.tree.visible(it as u32));
         let after = (index < self.len()).then(|| self.tree.visible(index as u32));

@@ -15,7 +15,11 @@ export const VERDICTS = { valid: "Valid", invalid: "Invalid", unknown: "No verdi
 /** @param {number} ms */
 export const inSeconds = (ms) => `${(ms / 1000).toFixed(4)} s`;
 
-/** When an event happens. A plain log has lines in place of a clock. @param {Excerpt} excerpt @param {RunEvent | undefined} event */
+/**
+ * Formats the time of an event. A plain log has no clock, so its events get their line numbers.
+ * @param {Excerpt} excerpt
+ * @param {RunEvent | undefined} event
+ */
 export const whenWords = (excerpt, event, ms = event?.at ?? 0) =>
   excerpt.run.isLog ? oneLine(excerpt.stateOf(event)?.place ?? "the start", 40) : inSeconds(ms);
 

@@ -2,7 +2,11 @@
 
 import { nodesListed } from "../../lib/format.js";
 
-/** The nodes that have a role, in words. @param {NodeDetail<any>[]} nodes @param {string} role */
+/**
+ * Names the nodes that have a role.
+ * @param {NodeDetail<any>[]} nodes
+ * @param {string} role
+ */
 export const holdersOf = (nodes, role) =>
   nodesListed(nodes.flatMap(({ id, view }) => (view.role === role ? id : [])));
 

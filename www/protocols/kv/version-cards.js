@@ -162,7 +162,8 @@ const placesOf = ({ uses }) =>
   uses && !uses.hasWorkload ? clamp(uses.ops.filter((op) => op.get === undefined).length, 1, PLACES) : PLACES;
 
 /**
- * The versions of the shown key. Each is the part "version K at N". Only a row with more versions than places divides anew.
+ * The versions of the shown key, each as a part named "version K at N". A row has a fixed number of slots, so the grid
+ * holds still. Its layout changes only if the node has more versions than slots.
  * @param {Scene} scene
  * @param {boolean} isNarrow
  * @returns {Column[]}

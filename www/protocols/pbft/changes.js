@@ -73,11 +73,14 @@ export function whyChanged(moment, view) {
       each.place?.[0] === left,
   );
   const down = faults.findLast((fault) => fault.node === primary && ENDS[fault.name] !== HEALS);
-  const deed = lie ? (LIES[lie.kind] ?? "lied") : down && (down.name === "pause" ? "been paused" : "crashed");
+  const failure = lie
+    ? (LIES[lie.kind] ?? "lied")
+    : down && (down.name === "pause" ? "been paused" : "crashed");
   const wait = !isSkipped
     ? `${capital(awaited ? nounOf(moment, record.withId(awaited)) : "a request")} had waited too long`
     : `View ${left} had not begun in time`;
-  if (deed) return [`${wait}: node ${primary}, the primary, had ${deed}.`, `Node ${primary} had ${deed}.`];
+  if (failure)
+    return [`${wait}: node ${primary}, the primary, had ${failure}.`, `Node ${primary} had ${failure}.`];
   const wasCut = faults.some(({ name }) => ENDS[name] === HEALS);
   return wasCut ? [`${wait} while links were cut.`, "Links were cut."] : [`${wait}.`];
 }

@@ -13,7 +13,7 @@ use synod_types::words::flag;
 
 /// The recording of a longer log has only so many states, around the first finding or else at the end.
 const STATES_MAX: usize = 120_000;
-/// All states together keep about so many of the program's other lines, and so many bytes of text.
+/// Rough limits for one recording: the number of ordinary log lines that it keeps, and the size of its text.
 const OTHER_LINES_MAX: usize = 400_000;
 const BYTES_MAX: usize = 48 << 20;
 /// A log has no clock, so its states are this many nanoseconds apart.

@@ -151,7 +151,7 @@ impl Run {
         lines.split_at(lines.partition_point(|id| *id < line.id))
     }
 
-    /// The entry that a line shows at an index. There is none in the snapshot.
+    /// Looks up an entry in the log of a state line. Returns `None` if a snapshot has replaced it.
     pub(super) fn entry(&self, line: &Line, index: Index) -> Option<&Replica> {
         self.compacted_entry(line, index).filter(|_| index > line.snapshot)
     }
