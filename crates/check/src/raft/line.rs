@@ -2,7 +2,7 @@
 
 use super::run::{Index, NUMBER_MAX, Role, Term};
 use crate::read::formats::cleaned;
-use crate::read::values::shortened;
+use crate::read::values::{named, shortened};
 use serde::de::{Deserialize, Deserializer, IgnoredAny, MapAccess, Visitor};
 use serde_json::Value;
 use std::fmt;
@@ -187,9 +187,7 @@ fn number_of(value: &Value) -> Option<u32> {
 fn name_of(value: &Value) -> Option<String> {
     match value {
         Value::Null => Some(String::new()),
-        Value::String(name) => Some(name.clone()),
-        Value::Number(number) => Some(number.to_string()),
-        _ => None,
+        other => named("", other).ok(),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::line::{EXAMPLE, Found, Problem, State, lines_of, objects_in};
 use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Vote};
-use super::whole::{VOTE_ADVICE, put_in_order, resolve_votes, second_test};
+use super::whole::{SIZE_ADVICE, VOTE_ADVICE, put_in_order, resolve_votes, second_test};
 use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
 
@@ -193,8 +193,7 @@ impl Reader {
             return refuse(problem, "Check one test at a time: go test -run '^TestName$'");
         }
         if let Some((size, other)) = self.run.size.zip(state.nodes).filter(|(a, b)| a != b) {
-            let advice = "Check one test at a time. Leave out `nodes` if the members change.";
-            return refuse(format!("`nodes` is {other}, and was {size} before"), advice);
+            return refuse(format!("`nodes` is {other}, and was {size} before"), SIZE_ADVICE);
         }
         self.run.size = self.run.size.or(state.nodes);
         let shorter = "Check a shorter run, or only the start of this one.";

@@ -126,11 +126,10 @@ impl<'a> Survey<'a> {
             // A restart may have lost the term in which the node learnt what it knows.
             let term = line.term.max(highest[usize::from(line.node)]);
             highest[usize::from(line.node)] = term;
-            for replica in run
-                .committed_by(line)
-                .filter(|it| !self.may_be_unstored(line, it))
-                .collect::<Vec<_>>()
-            {
+            for replica in run.committed_by(line) {
+                if self.may_be_unstored(line, replica) {
+                    continue;
+                }
                 let entry = self.entries.entry((replica.index, replica.term)).or_default();
                 entry.is_committed = true;
                 if line.role == Role::Leader && entry.commit.is_none_or(|(first, _)| term < first) {

@@ -5,6 +5,7 @@ use super::run::{Line, LineId, Node, Role, Run, Vote};
 use std::collections::BTreeSet;
 
 pub const VOTE_ADVICE: &str = "Print the vote as that node prints `node`, and null for none.";
+pub const SIZE_ADVICE: &str = "Check one test at a time. Leave out `nodes` if the members change.";
 
 /// Orders the lines by `ms`. Several files without it are merged by how far their nodes have come.
 pub fn put_in_order(run: &mut Run, times: &[Option<f64>]) {
@@ -112,9 +113,6 @@ pub fn extra_node(run: &Run) -> Option<(LineId, Problem)> {
     let mut firsts = run.in_order().filter(|line| first_of(run, line).id == line.id);
     let (size, members) = (run.size?, run.members().len());
     let line = (members > size as usize).then(|| firsts.nth(size as usize))??;
-    let advice = "Check one test at a time. Leave out `nodes` if the members change.";
-    Some((
-        line.id,
-        (format!("`nodes` is {size}, and {members} nodes have lines"), advice.to_owned()),
-    ))
+    let problem = format!("`nodes` is {size}, and {members} nodes have lines");
+    Some((line.id, (problem, SIZE_ADVICE.to_owned())))
 }
