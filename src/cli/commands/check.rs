@@ -101,10 +101,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let is_stdout_taken = options::is_stdout_taken(args, &["html", "junit", "explain"])?;
     if let Some(to) = path_of(args, "html") {
         let is_log = |file: &&Path| {
-            let read = is_kept(file).then(|| files::read(file).unwrap_or_default());
-            read.is_some_and(|it| {
-                raft_log::has_states(args, &it) && !raft_log::is_history(args, &it)
-            })
+            is_kept(file) && raft_log::is_log(args, &files::read(file).unwrap_or_default())
         };
         if inputs.len() > 1 && !inputs.iter().all(is_log) {
             return Err("--html draws one history: name one file".to_owned());
@@ -196,13 +193,16 @@ fn check_file(
         }
     };
     let text = verdict::describe(&name, &judgement);
+    let exit = verdict::exit_of(judgement.verdict);
     if is_json {
         let elle = judgement.transactions.as_ref().map(|it| &it.elle);
         console::print_json_line(&JsonLine { file: &name, elle, judgement: &judgement })?;
     } else if !is_stdout_taken {
         console::print(&text)?;
-        if verdict::exit_of(&judgement) == Exit::Violated {
-            suggest_open(args, file);
+        if exit == Exit::Violated
+            && let Ok(history) = history_in(file)
+        {
+            suggest_open(args, &[&history]);
         }
     }
     if let Some(to) = path_of(args, "html") {
@@ -216,7 +216,7 @@ fn check_file(
             if inputs.len() > 1 { &folder.join((earlier + 1).to_string()) } else { folder };
         isolation::write_directory(folder, inputs, &judgement, &text)?;
     }
-    let outcome = Outcome::new(verdict::exit_of(&judgement), verdict::verdict(&judgement), &text);
+    let outcome = Outcome::new(exit, verdict::verdict(&judgement), &text);
     if inputs.len() == 1 {
         // The process ends now. Freeing millions of strings would only delay that.
         std::mem::forget(judgement);
@@ -234,10 +234,11 @@ fn read_history(input: &Path, logs: &Batch) -> Result<(Vec<u8>, Option<Surroundi
     Ok((bytes, Surroundings::of(&file)))
 }
 
-/// Prints the command that draws a history with the same options, unless it came through a pipe.
-fn suggest_open(args: &ArgMatches, input: &Path) {
-    if let Some(file) = history_in(input).ok().filter(|file| is_kept(file)) {
-        let words = [vec![shell::path(&file)], shell::given(args, search_options())].concat();
+/// Prints the command that draws the files with the same options, unless one came through a pipe.
+pub fn suggest_open(args: &ArgMatches, files: &[&Path]) {
+    if files.iter().all(|file| is_kept(file)) {
+        let paths = files.iter().map(|file| shell::path(file));
+        let words = Vec::from_iter(paths.chain(shell::given(args, search_options())));
         let open = shell::command("open", &words);
         console::eprint(&Text::new().command("Open it in the page", &open));
     }

@@ -78,10 +78,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if path.ends_with(recording::FILE_NAME) || recording::is_recording(&bytes) {
         return show_recording(args, &path, bytes);
     }
-    if raft_log::has_states(args, &bytes)
-        && !raft_log::is_history(args, &bytes)
-        && !is_scenario(file, &bytes, None)
-    {
+    if raft_log::is_log(args, &bytes) && !is_scenario(file, &bytes, None) {
         return show_logs(args, &[(file, bytes)]);
     }
     let name = name_of(file);

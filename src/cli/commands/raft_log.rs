@@ -5,17 +5,17 @@ use super::files::{self, in_file, name_of};
 use super::options::path_of;
 use super::outcome::{Exit, Outcome};
 use super::text::Text;
-use super::{check, isolation, page};
+use super::{batch, check, isolation, page, verdict};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
 use serde_json::json;
-use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::path::Path;
-use synod::check::raft::{Logs, Refusal, Report, decode, is_log, nodes_in};
-use synod::check::{Answer, Extras};
-use synod_harness::{report, shell};
+use synod::base::InvalidValue;
+use synod::check::Extras;
+use synod::check::raft::{self, Logs, Refusal, Report, decode, nodes_in};
+use synod_harness::report;
 
 /// The name for `--model`.
 pub const MODEL: &str = "raft";
@@ -27,13 +27,18 @@ pub type Input<'a> = (&'a Path, Vec<u8>);
 pub fn has_states(args: &ArgMatches, bytes: &[u8]) -> bool {
     match args.get_one::<String>("model") {
         Some(model) => model == MODEL,
-        None => decode("", bytes).is_ok_and(|text| is_log(&text)),
+        None => decode("", bytes).is_ok_and(|text| raft::is_log(&text)),
     }
 }
 
 /// Whether a file with state lines is a history too. It is then checked as one, unless the user asks for Raft.
 pub fn is_history(args: &ArgMatches, bytes: &[u8]) -> bool {
     !args.contains_id("model") && check::judge(args, bytes.into(), None, Extras::default()).is_ok()
+}
+
+/// Whether a file is checked as the log of a Raft.
+pub fn is_log(args: &ArgMatches, bytes: &[u8]) -> bool {
+    has_states(args, bytes) && !is_history(args, bytes)
 }
 
 /// Refuses the options that only fit histories.
@@ -57,11 +62,7 @@ pub fn read<'a>(inputs: &'a [Input]) -> Result<Logs<'a>, Refusal> {
 
 /// The report as text, with the verdict in its colour.
 pub fn describe(report: &Report, inputs: &[Input]) -> (Exit, Text) {
-    let exit = match report.verdict {
-        Answer::Yes => Exit::Good,
-        Answer::No => Exit::Violated,
-        Answer::Unknown => Exit::Undecided,
-    };
+    let exit = verdict::exit_of(report.verdict);
     let (lines, mut text) = (report.lines(), Text::new());
     if report.findings.is_empty() {
         let more = if inputs.len() > 1 {
@@ -123,7 +124,7 @@ impl Batch {
             if !check::is_kept(file) {
                 self.pipes.borrow_mut().insert(file.into(), bytes.clone());
             }
-            if !has_states(args, &bytes) || is_history(args, &bytes) {
+            if !is_log(args, &bytes) {
                 continue;
             }
             if let Some(node) = nodes_of(&bytes).into_iter().find(|it| !nodes.insert(it.clone())) {
@@ -150,10 +151,8 @@ fn check_run(args: &ArgMatches, run: &[Input], is_stdout_taken: bool) -> Result<
         print_json_line(&json!({ "file": names[0], "files": names, "raft": report }))?;
     } else if !is_stdout_taken {
         console::print(&text)?;
-        if exit == Exit::Violated && run.iter().all(|(file, _)| check::is_kept(file)) {
-            let model = shell::given(args, check::search_options());
-            let words = Vec::from_iter(run.iter().map(|(file, _)| shell::path(file)).chain(model));
-            eprint(&Text::new().command("Open it in the page", &shell::command("open", &words)));
+        if exit == Exit::Violated {
+            check::suggest_open(args, &Vec::from_iter(run.iter().map(|(file, _)| *file)));
         }
     }
     if let Some(to) = path_of(args, "html") {
@@ -169,9 +168,8 @@ fn refuse(args: &ArgMatches, refusal: &Refusal) -> Result<Outcome, String> {
     let Refusal { file, line, problem, advice, .. } = refusal;
     let text = Text::new().line(&refusal.to_string());
     if args.get_flag("json") {
-        let path = if *line > 0 { format!("line {line}").into() } else { Cow::from("") };
-        let error = json!({ "path": path, "found": problem, "expected": advice });
-        print_json_line(&json!({ "file": file, "error": error }))?;
+        let path = if *line > 0 { format!("line {line}") } else { String::new() };
+        batch::print_json_error(Path::new(file), &InvalidValue::new(path, problem, advice))?;
     } else {
         eprint(&text);
     }

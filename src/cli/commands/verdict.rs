@@ -9,9 +9,9 @@ use synod::check::{Answer, Examination, Judgement, NoteKind};
 const MAY_BE_EARLIER: &str =
     "The first wrong response may be earlier: the search for it reached a limit.";
 
-/// The exit code for a judgement.
-pub fn exit_of(judgement: &Judgement) -> Exit {
-    match judgement.verdict {
+/// The exit code for a verdict.
+pub fn exit_of(verdict: Answer) -> Exit {
+    match verdict {
         Answer::Yes => Exit::Good,
         Answer::No => Exit::Violated,
         Answer::Unknown => Exit::Undecided,
@@ -70,7 +70,7 @@ pub fn describe(name: &str, judgement: &Examination) -> Text {
 fn headline(name: &str, judgement: &Judgement, size: &str) -> Text {
     Text::new()
         .plain(&format!("{name}: "))
-        .styled(exit_of(judgement).style(), verdict(judgement))
+        .styled(exit_of(judgement.verdict).style(), verdict(judgement))
         .line(size)
 }
 
