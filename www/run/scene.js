@@ -25,6 +25,7 @@ import { TITLES } from "./catalog/titles.js";
 import { loadProtocol, viewOf } from "./catalog/views.js";
 import { prepareRun, protocolInfo } from "../wasm/simulator.js";
 import { actionsIn } from "./controls/forms.js";
+import { entriesOf } from "./controls/press.js";
 import { messageVerbs } from "./controls/verbs.js";
 import { momentOf } from "./picture/moment.js";
 import { backToSending, clientHead, itemsOf, messageHead, nodeHead, showMenu } from "./stage/menus.js";
@@ -290,6 +291,19 @@ export class Scene {
     }
     this.callbacks.acted?.();
     return true;
+  }
+
+  /**
+   * The common faults of a node, for its menu. Each starts playback.
+   * @param {NodeSummary} node
+   */
+  faultItems(node) {
+    const menu = ["crash", "restart", "pause", "resume", "isolate"];
+    return entriesOf({ menu }, node).map(({ label, action }) => ({
+      label,
+      danger: action.do === "crash",
+      run: () => void (this.act(action) && this.player?.play()),
+    }));
   }
 
   /** @param {number} id */

@@ -5,7 +5,7 @@ import { repeat } from "lit-html/directives/repeat.js";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { unpackRun } from "../../run/links/share.js";
-import { sketch, thumbnail } from "../../run/slides/thumbnail.js";
+import { sketch, thumbnail, toKeyStep } from "../../run/slides/thumbnail.js";
 import { IDEA, lessonOfLink } from "./format.js";
 import { goToLesson } from "./opening.js";
 import { deleteLesson, saveLesson, savedLessons } from "./saved.js";
@@ -18,11 +18,7 @@ const pictures = new Map();
 /** @param {string} packed */
 async function markupOf(packed) {
   const lesson = await lessonOfLink(await unpackRun(packed), packed);
-  const go = (/** @type {Director} */ director) => {
-    director.begin(lesson);
-    director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
-  };
-  return sketch(lesson.scenario, go, undefined, lesson.play);
+  return sketch(lesson.scenario, toKeyStep(lesson), undefined, lesson.play);
 }
 
 export class SavedSection {

@@ -10,13 +10,10 @@ import { namesPosition, withFields } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
 import { offerOtherDefault } from "../../run/panels/earlier-default.js";
 import { TIMELINE } from "../../run/panels/picture-choice.js";
-import { entriesOf } from "../../run/controls/press.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { openingOf } from "../../run/story/headline.js";
 import { SceneTimeline } from "../../run/scene/scene-timeline.js";
 
-/** The entries of a node's menu. */
-const MENU = { menu: ["crash", "restart", "pause", "resume", "isolate"] };
 /** How long a run goes on after a reader's action, or after a link's moment beyond its end. In virtual milliseconds. */
 const AFTER_MS = 1000;
 
@@ -35,12 +32,7 @@ export class EmbedPage {
     this.view = "";
     /** @type {Scene} */
     this.scene = new Scene(stage, {
-      actions: (node) =>
-        entriesOf(MENU, node).map(({ label, action }) => ({
-          label,
-          danger: action.do === "crash",
-          run: () => void (this.scene.act(action) && this.scene.player?.play()),
-        })),
+      actions: (node) => this.scene.faultItems(node),
       cuts: true,
       moves: true,
       tick: (realNow) => this.tick(realNow),

@@ -68,15 +68,20 @@ const frameOf = (content) =>
     ${until(content)}
   </svg>`;
 
+/**
+ * The move to the step that a lesson's small picture shows.
+ * @param {Lesson} lesson
+ */
+export const toKeyStep = (lesson) => (/** @type {Director} */ director) => {
+  director.begin(lesson);
+  director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
+};
+
 /** The protocol must be loaded. @param {Lesson} lesson */
 export function lessonThumbnail(lesson) {
   // A user's code runs only on request.
   if (lesson.scenario.protocol === "custom") return nothing;
-  const go = (/** @type {Director} */ director) => {
-    director.begin(lesson);
-    director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
-  };
-  const content = known.get(lesson) ?? contentOf(sketch(lesson.scenario, go));
+  const content = known.get(lesson) ?? contentOf(sketch(lesson.scenario, toKeyStep(lesson)));
   known.set(lesson, content);
   return frameOf(content);
 }

@@ -9,13 +9,10 @@ import { TIMELINE } from "../../../run/panels/picture-choice.js";
 import { stepCount } from "../../../run/panels/transport.js";
 import { OWN_TITLE } from "../../../run/play/scenario.js";
 import { playOf } from "../../../run/play/shared.js";
-import { entriesOf } from "../../../run/controls/press.js";
 import { SceneTimeline } from "../../../run/scene/scene-timeline.js";
 import { Scene } from "../../../run/scene.js";
 import { Intents } from "../../../run/stage/intents.js";
 import { leftOut } from "../../../run/catalog/views.js";
-
-const MENU = { menu: ["crash", "restart", "pause", "resume", "isolate"] };
 
 /** A student's requests. The first one branches off. @extends {Intents<FollowedRun>} */
 class StudentIntents extends Intents {
@@ -47,12 +44,7 @@ export class FollowedRun {
     const scene = new Scene(host, {
       intents,
       clientActions: (client) => intents.menuOf(clientVerbs, client),
-      actions: (node) =>
-        entriesOf(MENU, node).map(({ label, action }) => ({
-          label,
-          danger: action.do === "crash",
-          run: () => void (scene.act(action) && scene.player?.play()),
-        })),
+      actions: (node) => scene.faultItems(node),
       cuts: true,
       moves: true,
       quiet: true,
