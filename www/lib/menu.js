@@ -26,18 +26,15 @@ const MARGIN = 8;
 let host = null;
 /** @type {HTMLElement | SVGElement | null} */
 let opener = null;
-/** @type {(() => void) | null} */
-let closed = null;
 
 /**
- * @param {{ x: number, y: number, beside?: DOMRect, title: string, text?: string, isAnswer?: boolean, items: MenuItem[], onClose?: () => void }} menu
+ * @param {{ x: number, y: number, beside?: DOMRect, title: string, text?: string, isAnswer?: boolean, items: MenuItem[] }} menu
  *   `beside`: what the menu is about, and must leave in sight. `isAnswer`: the text is what the user has asked for
  */
-export function openMenu({ x, y, beside, title, text, isAnswer = false, items, onClose }) {
+export function openMenu({ x, y, beside, title, text, isAnswer = false, items }) {
   closeMenu(false);
   const active = document.activeElement;
   opener = active instanceof HTMLElement || active instanceof SVGElement ? active : null;
-  closed = onClose ?? null;
   const menu = (host = Object.assign(document.createElement("section"), {
     className: "menu",
     ariaLabel: "Menu",
@@ -128,9 +125,6 @@ function closeMenu(restoreFocus = true) {
   host = null;
   document.removeEventListener("pointerdown", onOutside, true);
   if (restoreFocus && opener?.isConnected) opener.focus();
-  const listener = closed;
-  closed = null;
-  listener?.();
 }
 
 /** @returns {HTMLButtonElement[]} */

@@ -418,10 +418,6 @@ export class ExercisesPage {
     this.host.querySelector("h1")?.focus();
   }
 
-  export() {
-    this.files.export();
-  }
-
   reset() {
     const { whole, style } = this;
     if (!whole || this.change || !confirm("Reset this exercise? Your code for it is deleted.")) return;
@@ -433,11 +429,6 @@ export class ExercisesPage {
     );
     this.preferred = style;
     this.turn(this.language);
-  }
-
-  /** @param {File | undefined} file */
-  async import(file) {
-    await this.files.open(file ? [file] : []);
   }
 
   /** Shows one more hint, or the solution. @param {Partial<Work>} change */

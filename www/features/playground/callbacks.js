@@ -5,15 +5,7 @@ import { byId } from "../../lib/dom.js";
 import { inMs } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
 import { notice } from "../../lib/notices.js";
-import {
-  clientVerbs,
-  cutFrom,
-  holdsAll,
-  linkVerbs,
-  messageVerbs,
-  nodeVerbs,
-  reconnection,
-} from "../../run/controls/verbs.js";
+import { clientVerbs, holdsAll, linkVerbs, messageVerbs, nodeVerbs } from "../../run/controls/verbs.js";
 import { openClientLinks } from "./panels/client-links.js";
 import { openLinks } from "./panels/links.js";
 import { momentOf } from "../../run/picture/moment.js";
@@ -46,11 +38,6 @@ export class Callbacks extends Intents {
     const { player, view, info, current } = this.page;
     player.frame();
     return { moment: momentOf(player, { mark: { focus: current.story.mark.focus } }), view, info };
-  }
-
-  /** What was done so far and will be, in the order of time. */
-  get script() {
-    return this.player.scenario.script ?? [];
   }
 
   /** Whether every message waits until the user delivers it. */
@@ -250,16 +237,6 @@ export class Callbacks extends Intents {
 
   // Links.
 
-  /** The nodes to or from which a node's link is cut. @param {number} id */
-  cutFrom(id) {
-    return cutFrom(this.player.frameReader.everyCut(), id);
-  }
-
-  /** Mends the links of one node. @param {number} id */
-  reconnect(id) {
-    this.attempt(() => this.apply(reconnection(this.context.moment, id)));
-  }
-
   /** @param {number} [from] the node whose links the dialog shows first */
   openLinks(from = this.page.shown.node) {
     openLinks(this.page, from);
@@ -288,14 +265,5 @@ export class Callbacks extends Intents {
     if (node !== undefined) this.desk?.type(`client ${client}`, "asks", String(node));
     this.showPicture();
     this.page.stage.controls.focus(`client ${client}`, "input, textarea");
-  }
-
-  /**
-   * @param {unknown} op
-   * @param {number | null} node
-   * @param {number | null} [client] the default is any free client
-   */
-  request(op, node, client = null) {
-    this.act({ do: "request", node: node ?? undefined, client: client ?? undefined, op });
   }
 }

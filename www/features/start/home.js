@@ -16,7 +16,6 @@ import { timeKeys } from "../../run/scene.js";
 export class HomePage {
   /** @param {HTMLElement} host */
   constructor(host) {
-    this.host = host;
     const stage = document.createElement("div");
     render(
       html`<main class="door">

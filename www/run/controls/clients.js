@@ -37,12 +37,15 @@ const MENU_MAX = 200;
 
 /** The cards of one drawing. */
 class Cards {
-  /** @param {Drawing} drawing @param {Moment} moment @param {View} view @param {import("./desk.js").Desk} desk @param {ClientCard} card */
-  constructor(drawing, moment, view, desk, card) {
+  /**
+   * @param {Drawing} drawing
+   * @param {Moment} moment
+   * @param {import("./desk.js").Desk} desk
+   * @param {ClientCard} card
+   */
+  constructor(drawing, moment, desk, card) {
     this.drawing = drawing;
     this.moment = moment;
-    this.view = view;
-    this.desk = desk;
     this.card = card;
     this.width = drawing.width < WIDTH.usualFrom ? WIDTH.slim : WIDTH.usual;
     this.ids = clientsWithCards(moment);
@@ -283,7 +286,7 @@ export function drawWithCards(drawing, moment, view, desk, drawPicture) {
     return () => {};
   }
   const { area } = drawing;
-  const cards = new Cards(drawing, moment, view, desk, card);
+  const cards = new Cards(drawing, moment, desk, card);
   drawing.hasCards = true;
   // Without controls, a column would be nearly empty. Only several clients in a wide picture are worth one.
   const isPlain = !drawing.desk && (cards.ids.length === 1 || drawing.width < WIDTH.usualFrom);

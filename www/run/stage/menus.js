@@ -21,9 +21,13 @@ export const itemsOf = (verbs, choose) =>
     return { label, danger, isRare, checked, run: () => void choose(verb) };
   });
 
-/** A menu without entries gets one that closes it, so that it can take the focus. @param {Head} head @param {import("../../lib/menu.js").MenuItem[]} [items] @param {() => void} [onClose] */
-export function showMenu(head, items = [], onClose = undefined) {
-  openMenu({ ...head, items: items.length > 0 ? items : [{ label: "Close", run: () => {} }], onClose });
+/**
+ * A menu without entries gets one that closes it, so that it can take the focus.
+ * @param {Head} head
+ * @param {import("../../lib/menu.js").MenuItem[]} [items]
+ */
+export function showMenu(head, items = []) {
+  openMenu({ ...head, items: items.length > 0 ? items : [{ label: "Close", run: () => {} }] });
 }
 
 /** @param {import("./stage.js").Stage} stage @param {number} id @param {"node" | "client"} [kind] @returns {Omit<Head, "title">} */
