@@ -249,6 +249,20 @@ fn an_operation_that_is_none_is_refused_with_its_place() {
     }
 }
 
+#[test]
+fn an_insertion_that_is_too_long_is_refused_with_its_length() {
+    let read = |letters: usize| {
+        let op = format!(r#"{{ "insert": {{ "text": "{}" }} }}"#, "é".repeat(letters));
+        synod::scenario::Scenario::parse(&format!(
+            r#"{{ "protocol": "sequence", "script": [{{ "at_ms": 1, "do": "request", "op": {op} }}] }}"#
+        ))
+    };
+    assert!(read(256).is_ok());
+    let error = read(257).expect_err("one letter too many");
+    assert_eq!(error.found, "a text of 257 letters");
+    assert_eq!(error.expected, "a text of 1 to 256 letters");
+}
+
 /// What each mutant does to the smallest case that its rule is for; with the rule, nothing is found.
 #[test]
 fn each_rule_left_out_breaks_its_own_invariant() {

@@ -72,7 +72,10 @@ fn short_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Arc<str>, D:
     match text.chars().count() {
         1..=TEXT_MAX => Ok(text.into()),
         0 => Err(de::Error::invalid_value(de::Unexpected::Str(""), expected)),
-        length => Err(de::Error::invalid_length(length, expected)),
+        length => {
+            let found = format!("a text of {length} letters");
+            Err(de::Error::invalid_value(de::Unexpected::Other(&found), expected))
+        }
     }
 }
 
