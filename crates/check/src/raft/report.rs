@@ -246,7 +246,9 @@ fn verdict(survey: &Survey, broken: &[(&Rule, Breach)]) -> (Answer, String) {
         }
         0 => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
         count => {
-            let harm = match broken.iter().any(|(rule, _)| rule.kind == Kind::Property) {
+            // Missing lines can hide a broken property.
+            let is_broken = broken.iter().any(|(rule, _)| rule.kind == Kind::Property);
+            let harm = match is_broken || survey.lacks_nodes {
                 true => "",
                 false => " No harm was done in this run: the five safety properties hold.",
             };
