@@ -14,6 +14,8 @@ import { assertSame, momentIn, seenIn, wordsIn } from "./laws/seen.js";
 import { Session } from "./laws/session.js";
 import { checkVerbs } from "./laws/verbs.js";
 import "./laws/promises.js";
+import "./laws/forms.js";
+import "./laws/dialogs.js";
 
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG } = process.env;
 const RUNS = SYNOD_RUNS ?? (SYNOD_LONG && 100);

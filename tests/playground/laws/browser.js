@@ -5,6 +5,7 @@
 // was asked to render into it. So tests can read a panel's words and press its buttons. Layout, focus and pointers need a
 // real browser.
 import { register } from "node:module";
+import { treeOf } from "./markup.js";
 
 const ORIGIN = "http://localhost/";
 
@@ -45,6 +46,11 @@ export class Window {
   /** `local` and `session` are the items of the two storages. `type` says how the user has come here. */
   constructor(hash, { local = new Map(), session = new Map(), type = "navigate" } = {}) {
     Object.assign(this, { local, session, type, location: new URL(hash, ORIGIN) });
+    const dialog = this.element({
+      open: false,
+      showModal: () => (dialog.open = true),
+      close: () => (dialog.open = false),
+    });
     const elements = new Map([
       ["notices", this.element({ append: ({ dataset }) => this.notices.push(dataset.text) })],
       // The list of steps has no id of its own.
@@ -52,7 +58,7 @@ export class Window {
         "story",
         this.element({ clientWidth: 1232, clientHeight: 120, append: (list) => elements.set("list", list) }),
       ],
-      ["dialog", this.element({ open: false })],
+      ["dialog", dialog],
     ]);
     this.document = anything({
       baseURI: ORIGIN,
@@ -66,16 +72,26 @@ export class Window {
   }
 
   /** It has no width, so the page paints nothing on its stage. */
-  element(known = {}) {
+  element(known = {}, hasChildren = true) {
     // lit-html keeps an object under this name in each host, and calls it with each new template.
     const part = new Proxy({}, { get: () => (template) => this.rendered.set(element, template) });
     const element = anything({
       clientWidth: 0,
       ...known,
-      children: Array.from({ length: 4 }, () => anything()),
+      children: Array.from({ length: 4 }, () => (hasChildren ? this.element({}, false) : anything())),
       _$litPart$: part,
     });
     return element;
+  }
+
+  /** Returns what was last rendered into an element. */
+  read(element) {
+    return treeOf(this.rendered.get(element));
+  }
+
+  /** The menu that was opened last. */
+  get menu() {
+    return this.read([...this.rendered.keys()].findLast(({ className }) => className === "menu"));
   }
 
   /** The page's code sees this window from now on. */
@@ -93,6 +109,13 @@ export class Window {
       addEventListener,
     }))
       Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
+    lasting.dispatchEvent(new Event("hashchange"));
+  }
+
+  /** Goes to another address, as a link does. */
+  navigate(hash) {
+    this.focus();
+    this.location.hash = hash;
     lasting.dispatchEvent(new Event("hashchange"));
   }
 
@@ -122,6 +145,8 @@ Object.assign(globalThis, {
   devicePixelRatio: 1,
   addEventListener: (...args) => lasting.addEventListener(...args),
   history: { replaceState: (_, __, href) => (location.href = href) },
+  scrollTo() {},
+  CSS: { escape: String },
   matchMedia: () => anything({ matches: false }),
   getComputedStyle: () =>
     anything({

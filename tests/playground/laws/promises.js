@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { press } from "../../../www/run/controls/forms.js";
 import { lessonLink } from "../../../www/run/links/address.js";
+import { packRun } from "../../../www/run/links/share.js";
 import { cutAlong, cutAround } from "../../../www/run/picture/drawn-line.js";
 import { centreOf } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
@@ -206,6 +207,24 @@ promise(
     assert.deepEqual(coming(), planned);
   },
 );
+
+test("the first action stops a script, unless it is a fault and only requests remain", async () => {
+  const fault = { do: "pause", node: 2 };
+  const request = { do: "request", node: 1, op: { propose: "B" } };
+  for (const rest of [[request], [{ do: "crash", node: 0 }], [request, { do: "heal" }]])
+    for (const actions of [[fault], [request], [fault, request]]) {
+      const script = rest.map((entry) => ({ at_ms: 50, ...entry }));
+      const scenario = { protocol: "paxos", nodes: 3, options: { mode: "single" }, until_ms: 60, script };
+      const tab = await Tab.open(`#/paxos?run=${await packRun({ scenario, position: 0, now_ms: 0 })}`);
+      assert.equal(tab.page.callbacks.perform(actions), "");
+      const goesOn = !actions.includes(request) && rest.every((entry) => entry === request);
+      const left = tab.player.scenario.script.filter(({ at_ms }) => at_ms === 50);
+      assert.equal(left.length, goesOn ? rest.length : 0, JSON.stringify({ rest, actions }));
+      tab.draw();
+      assert.equal(tab.panel("switches").field("Run the script").value, goesOn);
+      tab.close();
+    }
+});
 
 promise(
   "after the recap, Next breaks a rule, and Back returns",

@@ -15,36 +15,22 @@ setViews({ loadView, viewOf });
 allowAssets();
 const { RunPage } = await import("../../../www/features/playground/page.js");
 
-/** Returns the HTML of a template. A listener becomes its index in `listeners`. */
-function markupOf(value, listeners) {
-  const of = (part) => markupOf(part, listeners);
-  if (typeof value === "function") return `#${listeners.push(value) - 1}`;
-  if (typeof value !== "object" || value === null)
-    return typeof value === "symbol" ? "" : `${value ?? ""}`.replaceAll("<", "‹").replaceAll(">", "›");
-  if (Array.isArray(value)) return value.map(of).join("");
-  if (value.strings) return value.strings.map((text, k) => text + of(value.values[k])).join("");
-  // Of lit-html's directives, only `repeat` has words that the laws read.
-  const [items, , template] = value.values ?? [];
-  return typeof template === "function" ? of(items.map(template)) : "";
+/** Starts a protocol's module, and puts its ready scenarios on the server. */
+export async function serve(protocol) {
+  await started(protocol);
+  await startRuns(protocol);
+  if (!served.has(`points/${protocol}.json`))
+    served
+      .set(`lessons/${protocol}/all.json`, JSON.stringify(lessonsOf(protocol)))
+      .set(`points/${protocol}.json`, "{}");
 }
-
-const wordsIn = (markup) =>
-  markup
-    .replaceAll(/<[^>]*>/g, "")
-    .replaceAll(/\s+/g, " ")
-    .trim();
 
 export class Tab {
   /** Opens an address, and pauses. `storage` is for `Window`, and `notices` has a pattern for each expected notice. */
   static async open(address, storage, notices = []) {
     const window = new Window(address, storage);
     const route = parseRoute(window.location.hash);
-    await started(route.page);
-    await startRuns(route.page);
-    if (!served.has(`points/${route.page}.json`))
-      served
-        .set(`lessons/${route.page}/all.json`, JSON.stringify(lessonsOf(route.page)))
-        .set(`points/${route.page}.json`, "{}");
+    await serve(route.page);
     const tab = new Tab(window, new RunPage(route.page, () => {}));
     assert.equal((await tab.page.go(route)) || "", "", "The address opens");
     assert.equal(window.notices.length, notices.length, `Notices: ${window.notices}`);
@@ -106,21 +92,20 @@ export class Tab {
     this.draw();
   }
 
-  /** The words and the buttons of an element of index.html. */
+  /** What an element of index.html shows. */
   panel(id) {
-    const listeners = [];
-    const markup = markupOf(this.window.rendered.get(this.window.document.getElementById(id)), listeners);
-    const buttons = [...markup.matchAll(/<button[^>]*@click=#(\d+)[^>]*>([^]*?)<\/button>/g)];
-    return {
-      words: wordsIn(markup),
-      buttons: buttons.map(([, k, label]) => ({ label: wordsIn(label), press: listeners[k] })),
-    };
+    return this.window.read(this.window.document.getElementById(id));
   }
 
   click(id, label) {
-    const button = this.panel(id).buttons.find((each) => label.test(each.label));
-    assert.ok(button, `#${id} has no button ${label}`);
-    button.press();
+    this.panel(id).click(label);
+    this.settle();
+  }
+
+  /** Chooses an entry of the menu that a button opens. */
+  choose(id, button, label) {
+    this.click(id, button);
+    this.window.menu.click(label);
     this.settle();
   }
 
