@@ -1,7 +1,10 @@
 // The editor in two tabs of a real browser.
-import { expect, test } from "@playwright/test";
+import { test as base, expect } from "@playwright/test";
 import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { button } from "../common/controls.js";
+import { saved, share, visit } from "../relay/devices.js";
+import { DIST, startRelay } from "../relay/program.js";
 import {
   annAndBob,
   choose,
@@ -18,20 +21,30 @@ import {
   toggle,
 } from "./tabs.js";
 
-test("two tabs type at the same place at once, and no word is torn apart", async ({ context }) => {
-  const [ann, bob] = [await openTab(context), await openTab(context)];
-  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other editor");
-  await Promise.all([ann.locator(".cm-content").focus(), bob.locator(".cm-content").focus()]);
-  await Promise.all([ann.keyboard.type("Hello", { delay: 10 }), bob.keyboard.type("World", { delay: 10 })]);
-  await converge([ann, bob], "Hello", "World");
-  expect(["HelloWorld", "WorldHello"]).toContain(await textOf(ann));
+// The program serves the page, so that Share has a relay.
+const test = base.extend({
+  relay: [
+    async ({}, use) => {
+      const relay = await startRelay({ page: DIST });
+      await use(relay);
+      await relay.stop();
+    },
+    // Cargo may have to build the program.
+    { timeout: 0 },
+  ],
+  baseURL: ({ relay }, use) => use(relay.address),
 });
 
-test("every word is still there after going offline, a merge and a reload", async ({ context }) => {
+test("every word is still there after typing at once, going offline, a merge and a reload", async ({
+  context,
+}) => {
   const [ann, bob] = [await openTab(context), await openTab(context)];
   const type = (tab, words) => tab.locator(".cm-content").pressSequentially(words);
-  await type(ann, "tent ");
-  await converge([ann, bob], "tent");
+  await expect(ann.locator("#editor-status")).toContainText("In sync with 1 other editor");
+  // Both type at the same place at once, and no word is torn apart.
+  await Promise.all([ann, bob].map((tab) => tab.locator(".cm-content").focus()));
+  await Promise.all([ann.keyboard.type("tent ", { delay: 10 }), bob.keyboard.type("stove ", { delay: 10 })]);
+  await converge([ann, bob], "tent ", "stove ");
   await toggle(bob, "Offline");
   await type(ann, "rope ");
   await type(bob, "pegs ");
@@ -51,11 +64,14 @@ test("every word is still there after going offline, a merge and a reload", asyn
   await stored(ann);
   await reload(ann);
   expect(await textOf(ann)).toBe(merged);
-  expect(merged.trim().split(" ").sort()).toEqual(["map", "pegs", "rope", "tent"]);
+  expect(merged.trim().split(" ").sort()).toEqual(["map", "pegs", "rope", "stove", "tent"]);
 });
 
 // The steps share two tabs, because opening them takes most of the time.
-test("nobody's action loses or moves what another has made", async ({ context }) => {
+test("nobody's action loses or moves what another has made, and each dialog does what it says", async ({
+  context,
+  browser,
+}) => {
   const [ann, bob] = await annAndBob(context);
   const bothHave = (text) => expect.poll(() => Promise.all([ann, bob].map(textOf))).toEqual([text, text]);
   await put(ann, 0, "The roof leaks.");
@@ -69,6 +85,18 @@ test("nobody's action loses or moves what another has made", async ({ context })
     await bothHave("Note: The roof leaks.");
     for (const tab of [ann, bob]) await expect(tab.locator("#editor-text .commented")).toHaveText("roof");
     expect(await selectionOf(ann)).toEqual([15, 20]);
+    await expect(bob.locator("#editor-text .selected-by")).toHaveText("leaks");
+    await expect(bob.locator("#editor h1")).toHaveText("You and Ann are editing");
+  });
+
+  await test.step("a reply has its author, and only they can edit it", async () => {
+    await button(bob, "Reply").click();
+    await bob.getByLabel("Your reply").fill("May.");
+    await button(bob, "Save the reply").click();
+    await expect(ann.locator(".comment-post")).toHaveText([/Ann,[^]*Since when\?/, /Bob,[^]*May\./]);
+    await expect(ann.locator(".comments").getByRole("button", { name: /^Edit/ })).toHaveAccessibleName(
+      /Since when/,
+    );
   });
 
   await test.step("undo and redo concern only one's own edit", async () => {
@@ -85,15 +113,69 @@ test("nobody's action loses or moves what another has made", async ({ context })
     await bothHave("Note: The roof leaks.");
   });
 
-  await test.step("a saved file has the text", async () => {
-    await choose(ann, "Save as a file");
-    const [download] = await Promise.all([
-      ann.waitForEvent("download"),
-      ann
-        .getByRole("button", { name: /\.md|\.txt/ })
-        .first()
-        .click(),
-    ]);
-    expect(readFileSync(await download.path(), "utf8")).toBe("Note: The roof leaks.");
+  await test.step("Look inside shows the letters at the cursor, with their writers", async () => {
+    await select(ann, 6);
+    await button(ann, "Look inside").click();
+    await expect(ann.locator(".inside-legend bdi")).toHaveText(["Bob", "Ann"]);
+    await button(ann, "Look inside").click();
+  });
+
+  await test.step("a new title reaches the other tab, and names a saved file with the text", async () => {
+    await choose(ann, "Rename");
+    await ann.getByLabel("New name").fill("Roof");
+    await ann.keyboard.press("Enter");
+    await expect(bob.locator(".docs a")).toHaveText(["Roof"]);
+    await bob.close();
+    const file = await save(ann, ".txt");
+    expect([file.name, String(file.buffer)]).toEqual(["Roof.txt", "Note: The roof leaks."]);
+  });
+
+  const withHistory = await save(ann, "Text with its history");
+  const links = await share(ann);
+  const device = await browser.newContext();
+  const guest = await device.newPage();
+
+  // A browser keeps the strongest key, so the links are opened from the weakest one up.
+  await test.step("each link gives the rights that it names, and no more", async () => {
+    const roles = ["read", "edit", "owner"];
+    for (const [rank, role] of roles.entries()) {
+      await visit(guest, links[role]);
+      await converge([guest], "Note: The roof leaks.");
+      await expect(button(guest, "Comment")).toBeEnabled({ enabled: role !== "read" });
+      await button(guest, "Share").click();
+      const offered = () =>
+        guest.locator(".text-link input").evaluateAll((all) => all.map(({ value }) => value).sort());
+      await expect.poll(offered).toEqual(
+        roles
+          .slice(0, rank + 1)
+          .map((each) => links[each])
+          .sort(),
+      );
+      await button(guest, "Close").click();
+    }
+    await put(guest, 0, "Urgent. ");
+    await saved(guest);
+    await converge([ann, guest], "Urgent. Note:");
+    await device.close();
+  });
+
+  await test.step("a file with the history merges into its own text, and a clean copy has only the words", async () => {
+    await ann.locator("#editor-file").setInputFiles(withHistory);
+    await expect(ann.locator("#notices")).toContainText("Roof");
+    expect(await textOf(ann)).toBe("Urgent. Note: The roof leaks.");
+    const kept = async (kind) => String(gunzipSync((await save(ann, kind)).buffer));
+    expect(String(gunzipSync(withHistory.buffer))).toMatch(/Since when/);
+    expect(await kept("Text without its history")).not.toMatch(/Since when|"Bob"/);
   });
 });
+
+/** Saves the text in one of the dialog's formats, and returns the file. */
+async function save(tab, kind) {
+  await button(tab, "Save as a file").click();
+  const [download] = await Promise.all([
+    tab.waitForEvent("download"),
+    tab.getByRole("button", { name: kind }).click(),
+  ]);
+  const buffer = readFileSync(await download.path());
+  return { name: download.suggestedFilename(), mimeType: "application/octet-stream", buffer };
+}
