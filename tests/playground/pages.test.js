@@ -219,6 +219,8 @@ test("frame: it shows what the playground shows at the same address, and Open in
   assertSame(momentIn(scene), moment, "The link has the reader's fault");
   await visit.go(changed.replace("#/paxos", "#/embed"));
   assertSame(momentIn(scene), moment, "A frame opens a whole run");
+  await visit.go(`#/embed?protocol=paxos&${lesson}&view=time`);
+  assert.match(await openWhole(), /view=time/, "The link keeps the picture");
   await assert.rejects(visit.go("#/embed?protocol=paxos&lesson=none"), /no scenario “none”/);
 });
 
@@ -252,12 +254,9 @@ test("comparison: both runs keep one clock, each is the playground's run, and th
 
 test("comparison: the marks and the details name what differs, and only that", async () => {
   await serve("raft");
+  const write = (at_ms, value) => ({ at_ms, do: "request", client: 0, node: 0, op: { put: ["x", value] } });
   const runOf = (value, ...more) => {
-    const script = [
-      { at_ms: 0, do: "timeout", node: 0, timer: "election" },
-      { at_ms: 50, do: "request", client: 0, node: 0, op: { put: ["x", value] } },
-      ...more,
-    ];
+    const script = [{ at_ms: 0, do: "timeout", node: 0, timer: "election" }, write(50, value), ...more];
     const scenario = {
       protocol: "raft",
       nodes: 3,
@@ -268,7 +267,7 @@ test("comparison: the marks and the details name what differs, and only that", a
     };
     return packRun({ scenario, position: 0, now_ms: 0 });
   };
-  const [left, right] = [await runOf(1), await runOf(2, { at_ms: 150, do: "crash", node: 2 })];
+  const [left, right] = [await runOf(1), await runOf(2, { at_ms: 150, do: "crash", node: 2 }, write(160, 3))];
   const visit = await Visit.open(ComparePage, `#/compare?left=${left}&right=${right}&view=logs&at=49`);
   const { pair, sides } = visit.page;
   const marks = new DifferenceMarks(sides[0].scene);
@@ -288,11 +287,24 @@ test("comparison: the marks and the details name what differs, and only that", a
   const details = visit.read(visit.window.document.getElementById("dialog"));
   assert.match(details.words, /diverged at 50.0 ms.*first run: [^.]*put x 1.*second run: [^.]*put x 2/);
   assert.match(details.all("tbody")[0].words, /^Node 2 follower[^N]*crashed$/);
+  assert.ok(markedAt(171).includes("node 0"), "Its card has the same words, but its log is longer");
   await visit.choose(/^More/, /first difference/);
   assert.deepEqual(
     pair.players.map(({ now }) => now),
     [50, 50],
   );
+  const times = () => pair.players.map(({ now }) => now);
+  const assertMoved = (what) =>
+    assert.ok(times()[0] > 50 && times()[0] === times()[1], `${what}: ${times()}`);
+  await visit.next(pair.clock);
+  assertMoved("Next");
+  await visit.click(/^Back/);
+  assert.deepEqual(times(), [50, 50]);
+  visit.window.document.getElementById("dialog").close();
+  await visit.click(/^Play/);
+  visit.window.frame();
+  pair.clock.pause();
+  assertMoved("Play");
 });
 
 test("lab: each algorithm tears the words that it is known to tear, and replicas agree after any delivery", async () => {
@@ -333,6 +345,8 @@ test("lab: each algorithm tears the words that it is known to tear, and replicas
     assert.deepEqual(texts(), ["🙂 new b", "🙂 b"]);
     await visit.click(/^Deliver all twice/);
     assert.deepEqual(texts(), ["🙂 new b", "🙂 new b"]);
+    type("B", "end");
     connect(true);
+    assert.deepEqual(texts(), ["end", "end"]);
   }
 });
