@@ -22,6 +22,19 @@ class Replicas extends Truth {
     return Number([...this.said.text.slice(0, this.said.at).matchAll(/number (\d+)/g)].at(-1)?.[1]);
   }
 
+  /** Whether agreement breaks somewhere in the run, before more replicas have lied than PBFT tolerates. */
+  get disagreesWithinTolerance() {
+    const lies = (this.scenario.script ?? []).filter(
+      (entry) => entry.do === "conduct" && entry.ways.length > 0,
+    );
+    const liarsUntil = (ms) => new Set(lies.filter(({ at_ms }) => at_ms <= ms).map(({ node }) => node)).size;
+    return this.violations.some(
+      ({ invariant, at_ms }) =>
+        ["agreement", "state agreement", "certificate validity"].includes(invariant) &&
+        3 * liarsUntil(at_ms) < this.views[0].replicas,
+    );
+  }
+
   /** Whether two requests are prepared for one number of one view. */
   get preparesTwice() {
     return this.violations.some(({ text }) => text.includes("have prepared different requests"));
@@ -186,11 +199,7 @@ const sentences = [
       return t.count((view, id) => view.faulty || lost.includes(id)) === faulty && t.view(0).replicas === all;
     },
   ],
-  [
-    /so agreement holds/,
-    (t) =>
-      t.moment.violations.length === 0 && !t.breaks("agreement", "state agreement", "certificate validity"),
-  ],
+  [/so agreement holds/, (t) => t.moment.violations.length === 0 && !t.disagreesWithinTolerance],
   [
     /^(\d+) replicas? (?:has|have) executed it, and/,
     (t, count) => t.count(({ executed }) => executed >= t.seq) >= count,

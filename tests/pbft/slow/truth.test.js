@@ -6,7 +6,7 @@ const lie = (node, ...ways) => ({ at_ms: 0, do: "conduct", node, ways });
 
 testTruth("pbft", oracle, {
   paintsReady: true,
-  rare: { play: [558, 816] },
+  rare: { play: [558, 816], film: [38] },
   variants: [
     { script: [lie(0, "equivocate", "to_node_2", "to_node_3")] },
     {
