@@ -299,6 +299,25 @@ test("concurrent replies, edits, a drag and resolving lose nothing", () => {
   assert.deepEqual([resolved, ranges], [false, [{ from: 4, to: 8 }]]);
 });
 
+test("a resolved comment opens again for each kind of post that the user had not seen, and only then", () => {
+  for (const [name, write] of Object.entries({
+    reply: (text, comment) => addReply(text, comment, "No"),
+    edit: (text, comment) => editPost(text, comment, "How?"),
+    "edit of a reply": (text, { replies }) => editPost(text, replies[0], "Snow"),
+  }))
+    for (const isSeen of [false, true]) {
+      const [ann, bob] = pair("Go. The roof leaks.", "roof");
+      addReply(bob, commentsOf(bob)[0], "Rain");
+      mergeFile(bob, ann);
+      write(bob, commentsOf(bob)[0]);
+      if (isSeen) mergeFile(bob, ann);
+      setResolved(ann, commentsOf(ann)[0], true);
+      mergeFile(ann, bob);
+      mergeFile(bob, ann);
+      for (const text of [ann, bob]) assert.equal(commentsOf(text)[0].resolved, isSeen, name);
+    }
+});
+
 test("deleting a comment keeps the replies and edits that the user had not seen", () => {
   const [ann, bob] = pair("The roof leaks.", "roof");
   const posts = () => commentsOf(ann).flatMap((each) => [each, ...each.replies].map(({ text }) => text));

@@ -187,6 +187,41 @@ test("table: an address or a button chooses the row, and each cell has its resul
   assert.match(visit.window.notices.join(), /no situation “situations”.*no system “systems”/);
 });
 
+test("table: each link leads to the place that its words name, or to a scenario that exists", async () => {
+  const visit = await Visit.open(SixWaysPage, "#/six-ways");
+  let focused;
+  visit.host.querySelector = (selector) => {
+    const [place] = visit
+      .read()
+      .all(({ attributes }) => selector === `[data-place="${attributes["data-place"]}"]`);
+    return place && Object.assign(new HTMLElement(), { focus: () => (focused = place) });
+  };
+  const links = new Map(
+    visit
+      .read()
+      .all("a")
+      .map(({ attributes, words }) => [attributes.href, words]),
+  );
+  let [places, lessons] = [0, 0];
+  for (const [href, words] of links) {
+    const { page, lesson } = parseRoute(href);
+    if (page === "six-ways") {
+      focused = null;
+      await visit.go(href);
+      assert.ok(focused?.words.startsWith(words), `${href} leads to “${words}”`);
+      places++;
+    } else if (SYSTEMS.includes(page) && lesson) {
+      assert.ok(
+        lessonsOf(page).some(({ name }) => name === lesson),
+        href,
+      );
+      lessons++;
+    }
+  }
+  assert.ok(places >= SYSTEMS.length && lessons > 0);
+  assert.deepEqual(visit.window.notices, []);
+});
+
 test("frame: it shows what the playground shows at the same address, and Open in Synod leads back there", async () => {
   await serve("paxos");
   const lesson = "lesson=one-proposer";
@@ -250,6 +285,24 @@ test("comparison: both runs keep one clock, each is the playground's run, and th
   assert.match(visit.window.location.hash, /at=45$/);
   await visit.go(hash);
   assertSame(moments(visit), seen[1], "The address names the step");
+});
+
+test("comparison: a link opens the rule and the time that it names, as in the playground", async () => {
+  await serve("paxos");
+  const { name, rules } = lessonsOf("paxos").find(({ rules }) => rules.length > 1);
+  for (let rule = 1; rule <= rules.length; rule++) {
+    const fields = `lesson=${name}&rule=${rule}&at=45`;
+    const { page, window } = await Visit.open(ComparePage, `#/compare?protocol=paxos&${fields}`);
+    const { scene } = page.sides[1];
+    const seen = [scene.player.scenario.options, momentIn(scene), window.notices];
+    const tab = await Tab.open(`#/paxos?${fields}`);
+    assertSame(seen, [tab.player.scenario.options, momentIn(tab), []], fields);
+    tab.close();
+  }
+  await assert.rejects(
+    Visit.open(ComparePage, `#/compare?protocol=paxos&lesson=${name}&rule=9`),
+    /no rule “9”/,
+  );
 });
 
 test("comparison: the marks and the details name what differs, and only that", async () => {

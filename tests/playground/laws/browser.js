@@ -41,7 +41,9 @@ export class Window {
   timers = new Map();
   /** The template in each element that has one. */
   rendered = new Map();
+  /** The text of each notice that was shown, and of those that the page has removed again. */
   notices = [];
+  removedNotices = [];
 
   /** `local` and `session` are the items of the two storages. `type` says how the user has come here. */
   constructor(hash, { local = new Map(), session = new Map(), type = "navigate" } = {}) {
@@ -51,8 +53,12 @@ export class Window {
       showModal: () => (dialog.open = true),
       close: () => (dialog.open = false),
     });
+    const showNotice = (box) => {
+      this.notices.push(box.dataset.text);
+      box.remove = () => this.removedNotices.push(box.dataset.text);
+    };
     const elements = new Map([
-      ["notices", this.element({ append: ({ dataset }) => this.notices.push(dataset.text) })],
+      ["notices", this.element({ append: showNotice })],
       // The list of steps has no id of its own.
       [
         "story",

@@ -9,9 +9,11 @@ import { centreOf } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { setStopsAtSteps } from "../../../www/run/player/pace.js";
 import { startAgain } from "../../../www/features/playground/own.js";
+import { editPosition } from "../../../www/features/playground/position.js";
 import { lessonsOf } from "../../common/lessons.js";
 import { assertSame, futureIn, momentIn, seenIn } from "./seen.js";
 import { Tab } from "./tab.js";
+import { faultsIn } from "./verbs.js";
 
 const OWN = "#/raft?cluster=own";
 const write = (value) => ({ do: "request", client: 0, op: { put: ["x", value] } });
@@ -120,6 +122,79 @@ promise("traffic and random faults happen only while they are on", OWN, (tab) =>
     tab.click("switches", /./);
     assert.deepEqual(originsUntil(450), []);
   }
+});
+
+promise("each random fault is repaired in its period, also if the user acts meanwhile", OWN, (tab) => {
+  const { player, page } = tab;
+  const { own } = page.current;
+  own.setSwitch("faults", true);
+  const coming = () =>
+    player.scenario.script.filter(
+      ({ at_ms }, k) => at_ms > player.now && player.branch.origins[k] === "faults",
+    );
+  const untried = new Set(["crash", "pause", "isolate"]);
+  for (let period = 0; period < 20 && untried.size > 0; period++) {
+    const [fault, repair] = coming();
+    player.seek(fault.at_ms + 1);
+    assert.notDeepEqual(faultsIn(tab), [], fault.do);
+    // Each of these makes a new plan.
+    page.callbacks.act(write(period));
+    for (const isOn of [true, false]) own.setSwitch("traffic", isOn);
+    player.seek(repair.at_ms + 1);
+    assert.deepEqual(faultsIn(tab), [], `${fault.do} is repaired`);
+    untried.delete(fault.do);
+  }
+  assert.deepEqual([...untried], []);
+});
+
+promise("time stands still while the user points at a message or presses, and then goes on", OWN, (tab) => {
+  const { player, page } = tab;
+  const { gestures } = page.stage;
+  page.callbacks.act(write(7));
+  player.seek(player.now + 5);
+  tab.draw();
+  const { drawing } = tab;
+  const pointer = ({ x, y }) => {
+    page.stage.drawing = drawing;
+    const target = { dataset: {}, closest: () => null, matches: () => false };
+    return { clientX: x, clientY: y, button: 0, isPrimary: true, target };
+  };
+  const [message, corner] = [centreOf(drawing.messages[0].box), { x: 1, y: 1 }];
+  player.play();
+  for (const [handler, point, passes] of [
+    ["onMove", message, false],
+    ["onMove", corner, true],
+    ["onDown", corner, false],
+    ["onUp", corner, true],
+  ]) {
+    const { now } = player;
+    gestures[handler](pointer(point));
+    tab.watch(3);
+    assert.deepEqual(
+      [player.now > now, player.playing],
+      [passes, true],
+      `${handler} at ${point.x}, ${point.y}`,
+    );
+  }
+});
+
+test("Edit position opens the board, and the run's warning stays until the user leaves the board", async () => {
+  const { LocalWorker } = await import("../../positions/engine.js");
+  globalThis.Worker = LocalWorker;
+  const tab = await Tab.open(OWN);
+  const { window, page } = tab;
+  const arrive = () => {
+    window.dispatch("hashchange");
+    return window.notices.filter((text) => !window.removedNotices.includes(text)).join();
+  };
+  assert.equal(page.callbacks.perform({ options: { mutant: "read_before_commit" } }), "");
+  await editPosition(page);
+  assert.match(window.location.hash, /^#\/position\?protocol=raft&text=./);
+  assert.match(arrive(), /^This run leaves out a rule/);
+  window.navigate(OWN);
+  assert.equal(arrive(), "");
+  tab.close();
+  delete globalThis.Worker;
 });
 
 promise("another size, and other options, keep the user's actions", OWN, (tab) => {

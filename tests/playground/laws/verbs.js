@@ -5,7 +5,7 @@ import { cutVerbs, nodeVerbs } from "../../../www/run/controls/verbs.js";
 import { assertSame, seenIn } from "./seen.js";
 
 /** The faults in force, as a set of phrases. */
-function faultsIn({ player }) {
+export function faultsIn({ player }) {
   const { simulation: sim } = player;
   const frame = player.frame();
   const nodes = frame.everyNode().map(({ id }) => sim.node(id));

@@ -1,12 +1,12 @@
 // Free play with the replicated text: typing, going offline, and the stops at which edits merge.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { changed, joinedChange } from "../../../www/run/controls/edits.js";
-import { press } from "../../../www/run/controls/forms.js";
-import { momentOf } from "../../../www/run/picture/moment.js";
-import { waitingWords } from "../../../www/run/story/waiting.js";
-import { FREE_SIZES, freePlay } from "../../common/free-play.js";
-import { seeded } from "../../common/truth.js";
+import { changed, joinedChange } from "../../www/run/controls/edits.js";
+import { press } from "../../www/run/controls/forms.js";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { waitingWords } from "../../www/run/story/waiting.js";
+import { FREE_SIZES, freePlay } from "../common/free-play.js";
+import { seeded } from "../common/truth.js";
 
 /** A user who works the controls of the picture. */
 async function user(variant) {

@@ -1,8 +1,8 @@
 // `Moment.fold` gives a reader the events before the moment, however the player has come there, and reads each once.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { momentOf } from "../../../www/run/picture/moment.js";
-import { directorOf } from "../../common/lessons.js";
+import { momentOf } from "../../www/run/picture/moment.js";
+import { directorOf } from "../common/lessons.js";
 
 const LOOK_BACK = 40;
 const TRAFFIC = ["deliver", "lose", "fire"];

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { describe, initSync, Simulation } from "../../../www/pkg/sequence.js";
-import { groupsOf, pieces, quoted } from "../../../www/protocols/sequence/words.js";
-import { asks, sequence } from "../../../www/protocols/sequence/view.js";
-import { holdWords, momentOf, momentsOf } from "../../common/moments.js";
+import { describe, initSync, Simulation } from "../../www/pkg/sequence.js";
+import { groupsOf, pieces, quoted } from "../../www/protocols/sequence/words.js";
+import { asks, sequence } from "../../www/protocols/sequence/view.js";
+import { holdWords, momentOf, momentsOf } from "../common/moments.js";
 
 initSync({ module: readFileSync("www/pkg/sequence_bg.wasm") });
 const info = describe("sequence");

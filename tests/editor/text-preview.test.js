@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ChangeSet } from "@codemirror/state";
-import { BlockReader } from "../../../www/features/editor/panels/preview/blocks.js";
-import { findRuns, narrowChanges } from "../../../www/features/editor/panels/preview/positions.js";
-import { seeded } from "../../common/truth.js";
+import { BlockReader } from "../../www/features/editor/panels/preview/blocks.js";
+import { findRuns, narrowChanges } from "../../www/features/editor/panels/preview/positions.js";
+import { seeded } from "../common/truth.js";
 
 const blocksOf = (text) => new BlockReader().read(text);
 const sourcesOf = (text) => blocksOf(text).map(({ from, to }) => text.slice(from, to));

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { readToken } from "../../../www/lib/relay/keys.js";
-import { repairLink } from "../../../www/run/links/repair.js";
-import { mayBeDamaged, parseRoute, routeHash } from "../../../www/run/links/route.js";
-import { packRun } from "../../../www/run/links/share.js";
+import { readToken } from "../../www/lib/relay/keys.js";
+import { repairLink } from "../../www/run/links/repair.js";
+import { mayBeDamaged, parseRoute, routeHash } from "../../www/run/links/route.js";
+import { packRun } from "../../www/run/links/share.js";
 
 const RELEASED = JSON.parse(readFileSync("tests/data/released/d60f3611/expected.json", "utf8"));
 const KEYED = [...JSON.stringify(RELEASED).matchAll(/#\/editor\?key=[\w-]+/g)].map(([link]) => link);
@@ -64,6 +64,30 @@ test("punctuation, trackers and encodings come off, alone and together", async (
           assert.ok(!Object.values(route).join().includes("\ufffd"), damaged);
         }
   }
+});
+
+test("each kind of link survives punctuation, whichever of its fields is the last", async () => {
+  const run = await packRun({ scenario: { protocol: "raft" }, position: 0, now_ms: 0 });
+  const kinds = [
+    ["raft", { lesson: "figure-8", rule: "2", step: "recap", view: "logs" }],
+    ["raft", { run, at: "7.5" }],
+    ["raft", { cluster: "own", list: "scenarios" }],
+    ["raft", { cluster: "new", nodes: "4" }],
+    ["raft", { counterexample: "read_before_commit" }],
+    ["raft", { situation: "split" }],
+    ["six-ways", { system: "kv" }],
+    ["compare", { left: run, right: run }],
+    ["compare", { protocol: "paxos", mutant: "half_quorum" }],
+    ["exercises", { failure: run, change: run }],
+  ];
+  const broken = new Set();
+  for (const [page, fields] of kinds)
+    for (const [name, value] of Object.entries(fields)) {
+      const others = Object.entries(fields).filter(([other]) => other !== name);
+      const link = routeHash(page, [...others, [name, value]]);
+      for (const ending of ENDINGS) if (arrived(link + ending)[name] !== value) broken.add(name);
+    }
+  assert.deepEqual([...broken], []);
 });
 
 test("a break or an invisible character may stand anywhere", () => {
