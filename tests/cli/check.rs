@@ -38,6 +38,7 @@ fn a_folder_is_judged_as_its_workload() {
         (&[("g-counter/1/history.txt", LAGGING)], "g-counter/1", 1, "not linearizable (set"),
         (&[("t/history.edn", ""), ("t/jepsen.log", LAGGING)], "t", 1, "not linearizable"),
         (&[("t/history.edn", "")], "t", 3, "no operations"),
+        (&[("out.log", "\n")], "out.log", 3, "out.log: the file is empty"),
         (&[("t/jepsen.log", log)], "t", 3, "no operations"),
     ] {
         let (ended, text) = check(files, path, &[]);

@@ -157,6 +157,11 @@ fn check_file(
     let earlier = inputs.iter().take_while(|other| **other != file).count();
     let result = match read_history(file, logs) {
         Ok((bytes, folder)) => {
+            if bytes.trim_ascii().is_empty() {
+                let advice =
+                    "the file is empty. If your program prints to stderr, redirect with 2>.";
+                console::eprint_line(&in_file(file, advice));
+            }
             if raft_log::has_states(args, &bytes) {
                 if !raft_log::is_history(args, &bytes) {
                     return logs.check(
