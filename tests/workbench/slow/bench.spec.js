@@ -161,6 +161,17 @@ test("a dropped file goes to its exercise, is saved again, and loses no work", a
   await expect(content(page)).toHaveText("// mine");
 });
 
+test("a click on Save while the exercise is loading saves it when it has arrived", async ({ page }) => {
+  let release;
+  const held = new Promise((resolve) => (release = resolve));
+  await page.route("**/exercises/index.json*", (route) => held.then(() => route.continue()));
+  await page.goto("./#/exercises?lesson=paxos&style=class");
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name: /^Save \./ }).click();
+  release();
+  expect((await saved).suggestedFilename()).toBe("paxos.py");
+});
+
 test("a lock manager runs on the learner's Raft, and a failure there leads to its line @long", async ({
   page,
 }) => {

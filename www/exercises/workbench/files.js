@@ -103,7 +103,8 @@ export class Files {
   }
 
   /** Downloads the code in the editor, each module as a file of its own. */
-  save() {
+  async save() {
+    await this.page.arrival;
     const { exercise, language, work } = this.page;
     if (!exercise) return;
     const type = language === "python" ? "text/x-python" : "text/javascript";
