@@ -23,7 +23,7 @@ ${GET_NATIVE}`;
 
 const NO_RELAY = "The npm package has no relay.";
 
-const IN_PAGE = `Or run "npx synod serve", and drop your file on the page: a history on #/histories, a recording on #/recording.`;
+const IN_PAGE = `Or run "npx synod serve", and drop your file on the page: a history on #/histories, the log of a Raft on #/raft-log, a recording on #/recording.`;
 
 /** Says how to run the user's command with the native program. @param {string} reason @param {string[]} words */
 function needsNative(reason, words) {

@@ -66,7 +66,9 @@ export class TestLines {
       this.output = null;
       page.draw();
     };
-    const empty = output.result ? "They have ended, and printed nothing." : "They are running…";
+    const empty = output.result
+      ? "They have ended without output. To see a value, print it."
+      : "They are running…";
     const where = error?.line ? `${page.lineWords(error.line)}: ` : "";
     return html`<section class="exercise-card exercise-output" aria-label="What the test lines print">
       <div tabindex="0" role="log">
