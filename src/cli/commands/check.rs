@@ -157,11 +157,6 @@ fn check_file(
     let earlier = inputs.iter().take_while(|other| **other != file).count();
     let result = match read_history(file, logs) {
         Ok((bytes, folder)) => {
-            if bytes.trim_ascii().is_empty() {
-                let advice =
-                    "the file is empty. If your program prints to stderr, redirect with 2>.";
-                console::eprint_line(&in_file(file, advice));
-            }
             if raft_log::has_states(args, &bytes) {
                 if !raft_log::is_history(args, &bytes) {
                     return logs.check(
@@ -235,6 +230,10 @@ fn read_history(input: &Path, logs: &Batch) -> Result<(Vec<u8>, Option<Surroundi
     if recording::is_recording(&bytes) {
         let open = shell::command("open", &[shell::path(&file)]);
         return Err(in_file(&file, format!("this is a recording, not a history. Use `{open}`.")));
+    }
+    if bytes.trim_ascii().is_empty() {
+        let advice = "the file is empty. If your program prints to stderr, redirect with 2>.";
+        console::eprint_line(&in_file(&file, advice));
     }
     Ok((bytes, Surroundings::of(&file)))
 }
