@@ -158,6 +158,7 @@ impl Replica {
         let agent = &self.log.agents[ME as usize];
         let parts =
             outside(if step.reverts { &[] } else { &self.steps.void }, step.start..step.end);
+        let parts = parts.flat_map(|part| split_at_ends(&agent.restored, part));
         let pieces = Vec::from_iter(parts.flat_map(|part| agent.pieces(ME, part.start, part.end)));
         // After a revert, other deletions may hide the same elements. Undo these too.
         let mut wanted = vec![BTreeMap::new(); self.log.agents.len()];
@@ -211,4 +212,21 @@ impl Replica {
             self.execute(ME, n, Op::Delete { target }, "", patches);
         }
     }
+}
+
+/// Splits `part` where a range of undone deletions begins or ends. A revert may have undone only a part of one deletion,
+/// and others' deletions of the rest must stay.
+fn split_at_ends(
+    restored: &BTreeMap<u32, u32>,
+    mut part: Range<u32>,
+) -> impl Iterator<Item = Range<u32>> {
+    std::iter::from_fn(move || {
+        let start = part.start;
+        let end = match restored.range(..=start).next_back() {
+            Some((_, &end)) if end > start => end,
+            _ => restored.range(start..).next().map_or(u32::MAX, |(&next, _)| next),
+        };
+        part.start = end.min(part.end);
+        (start < part.end).then_some(start..part.start)
+    })
 }

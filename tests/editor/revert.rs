@@ -36,6 +36,22 @@ fn two_restores_of_one_version_do_not_double_the_text() {
 }
 
 #[test]
+fn the_undo_of_a_partly_reverted_deletion_keeps_what_another_has_deleted() {
+    let (mut bob, mut ann) = two("abcd");
+    ann.delete(0, 1).unwrap();
+    let between = ann.version();
+    ann.join_step();
+    ann.delete(0, 1).unwrap();
+    bob.delete(0, 1).unwrap();
+    meet(&mut ann, &mut bob);
+    bob.revert(&between, &bob.version());
+    meet(&mut ann, &mut bob);
+    assert_eq!(ann.text(), "bcd");
+    ann.undo();
+    assert_eq!(ann.text(), "bcd", "bob has deleted a too");
+}
+
+#[test]
 fn undo_and_redo_pass_through_reverts() {
     for seed in 0..300 {
         let mut rng = Rng::new(seed);
