@@ -10,7 +10,8 @@ const SEEDS = Number(SYNOD_SEEDS ?? (SYNOD_LONG ? 10_000 : 20));
 const FIRST_SEED = Number(SYNOD_SEED ?? (SYNOD_LONG ? randomInt(2 ** 30) : 0));
 /** Runs of rare kinds, which a sample would miss. */
 const RARE_SEEDS = [
-  397, 61851855, 61852287, 61856609, 1060190878, 1060191281, 304217952, 942427189, 311240049,
+  397, 61851855, 61852287, 61856609, 1060190878, 1060191281, 304217952, 942427189, 311240049, 12184659,
+  12187972, 12194053, 12197664,
 ];
 const STARTS = ["", "", "- ", "- ", "- [ ] ", "1. ", "## ", "> "];
 
@@ -187,13 +188,13 @@ law("when all undo everything, the first text is back", [2, 3], (play, all) => {
     const typist = next();
     const [before, hasVoid] = [typist.words, typist.text.replica.findVoidEdits()];
     goBack(typist, "undo");
-    if (hasVoid && typist.words === before)
+    if (hasVoid)
       for (const word of written.get(typist))
         if (!before.includes(word) || play.moved.has(word)) skipped.add(word);
     play.note(typist, "undoes in sync");
   }
-  // An undo that finds nothing visible goes on through earlier steps. By the rule of void.rs, their words then stay: those
-  // that the same typist wrote, and that were out of sight or moved at that undo. So do their bullets and line breaks.
+  // By the rule of void.rs, an undo passes over a step, or a part of one. Its words then stay: those that the same typist
+  // wrote, and that were out of sight or moved at that undo. So do their bullets and line breaks.
   const isKept = (word) => !skipped.has(word) || play.first.includes(word);
   if (wordsIn(all[0].words).every(isKept)) assert.equal(all[0].words, play.first);
   else assert.deepEqual(wordsIn(all[0].words).filter(isKept), wordsIn(play.first));
