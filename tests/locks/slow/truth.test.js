@@ -3,7 +3,7 @@ import { testTruth } from "../../common/truth.js";
 import { oracle } from "../oracle.js";
 
 testTruth("locks", oracle, {
-  rare: { play: [564] },
+  rare: { play: [184, 228, 564, 853] },
   variants: [
     { nodes: 6 },
     { options: { machine: { ttl_ms: 3000, fencing: false, detect: false } } },

@@ -2,7 +2,7 @@
 
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { statusWords } from "../common/words.js";
-import { lacksQuorum, leadersOf, whyNoLeader } from "../raft/reach.js";
+import { lacksQuorum, leadersOf, whyCannotWin, whyNoLeader } from "../raft/reach.js";
 import {
   awaitedLock,
   isCutFromService,
@@ -22,6 +22,20 @@ export function whyServiceStands(moment) {
   if (leaders.some(({ id }) => !lacksQuorum(moment, id))) return "";
   const reason = whyNoLeader(moment);
   return reason && leaders.length > 0 ? lacksQuorum(moment, leaders[0].id) : reason;
+}
+
+/**
+ * As `whyServiceStands`, but of a node that the client reaches. A node behind a wall is not why this client waits.
+ * @param {Scene} scene
+ * @param {number} client
+ */
+function whySideStands(scene, client) {
+  const { moment } = scene;
+  const reason = whyServiceStands(moment);
+  if (!reason || !moment.clientCuts.get(client)?.length) return reason;
+  const reached = reachedService(scene, client).filter((id) => moment.nodes[id].role !== "learner");
+  const leader = leadersOf(moment).find(({ id }) => reached.includes(id));
+  return reached.length > 0 ? whyCannotWin(moment, leader?.id ?? reached[0]) : "";
 }
 
 /** Why a client and the service's leader do not hear each other, or "". @param {Scene} scene @param {number} client */
@@ -84,7 +98,7 @@ export function stuck({ client, op }, moment) {
   const scene = sceneOf(moment);
   const { storage } = scene;
   if (!storage || !isForStorage(op))
-    return whyServiceStands(moment) || whyOutOfReach(scene, client) || whyQueued(scene, client);
+    return whySideStands(scene, client) || whyOutOfReach(scene, client) || whyQueued(scene, client);
   if (storage.status !== "up") return `The storage ${statusWords(storage)}, so it does not answer.`;
   const isCut = moment.clientCuts.get(client)?.includes(storage.id);
   return isCut ? `${personOf(moment, client).does("are")} cut off from the storage.` : "";
