@@ -92,6 +92,8 @@ export class Edits {
         if ("settings" in change) outcome.leftOut = this.replayWith(change.settings);
         else if ("keepsScript" in change) this.keepScript(change.keepsScript);
         else outcome.cut = this.changeFuture(edit);
+        // An arrival at a paused node has no event. If one is due now, a link or Back would show it, so it happens at once.
+        seekExactly(player.simulation, player.place);
       });
     } catch (error) {
       if (!player.dead && player.branch.scenario !== edit.before.scenario) this.revert(edit);

@@ -157,11 +157,11 @@ export class FreeStepper {
    * names it. A cluster at rest has timers too, such as that of a tombstone, but nobody waits for them.
    * @param {number} [last] the position up to which it may look ahead
    */
-  awaited(last = this.player.position + EVENTS.sentence) {
-    const { now } = this.player;
-    const timer = this.isWaiting
-      ? this.finder.next(Math.min(this.end, now + FAR_MS), last)?.timer
-      : undefined;
+  awaited(last = this.player.position + (this.player.playing ? EVENTS.sentence : EVENTS.wait)) {
+    const { now, position } = this.player;
+    const next = this.isWaiting && this.finder.next(Math.min(this.end, now + FAR_MS), last);
+    // Next may have found a stop further ahead. It does not count, because a link must give the same words.
+    const timer = next && next.from < position + EVENTS.wait ? next.timer : undefined;
     return timer && timer.at_ms > now && timer.at_ms - (this.latest?.place.now ?? 0) >= LONG_MS
       ? timer
       : undefined;

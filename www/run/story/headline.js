@@ -51,7 +51,8 @@ export function freeStory(free, hasStops) {
   if (story.broken) return story;
   const moment = momentOf(player, story);
   const waits = hasStops && whyRequestsWait(view, moment, player.isCluster);
-  const timer = hasStops && free.awaited();
+  const awaited = hasStops && free.awaited();
+  const timer = awaited && isRunning(moment, awaited) && awaited;
   const faults = lastingFaults(moment).flatMap(({ sentence }) => sentence || []);
   const lasting = [...faults.slice(0, LASTING_MAX), story.lasting].filter(Boolean).join(" ");
   const watch = [waits || story.watch, timer && timerSentence(moment, timer), lasting]
@@ -59,6 +60,14 @@ export function freeStory(free, hasStops) {
     .join(" ");
   return withLeadIn(player, { ...story, watch, lasting, isUrgent: Boolean(waits || timer) }, latest);
 }
+
+/**
+ * Whether the timer of a later event has been set. A client's always is, while it waits.
+ * @param {Moment} moment
+ * @param {TraceEvent} event
+ */
+const isRunning = (moment, { node, name }) =>
+  node === null || moment.detail(node).timers.some(({ timer }) => timer === name);
 
 /** @param {Moment} moment @param {TraceEvent} event of a node's timer, or of a client's */
 const timerSentence = (moment, { node, client, name }) =>

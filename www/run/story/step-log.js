@@ -12,7 +12,8 @@
 // The newest line stays whatever its rank, so that the list shows how far the run has come.
 //
 // The list after a stop is made from the list before it, by adding that stop and removing what no longer fits. So a line
-// that has left cannot return, and a jump or a link gives the same list as playback.
+// that has left cannot return, and a jump or a link gives the same list as playback. Only after a jump to a distant moment
+// does the list lack older lines, because `StopFinder` then reads just the last events.
 
 import { isEvent } from "./selector.js";
 
