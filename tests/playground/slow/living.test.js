@@ -149,6 +149,17 @@ for (const [protocol, actions, variant, note, sentence] of [
     assert.match(texts.map(({ text }) => text).join(" "), note);
   });
 
+test("a wrong clock is not shown at an earlier step of the same time", async () => {
+  const run = await freePlay("raft");
+  const words = () => run.paint(run.view.play.picture, FREE_SIZES.laptop).texts.map(({ text }) => text);
+  run.act({ do: "crash", node: 2 });
+  const { place } = run.player;
+  run.act({ do: "skew", node: 1, drift_ppm: 250_000 });
+  assert.ok(words().includes("Clock 25% fast"));
+  run.player.seekPlace(place);
+  assert.ok(!words().includes("Clock 25% fast"));
+});
+
 test("a read lease leaves the picture when it ends", async () => {
   const { film, player } = await running("raft", { options: { reads: "lease" } });
   player.act({ do: "isolate", node: 0 });

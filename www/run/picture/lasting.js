@@ -11,14 +11,14 @@ const NOTED_MAX = 4;
 /** A node is distant if all messages to it take at least this many times as long as usual. */
 const DISTANT_FACTOR = 4;
 
-/** The entries of each script that set a clock or a link. A script with traffic is long. @type {WeakMap<ScriptEntry[], ScriptEntry[]>} */
+/** The indexes of each script's entries that set a clock or a link. A script with traffic is long. @type {WeakMap<ScriptEntry[], number[]>} */
 const settings = new WeakMap();
 
 /** The entries that have set a clock or a link by now. @param {Moment} moment */
-function settingsOf({ scenario: { script = [] }, isBefore }) {
-  const all = settings.get(script) ?? script.filter((entry) => /^(skew|link)/.test(entry.do));
+function settingsOf({ scenario: { script = [] }, played }) {
+  const all = settings.get(script) ?? script.flatMap((entry, k) => (/^(skew|link)/.test(entry.do) ? k : []));
   settings.set(script, all);
-  return all.filter(({ at_ms }) => !isBefore(at_ms));
+  return all.filter((k) => k < played()).map((k) => script[k]);
 }
 
 /** @param {Moment} moment */

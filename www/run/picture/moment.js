@@ -110,6 +110,7 @@ export function momentOf(player, { mark = {}, isStep = false, hasDots = !isStep 
     flights: frame.everyFlight(),
     message: (id) => cached(messages, id, (message) => simulation.message(message)),
     isBefore: (ms) => moment.now < ms,
+    played: () => cached(lists, "played", () => simulation.progress().played),
     cluster(query, isTimeless) {
       if (cache.cluster.now !== now) cache.cluster = { now, answers: new Map() };
       const ask = () => simulation.cluster_facts(query ?? undefined);

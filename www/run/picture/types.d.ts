@@ -118,6 +118,8 @@ export interface Moment<V = any> {
   cluster(query?: object | null, isTimeless?: boolean): any;
   /** Whether `now` is before a time. A picture that asks this way need not be drawn again in each frame (painter.js). */
   isBefore(ms: number): boolean;
+  /** How many entries of the script have happened. The time cannot tell that, because several steps can share one. */
+  played(): number;
   /** The protocol's counts of anomalies that violate nothing. */
   tallies(): import("../../pkg/types").Tally[];
   /** The last events, oldest first. */
