@@ -334,3 +334,14 @@ fn anchors_stay_at_their_letters() {
     let news = bob.anchor(1, Bias::Before).unwrap();
     assert_eq!(ann.resolve(&news), None, "it has not come here");
 }
+
+#[test]
+fn an_update_that_lists_a_name_twice_is_refused() {
+    let (mut ann, mut bob) = crate::undo::two("a");
+    bob.insert(1, "b").unwrap();
+    let mut update = bob.take_changes();
+    // The format and the number of names take one byte each.
+    update.copy_within(2..10, 10);
+    crate::checksum::fix(&mut update);
+    assert_eq!(ann.apply(&update), Err(Error::Corrupt("a name that appears twice")));
+}

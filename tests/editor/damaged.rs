@@ -1,4 +1,4 @@
-//! Any bytes at all against the sequence CRDT: a few seconds of it, or as many as `FUZZ_SECONDS` says.
+//! Any bytes at all against the sequence CRDT: 300 seeds, and more for as long as `FUZZ_SECONDS` says.
 #![allow(clippy::disallowed_types)] // how long it goes on is a matter of real time
 
 use super::forge::{damage, document, update};
@@ -179,11 +179,11 @@ impl Tally {
 #[ignore = "slow"]
 fn any_bytes_are_survived() {
     let seconds = std::env::var("FUZZ_SECONDS").ok();
-    let seconds = seconds.and_then(|seconds| seconds.parse().ok()).unwrap_or(3);
+    let seconds = seconds.and_then(|seconds| seconds.parse().ok()).unwrap_or(0);
     let start = Instant::now();
     let mut tally = Tally::default();
     let mut seed = 0;
-    while start.elapsed() < Duration::from_secs(seconds) {
+    while seed < 300 || start.elapsed() < Duration::from_secs(seconds) {
         // A failure says which seed to begin with.
         println!("seed {seed}");
         let mut rng = Rng::new(seed);

@@ -174,6 +174,12 @@ pub(in super::super) fn read(format: u8, bytes: &[u8]) -> Result<Update<'_>, Err
     let names = (0..reader.count(8)?)
         .map(|_| reader.word().map(ReplicaId))
         .collect::<Result<Vec<_>, _>>()?;
+    // Under a second name, a replica's own operations would escape the check that they are earlier ones.
+    let mut sorted = names.clone();
+    sorted.sort_unstable();
+    if sorted.windows(2).any(|pair| pair[0] == pair[1]) {
+        return Err(Error::Corrupt("a name that appears twice"));
+    }
     let mut changes = Vec::new();
     let groups = reader.count(3)?;
     for _ in 0..groups {
