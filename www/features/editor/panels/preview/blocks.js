@@ -61,8 +61,8 @@ export class BlockReader {
     /** @type {Map<string, Markup>} */
     const markups = new Map();
     this.#pieces.forEach((piece, k, all) => {
-      // The next piece decides where this one ends.
-      if (changes && !changes.touchesRange(piece.from, (all[k + 1] ?? piece).to)) {
+      // The next two pieces decide where this one ends: two lines that look like the head of a table end a paragraph.
+      if (changes && !changes.touchesRange(piece.from, all[k + 2]?.to ?? this.#text.length)) {
         const from = changes.mapPos(piece.from);
         kept.set(from, { ...piece, from, to: from + piece.to - piece.from });
       } else markups.set(this.#text.slice(piece.from, piece.to), piece.markup);
@@ -98,8 +98,8 @@ function scan(text, kept) {
   const startPiece = (rest, tokens) => {
     if (tokens !== lexer.tokens) return undefined;
     const from = text.length - rest.length;
-    // A paragraph may continue with what was a piece of its own.
-    const old = tokens.at(-1)?.type === "paragraph" ? undefined : kept.get(from);
+    // A paragraph or a link's definition may continue with what was a piece of its own.
+    const old = ["paragraph", "def"].includes(tokens.at(-1)?.type ?? "") ? undefined : kept.get(from);
     found[tokens.length] = old ?? {
       from,
       to: text.length,
