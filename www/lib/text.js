@@ -33,3 +33,13 @@ export function escapeControls(text) {
   const short = /** @type {Record<string, string>} */ ({ "\n": "\\n", "\r": "\\r", "\t": "\t" });
   return text.replaceAll(/\p{Cc}/gu, (sign) => short[sign] ?? `\\u{${sign.charCodeAt(0).toString(16)}}`);
 }
+
+/** A short, non-cryptographic hash of a text. @param {string} text */
+export function hashOf(text) {
+  let [a, b] = [0x811c9dc5, 0x1b873593];
+  for (let at = 0; at < text.length; at++) {
+    a = Math.imul(a ^ text.charCodeAt(at), 0x01000193);
+    b = Math.imul(b ^ a, 0x85ebca6b) ^ (b >>> 13);
+  }
+  return `${text.length}.${a >>> 0}.${b >>> 0}`;
+}

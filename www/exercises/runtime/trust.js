@@ -3,19 +3,11 @@
 import { CODE_DECLINED } from "../../lib/notices.js";
 import { html, render } from "../../lib/dom.js";
 import { recall, remember } from "../../lib/session.js";
+import { hashOf } from "../../lib/text.js";
 import { programsOf } from "./options.js";
 
 const KEY = "synod.own-code";
 const TRUSTED_MAX = 200;
-/** A short, non-cryptographic hash of a text. @param {string} text */
-export function hashOf(text) {
-  let [a, b] = [0x811c9dc5, 0x1b873593];
-  for (let at = 0; at < text.length; at++) {
-    a = Math.imul(a ^ text.charCodeAt(at), 0x01000193);
-    b = Math.imul(b ^ a, 0x85ebca6b) ^ (b >>> 13);
-  }
-  return `${text.length}.${a >>> 0}.${b >>> 0}`;
-}
 
 /** The code that this page trusted last, for browsers that store nothing. */
 let latest = "";

@@ -3,7 +3,7 @@
 // Anyone can edit a stored mark. So it only spares the learner a wait: the quick checks still run, and no grader reads it.
 
 import { anything, fields, listOf, text, whole } from "../../lib/data/shapes.js";
-import { hashOf } from "../runtime/trust.js";
+import { hashOf } from "../../lib/text.js";
 
 /**
  * @typedef {object} Mark
