@@ -42,6 +42,7 @@ export function withoutSentences(player) {
     clients: () => player.simulation.clients(),
     requests: (client) => player.simulation.requests(client).map((each) => hideIn(each, "words", "response")),
     tallies: () => player.simulation.tallies(),
+    progress: () => player.simulation.progress(),
   };
   const replaced = {
     simulation: () => simulation,
