@@ -21,7 +21,9 @@ async function look(page, first, cursor) {
   await select(page, cursor ? text.indexOf(cursor) + 1 : 0);
   await page.evaluate((at) => {
     const { view } = window.synod.editor;
-    view.dispatch({ effects: view.constructor.scrollIntoView(at, { y: "start", yMargin: 2 }) });
+    const effects = view.constructor.scrollIntoView(at, { y: "start", yMargin: 2 });
+    // A key that scrolls also sets the selection. Without that, a change of the marks in this frame would keep the old place.
+    view.dispatch({ effects, selection: view.state.selection });
   }, text.indexOf(first));
   await drawn(page);
 }

@@ -131,7 +131,7 @@ test("the table and the playground show the same home, whose links lead to the s
 
 test("an address without a run says why", async ({ page }) => {
   const said = {
-    "six-ways?situation=%22%5D": 'There is no situation “"]” here',
+    "six-ways?situation=%22a": 'There is no situation “"a” here',
     "six-ways?system=constructor": "There is no system “constructor”",
     "raft?situation=flood": "There is no situation “flood” here",
     "kv?situation=liar": "there is no vote to forge",

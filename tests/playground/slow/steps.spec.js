@@ -57,6 +57,7 @@ test("the timeline names the steps, and a reload returns to the step and the pic
   await page.locator("#faces").getByRole("button", { name: "Cluster" }).click();
   await timeline.getByText(steps[3].name, { exact: true }).click();
   await timeline.press("ArrowLeft");
+  await expect(page).toHaveURL(/step=first-certificate/);
   await page.reload();
   await expect(page.locator("#headline")).toHaveText(steps[2].headline);
   await expect(page.locator('#faces [aria-pressed="true"]')).toHaveText("Cluster");

@@ -149,6 +149,11 @@ const PAGES = {
     await go("#/position?protocol=raft&example=figure-8c");
     await browser.shows("#position .answer-card h2", /Could this happen\?\s+Yes/);
   },
+  async "raft-log"() {
+    await go("#/raft-log");
+    await browser.click("#raft-log a[href*='example']");
+    await browser.shows("#raft-log .story h1", /commits entry 2 of term 1/);
+  },
   async hunt() {
     await go("#/hunt?protocol=raft&mutant=half_quorum");
     await browser.click("#hunt-start");
