@@ -56,6 +56,7 @@ test("the timeline names the steps, and a reload returns to the step and the pic
   await expect(timeline.locator("span")).toHaveText(steps.map(({ name }) => name));
   await page.locator("#faces").getByRole("button", { name: "Cluster" }).click();
   await timeline.getByText(steps[3].name, { exact: true }).click();
+  await expect(timeline).toHaveAttribute("aria-valuenow", "4");
   await timeline.press("ArrowLeft");
   await expect(page).toHaveURL(/step=first-certificate/);
   await page.reload();
