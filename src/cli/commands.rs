@@ -36,6 +36,7 @@ mod worker;
 
 // Output.
 mod console;
+mod formats;
 mod isolation;
 mod junit;
 mod npm;

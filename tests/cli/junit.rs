@@ -105,7 +105,7 @@ fn a_report_replaces_no_other_file() {
     let nowhere = folder.join("no/report.xml").display().to_string();
     for (args, message) in [
         // `synod check --junit *.edn`
-        (&["check", "--junit", &first, &second][..], "this is not an XML file"),
+        (&["check", "--junit", &first, &second][..], "this is not a JUnit report"),
         (&["run", "--junit", &first, &first], "this is an input file"),
         (&["check", &first, "--json", "--junit", "-"], "both write to standard output"),
         (&["check", &first, "--html", &both, "--junit", &both], "name two files"),

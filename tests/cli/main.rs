@@ -11,6 +11,7 @@ mod list;
 mod locks;
 mod node;
 mod open;
+mod outputs;
 mod raft_log;
 #[cfg(unix)]
 mod relay;

@@ -1,7 +1,7 @@
 //! `synod analyse`: says what can happen in a position, and writes the runs that show it.
 
 use super::console::{eprint, eprint_line, print, print_document, print_json_line};
-use super::files::{self, in_file};
+use super::files::{self, Format, in_file};
 use super::options::{self, flag, path_of};
 use super::outcome::Exit;
 use super::play;
@@ -93,13 +93,13 @@ fn print_run(analysis: &Analysis, id: &str) -> Result<Exit, String> {
 }
 
 fn write_runs(analysis: &Analysis, folder: &Path, input: &Path) -> Result<Exit, String> {
+    let path = |finding: &Finding| folder.join(format!("{}.json", finding.id));
+    with_runs(analysis).try_for_each(|it| files::protect(&path(it), Format::Scenario, &[input]))?;
     let mut written = 0;
     for finding in with_runs(analysis) {
         let Some(json) = scenario_of(analysis, finding) else { continue };
         fs::create_dir_all(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        let to = folder.join(format!("{}.json", finding.id));
-        files::protect_input(&to, input)?;
-        files::write(&to, &json)?;
+        files::write(&path(finding), Format::Scenario, &[input], &json)?;
         written += 1;
     }
     eprint_line(&format!("Wrote {} into {}.", counted(written, "scenario"), folder.display()));

@@ -106,18 +106,15 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         if inputs.len() > 1 && !inputs.iter().all(is_log) {
             return Err("--html draws one history: name one file".to_owned());
         }
-        for input in &inputs {
-            files::protect_input(to, &history_in(input).unwrap_or_default())?;
-        }
-        files::protect_other_format(to, "HTML", &["<!doctype html", "<html"])?;
+        files::protect(to, files::Format::Html, &inputs)?;
     }
     if let Some(to) = path_of(args, "explain") {
         let [input] = inputs[..] else {
             return Err("--explain cuts one history: name one file".to_owned());
         };
-        files::protect_input(to, &history_in(input).unwrap_or_default())?;
-        isolation::protect_history(to)?;
+        files::protect(to, files::Format::Excerpt, &[&history_in(input).unwrap_or_default()])?;
     }
+    isolation::protect_directory(args, &inputs)?;
     let logs = Batch::default();
     batch::for_each_file(args, "check", &inputs, |file| {
         logs.outcome_of(file)
@@ -206,7 +203,7 @@ fn check_file(
         }
     }
     if let Some(to) = path_of(args, "html") {
-        files::write(to, &picture::page(&name, &judgement))?;
+        files::write(to, files::Format::Html, inputs, &picture::page(&name, &judgement))?;
     }
     if let Some(to) = path_of(args, "explain") {
         isolation::write_excerpt(to, &judgement)?;

@@ -1,8 +1,8 @@
 //! `synod hunt --exhaustive`: searches every run within bounds.
 
 use super::console::{eprint, print, print_document, show_status, stderr_is_terminal};
-use super::files::{is_stream, write};
-use super::hunt::{json_of, output_path, save, writable};
+use super::files::is_stream;
+use super::hunt::{json_of, output_path, save, writable, write_scenario};
 use super::options::{self, count, flag, number_of, path_of};
 use super::outcome::Exit;
 use super::play::describe_breach;
@@ -82,8 +82,8 @@ fn parse_option(text: &str) -> Result<(String, Value), &'static str> {
 
 pub fn run(args: &ArgMatches, order: &Order) -> Result<Exit, String> {
     let is_stdout_taken = options::is_stdout_taken(args, &["out", "witness"])?;
-    let to = output_path(args)?;
-    let witness_to = path_of(args, "witness").map(writable).transpose()?;
+    let to = output_path(args, &[])?;
+    let witness_to = path_of(args, "witness").map(|to| writable(to, &[])).transpose()?;
     if presets(&order.protocol).is_empty() && given_options(args).next().is_none() {
         return try_orders(order, to);
     }
@@ -102,7 +102,7 @@ pub fn run(args: &ArgMatches, order: &Order) -> Result<Exit, String> {
         _ => Exit::Undecided,
     };
     if let (Some(witness), Some(to)) = (&outcome.witness, witness_to) {
-        write(to, &json_of(&witness.scenario)?)?;
+        write_scenario(to, &witness.scenario)?;
     }
     match is_stdout_taken {
         true => eprint(&describe(&outcome, exit)),
@@ -118,7 +118,7 @@ pub fn run(args: &ArgMatches, order: &Order) -> Result<Exit, String> {
         }
         // The JSON contains the scenario.
         Some(found) if args.contains_id("out") || !args.get_flag("json") => {
-            write(to, &json_of(&found.scenario)?).map(|()| exit)
+            write_scenario(to, &found.scenario).map(|()| exit)
         }
         _ => Ok(exit),
     }

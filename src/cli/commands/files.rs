@@ -1,15 +1,17 @@
 //! Reads and writes files. The path `-` means standard input or standard output.
 
 use super::console::{eprint_line, print_document};
+pub use super::formats::Format;
 use std::alloc::{Layout, handle_alloc_error};
 use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, IsTerminal, Read, stdin};
 use std::path::Path;
+use synod::check::text_of;
 
-/// Whether the path is `-`.
+/// Whether the path is `-`, or the system's name for standard output.
 pub fn is_stream(path: &Path) -> bool {
-    path.to_str() == Some("-")
+    matches!(path.to_str(), Some("-" | "/dev/stdout"))
 }
 
 /// The name of an input file in messages.
@@ -73,34 +75,49 @@ pub fn bytes_at_start(path: &Path, bytes_max: u64) -> Vec<u8> {
     bytes
 }
 
-/// Like [`bytes_at_start`], as text.
-pub fn start_of(path: &Path, bytes_max: u64) -> String {
-    String::from_utf8_lossy(&bytes_at_start(path, bytes_max)).into_owned()
-}
-
-pub fn write(path: &Path, document: &str) -> Result<(), String> {
-    match is_stream(path) {
+/// Writes an output file, unless [`protect`] refuses. Each option that names an output writes through this function.
+pub fn write(to: &Path, format: Format, inputs: &[&Path], document: &str) -> Result<(), String> {
+    protect(to, format, inputs)?;
+    match is_stream(to) {
         true => print_document(document),
-        false => fs::write(path, document).map_err(|error| format!("{}: {error}", path.display())),
+        false => fs::write(to, document).map_err(|error| format!("{}: {error}", to.display())),
     }
 }
 
-/// Refuses to overwrite an input file.
-pub fn protect_input(to: &Path, input: &Path) -> Result<(), String> {
-    match (to.canonicalize(), input.canonicalize()) {
-        (Ok(output), Ok(input)) if output == input => {
-            Err(format!("{}: this is an input file, so it is not overwritten", to.display()))
-        }
-        _ => Ok(()),
-    }
-}
-
-/// Refuses to overwrite a file of another format. A file of this format begins with one of `starts`, in any case.
-pub fn protect_other_format(to: &Path, format: &str, starts: &[&str]) -> Result<(), String> {
-    let start = start_of(to, 512).to_lowercase();
-    let start = start.trim_start_matches('\u{feff}').trim_start();
-    if is_stream(to) || start.is_empty() || starts.iter().any(|it| start.starts_with(it)) {
+/// Refuses to replace an input, or a file of another format. A command also calls this before its work, to refuse early.
+///
+/// The usual slip is a forgotten name: the shell turns `--trace *.json` into `--trace a.json b.json`.
+pub fn protect(to: &Path, format: Format, inputs: &[&Path]) -> Result<(), String> {
+    // A device or a pipe has no content to lose, and reading it could wait forever.
+    if is_stream(to) || !to.is_file() {
         return Ok(());
     }
-    Err(format!("{}: this is not an {format} file, so it is not overwritten", to.display()))
+    let refusal = |cause: &str| format!("{}: {cause}, so it is not overwritten", to.display());
+    if inputs.iter().any(|input| is_same_file(to, input)) {
+        return Err(refusal("this is an input file"));
+    }
+    let start = File::open(to).and_then(|file| read_from(file.take(format.bytes_needed())));
+    let start = start.map_err(|error| refusal(&format!("this file cannot be read ({error})")))?;
+    let is_whole = (start.len() as u64) < format.bytes_needed();
+    // PowerShell writes UTF-16, and the limit may have cut a character.
+    let text = text_of(&start).unwrap_or_else(|_| String::from_utf8_lossy(&start));
+    let text = text.trim_start_matches('\u{feff}').trim_start();
+    match text.is_empty() && is_whole || format.matches(text) {
+        true => Ok(()),
+        false => Err(refusal(&format!("this is not {}", format.noun()))),
+    }
+}
+
+/// Also sees through hard links, and through `- < FILE`.
+#[cfg(unix)]
+fn is_same_file(output: &Path, input: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt;
+    let input = if is_stream(input) { Path::new("/dev/stdin") } else { input };
+    let id = |path: &Path| path.metadata().ok().map(|it| (it.dev(), it.ino()));
+    id(output).is_some_and(|output| Some(output) == id(input))
+}
+
+#[cfg(not(unix))]
+fn is_same_file(output: &Path, input: &Path) -> bool {
+    output.canonicalize().is_ok_and(|output| input.canonicalize().is_ok_and(|it| it == output))
 }

@@ -2,7 +2,7 @@
 
 use super::console::{eprint, eprint_line, print};
 use super::exhaustive;
-use super::files::{is_stream, write};
+use super::files::{self, Format, is_stream};
 use super::options::{self, count, number_of, path_of};
 use super::outcome::Exit;
 use super::play::describe_breach;
@@ -74,7 +74,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         let warning = format!("--{} has no effect without --exhaustive.", option.get_id());
         eprint(&Text::new().styled(text::WARNING, &warning).line(""));
     }
-    let to = output_path(args)?;
+    let to = output_path(args, &[])?;
     let (part, parts) = args.get_one("shard").copied().unwrap_or((1, 1));
     let shard = Shard {
         part,
@@ -89,9 +89,10 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let cores = || available_parallelism().map_or(1, |cores| cores.get() as u64);
     let jobs = number_of(args, "jobs").unwrap_or_else(cores);
     let mut found = shard.hunt(&order, jobs, &|smallest| {
-        if !is_stream(to) {
+        // A pipe gets only the final counterexample.
+        if !is_stream(to) && (to.is_file() || !to.exists()) {
             // The final write reports any error.
-            let _ = json_of(smallest).and_then(|text| write(to, &text));
+            let _ = write_scenario(to, smallest);
         }
     })?;
     // The result must not depend on which thread finished first.
@@ -193,12 +194,12 @@ pub fn size(scenario: &Scenario) -> (usize, u16, u16) {
 }
 
 /// The path for the counterexample.
-pub fn output_path(args: &ArgMatches) -> Result<&Path, String> {
-    writable(path_of(args, "out").unwrap_or(Path::new(OUT)))
+pub fn output_path<'a>(args: &'a ArgMatches, inputs: &[&Path]) -> Result<&'a Path, String> {
+    writable(path_of(args, "out").unwrap_or(Path::new(OUT)), inputs)
 }
 
 /// Reports a wrong output path before the long search starts.
-pub fn writable(to: &Path) -> Result<&Path, String> {
+pub fn writable<'a>(to: &'a Path, inputs: &[&Path]) -> Result<&'a Path, String> {
     match to.parent() {
         _ if to.is_dir() => {
             Err(format!("{}: this is a folder, and a file is expected", to.display()))
@@ -206,13 +207,17 @@ pub fn writable(to: &Path) -> Result<&Path, String> {
         Some(folder) if folder != Path::new("") && !folder.is_dir() => {
             Err(format!("{}: there is no such folder", folder.display()))
         }
-        _ => Ok(to),
+        _ => files::protect(to, Format::Scenario, inputs).map(|()| to),
     }
 }
 
 pub fn json_of(value: &impl serde::Serialize) -> Result<String, String> {
     let text = serde_json::to_string_pretty(value).map_err(|error| error.to_string())?;
     Ok(format!("{text}\n"))
+}
+
+pub fn write_scenario(to: &Path, scenario: &Scenario) -> Result<(), String> {
+    files::write(to, Format::Scenario, &[], &json_of(scenario)?)
 }
 
 /// Writes a counterexample, and says how to replay it.
@@ -222,7 +227,7 @@ pub fn save(
     breach: &Breach,
     summary: &str,
 ) -> Result<Exit, String> {
-    write(to, &json_of(scenario)?)?;
+    write_scenario(to, scenario)?;
     if !is_stream(to) {
         let file = [shell::path(to)];
         let run = if breach.is_liveness() { "run --liveness" } else { "run" };

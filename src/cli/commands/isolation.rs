@@ -1,5 +1,6 @@
 //! The options of `synod check` for histories of transactions, and `--explain`.
 
+use super::files::Format;
 use super::text::Text;
 use super::{console, files, options};
 use clap::{Arg, ArgAction, ArgMatches};
@@ -7,10 +8,9 @@ use std::fs;
 use std::path::Path;
 use synod::base::InvalidValue;
 use synod::check::transactions::{Consistency, Workload};
-use synod::check::{Answer, EXCERPT_TITLE, Examination, Extras, Judgement};
+use synod::check::{Answer, Examination, Extras, Judgement};
 
-/// Each file that `--explain` writes has one of these: a field of each transaction, or its title.
-const EXCERPT_MARKS: [&str; 2] = [":original-line", EXCERPT_TITLE];
+const EXPLANATION: &str = "explanation.txt";
 
 pub fn consistency_option() -> Arg {
     let help = "The isolation levels that transactions must satisfy, such as read-committed, snapshot-isolation \
@@ -77,17 +77,13 @@ pub fn apply(args: &ArgMatches, extras: &mut Extras) -> Result<(), InvalidValue>
     Ok(())
 }
 
-/// Refuses to overwrite a file that `--explain` has not written: it may be the only copy of a history.
-pub fn protect_history(to: &Path) -> Result<(), String> {
-    let start = files::start_of(to, 1 << 20);
-    let is_excerpt = EXCERPT_MARKS.iter().any(|mark| start.contains(mark));
-    match files::is_stream(to) || start.trim().is_empty() || is_excerpt {
-        true => Ok(()),
-        false => Err(format!(
-            "{}: --explain has not written this file, so it is not overwritten",
-            to.display()
-        )),
-    }
+/// Refuses a `--directory` whose explanation cannot be replaced. With several inputs, each has a folder with its number.
+pub fn protect_directory(args: &ArgMatches, inputs: &[&Path]) -> Result<(), String> {
+    let Some(folder) = options::path_of(args, "directory") else { return Ok(()) };
+    (1..=inputs.len()).try_for_each(|number| {
+        let folder = if inputs.len() > 1 { &folder.join(number.to_string()) } else { folder };
+        files::protect(&folder.join(EXPLANATION), Format::Explanation, inputs)
+    })
 }
 
 /// Writes the part of the history that shows the worst forbidden anomaly, or a violation. Prints the reason if it writes nothing.
@@ -95,7 +91,7 @@ pub fn write_excerpt(to: &Path, judgement: &Examination) -> Result<(), String> {
     let worst = judgement.transactions.iter().flat_map(|it| &it.anomalies).find(|it| it.forbidden);
     let first = judgement.evidence.iter().find_map(|it| it.history.as_ref());
     if let Some(history) = worst.and_then(|it| it.example.history.as_ref()).or(first) {
-        return files::write(to, &synod::base::printable_lines(history));
+        return files::write(to, Format::Excerpt, &[], &synod::base::printable_lines(history));
     }
     console::eprint_line(match judgement.transactions {
         Some(_) => "--explain wrote nothing: there is no forbidden anomaly.",
@@ -114,21 +110,20 @@ pub fn write_directory(
     judgement: &Judgement,
     explanation: &Text,
 ) -> Result<(), String> {
-    let write = |name: &str, document: &str| {
+    let write = |name: &str, format: Format, document: &str| {
         let to = folder.join(name);
-        inputs.iter().try_for_each(|input| files::protect_input(&to, input))?;
         let parent = to.parent().unwrap_or(folder);
         fs::create_dir_all(parent).map_err(|error| files::in_file(parent, error))?;
-        files::write(&to, document)
+        files::write(&to, format, inputs, document)
     };
-    write("explanation.txt", &explanation.without_colour())?;
+    write(EXPLANATION, Format::Explanation, &explanation.without_colour())?;
     let Some(found) = &judgement.transactions else { return Ok(()) };
     let lines = found.lines();
     let paragraphs = lines.split(String::is_empty).skip(1);
     for (anomaly, lines) in found.anomalies.iter().filter(|it| it.forbidden).zip(paragraphs) {
         let text = lines.iter().fold(Text::new(), |text, line| text.line(line));
-        write(&format!("{}.txt", anomaly.name), &text.without_colour())?;
-        write(&format!("{}/0.svg", anomaly.name), &anomaly.example.to_svg(false))?;
+        write(&format!("{}.txt", anomaly.name), Format::Explanation, &text.without_colour())?;
+        write(&format!("{}/0.svg", anomaly.name), Format::Svg, &anomaly.example.to_svg(false))?;
     }
     Ok(())
 }

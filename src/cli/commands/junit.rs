@@ -1,6 +1,6 @@
 //! `--junit`: a report in JUnit's XML format, with one test case for each input file, or for a test of a program.
 
-use super::files::{self, is_stream, name_of};
+use super::files::{self, Format, is_stream, name_of};
 use super::options;
 use super::outcome::{Exit, Outcome};
 use super::text::{Text, printable};
@@ -28,7 +28,7 @@ impl<'a> Junit<'a> {
         inputs: &[&Path],
     ) -> Result<Option<Junit<'a>>, String> {
         if let Some(to) = options::path_of(args, "junit") {
-            inputs.iter().try_for_each(|input| files::protect_input(to, input))?;
+            files::protect(to, Format::Junit, inputs)?;
         }
         Junit::start_cases(args, command, inputs.iter().map(|input| name_of(input)).collect())
     }
@@ -43,7 +43,6 @@ impl<'a> Junit<'a> {
         let Some(to) = options::path_of(args, "junit") else {
             return Ok(None);
         };
-        files::protect_other_format(to, "XML", &["<?xml", "<testsuite"])?;
         let junit = Junit { to, command, cases };
         let is_pipe_or_device = is_stream(to) || to.exists() && !to.is_file() && !to.is_dir();
         if !is_pipe_or_device {
@@ -66,7 +65,12 @@ impl<'a> Junit<'a> {
         suite.set_time(time);
         let mut report = Report::new("synod");
         report.set_time(time).add_test_suite(suite);
-        files::write(self.to, &report.to_string().map_err(|error| error.to_string())?)
+        files::write(
+            self.to,
+            Format::Junit,
+            &[],
+            &report.to_string().map_err(|error| error.to_string())?,
+        )
     }
 }
 

@@ -21,8 +21,10 @@ pub fn command() -> Command {
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
+    let inputs = options::paths_of(args, "files");
+    let to = output_path(args, &inputs)?;
     let mut all = Vec::new();
-    for file in options::paths_of(args, "files") {
+    for file in inputs {
         if file.exists() || is_stream(file) {
             all.push(replay(file, play::load(file)?)?);
         } else if !args.get_flag("none-is-fine") {
@@ -39,7 +41,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         1 => describe_breach(breach),
         count => format!("the smallest of {count} runs: {}", describe_breach(breach)),
     };
-    save(output_path(args)?, smallest, breach, &summary)
+    save(to, smallest, breach, &summary)
 }
 
 /// Runs a counterexample as `synod run --liveness` does, and returns it with its first violation.

@@ -159,7 +159,7 @@ fn check_run(args: &ArgMatches, run: &[Input], is_stdout_taken: bool) -> Result<
         let (title, lines) = (format!("Raft log: {}", names.join(", ")), text.without_colour());
         let page =
             report::of_log(&title, &lines, &logs.recording(&report), page::player().as_deref());
-        files::write(to, &page.map_err(|error| error.to_string())?)?;
+        files::write(to, files::Format::Html, &[], &page.map_err(|error| error.to_string())?)?;
     }
     Ok(Outcome::new(exit, &report.lines()[0], &text))
 }

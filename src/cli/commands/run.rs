@@ -1,7 +1,7 @@
 //! `synod run`: runs scenarios and prints their results.
 
 use super::console::{eprint, eprint_line, print, print_document};
-use super::files::{self, in_file, name_of};
+use super::files::{self, Format, in_file, name_of};
 use super::options::{self, flag, path_of};
 use super::outcome::{Exit, Outcome};
 use super::play::{self, LIVENESS_ADVICE, Liveness};
@@ -51,7 +51,7 @@ fn run_file(
 ) -> Result<Outcome, String> {
     let mut opened = play::load(file)?;
     let trace_path = path_of(args, "trace");
-    trace_path.map_or(Ok(()), |to| files::protect_input(to, file))?;
+    trace_path.map_or(Ok(()), |to| files::protect(to, Format::Trace, &[file]))?;
     let is_complete = opened.run.advance(opened.scenario.until).is_ok();
     let Opened { scenario, run, .. } = &opened;
     if let Some(to) = trace_path {
@@ -60,7 +60,7 @@ fn run_file(
             false => TraceExport::json_lines(run.as_ref(), scenario),
         };
         let lines: String = iter::from_fn(|| export.next_slice(run.as_ref())).collect();
-        files::write(to, &lines)?;
+        files::write(to, Format::Trace, &[file], &lines)?;
     }
     let mut report = if args.get_flag("json") { opened.report() } else { opened.brief_report() };
     let liveness = args.get_flag("liveness").then(|| play::liveness(scenario, &report));
