@@ -7,17 +7,26 @@ const HOST = "127.0.0.1";
 const PORTS = 20;
 /** The path at which a server names the checkout that it serves. */
 const WHO = "/.synod-serve";
+/**
+ * Another site can point its own name at 127.0.0.1, and then read from here. But the browser sends that name as the host.
+ * Any port is allowed, because an SSH tunnel may change it.
+ */
+const OWN_HOST = /^(localhost|127(\.\d{1,3}){3}|\[::1\])(:\d*)?$/i;
+const FOREIGN_HOST = "The Host must be localhost or a loopback address.\n";
 
 /**
- * Starts a web server.
+ * Starts a web server. It refuses requests for other hosts than loopback.
  * @param {import("node:http").RequestListener} respond
  * @param {AbortSignal} [signal] ends the server
  * @returns {Promise<{ server: import("node:http").Server, address: string }>}
  */
 export function listen(respond, signal) {
-  const server = createServer((request, response) =>
-    request.url === WHO ? response.end(process.cwd()) : respond(request, response),
-  );
+  const server = createServer((request, response) => {
+    if (!OWN_HOST.test(request.headers.host ?? ""))
+      response.writeHead(403, { "content-type": "text/plain" }).end(FOREIGN_HOST);
+    else if (request.url === WHO) response.end(process.cwd());
+    else respond(request, response);
+  });
   // An open connection would keep the process alive.
   signal?.addEventListener("abort", () => server.closeAllConnections());
   return new Promise((done, fail) => {
