@@ -1,9 +1,10 @@
 // `synod analyse` in the npm package. It has the options, the output and the exit codes of the native command.
 
-import { createReadStream, existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { createReadStream, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../lib/format.js";
 import { escapeControls } from "../lib/text.js";
+import { checkOutput, jsonFormat } from "../system/output.js";
 import { parseOptions } from "../system/script.js";
 import { built } from "./built.js";
 
@@ -12,6 +13,10 @@ import { built } from "./built.js";
 const USAGE = "Usage: synod analyse raft|paxos|kv FILE [--json] [--runs FOLDER | --run ID]";
 /** `TEXT_MAX` of src/position/limits.rs. */
 const TEXT_KB = 64;
+const SCENARIO = jsonFormat(
+  "a scenario",
+  ({ protocol, script }) => typeof protocol === "string" && Array.isArray(script),
+);
 const OPTIONS = /** @type {const} */ ({
   json: { type: "boolean" },
   run: { type: "string" },
@@ -49,7 +54,7 @@ async function analyse(args) {
     return code || printRun(run, withRuns, scenarioOf);
   }
   process.stdout.write(json ? `${JSON.stringify(analysis)}\n` : words);
-  return (runs !== undefined && writeRuns(runs, file, withRuns, scenarioOf)) || code;
+  return (runs !== undefined && (await writeRuns(runs, file, withRuns, scenarioOf))) || code;
 }
 
 /** @param {string} protocol @param {string} file */
@@ -101,16 +106,15 @@ function printRun(id, findings, scenarioOf) {
 }
 
 /** @param {string} folder @param {string} input @param {Finding[]} findings @param {(finding: Finding) => string | null} scenarioOf */
-function writeRuns(folder, input, findings, scenarioOf) {
+async function writeRuns(folder, input, findings, scenarioOf) {
+  const pathOf = (/** @type {Finding} */ { id }) => join(folder, `${id}.json`);
+  for (const finding of findings) await checkOutput(pathOf(finding), SCENARIO, input === "-" ? [] : [input]);
   let written = 0;
   for (const finding of findings) {
     const scenario = scenarioOf(finding);
     if (!scenario) continue;
     mkdirSync(folder, { recursive: true });
-    const to = join(folder, `${finding.id}.json`);
-    if (input !== "-" && existsSync(to) && realpathSync(to) === realpathSync(input))
-      throw new Error(`${to}: this is an input file, so it is not overwritten`);
-    writeFileSync(to, scenario);
+    writeFileSync(pathOf(finding), scenario);
     written++;
   }
   console.error(`Wrote ${counted(written, "scenario")} into ${escapeControls(folder)}.`);

@@ -57,7 +57,7 @@ function partsOf(name, isFolder) {
 }
 
 /** @param {number | Uint8Array} file a descriptor, or the bytes @param {number} size */
-async function listZip(file, size) {
+export async function listZip(file, size) {
   const zip = await import("@zip.js/zip.js");
   const source = typeof file === "number" ? new zip.Reader(null) : new zip.Uint8ArrayReader(file);
   if (typeof file === "number")

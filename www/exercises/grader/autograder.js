@@ -1,11 +1,32 @@
 // Writes the zip that a teacher uploads to Gradescope: the two scripts, this grader with its libraries, and its options.
-import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { ROOT, filesBelow, readJson } from "../../system/files.js";
+import { listZip } from "./archives.js";
 import { pythonPaths } from "./subprocess.js";
 
 const SCRIPTS = ["setup.sh", "run_autograder"];
+/** Another tool's autograder has the two scripts too. */
+const OWN_FILES = [...SCRIPTS, "options", "synod/package.json"];
+
+/** @type {import("../../system/output.js").Format} */
+export const AUTOGRADER_FORMAT = {
+  name: "an autograder of Synod",
+  async isIn(path) {
+    const file = openSync(path, "r");
+    const entries = await listZip(file, statSync(path).size).finally(() => closeSync(file));
+    return OWN_FILES.every((name) => entries.some(({ parts }) => parts.join("/") === name));
+  },
+};
 
 /**
  * @param {string} file

@@ -4,14 +4,15 @@ import { dirname, resolve } from "node:path";
 import { summaryOf } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
+import { checkOutput } from "../../system/output.js";
 import { parseOptions } from "../../system/script.js";
-import { writeAutograder } from "./autograder.js";
+import { AUTOGRADER_FORMAT, writeAutograder } from "./autograder.js";
 import { Catalogue } from "./catalogue.js";
-import { DEADLINE_SECONDS, gradeInTime, gradescopeOf } from "./gradescope.js";
+import { DEADLINE_SECONDS, GRADESCOPE_FORMAT, gradeInTime, gradescopeOf } from "./gradescope.js";
 import { LAYOUTS } from "./layouts.js";
 import { WORK_SECONDS, gradeAll } from "./pool.js";
 import { Progress } from "./progress.js";
-import { csvOf, jsonOf, tableOf, totalsOf } from "./reports.js";
+import { CSV_FORMAT, csvOf, jsonOf, tableOf, totalsOf } from "./reports.js";
 import { resultOf, takeVerdicts } from "./results.js";
 import { readSubmissions } from "./submissions.js";
 
@@ -69,7 +70,7 @@ export async function gradeCommand(args) {
   const layout = layoutOf(values);
   const course = await readCourse(values.exercises, values.exercise ?? []);
   if (autograder !== undefined) return packAutograder(autograder, values);
-  const outputs = [csv, gradescope].flatMap((file) => file ?? []);
+  const outputs = await checkedOutputs(values, positionals);
   // An earlier run may have written its table among the submissions.
   const rows = await readSubmissions(positionals[0], course, {
     layout,
@@ -143,6 +144,7 @@ async function packAutograder(
   const [other] = Object.keys(others);
   if (other) throw new Error(`--autograder does not go with --${other}.`);
   if (exercise.length === 0) throw new Error("Name the exercises of the assignment with --exercise.");
+  await checkOutput(file, AUTOGRADER_FORMAT);
   prepareOutput(file);
   const limits = Object.entries({ deadline, timeout }).flatMap(([name, value]) =>
     value ? `--${name}=${value}` : [],
@@ -156,6 +158,19 @@ async function packAutograder(
     `Upload ${file} on Gradescope's page "Configure Autograder". The assignment has ${counted(points, "point")}.`,
   );
   return 0;
+}
+
+/**
+ * Returns the files to write, if that destroys nothing.
+ * @param {{ csv?: string, gradescope?: string }} values
+ * @param {string[]} inputs
+ */
+async function checkedOutputs({ csv, gradescope }, inputs) {
+  if (csv !== undefined) await checkOutput(csv, CSV_FORMAT, inputs);
+  if (gradescope !== undefined) await checkOutput(gradescope, GRADESCOPE_FORMAT, inputs);
+  if (csv && gradescope && resolve(csv) === resolve(gradescope) && isPlainFile(csv))
+    throw new Error("--csv and --gradescope name the same file.");
+  return [csv, gradescope].flatMap((file) => file ?? []);
 }
 
 /** Refuses a file that cannot be written, before the grading takes minutes. @param {string} file */

@@ -3,6 +3,7 @@ import { repetitionOf } from "../judge/faults.js";
 import { inStages, isExtra, mayRun, skipped, summaryOf } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
+import { jsonFormat } from "../../system/output.js";
 import { Grader } from "./pool.js";
 import { WAITS, checksOf, coverageWords, markOf, noteOf, printable, takeVerdicts } from "./results.js";
 
@@ -14,6 +15,12 @@ export const DEADLINE_SECONDS = 540;
 /** It also ends one that needs more than 768 MB. The examiner and the learner's process have a heap each. */
 const HEAP_MB = 256;
 const TEXT_LENGTH_MAX = 2000;
+
+/** The placeholder that `run_autograder` writes has only these two fields. */
+export const GRADESCOPE_FORMAT = jsonFormat(
+  "Gradescope's results",
+  ({ score, output }) => typeof score === "number" && typeof output === "string",
+);
 
 /**
  * Runs the quick checks of all works, then the deep ones, and then the extra ones. So a slow work costs only its own points.

@@ -1,6 +1,7 @@
 // Writes graded rows as a table for the terminal, as CSV, and as JSON.
 import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
+import { textFormat } from "../../system/output.js";
 import { locate } from "../runtime/bundle.js";
 import { checksOf, figuresOf, markOf, noteOf, printable, resultOf } from "./results.js";
 
@@ -10,6 +11,17 @@ const NOTE_LENGTH_MAX = 1000;
 /** The widths of the terminal's columns are at most these. */
 const NAME_WIDTH_MAX = 40;
 const NOTE_WIDTH_MAX = 240;
+const CSV_HEADING = ["student", "file", "exercise", "language", "passed", "checks", "result", "note"];
+
+/**
+ * A spreadsheet may have saved the file again, with quotes, another separator, or a first line that names the separator.
+ * A table with a column of the teacher's own is no longer ours.
+ */
+export const CSV_FORMAT = textFormat("a table that --csv has written", (text) => {
+  const [first] = text.replace(/^"?sep=.*\s+/i, "").split(/[\r\n]/, 1);
+  const cells = first.toLowerCase().match(/[^",;|\s]+/g);
+  return cells?.join() === CSV_HEADING.join();
+});
 
 /**
  * Returns the table's heading, and a function that formats a row. So each row can be printed as soon as it is graded.
@@ -86,14 +98,13 @@ const endOf = (path) => (path.length > NAME_WIDTH_MAX ? `…${path.slice(1 - NAM
 
 /** A row without a mark has empty cells, which a spreadsheet does not count as zero. @param {Row[]} rows */
 export function csvOf(rows) {
-  const heading = ["student", "file", "exercise", "language", "passed", "checks", "result", "note"];
   const lines = rows.map((row) => {
     const mark = markOf(row);
     const names = [row.student, row.file, row.exercise?.id ?? "", row.language ?? ""].map(textCell);
     return [...names, mark?.passed ?? "", mark?.total ?? "", resultOf(row), textCell(noteOf(row))];
   });
   // Without the byte order mark, Excel does not read UTF-8.
-  return `\uFEFF${[heading, ...lines].map((cells) => `${cells.join(",")}\r\n`).join("")}`;
+  return `\uFEFF${[CSV_HEADING, ...lines].map((cells) => `${cells.join(",")}\r\n`).join("")}`;
 }
 
 /**
