@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -66,4 +66,15 @@ test("both commands write the same runs", () => {
   });
   assert.ok(ours.length > 3);
   assert.deepEqual(ours, theirs);
+});
+
+test("the package's command replaces its own runs, and no other file", () => {
+  const to = join(folder, "again");
+  const write = () => askNpm(["raft", "-", "--runs", to], "1 2/1/-");
+  assert.deepEqual([write().status, write().status], [0, 0]);
+  const [other, text] = [join(to, "possible.json"), '{ "protocol": "raft", "notes": [] }'];
+  writeFileSync(other, text);
+  const { status, stderr } = write();
+  assert.match(stderr, /possible\.json: this file is not a scenario/);
+  assert.deepEqual([status, readFileSync(other, "utf8")], [2, text]);
 });
