@@ -13,6 +13,7 @@ import { formatCount } from "../../lib/format.js";
  * @property {string} [path] on the disk
  * @property {boolean} [isCharged] its bytes were counted when its archive was listed
  * @property {string} [problem] why it cannot be read
+ * @property {boolean} [isFolder] its files could not be listed
  */
 
 const ENTRIES_MAX = 100_000;

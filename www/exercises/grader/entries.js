@@ -57,17 +57,19 @@ function* listDisk(path, parts, isLink = false) {
     path,
     read: () => readFileSync(path),
   };
+  let isFolder = false;
   try {
     if (isLink) return yield { ...entry, problem: LINK };
     const stats = statSync(path);
     if (stats.isFile()) return yield { ...entry, size: stats.size };
     if (!stats.isDirectory()) return yield { ...entry, problem: "This is not a regular file." };
+    isFolder = true;
     yield { ...entry, parts: [...entry.parts, ""] };
     if (parts.length > 1 && isJunk(basename(path))) return;
     for (const inner of readdirSync(path, { withFileTypes: true }))
       yield* listDisk(join(path, inner.name), [...parts, inner.name], inner.isSymbolicLink());
   } catch (error) {
-    yield { ...entry, problem: problemOf(error) };
+    yield { ...entry, problem: problemOf(error), isFolder };
   }
 }
 
@@ -168,7 +170,10 @@ async function readEntry(entry, parts, quota, found) {
     if (name) found.push({ parts: shown, problem: "This name leads out of its folder." });
   } else if (!name) found.push({ parts });
   else if (entry.problem) {
-    const isMinor = !isArchive(name) && refusalOf(name, 0)?.isMinor;
+    // A folder may hold work. Of a link, only the name tells whether it leads to one.
+    const mayBeFolder =
+      entry.isFolder || ((entry.problem === LINK || !entry.size) && !/\.[a-z]\w*$/i.test(name));
+    const isMinor = !mayBeFolder && !isArchive(name) && refusalOf(name, 0)?.isMinor;
     found.push({ parts, problem: entry.problem, isMinor });
   } else {
     try {

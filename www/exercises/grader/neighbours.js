@@ -24,13 +24,15 @@ export function worksOfFile(path, course) {
   const own = read(folder, relative(folder, resolve(path)).replaceAll(sep, "/"));
   const names = own.language === "python" ? modulesBelow(folder).filter((name) => name !== own.name) : [];
   const neighbours = names.map((name) => {
-    /** @type {string | undefined} */
-    let code;
+    /** @type {import("./layouts.js").OwnFile | undefined} */
+    let module;
+    const contents = () => (module ??= read(folder, name));
     return {
       name,
       file: name,
+      contents,
       get code() {
-        return (code ??= read(folder, name).sources?.[0].code ?? "");
+        return contents().sources?.[0].code ?? "";
       },
     };
   });
@@ -44,7 +46,14 @@ export function worksOfFile(path, course) {
   const isOwn = (/** @type {{ file: string }} */ { file }) => file === own.file;
   // Who names one file and one exercise knows better than the names of the file's handlers.
   const works = found.works.filter(isOwn).map((work) => ({ ...work, isGuess: work.isGuess !== undefined }));
-  const chosen = chooseWorks({ works, left: found.left.filter(isOwn) }, course);
+  // A module that cannot be read must not run as an empty one.
+  const unread = neighbours
+    .filter(({ name, contents }) => works.some(({ modules }) => modules.includes(name)) && contents().problem)
+    .map(({ name, contents }) => ({ file: own.file, problem: `It imports ${name}. ${contents().problem}` }));
+  const chosen = chooseWorks(
+    unread.length > 0 ? { works: [], left: unread } : { works, left: found.left.filter(isOwn) },
+    course,
+  );
   const paths = new Set([own.file, ...chosen.works.flatMap(({ modules }) => modules)]);
   return { ...chosen, folder, paths: [...paths].map((name) => join(folder, name)) };
 }

@@ -28,6 +28,8 @@ import { CODE_MB_MAX } from "./contents.js";
 /** What is not graded, and why. @typedef {{ file: string, problem: string, isMinor?: boolean, exercise?: Exercise, language?: Language }} Left */
 
 const TEST_FILE = /(^|\/)(test_[^/]*|tests?|conftest|[^/]*[._]tests?)\.\w+$/i;
+/** Code that the grader does not read. With an exercise's name, it is meant as a solution. */
+const OTHER_CODE = /\.([cm]js|[cm]?ts|pyw|java|go|rs|c|cpp)$/i;
 const HANDLER = /\bon_(start|message|timer|request)\b/;
 const CLASS_LINE = new RegExp(`^class +(${Object.keys(CLASSES).join("|")})\\b`, "m");
 const [RAFT, LOCKS] = ["RaftNode", "DistributedLockManager"];
@@ -133,8 +135,10 @@ function exercisesOfClass(name, named, { exercises, wanted }) {
 
 /** @param {OwnFile} handed @param {Source[]} sources @param {Modules<Source>} importable @param {Course} course @returns {Left} */
 function leftOf({ file, name, problem, isMinor, language }, [source], importable, { exercises }) {
-  if (problem) return { file, problem, isMinor };
   const exercise = recognise(exercises, { path: posix.basename(name), language: "python", code: "" });
+  if (problem && exercise && OTHER_CODE.test(name) && !TEST_FILE.test(name))
+    return { file, problem, exercise };
+  if (problem) return { file, problem, isMinor };
   if (TEST_FILE.test(name) || /^(import|from) +(unittest|pytest)\b/m.test(source.code))
     if (!exercise || TEST_FILE.test(name))
       return { file, problem: "These are the student's own tests.", isMinor: true };
@@ -214,7 +218,7 @@ export function chooseWorks({ works, left }, { wanted }) {
     return (
       wanted.length > 0 ||
       others.length === 0 ||
-      !(TEST_FILE.test(work.file) || /lock[^/]*$/i.test(work.file))
+      !(TEST_FILE.test(work.file) || (classIn(work.code) === RAFT && /lock[^/]*$/i.test(work.file)))
     );
   };
   let chosen = works.filter((work) => work.exercise && isWanted(work.exercise) && isNeeded(work));
@@ -268,12 +272,10 @@ export function chooseWorks({ works, left }, { wanted }) {
 
 /** @param {Found} work one that is not graded @param {boolean} isDone whether all wanted exercises have a work @returns {Left} */
 function causeOf({ file, exercise, isSpare }, isDone) {
-  if (isSpare) {
-    const problem = TEST_FILE.test(file)
-      ? "These are the student's own tests."
-      : `Another file has the submission for ${exercise?.id ?? "this exercise"}.`;
-    return { file, problem, isMinor: true };
-  }
+  if (isSpare && TEST_FILE.test(file))
+    return { file, problem: "These are the student's own tests.", isMinor: true };
+  if (isSpare && exercise)
+    return { file, problem: `Another file has the submission for ${exercise.id}.`, isMinor: true };
   return {
     file,
     problem: "The exercise is not recognised. Name the file after it, or use --exercise.",
