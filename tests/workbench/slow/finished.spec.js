@@ -32,6 +32,18 @@ test("done stays done without a search, until the code changes", async ({ page }
   await expect(stateIn(page, "Echo")).toHaveText("Begun");
 });
 
+test("the list does not say Done once the checks have changed", async ({ page }) => {
+  await open(page, "javascript", "echo");
+  await type(page, mine);
+  await expectGreen(page);
+  const file = JSON.parse(readFileSync("www/content/exercises/echo/exercise.json", "utf8"));
+  const checks = [...file.checks, { ...file.checks[0], name: "A new check" }];
+  await page.route("**/echo/exercise.json*", (route) => route.fulfill({ json: { ...file, checks } }));
+  await page.goto("/#/exercise-list");
+  await page.reload();
+  await expect(stateIn(page, "Echo")).toHaveText("Begun");
+});
+
 test("a change begins from finished code, waits for an edit, and leaves that work alone", async ({
   page,
 }) => {

@@ -92,13 +92,12 @@ export class Sandbox {
     clearInterval(this.timer);
     if (this.tasks.size === 0) return;
     const isStarting = this.isDoing("start") || this.isDoing("load");
-    const isOwnWork = isStarting || this.isDoing("examine");
     const why = isStarting ? `${NOT_STARTED} ${loadAdvice("reload the page")}` : ENDLESS;
-    const limit = new TimeLimit(silenceLimit(this.hasPython));
+    const limit = new TimeLimit(this.isDoing("examine") ? OWN_WORK_MS : silenceLimit(this.hasPython));
     let ticks = 0;
     this.timer = setInterval(() => {
       ticks++;
-      if (isOwnWork ? ticks * TICK_MS > OWN_WORK_MS : ticks > FREE_TICKS && limit.spend(TICK_MS))
+      if (isStarting ? ticks * TICK_MS > OWN_WORK_MS : ticks > FREE_TICKS && limit.spend(TICK_MS))
         this.stop(why);
     }, TICK_MS);
   }

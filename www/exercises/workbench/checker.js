@@ -6,6 +6,9 @@ import { relayCheck, unfinished } from "../judge/relay.js";
 /** Ends a check whose code the learner has edited meanwhile. */
 class Outdated extends Error {}
 
+/** Whether a limit on real time has stopped a node in a recorded run. In the nodes' own texts, quotes are escaped. @param {string | null} record */
+const isLate = (record) => record?.includes('"unfinished":true');
+
 export class Checker {
   /** They run the learner's code. Python has its own, because a check of JavaScript freezes the built-in objects. */
   sandboxes = { javascript: new Sandbox(), python: new Sandbox() };
@@ -29,7 +32,11 @@ export class Checker {
         if (!isWanted()) throw new Outdated();
         await sandbox.load(language);
         if (!isWanted()) throw new Outdated();
-        return sandbox.ask("record", question);
+        const record = await sandbox.ask("record", question);
+        // A page cannot read its CPU time, so a few stalls of the machine can use up the second that JavaScript gets. Code
+        // that hangs is late again. Python gets ten seconds for each input.
+        const isRepeated = language === "javascript" && isLate(record) && isWanted();
+        return isRepeated ? sandbox.ask("record", question) : record;
       },
       renewRecorder: () => sandbox.stop(),
     };

@@ -82,8 +82,8 @@ export class Hunter {
         : this.checker.run({ exercise, check, language, code }, isWanted, { onProgress });
       const verdict = await this.checking;
       if (!isWanted() || !verdict) return;
-      // A check that could not finish has no run, and may finish the next time.
-      if (verdict.passed || verdict.scenario) this.kept.set(key, verdict);
+      // A check that could not finish may finish the next time.
+      if (!verdict.failure?.unfinished) this.kept.set(key, verdict);
       if (this.kept.size > KEPT_MAX) this.kept.delete([...this.kept.keys()][0]);
       if (place === checks.length - 1) this.state = "over";
       grader.add(verdict);

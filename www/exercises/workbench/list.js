@@ -7,7 +7,7 @@ import { icon } from "../../lib/icons.js";
 import { preference } from "../../lib/preferences.js";
 import { routeHash } from "../../run/links/route.js";
 import { fetched } from "../runtime/python-files.js";
-import { isMarkOf } from "./mark.js";
+import { verdictsOf } from "./mark.js";
 import { assembled } from "./own-raft.js";
 import { LANGUAGE, WorkStore } from "./work.js";
 
@@ -35,7 +35,11 @@ export class ExerciseListPage {
   }
 
   async go() {
+    /** @type {Listed[]} */
     const list = await (await fetched("exercises/index.json")).json();
+    const states = new Map(
+      await Promise.all(list.map(async (it) => /** @type {const} */ ([it.id, await stateOf(it)]))),
+    );
     render(
       html`<main class="exercise-list">
         <h1>Write the protocols yourself</h1>
@@ -47,7 +51,7 @@ export class ExerciseListPage {
           ([heading, entries]) =>
             html`<h2>${heading}</h2>
               <ul>
-                ${entries.map(drawEntry)}
+                ${entries.map((entry) => drawEntry(entry, states.get(entry.id) ?? "new"))}
               </ul>`,
         )}
         <p>
@@ -60,25 +64,36 @@ export class ExerciseListPage {
   }
 }
 
+/** @typedef {"new" | "begun" | "done"} State */
+
 /**
+ * A mark counts only for the checks that it has passed, and a teacher can change them.
  * @param {Listed} entry
- * @returns {"new" | "begun" | "done"}
+ * @returns {Promise<State>}
  */
-function stateOf(entry) {
+async function stateOf(entry) {
   const shelf = new WorkStore();
   const works = /** @type {[Language, import("./work.js").Work][]} */ (
     Object.entries(shelf.works[entry.id] ?? {})
   );
+  if (!works.some(([, { mark }]) => mark)) return works.length > 0 ? "begun" : "new";
+  // That module brings all monitors with it, which a first visit does not need.
+  const exercise = await import("./fetch-exercise.js")
+    .then((it) => it.fetchExercise(entry.id))
+    .catch(() => null);
+  const styles = [exercise, exercise?.classes].flatMap((it) => it ?? []);
   const isDone = works.some(([language, { code, set_aside = code, mark }]) =>
-    [code, set_aside].some((it) => mark && isMarkOf(mark, assembled(entry, language, it, shelf).code)),
+    [code, set_aside].some((edited) => {
+      const whole = assembled(entry, language, edited, shelf).code;
+      return styles.some((style) => verdictsOf(mark, style, whole).length > 0);
+    }),
   );
-  return isDone ? "done" : works.length > 0 ? "begun" : "new";
+  return isDone ? "done" : "begun";
 }
 
-/** An exercise opens with its class, unless the student has chosen JavaScript. @param {Listed} entry */
-function drawEntry(entry) {
+/** An exercise opens with its class, unless the student has chosen JavaScript. @param {Listed} entry @param {State} state */
+function drawEntry(entry, state) {
   const { id, title, about, class: name } = entry;
-  const state = stateOf(entry);
   // With `style=class`, the workbench also finds work in the language that is not open.
   const wantsClass = state !== "new" || (name && preference(LANGUAGE) !== "javascript");
   return html`<li>

@@ -35,11 +35,10 @@ import { MisplacedClass } from "./misplaced-class.js";
 import { RAFT, assembled, lineInRaft } from "./own-raft.js";
 import { Panes } from "./panes.js";
 import { linkedPart } from "./parts.js";
-import { readExercise } from "../judge/read.js";
+import { fetchExercise, fetchFile } from "./fetch-exercise.js";
 import { drawRequirements } from "./requirements.js";
 import { drawResults, drawStatus } from "./results.js";
 import { StagePanel } from "./stage-panel.js";
-import { withDepth } from "../judge/stages.js";
 import { standingOf } from "./standing.js";
 import { hasSolution, inStyle, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
 import { drawSyntaxError } from "./syntax-error.js";
@@ -47,7 +46,6 @@ import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
 import { TestLines } from "./test-lines.js";
 import { LANGUAGE, WorkStore } from "./work.js";
 import { describePlace, locate, withPlaces } from "../runtime/bundle.js";
-import { fetched } from "../runtime/python-files.js";
 import { decodeText } from "../../lib/encoding.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { onRoute, routeHash } from "../../run/links/route.js";
@@ -124,7 +122,7 @@ export class ExercisesPage {
   /** @param {Route} route */
   async arrive(route) {
     try {
-      if (this.list.length === 0) this.list = JSON.parse(decodeText(await read("index.json")));
+      if (this.list.length === 0) this.list = JSON.parse(decodeText(await fetchFile("index.json")));
       if (!this.editor) {
         const { CodeEditor } = await import("./code-editor.js");
         this.editor = new CodeEditor(
@@ -162,11 +160,8 @@ export class ExercisesPage {
   }
 
   /** @param {string} id */
-  async read(id) {
-    const exercise = await readExercise(id, read);
-    // Browser tests shorten the search. Neither a link nor stored work can set this.
-    const depth = Reflect.get(window, "synodSearchDepth");
-    return typeof depth === "number" ? withDepth(exercise, depth) : exercise;
+  read(id) {
+    return fetchExercise(id);
   }
 
   /** @param {string} id @param {Language} [language] */
@@ -521,6 +516,3 @@ export class ExercisesPage {
     );
   }
 }
-
-const read = async (/** @type {string} */ path) =>
-  new Uint8Array(await (await fetched(`exercises/${path}`)).arrayBuffer());

@@ -1,0 +1,17 @@
+// Loads an exercise into the page.
+
+import { readExercise } from "../judge/read.js";
+import { withDepth } from "../judge/stages.js";
+import { fetched } from "../runtime/python-files.js";
+
+/** @param {string} path below the folder of exercises */
+export const fetchFile = async (path) =>
+  new Uint8Array(await (await fetched(`exercises/${path}`)).arrayBuffer());
+
+/** @param {string} id */
+export async function fetchExercise(id) {
+  const exercise = await readExercise(id, fetchFile);
+  // Browser tests shorten the search. Neither a link nor stored work can set this.
+  const depth = Reflect.get(window, "synodSearchDepth");
+  return typeof depth === "number" ? withDepth(exercise, depth) : exercise;
+}
