@@ -5,12 +5,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { repetitionOf } from "../www/exercises/judge/faults.js";
 import { exerciseFor } from "../www/exercises/judge/format.js";
-import { isExtra, summaryOf } from "../www/exercises/judge/stages.js";
+import { depthWords, isExtra, summaryOf } from "../www/exercises/judge/stages.js";
 import { readWorks } from "../www/exercises/workbench/work.js";
 import { readCourse } from "../www/exercises/grader/command.js";
 import { languageOf, readText } from "../www/exercises/grader/files.js";
 import { requireWorks } from "../www/exercises/grader/neighbours.js";
-import { gradeAll } from "../www/exercises/grader/pool.js";
+import { gradeAll, searchDepth } from "../www/exercises/grader/pool.js";
 import { exportedCode } from "../www/exercises/grader/works.js";
 import { counted } from "../www/lib/format.js";
 import { escapeControls } from "../www/lib/text.js";
@@ -49,12 +49,11 @@ async function grade() {
   if (!existsSync(join(ROOT, "www/pkg/custom_bg.wasm"))) throw new Error("Run ./build.sh build first.");
   const { found, left } = await worksIn(path, only);
   const works = found.map((work) => ({ ...work, file: path, exercise: withOnly(work.exercise, checkName) }));
-  let failed = 0;
+  let status = 0;
   for (const [place, verdicts] of gradeAll(works).entries())
-    failed += print(works[place], await verdicts, checkName === undefined);
+    status = Math.max(status, print(works[place], await verdicts, checkName === undefined));
   for (const sentence of left) console.error(escapeControls(sentence));
-  if (left.length > 0) return 2;
-  return failed === 0 ? 0 : 1;
+  return left.length > 0 ? 2 : status;
 }
 
 /** @param {Exercise} exercise @param {string} [name] that of the only check to keep @returns {Exercise} */
@@ -67,23 +66,23 @@ function withOnly(exercise, name) {
 }
 
 /**
- * Returns how many checks do not pass.
+ * Returns the exit code.
  * @param {import("../www/exercises/grader/pool.js").Work} work
  * @param {Verdict[]} verdicts
  * @param {boolean} isWhole whether the work has all checks of its exercise
  */
 function print({ exercise, language, code }, verdicts, isWhole) {
   const say = (/** @type {string} */ line) => console.log(escapeControls(withPlaces(line, code)));
-  const { isDone, passed, total, linesNotRun } = summaryOf(exercise, verdicts);
-  say(`${exercise.title}, ${language}: ${passed} of ${total} checks pass`);
-  for (const [place, { name, failure, skipped, figures, coverage }] of verdicts.entries()) {
+  const { isDone, isDecided, passed, total, linesNotRun } = summaryOf(exercise, verdicts);
+  say(`${exercise.title}, ${language}: ${isDecided ? `${passed} of ${total} checks pass` : "no verdict"}`);
+  for (const [place, { name, failure, skipped, undecided, figures, coverage }] of verdicts.entries()) {
     const check = exercise.checks[place];
     const failing = failure?.unfinished ? "not finished" : "fails ";
-    const state = skipped ? "waits " : failure ? failing : "passes";
+    const state = skipped ? "waits " : undecided ? "undecided" : failure ? failing : "passes";
     const fault = failure && (repetitionOf(failure, verdicts.slice(0, place)) || failure.text);
-    const words = skipped ? "It runs once the quick checks pass." : (fault ?? figures);
+    const words = skipped ? "It runs once the quick checks pass." : (undecided ?? fault ?? figures);
     const label = isExtra(exercise, check)
-      ? `extra   ${name}${skipped ? "" : failure ? " (not met)" : " (met)"}`
+      ? `extra   ${name}${skipped || undecided ? "" : failure ? " (not met)" : " (met)"}`
       : `${state}  ${name}`;
     say(`  ${label}${words ? `: ${words}` : ""}`);
     if (!check.deep || !coverage || failure) continue;
@@ -95,7 +94,9 @@ function print({ exercise, language, code }, verdicts, isWhole) {
   }
   if (isWhole && isDone && linesNotRun.length > 0)
     say(`  Never ran: ${linesNotRun.map((line) => `line ${line}`).join(", ")}.`);
-  return total - passed;
+  if (isDone && searchDepth() < 1 && exercise.checks.some(({ deep }) => deep))
+    say(`  ${depthWords(searchDepth())}`);
+  return isDone ? 0 : isDecided ? 1 : 2;
 }
 
 try {

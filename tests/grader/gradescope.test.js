@@ -130,7 +130,7 @@ describe("Gradescope's scripts", { skip }, () => {
     assert.match((await withReleases(true, (more) => script("setup.sh", more))).stdout, /grader is ready/);
   });
 
-  test("correct works get all points, and the results grow as the checks end", async (t) => {
+  test("correct works get all points, and the results grow as the works end", async (t) => {
     const { score, scores, output } = await submit(t, {
       "paxos.py": classSolution("paxos"),
       "raft.py": classSolution("raft"),
@@ -138,7 +138,7 @@ describe("Gradescope's scripts", { skip }, () => {
     });
     const pointsOf = (id) => summaryOf(exerciseOf(id), []).total;
     assert.equal(score, pointsOf("paxos") + pointsOf("raft") + pointsOf("own"), output);
-    assert.ok(scores.has(0) && scores.size > 3, [...scores].join());
+    assert.ok(scores.has(0) && scores.size > 2, [...scores].join());
   });
 
   test("works that use up their memory or never end cost only their own points", async (t) => {

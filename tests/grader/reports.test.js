@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { csvParse } from "d3-dsv";
 import { gradescopeOf } from "../../www/exercises/grader/gradescope.js";
 import { Progress } from "../../www/exercises/grader/progress.js";
+import { undecided } from "../../www/exercises/judge/stages.js";
 import { csvOf, jsonOf, tableOf, totalsOf } from "../../www/exercises/grader/reports.js";
 import { takeVerdicts } from "../../www/exercises/grader/results.js";
 
@@ -114,9 +115,43 @@ test("missing work has zero points on Gradescope only if each file could be read
   assert.deepEqual(scoresOf(reportsOf(missing, { problem: "Damaged." }).results), [undefined, undefined]);
 });
 
-test("Gradescope keeps the points of a work whose time ran out", () => {
-  const { cells, results } = reportsOf({ ...graded([QUICK]), problem: "The time ran out." });
-  assert.deepEqual([cells.passed, results.score, scoresOf(results)], ["", 1, [1, undefined, undefined]]);
+const late = (name) => undecided({ name }, "The time ran out.");
+const DEEP = { name: "Deep", passed: true };
+
+test("a work whose time ran out has no mark in any report, also if an extra check has failed", () => {
+  const { line, cells, entry, results } = reportsOf(graded([QUICK, late("Deep"), fails("More", "No.")]));
+  for (const text of [line, cells.note, entry.cause, results.output, results.tests[0].output])
+    assert.match(text, /The time ran out\. So 1 check has no result\.$/m);
+  assert.deepEqual([cells.passed, cells.checks, cells.result, entry.marks], ["", "", "not graded", null]);
+  assert.deepEqual(
+    entry.checks.map(({ result }) => result),
+    ["passes", "undecided", "fails"],
+  );
+  assert.deepEqual([scoresOf(results), results.tests[0].status], [[undefined], undefined]);
+  assert.match(results.output, /^Nothing has been graded/);
+});
+
+test("a failure before the time ran out gives a mark, and so do open extra checks", () => {
+  const failed = reportsOf(graded([fails("Quick", "No."), late("Deep"), late("More")]));
+  assert.deepEqual([failed.cells.result, scoresOf(failed.results)], ["fails", [0, undefined, undefined]]);
+  assert.match(failed.cells.note, /^The time ran out\. So 1 check has no result\. Quick: No\./);
+  const { cells } = reportsOf(graded([QUICK, DEEP, late("More")]));
+  assert.equal(cells.result, "passes");
+  assert.match(cells.note, /So 1 extra check has no result/);
+});
+
+test("on Gradescope, a failing version is not the mark while a better one may be open", () => {
+  const [open, failing] = [graded([QUICK, late("Deep")]), graded([QUICK, fails("Deep", "No.")])];
+  assert.deepEqual(scoresOf(reportsOf(failing, open).results), [undefined]);
+  assert.equal(reportsOf(open, graded([QUICK, DEEP])).results.score, 2);
+  const { output } = reportsOf(graded([QUICK, DEEP]), { problem: "Damaged." }).results;
+  assert.match(output, /^This score is no mark/);
+});
+
+test("each report says that SYNOD_DEPTH has cut the search", () => {
+  const { line, cells, entry, results } = reportsOf(graded([QUICK, DEEP], { depth: 0.1 }));
+  for (const text of [line, cells.note, results.output]) assert.match(text, /SYNOD_DEPTH has cut .* 0\.1/);
+  assert.equal(entry.coverage.depth, 0.1);
 });
 
 test("a log gets a line of progress each minute, and a terminal one line that changes", () => {
@@ -138,7 +173,7 @@ test("each student gets a total over the best work on each exercise, and what is
   const other = { ...exercise, id: "raft" };
   const work = (student, on, ...names) => ({
     ...{ student, file: "a.py", exercise: on, code: "" },
-    verdicts: names.map((name) => ({ name, passed: true })),
+    verdicts: checks.map(({ name }) => (names.includes(name) ? { name, passed: true } : fails(name, "No."))),
   });
   const rows = [
     work("ann", exercise, "Quick"),

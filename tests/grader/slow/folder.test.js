@@ -134,7 +134,7 @@ test("Gradescope's deadline ends the grading, and what has not run has no score"
   const { status } = synod(folderWith({ "own.js": endless }), "--gradescope", file, "--deadline", "1");
   const { output, tests } = JSON.parse(readFileSync(file, "utf8"));
   assert.match(output, /^Nothing has been graded[^]*The time of 1 s ran out/);
-  assert.deepEqual([status, tests.length, tests[0].score], [0, 1, undefined]);
+  assert.deepEqual([status, tests.length, tests[0].score], [2, 1, undefined]);
 });
 
 test("a teacher's exercise is graded, within the time limit", () => {
@@ -155,8 +155,13 @@ test("a teacher's exercise is graded, within the time limit", () => {
   assert.equal(quick.status, 0);
   const slow = `for (let round = 0; round < 900000; round++);\n${GOOD}`;
   const late = synod(folderWith({ "long.js": slow }), "--exercises", own, "--timeout", "1");
-  assert.match(late.stdout, /fails .*time limit of 1 s/);
-  assert.equal(late.status, 1);
+  assert.match(late.stdout, /javascript +not graded .*time limit of 1 s/);
+  assert.equal(late.status, 2);
+  const alone = [join(folderWith({ "long.js": slow }), "long.js"), "--exercises", own, "--timeout", "1"];
+  const [shown, forTests] = [synod(...alone), synod(...alone, "--for-tests")];
+  assert.match(shown.stdout, /undecided One\n\nOne: no verdict\. .*time limit of 1 s/);
+  assert.match(forTests.stderr, /^There is no verdict/);
+  assert.deepEqual([shown.status, forTests.status, forTests.stdout], [2, 2, ""]);
 });
 
 test("wrong arguments are refused in a sentence", () => {

@@ -6,6 +6,7 @@ import {
   mkdirSync,
   readFileSync,
   readdirSync,
+  rmSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -211,6 +212,10 @@ test(
       /^paxos\.py:\d+: .*this method is still empty[^]*replay\.py paxos\/[^]*127\.0\.0\.1/m,
     );
     assert.doesNotMatch(red.text, /\d+ passed/);
+
+    rmSync(join(folder, "paxos.py"));
+    const missing = tool(folder, "pytest", "-q", "-k", "test_paxos");
+    assert.deepEqual([missing.status, /There is no file paxos\.py/.test(missing.text)], [1, true]);
   },
 );
 

@@ -10,7 +10,7 @@ import { AUTOGRADER_FORMAT, writeAutograder } from "./autograder.js";
 import { Catalogue } from "./catalogue.js";
 import { DEADLINE_SECONDS, GRADESCOPE_FORMAT, gradeInTime, gradescopeOf } from "./gradescope.js";
 import { LAYOUTS } from "./layouts.js";
-import { WORK_SECONDS, gradeAll } from "./pool.js";
+import { WORK_SECONDS, gradeAll, searchDepth } from "./pool.js";
 import { Progress } from "./progress.js";
 import { CSV_FORMAT, csvOf, jsonOf, tableOf, totalsOf } from "./reports.js";
 import { resultOf, takeVerdicts } from "./results.js";
@@ -68,6 +68,7 @@ export async function gradeCommand(args) {
   if (limits.deadline && (gradescope ?? autograder) === undefined)
     throw new Error("--deadline needs --gradescope or --autograder. Use --timeout to limit each submission.");
   const layout = layoutOf(values);
+  const depth = searchDepth();
   const course = await readCourse(values.exercises, values.exercise ?? []);
   if (autograder !== undefined) return packAutograder(autograder, values);
   const outputs = await checkedOutputs(values, positionals);
@@ -94,11 +95,15 @@ export async function gradeCommand(args) {
   const print = (/** @type {Row} */ row) => json || console.log(table.lineOf(row));
   if (!json) console.log(`${table.heading}  (Synod ${version()})`);
   const works = /** @type {WorkRow[]} */ (rows.filter(({ code }) => code !== undefined));
+  for (const work of works)
+    if (depth < 1 && work.exercise.checks.some(({ deep }) => deep)) work.depth = depth;
   if (gradescope === undefined) await gradeClass(rows, works, limits, { print, write });
   else await gradeInTime(works, limits, write).then(() => rows.forEach(print));
   write(true);
   if (json) process.stdout.write(jsonOf(rows));
-  if (gradescope !== undefined) return 0;
+  // On Gradescope, missing work gets no points, and that is a mark.
+  if (gradescope !== undefined)
+    return rows.some((row) => !row.isMissing && resultOf(row) === "not graded") ? 2 : 0;
   if (!json) for (const line of totalsOf(rows)) console.log(line);
   const results = rows.map(resultOf);
   if (process.stderr.isTTY && !json && results.includes("fails")) console.error(WHOLE_FAILURES);

@@ -1,7 +1,6 @@
 // Grades one student's works within the memory and the time that Gradescope gives, and writes its results.json.
 import { repetitionOf } from "../judge/faults.js";
-import { inStages, isExtra, mayRun, skipped, summaryOf } from "../judge/stages.js";
-import { counted } from "../../lib/format.js";
+import { inStages, isExtra, mayRun, notRun, summaryOf, undecided } from "../judge/stages.js";
 import { version } from "../../system/files.js";
 import { jsonFormat } from "../../system/output.js";
 import { Grader } from "./pool.js";
@@ -50,11 +49,16 @@ export async function gradeInTime(works, { seconds, deadline = DEADLINE_SECONDS 
     }
   grader.stop();
   for (const row of works) {
-    const open = checksOf(row).filter(({ verdict, isExtra }) => !verdict && !isExtra);
-    const why = isBeaten(row)
-      ? "Another submission for this exercise has passed"
-      : `The time of ${deadline} s ran out`;
-    if (open.length > 0) row.problem ??= `${why}, so ${counted(open.length, "check")} did not run.`;
+    if (row.problem) continue;
+    const open = checksOf(row).filter(({ verdict }) => !verdict);
+    const counting = open.filter(({ isExtra }) => !isExtra).length;
+    if (isBeaten(row) && (counting > 0 || !markOf(row))) {
+      row.problem = "Another submission for this exercise has passed, so this one was not finished.";
+      row.isMinor = true;
+    } else if (!isBeaten(row)) {
+      const late = open.map(({ check }) => undecided(check, `The time of ${deadline} s ran out.`));
+      row.verdicts = [...(row.verdicts ?? []), ...late];
+    }
   }
 }
 
@@ -69,8 +73,10 @@ async function runChecks(grader, row, checks, ms, onChange) {
     if (row.problem) stop.abort();
     onChange();
   };
-  if (verdicts.some(({ failure }) => failure))
-    for (const check of checks) if (!only.includes(check.name)) onVerdict(skipped(check));
+  const hasAllQuick = checksOf(row).every(({ check, verdict, isExtra }) => verdict || check.deep || isExtra);
+  if (verdicts.some(({ passed }) => !passed) && hasAllQuick)
+    for (const check of checks)
+      if (!only.includes(check.name)) onVerdict(notRun(row.exercise, check, verdicts));
   if (only.length === 0 || ms <= 0) return;
   const timer = setTimeout(() => {
     stop.abort();
@@ -92,32 +98,39 @@ async function runChecks(grader, row, checks, ms, onChange) {
  * @param {Exercise[]} exercises all, in their order
  */
 export function gradescopeOf(rows, exercises) {
-  const shareOf = (/** @type {Row} */ { exercise, verdicts }) => {
-    const summary = exercise && verdicts && summaryOf(exercise, verdicts);
-    return summary ? summary.passed / summary.total : -1;
-  };
   const unread = rows.filter((row) => row.problem && !row.isMinor && !row.exercise);
   const tests = exercises.flatMap((exercise) => {
     const own = rows.filter((row) => row.exercise?.id === exercise.id);
-    const [best] = own.sort((a, b) => shareOf(b) - shareOf(a));
+    const [best] = own.sort((a, b) => rankOf(b) - rankOf(a));
     if (!best) return [];
     // The missing work may be in a file that could not be read.
-    const hasScore = best.verdicts || (best.isMissing && unread.length === 0);
+    const hasScore = markOf(best) || (best.isMissing && unread.length === 0);
     return hasScore ? testsOf(best, exercise) : [notGraded(exercise.title, best)];
   });
   tests.push(...unread.map((row) => notGraded(row.file, row)));
-  const hasScores = tests.some((test) => "score" in test);
-  const head = hasScores
-    ? []
-    : ["Nothing has been graded. Gradescope needs a score, but this one is no mark."];
+  const head = !tests.some((test) => "score" in test)
+    ? ["Nothing has been graded. Gradescope needs a score, but this one is no mark."]
+    : tests.some(({ isLeftOut }) => isLeftOut)
+      ? ["This score is no mark, because it leaves out what was not graded."]
+      : [];
   const results = {
     score: rounded(tests.reduce((sum, test) => sum + test.points, 0)),
     output: [...head, ...rows.map(lineOf), `Graded with Synod ${version()}.`].join("\n"),
     output_format: "text",
     test_output_format: "text",
-    tests: tests.map(({ points: _, ...test }) => test),
+    tests: tests.map(({ points: _points, isLeftOut: _isLeftOut, ...test }) => test),
   };
   return `${JSON.stringify(results, null, 2)}\n`;
+}
+
+/** Whether the grader has left checks of a work undone, so that it has no mark. @param {Row} row */
+const isOpen = (row) => row.code !== undefined && !markOf(row) && Boolean(row.verdicts ?? !row.problem);
+
+/** An open work may still pass. So it comes after one that passes, and before one that fails. @param {Row} row */
+function rankOf(row) {
+  const mark = markOf(row);
+  if (!mark) return isOpen(row) ? 1 : -1;
+  return mark.isDone ? 2 : mark.passed / mark.total;
 }
 
 /** @param {Row} row */
@@ -127,13 +140,14 @@ function lineOf(row) {
   return printable([row.file, row.exercise?.title, note].filter(Boolean).join(": "), TEXT_LENGTH_MAX);
 }
 
-/** @typedef {{ name: string, points: number, score?: number, max_score?: number, status: string, output: string }} Test */
+/** @typedef {{ name: string, points: number, score?: number, max_score?: number, status?: string, output: string, isLeftOut?: boolean }} Test */
 
 /** @param {string} name @param {Row} row @returns {Test} */
 const notGraded = (name, row) => ({
   name: `${printable(name, 200)}: not graded`,
   points: 0,
-  status: "failed",
+  isLeftOut: true,
+  ...(!isOpen(row) && { status: "failed" }),
   output: printable(noteOf(row), TEXT_LENGTH_MAX),
 });
 
@@ -147,17 +161,24 @@ function testsOf(row, exercise) {
   return checks.map(({ check, verdict, failure, isExtra }, place) => {
     const earlier = checks.slice(0, place).flatMap((each) => each.verdict ?? []);
     const repetition = verdict?.failure && repetitionOf(verdict.failure, earlier);
-    const hasScore = !isExtra && Boolean(verdict ?? row.isMissing);
+    const hasResult = verdict ? !verdict.undecided : row.isMissing;
+    const hasScore = !isExtra && hasResult;
     const points = hasScore && verdict?.passed ? worth : 0;
     const covered = verdict?.passed && coverageWords({ ...summaryOf(exercise, [verdict]), linesNotRun: [] });
     const lines = verdict
-      ? [repetition ? `This is ${repetition}.` : failure, verdict.skipped && WAITS, covered, verdict.figures]
+      ? [
+          repetition ? `This is ${repetition}.` : failure,
+          verdict.skipped && WAITS,
+          verdict.undecided,
+          covered,
+          verdict.figures,
+        ]
       : [row.isMissing ? row.problem : "This check has not run."];
     return {
       name: `${exercise.title}${isExtra ? ", extra part" : ""}: ${check.name}`,
       points,
       ...(hasScore && { score: rounded(points), max_score: rounded(worth) }),
-      status: verdict?.passed ? "passed" : "failed",
+      ...(hasResult && { status: verdict?.passed ? "passed" : "failed" }),
       output: [
         check.demands,
         ...lines.flatMap((line) => (line ? printable(line, TEXT_LENGTH_MAX) : [])),

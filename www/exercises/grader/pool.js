@@ -1,15 +1,16 @@
 // Grades works on all cores. Each core has an examiner, and a recorder that runs the code of one file only.
 import { availableParallelism } from "node:os";
 import { relayCheck, unfinished } from "../judge/relay.js";
-import { inStages, isExtra, mayRun, skipped, withDepth } from "../judge/stages.js";
+import { inStages, isExtra, mayRun, notRun, undecided, withDepth } from "../judge/stages.js";
 import { inLanguage } from "../judge/values.js";
-import { Stopped, Subprocess } from "./subprocess.js";
+import { Interrupted, Stopped, Subprocess } from "./subprocess.js";
+import { afterWorking } from "./watchdog.js";
 
 /** The code for one exercise, and the file that it came from. @typedef {{ file: string, exercise: Exercise, language: Language, code: string }} Work */
 /** @typedef {import("../judge/relay.js").Sides} Sides */
 /**
  * @typedef {object} Limits
- * @property {number} [seconds] the time for all checks of one work
+ * @property {number} [seconds] the time for all checks of one work. Those that it ends are undecided
  * @property {number} [depth] scales the budgets of the deep checks; by default, the variable SYNOD_DEPTH does
  * @property {number} [heap_mb] the memory of each process
  * @property {number} [cores] how many a work may use. From three on, a deep search has a second recorder
@@ -25,6 +26,13 @@ import { Stopped, Subprocess } from "./subprocess.js";
 
 /** The default time limit for all checks of one work. */
 export const WORK_SECONDS = 300;
+
+/** The share of their budgets that the deep searches get. */
+export function searchDepth() {
+  const depth = Number(process.env.SYNOD_DEPTH || 1);
+  if (depth > 0 && depth < Infinity) return depth;
+  throw new Error(`SYNOD_DEPTH must be a number above 0. It is “${process.env.SYNOD_DEPTH}”.`);
+}
 
 /**
  * Returns the verdicts of each work, without their scenarios.
@@ -66,12 +74,7 @@ export class Grader {
   #file = "";
 
   /** @param {Limits} [limits] */
-  constructor({
-    seconds = WORK_SECONDS,
-    depth = Number(process.env.SYNOD_DEPTH || 1),
-    heap_mb,
-    cores = 1,
-  } = {}) {
+  constructor({ seconds = WORK_SECONDS, depth = searchDepth(), heap_mb, cores = 1 } = {}) {
     this.seconds = seconds;
     this.depth = depth;
     this.heap_mb = heap_mb;
@@ -92,22 +95,23 @@ export class Grader {
     signal?.throwIfAborted();
     await this.#start(language);
     const late = new AbortController();
-    const timer = setTimeout(() => {
-      late.abort(new Stopped(`The checks reached the time limit of ${this.seconds} s, and were stopped.`));
-      this.stop(late.signal.reason.message);
-    }, this.seconds * 1000);
+    const pidsOf = () => this.#processes.map(({ pid }) => pid);
+    const cancelLimit = afterWorking(this.seconds * 1000, pidsOf, () => {
+      late.abort(new Interrupted(`The grader reached its time limit of ${this.seconds} s (--timeout).`));
+      this.stop(late.signal.reason);
+    });
     /** @type {Verdict[]} */
     const verdicts = [];
     try {
       for (const check of inStages(exercise)) {
         const verdict = mayRun(exercise, check, verdicts)
           ? await this.#check({ exercise, check, language, code }, { late: late.signal, signal, onProgress })
-          : skipped(check);
+          : notRun(exercise, check, verdicts);
         verdicts.push(verdict);
         await onVerdict?.(verdict);
       }
     } finally {
-      clearTimeout(timer);
+      cancelLimit();
     }
     return exercise.checks.flatMap((check) => verdicts.filter(({ name }) => name === check.name));
   }
@@ -154,9 +158,13 @@ export class Grader {
     return /** @type {Failure["places"]} */ (await this.#recorder?.ask({ task: "places", given: failed }));
   }
 
-  /** @param {string} [why] */
+  /** @param {Error} [why] */
   stop(why) {
-    for (const process of [this.#examiner, this.#recorder, this.#spare]) process?.stop(why);
+    for (const process of this.#processes) process.stop(why);
+  }
+
+  get #processes() {
+    return [this.#examiner, this.#recorder, this.#spare].flatMap((it) => (it?.isRunning ? it : []));
   }
 
   /** @param {Language} language */
@@ -183,7 +191,8 @@ export class Grader {
       return this.#start(attempt.language);
     };
     const sides = /** @type {Sides} */ ({
-      examine: (given) => start().then(() => this.#examiner?.ask({ task: "examine", given })),
+      examine: (given) =>
+        start().then(() => this.#examiner?.ask({ task: "examine", given }).catch(interrupt)),
       record: (given) => start().then(() => this.#recorder?.ask({ task: "record", given })),
       renewRecorder: () => this.#recorder?.stop(),
     });
@@ -200,14 +209,31 @@ export class Grader {
     await Promise.resolve()
       .then(start)
       .catch((error) => late.aborted || Promise.reject(signal?.reason ?? error));
+    const { check, language } = attempt;
+    /** It stands, even if its run cannot be shrunk to the end. @type {Verdict | undefined} */
+    let found;
+    const onFind = (/** @type {Failure} */ failure) => (found = { name: check.name, passed: false, failure });
     try {
-      return await relayCheck(sides, attempt, 1, { onProgress });
+      return await relayCheck(sides, attempt, 1, { onProgress, onFind });
     } catch (error) {
       signal?.throwIfAborted();
-      const { message } = late.reason ?? error;
-      if (late.aborted || error instanceof Stopped) return unfinished(attempt.check, message);
-      this.stop(); // the error may have damaged the interpreter or a simulator
-      return unfinished(attempt.check, `The check could not be run: ${message}`);
+      // The error may have damaged the interpreter or a simulator.
+      if (!(error instanceof Stopped)) this.stop();
+      return found ? inLanguage(found, language) : verdictAfter(check, /** @type {Error} */ (error), late);
     }
   }
+}
+
+/** The examiner runs none of the learner's code, so its errors are Synod's. @param {Error} error @returns {never} */
+function interrupt(error) {
+  if (error instanceof Interrupted) throw error;
+  throw new Interrupted(`Synod could not judge a run. ${error.message.replace(/^Error: /, "")}`);
+}
+
+/** The verdict of a check that an error has ended. @param {Check} check @param {Error} error @param {AbortSignal} late */
+function verdictAfter(check, error, late) {
+  if (error instanceof Stopped) return unfinished(check, error.message);
+  const cause = late.reason ?? error;
+  if (cause instanceof Interrupted) return undecided(check, cause.message.trim().replace(/\.?$/, "."));
+  return unfinished(check, `The check could not be run: ${error.message}`);
 }

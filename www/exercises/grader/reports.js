@@ -3,7 +3,7 @@ import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
 import { textFormat } from "../../system/output.js";
 import { locate } from "../runtime/bundle.js";
-import { checksOf, figuresOf, markOf, noteOf, printable, resultOf } from "./results.js";
+import { checksOf, figuresOf, gapOf, markOf, noteOf, printable, resultOf } from "./results.js";
 
 /** @typedef {import("./submissions.js").Row} Row */
 
@@ -138,11 +138,12 @@ function entryOf(row) {
     exercise: row.exercise?.id ?? null,
     language: row.language ?? null,
     result: resultOf(row),
-    cause: row.problem ?? null,
+    cause: gapOf(row) || null,
     remark: row.remark ?? null,
     marks: mark && { passed: mark.passed, total: mark.total },
     extra: mark && mark.extra,
     coverage: mark && {
+      depth: row.depth ?? 1,
       runs: mark.runs,
       steps: mark.steps,
       reached: mark.reached,
@@ -150,10 +151,10 @@ function entryOf(row) {
       never_ran: mark.linesNotRun.map(placeOf),
     },
     figures: mark ? figuresOf(row) : [],
-    checks: (mark ? checksOf(row) : []).map(({ check, verdict, failure, isExtra }) => ({
+    checks: (row.verdicts ? checksOf(row) : []).map(({ check, verdict, failure, isExtra }) => ({
       name: check.name,
       extra: isExtra,
-      result: verdict?.passed ? "passes" : failure ? "fails" : "not run",
+      result: verdict?.passed ? "passes" : failure ? "fails" : verdict?.undecided ? "undecided" : "not run",
       failure: failure ?? null,
       place: verdict?.failure?.line ? placeOf(verdict.failure.line) : null,
     })),

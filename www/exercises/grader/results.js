@@ -1,6 +1,6 @@
 // What the verdicts of a row come to. All reports take their words and figures from here.
 import { syntaxErrorOf } from "../judge/faults.js";
-import { isExtra, summaryOf } from "../judge/stages.js";
+import { depthWords, isExtra, summaryOf, undecided, undecidedWords } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
 import { escapeControls } from "../../lib/text.js";
 import { withPlaces } from "../runtime/bundle.js";
@@ -8,6 +8,7 @@ import { withPlaces } from "../runtime/bundle.js";
 /** @typedef {import("./submissions.js").Row} Row */
 
 export const WAITS = "This check runs once the quick checks pass.";
+const IN_PROGRESS = "The grader has not finished this submission.";
 
 /** @param {string} text @param {number} length */
 const cut = (text, length) => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
@@ -53,9 +54,18 @@ export function checksOf({ exercise, verdicts = [], code = "" }) {
   });
 }
 
-/** Returns null for a row without a mark. @param {Row} row */
-export const markOf = ({ exercise, verdicts, problem }) =>
-  exercise && verdicts && !problem ? summaryOf(exercise, verdicts) : null;
+/** Returns null for a row without a mark. A mark needs all checks that count to pass, or one to fail. @param {Row} row */
+export function markOf({ exercise, verdicts, problem }) {
+  const summary = exercise && verdicts && !problem ? summaryOf(exercise, verdicts) : null;
+  return summary?.isDecided ? summary : null;
+}
+
+/** Why a row has no mark, or why some checks that count have no result. Otherwise "". @param {Row} row */
+export function gapOf(row) {
+  if (row.problem) return row.problem;
+  const counting = checksOf(row).filter(({ isExtra }) => !isExtra);
+  return undecidedWords(counting.map(({ check, verdict }) => verdict ?? undecided(check, IN_PROGRESS)));
+}
 
 /** @param {Row} row */
 export function resultOf(row) {
@@ -71,22 +81,20 @@ export const figuresOf = ({ verdicts = [] }) => verdicts.flatMap(({ figures }) =
 export function noteOf(row) {
   const mark = markOf(row);
   const failed = checksOf(row).find(({ failure, isExtra }) => failure && !isExtra);
-  const isWaiting = !mark && row.code !== undefined;
-  const first =
-    row.problem ??
-    (isWaiting
-      ? "The grader has not finished this submission."
-      : failed && `${failed.check.name}: ${failed.failure}`);
+  const extras = checksOf(row).flatMap(({ verdict, isExtra }) => (isExtra && verdict) || []);
   const skipped = checksOf(row).filter(({ verdict, isExtra }) => verdict?.skipped && !isExtra).length;
   const parts = [
     row.isLate && !row.isMinor && "Handed in late.",
-    first,
+    gapOf(row),
+    mark && failed && `${failed.check.name}: ${failed.failure}`,
+    mark?.isDone && row.depth && depthWords(row.depth),
     row.remark,
     mark &&
       failed &&
       skipped > 0 &&
       `${counted(skipped, "deep check")} did not run, since a quick one fails.`,
     mark && mark.extra.total > 0 && `Extra: ${mark.extra.passed} of ${counted(mark.extra.total, "check")}.`,
+    mark?.isDone && undecidedWords(extras, "extra check"),
     mark?.isDone && coverageWords(mark),
     ...(mark ? figuresOf(row).map((text) => text.replace(/\.?$/, ".")) : []),
   ];

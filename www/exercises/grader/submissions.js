@@ -26,6 +26,7 @@ import { chooseWorks, worksIn } from "./works.js";
  * @property {boolean} [isMissing] the student has handed in nothing for this exercise
  * @property {string[]} [more] further files with the same problem
  * @property {Verdict[]} [verdicts]
+ * @property {number} [depth] the share of the deep search, if SYNOD_DEPTH has cut it
  */
 /** @typedef {import("./works.js").Course} Course */
 

@@ -14,9 +14,13 @@ const START_MS = 120_000;
 const ANSWER_LENGTH_MAX = 100_000_000;
 const HEAP_MB = 1024;
 const ENDED = "The code has ended the process that ran it.";
+/** A crash of the process has other signals, such as SIGABRT when its heap is full. */
+const FROM_OUTSIDE = ["SIGHUP", "SIGINT", "SIGTERM", "SIGKILL"];
 
 /** The error of a task whose process has ended because of the learner's code. */
 export class Stopped extends Error {}
+/** The error of a task that has ended for a reason that says nothing about the learner's code. */
+export class Interrupted extends Error {}
 
 /** @type {Set<Subprocess>} */
 const running = new Set();
@@ -32,6 +36,8 @@ export class Subprocess {
   #text = "";
   #stderr = "";
   #isReady = false;
+  /** Why the process has ended. @type {Error | null} */
+  #end = null;
   #child;
   #channel;
   #watchdog;
@@ -54,15 +60,22 @@ export class Subprocess {
       },
     );
     running.add(this);
-    this.#watchdog = new Watchdog(this.#child.pid, () => this.stop(ENDLESS));
+    const silence =
+      role === "examiner" ? new Interrupted("The examiner has stopped responding.") : new Stopped(ENDLESS);
+    this.#watchdog = new Watchdog(this.pid, () => this.stop(silence));
     this.#channel = /** @type {import("node:net").Socket} */ (this.#child.stdio[3]);
     this.#channel.setEncoding("utf8").on("data", (text) => this.#hear(String(text)));
     this.#channel.on("error", () => {}); // the event "close" follows
     this.#child.stderr?.on("data", (text) => (this.#stderr = `${this.#stderr}${text}`.slice(0, 1000)));
-    for (const event of ["close", "error"]) this.#child.on(event, () => this.stop(ENDED));
+    this.#child.on("error", () => this.stop());
+    this.#child.on("close", (_, signal) => this.stop(endOf(role, signal)));
     /** Resolves when the process can take tasks. */
     this.ready = this.#answer();
     this.ready.catch(() => {}); // `ask` reports the error
+  }
+
+  get pid() {
+    return this.#child.pid;
   }
 
   get isRunning() {
@@ -72,20 +85,21 @@ export class Subprocess {
   /** Runs one task at a time. @param {object} given */
   async ask(given) {
     await this.ready;
-    if (!this.isRunning) throw new Stopped(ENDED);
+    if (this.#end) throw this.#end;
     this.#channel.write(`${JSON.stringify(given)}\n`);
     return this.#answer();
   }
 
-  /** @param {string} [why] */
-  stop(why = ENDED) {
+  /** @param {Error} [why] the error of the task in progress */
+  stop(why = new Stopped(ENDED)) {
     if (!running.delete(this)) return;
     this.#watchdog.stop();
     this.#child.kill("SIGKILL");
     this.#channel.destroy();
-    this.#task?.failed(
-      this.#isReady ? new Stopped(why) : new Error(`The grader could not start a process. ${this.#stderr}`),
-    );
+    this.#end = this.#isReady
+      ? why
+      : new Interrupted(`The grader could not start a process. ${this.#stderr}`);
+    this.#task?.failed(this.#end);
   }
 
   /** @returns {Promise<unknown>} */
@@ -103,7 +117,8 @@ export class Subprocess {
     const parts = text.split("\n");
     for (const [place, part] of parts.entries()) {
       this.#text += part;
-      if (this.#text.length > ANSWER_LENGTH_MAX) return this.stop("The nodes have sent too much data.");
+      if (this.#text.length > ANSWER_LENGTH_MAX)
+        return this.stop(new Stopped("The nodes have sent too much data."));
       if (place === parts.length - 1) break;
       if (this.#text) this.#take(this.#text);
       this.#text = "";
@@ -125,6 +140,13 @@ export class Subprocess {
       task?.failed(/** @type {Error} */ (error));
     }
   }
+}
+
+/** Why a process has ended by itself. @param {"examiner" | "recorder"} role @param {string | null} signal */
+function endOf(role, signal) {
+  if (signal && FROM_OUTSIDE.includes(signal))
+    return new Interrupted(`A process of the grader was killed (${signal}), perhaps for lack of memory.`);
+  return role === "examiner" ? new Interrupted("The examiner has crashed.") : new Stopped(ENDED);
 }
 
 /** Pyodide's folder, and its standard library. A checkout has the npm package, and the installed package has the page's copy. */

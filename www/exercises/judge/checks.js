@@ -13,6 +13,7 @@ import { runTrial } from "./trial.js";
  * @property {string} name
  * @property {boolean} passed
  * @property {boolean} [skipped] a deep check has not run, because a quick one fails
+ * @property {string} [undecided] why the check has no result, though the code is not to blame
  * @property {Failure} [failure]
  * @property {CodeScenario} [scenario] the run that fails
  * @property {import("./search/plan.js").Plan} [plan] the plan of that run, if a search has found it
@@ -34,6 +35,7 @@ import { runTrial } from "./trial.js";
 /**
  * @typedef {object} CheckOptions
  * @property {(progress: Progress) => void} [onProgress] called after each run
+ * @property {(failure: Failure) => void} [onFind] called when a search has found a failure, before it shrinks the run
  * @property {boolean} [shrinks] whether a search shrinks what it finds; true by default
  */
 /**

@@ -1,5 +1,7 @@
 // The stages of an exercise's checks: quick ones, deep ones, and those of extra parts. Also what their verdicts add up to.
 
+import { counted } from "../../lib/format.js";
+
 /** Whether a check changes neither the marks nor whether the exercise is done. @param {Exercise} exercise @param {Check} check */
 export const isExtra = ({ tasks = [] }, { extra, part = 0 }) => Boolean(extra ?? tasks[part - 1]?.extra);
 
@@ -25,6 +27,29 @@ const hasPassed = (check, verdicts) => verdicts.some(({ name, passed }) => passe
 
 /** The verdict of a deep check that may not run. @param {Check} check @returns {Verdict} */
 export const skipped = ({ name }) => ({ name, passed: false, skipped: true });
+
+/** The verdict of a check that has neither passed nor failed. @param {Check} check @param {string} why @returns {Verdict} */
+export const undecided = ({ name }, why) => ({ name, passed: false, undecided: why });
+
+/**
+ * The verdict of a deep check that may not run. If it waits only for undecided checks, it is undecided too.
+ * @param {Exercise} exercise @param {Check} check @param {Verdict[]} verdicts
+ */
+export function notRun(exercise, check, verdicts) {
+  const why = verdicts.find((it) => it.undecided)?.undecided;
+  const atBest = verdicts.map((it) => ({ ...it, passed: !it.failure }));
+  return why && mayRun(exercise, check, atBest) ? undecided(check, why) : skipped(check);
+}
+
+/** Says why some checks have no result, or returns "". @param {Verdict[]} verdicts @param {string} [noun] */
+export function undecidedWords(verdicts, noun = "check") {
+  const open = verdicts.filter((it) => it.undecided);
+  if (open.length === 0) return "";
+  return `${open[0].undecided} So ${counted(open.length, noun)} ${open.length === 1 ? "has" : "have"} no result.`;
+}
+
+/** @param {number} depth below 1 */
+export const depthWords = (depth) => `SYNOD_DEPTH has cut the deep search to ${depth} of its usual length.`;
 
 /** Scales the budgets of an exercise's searches. @param {Exercise} exercise @param {number} depth 1 leaves them as they are @returns {Exercise} */
 export function withDepth(exercise, depth) {
@@ -59,8 +84,12 @@ export function summaryOf(exercise, verdicts) {
   const reached = new Set(coverages.flatMap((it) => it.reached ?? []));
   const missed = new Set(coverages.flatMap((it) => it.missed ?? []).filter((name) => !reached.has(name)));
   const { passed, total } = countOf(false);
+  const hasFailed = (/** @type {Check} */ check) =>
+    !isExtra(exercise, check) && verdicts.some(({ name, failure }) => failure && name === check.name);
   return {
     isDone: passed === total,
+    /** Whether the open checks can no longer change `isDone`. */
+    isDecided: passed === total || exercise.checks.some(hasFailed),
     passed,
     total,
     extra: countOf(true),

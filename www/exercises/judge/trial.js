@@ -45,6 +45,7 @@ const ANSWERS = {
   progress: "The change stalls the cluster.",
   limit: "The change stalls the cluster.",
 };
+const TOO_HARD = "The answers of one run have too many possible orders, so Synod cannot tell if one fits.";
 /** In a budget, the start of a node counts as so many steps. */
 const START_STEPS = 10;
 /** A failing run of a search ends so long after its broken rule, in milliseconds. */
@@ -56,7 +57,7 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
   const { hunt } = exercise;
   const planned = plan && { scenario: clusterOf(strategyOf(String(check.search), hunt), plan) };
   const draft = draftOf(exercise, { ...check, ...planned }, language, code, plan?.seed ?? seed);
-  const { report, scenario, failure, harm, reached } =
+  const { report, scenario, failure, harm, reached, isUndecided } =
     check.judges && plan
       ? judgeOutcome(run, draft, attempt, plan)
       : judgeRun(run, draft, check, {
@@ -64,6 +65,7 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
           showsHarm: plan !== undefined,
           ...(plan && { play: { search: check.search, hunt, plan }, reference: referenceOf(attempt) }),
         });
+  if (isUndecided) throw new Error(TOO_HARD);
   const states = report?.states ?? [];
   const steps = Math.max(0, states.length - 1);
   const starts = states.filter(({ input }) => input.start).length;
@@ -172,7 +174,7 @@ function figuresOf({ expect }, report, scenario) {
  * @param {boolean} [how.showsHarm] whether a broken rule's text goes on with its harm
  * @param {import("./runner.js").Play} [how.play]
  * @param {{ language: Language, code: string }} [how.reference] code whose answers in the same run are expected
- * @returns {{ report?: Report, scenario: CodeScenario, failure: Failure | null, symptom?: Symptom | null, harm?: Symptom, reached: import("./search/live-run.js").Reached[] }}
+ * @returns {{ report?: Report, scenario: CodeScenario, failure: Failure | null, symptom?: Symptom | null, harm?: Symptom, isUndecided?: boolean, reached: import("./search/live-run.js").Reached[] }}
  */
 export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, play, reference } = {}) {
   /** @type {Report} */
@@ -194,7 +196,10 @@ export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, pla
     if (!symptom && played?.trouble) throw played.trouble;
     const failure =
       symptom && explainSymptom({ ...symptom, rule: symptom.rule ?? demands }, found, watcher, code);
-    return { ...found, failure };
+    // The search for an order of the answers has a budget.
+    const isUndecided =
+      !symptom && judged.linearizable && Boolean(report.model) && report.linearizable === null;
+    return { ...found, failure, isUndecided };
   }
   const failure = explainBroken(broken, states, code);
   if (!symptom || report.isUnfinished) return { ...found, failure };

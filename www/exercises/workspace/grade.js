@@ -81,7 +81,7 @@ async function gradeFile(args) {
       throw new Error(`--port needs a whole number from 0 to 65535, not “${values.port}”.`);
     process.env.PORT = values.port;
   }
-  const { seconds } = limitsOf(values);
+  const { seconds, jobs = availableParallelism() } = limitsOf(values);
   const page = values.page === undefined ? undefined : pageAddress(values.page);
   const course = await readCourse(values.exercises, values.exercise ?? []);
   const sources = readSources(path, course);
@@ -106,7 +106,7 @@ async function gradeFile(args) {
       : serverOf(storeIn(folder));
   const site = { address: server.address, isShort: !page && Boolean(terminal.isLive || json) };
   const settings = { checks, site, terminal };
-  const newGrader = () => new Grader({ seconds, cores: availableParallelism() });
+  const newGrader = () => new Grader({ seconds, cores: jobs });
   if (watch) await new Watcher(path, course, settings, newGrader).run();
   const grader = newGrader();
   const works = await gradeRound(grader, sources, settings).finally(() => grader.stop());
@@ -115,7 +115,11 @@ async function gradeFile(args) {
   const advice = `Links play while this runs: ${serveCommand(folder, site.address)}`;
   if (linked.length > 0) terminal.print([advice]);
   for (const check of linked) check.report += `\n${advice}`;
+  const undecided = works.find((work) => work.undecided)?.undecided;
+  // A test runner would skip the open checks, and end with success. It reports an error of the grader.
+  if (undecided && json) throw new Error(`There is no verdict. ${undecided}`);
   if (json) console.log(JSON.stringify(works));
+  if (undecided) return 2;
   return works.every(({ passed }) => passed) ? 0 : 1;
 }
 

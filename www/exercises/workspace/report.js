@@ -1,7 +1,7 @@
 // The lines that tell a learner about checks, failures and success.
 import { syntaxErrorOf } from "../judge/faults.js";
 import { MISSES, MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
-import { isExtra, requirementsOf, summaryOf } from "../judge/stages.js";
+import { depthWords, isExtra, requirementsOf, summaryOf, undecidedWords } from "../judge/stages.js";
 import { counted, inMs, listed } from "../../lib/format.js";
 
 /** @typedef {import("./terminal.js").Line} Line */
@@ -26,18 +26,18 @@ export function headingOf({ exercise, language }) {
 const nameOf = (exercise, check) =>
   [check.name, check.deep && "(deep)", isExtra(exercise, check) && "(extra)"].filter(Boolean).join(" ");
 
-/** The result as `--for-tests` names it. There, a check that could not finish fails. @param {Verdict} verdict */
-export const resultOf = ({ passed, skipped }) => (passed ? "passes" : skipped ? "not run" : "fails");
+/** The result as `--for-tests` names it. There, code that hangs fails. @param {Verdict} verdict */
+export const resultOf = ({ passed, failure }) => (passed ? "passes" : failure ? "fails" : "not run");
 
 /** @param {Exercise} exercise @param {Check} check @param {Verdict} verdict @returns {Line} */
 export function verdictLine(exercise, check, verdict) {
   const isUnfinished = verdict.failure?.unfinished;
-  const result = isUnfinished ? "not finished" : resultOf(verdict);
+  const result = isUnfinished ? "not finished" : verdict.undecided ? "undecided" : resultOf(verdict);
   const style = verdict.passed
     ? "good"
     : verdict.skipped
       ? "soft"
-      : isUnfinished || isExtra(exercise, check)
+      : isUnfinished || verdict.undecided || isExtra(exercise, check)
         ? "warning"
         : "bad";
   return [
@@ -126,19 +126,23 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
   const sentence = (/** @type {unknown} */ isWanted, /** @type {string} */ text) =>
     isWanted ? [[text]] : [];
   if (syntaxErrorOf(first?.failure)) return [[["bad", `${exercise.title}: ${tally}.`]]];
+  const gap = undecidedWords(main);
+  if (gap && !first) return [[["warning", `${exercise.title}: no verdict.`], ` ${gap}`]];
   if (passed < main.length)
     return [
       [["bad", `${exercise.title}: ${tally}.`]],
+      ...sentence(gap, gap),
       ...sentence(
         main.some(({ skipped }) => skipped),
         "The deep checks run once the quick ones pass.",
       ),
       ...sentence(
         unfinished > 0,
-        `${counted(unfinished, "check")} did not finish. Slow code can cause that, and so can a busy machine.`,
+        `${counted(unfinished, "check")} did not finish. Look for an endless loop, or for slow code.`,
       ),
       ...sentence(first, `Begin with “${first?.name}”, at ${source.place(first?.failure?.line)}`),
     ];
+  const extraGap = undecidedWords(verdicts, "extra check");
   return [
     isChoice
       ? [["good", `${exercise.title}: ${tally}.`], " The others have not run."]
@@ -148,14 +152,12 @@ export function summaryLines(source, verdicts, { isChoice, depth }) {
       !isChoice && extra.total > 0,
       `Extra parts: ${extra.passed} of ${counted(extra.total, "check")} passed.`,
     ),
+    ...sentence(extraGap, extraGap),
     ...sentence(
       isChoice,
       `The checks have played ${counted(runs, "run")}, with ${counted(steps, "step")} of your nodes.`,
     ),
-    ...sentence(
-      depth < 1 && reached.length > 0,
-      `SYNOD_DEPTH has cut the deep search to ${depth} of its usual length.`,
-    ),
+    ...sentence(depth < 1 && reached.length + missed.length > 0, depthWords(depth)),
     ...section("Coverage goals reached:", reached),
     ...section("Coverage goals not reached:", missed),
     ...(isChoice ? [] : sentence(linesNotRun.length === 0, "Every line of your code has run.")),

@@ -1,6 +1,6 @@
 // Grades one work once, and prints each verdict as it comes.
 import { repetitionOf, syntaxErrorOf, unwrittenIn } from "../judge/faults.js";
-import { isExtra, skipped } from "../judge/stages.js";
+import { isExtra, skipped, undecidedWords } from "../judge/stages.js";
 import { withPlaces } from "../runtime/bundle.js";
 import { Failures } from "./failures.js";
 import { failureLines, headingOf, resultOf, summaryLines, verdictLine } from "./report.js";
@@ -133,10 +133,12 @@ async function gradeWork(grader, source, only, { terminal, site }, { signal, onV
   const checks = verdicts.map((verdict) => ({
     ...describeCheck(exercise, checkOf(verdict.name)),
     result: resultOf(verdict),
-    report: reports.get(verdict.name),
+    report: verdict.undecided ?? reports.get(verdict.name),
   }));
-  const passed = checks.every(({ result, extra }) => result === "passes" || (extra && !only));
-  return { exercise: exercise.id, passed, checks };
+  const counting = verdicts.filter(({ name }) => only || !isExtra(exercise, checkOf(name)));
+  const passed = counting.every((it) => it.passed);
+  const undecided = counting.some(({ failure }) => failure) ? "" : undecidedWords(counting);
+  return { exercise: exercise.id, passed, ...(undecided && { undecided }), depth: grader.depth, checks };
 }
 
 /** @param {Exercise} exercise @param {Check} check */

@@ -46,7 +46,7 @@ const SHRINK_RUNS_MAX = 200;
  * @param {import("../checks.js").CheckOptions} options
  * @returns {Procedure<{ find: Find | null, reached: string[], missed: string[] }>}
  */
-export function* search({ exercise, check }, seed, tally, { shrinks = true, onProgress }) {
+export function* search({ exercise, check }, seed, tally, { shrinks = true, onProgress, onFind }) {
   const strategy = strategyOf(String(check.search), exercise.hunt);
   const { harmSetup, outcomeSetup = harmSetup } = strategy;
   const setups = check.judges && harmSetup && outcomeSetup && [strategy.setup, harmSetup, outcomeSetup];
@@ -77,6 +77,7 @@ export function* search({ exercise, check }, seed, tally, { shrinks = true, onPr
   const reached = strategy.situations.filter((name) => corpus.has(name));
   const missed = strategy.situations.filter((name) => !corpus.has(name));
   if (!find || find.outcome.failure?.unfinished) return { find, reached, missed };
+  onFind?.(/** @type {Failure} */ (find.outcome.failure));
   if (shrinks) {
     const share = check.judges ? 0 : EXTRA_SHARE * (check.steps ?? tally.work);
     const onRun = () => report("shrinking");

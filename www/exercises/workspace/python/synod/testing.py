@@ -40,13 +40,13 @@ def checks_of(file: str, exercise: str) -> Callable[..., None]:
     @pytest.mark.parametrize("check", ["can be graded"] if isinstance(listed, str) else [it["name"] for it in listed])
     def test(check: str, request: Any) -> None:
         if not path.exists():
-            pytest.skip(f"There is no file {file}.")
+            pytest.fail(f"There is no file {file}. If you do not need it, remove its line from the tests.", pytrace=False)
         found = listed if isinstance(listed, str) else verdicts(request.session)
         if isinstance(found, str):
             pytest.fail(found, pytrace=False)
         verdict = next(it for it in found if it["name"] == check)
         if verdict["result"] == "not run":
-            pytest.skip("This deep check runs once the quick checks pass.")
+            pytest.skip(verdict.get("report") or "This deep check runs once the quick checks pass.")
         if verdict["result"] == "fails" and verdict["extra"]:
             pytest.xfail(verdict["report"])
         if verdict["result"] == "fails":
