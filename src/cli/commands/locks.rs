@@ -33,6 +33,7 @@ mod processes;
 mod signals;
 mod status;
 mod watch;
+mod workers;
 
 use self::client::Client;
 use self::cluster::{Cluster, DEFAULT_NODES, NODES_VARIABLE, SECRET_VARIABLE};

@@ -10,6 +10,7 @@ mod run;
 mod signals;
 mod slow;
 mod stalls;
+mod workers;
 
 use super::{PROGRAM, command};
 use serde_json::{Value, json};

@@ -45,6 +45,13 @@ impl Processes {
         self.get(id).map_or(&[], Process::environ)
     }
 
+    /// Asks for the programs, arguments and variables of these processes. An `exec` may have changed them.
+    pub fn describe(&mut self, ids: &[Pid]) {
+        let fields = ProcessRefreshKind::nothing().without_tasks().with_exe(UpdateKind::Always);
+        let fields = fields.with_cmd(UpdateKind::Always).with_environ(UpdateKind::Always);
+        self.system.refresh_processes_specifics(ProcessesToUpdate::Some(ids), true, fields);
+    }
+
     /// What is known of a process, without asking again.
     pub fn get(&self, id: Pid) -> Option<&Process> {
         self.system.process(id)

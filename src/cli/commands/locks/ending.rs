@@ -13,16 +13,17 @@
 //! A process that has had the signal with its process group does not get it again. A signal that `run` was started to ignore
 //! stays ignored, also by the command.
 //!
-//! A command that ends by itself has finished its work, and may leave a daemon behind. One that a signal ends may leave workers
-//! that still write, as `sh -c 'worker & wait'` does after Ctrl+C. So these keep the lock for five seconds, and are then
-//! killed. A command that catches the signal and cleans up looks like one that ends by itself, however long it takes. So
-//! each end counts as caused by a signal once the work has been asked to end.
+//! A command that ends by itself may leave workers, and these keep the lock as long as they run (`workers.rs`). One that a
+//! signal ends may leave workers that nobody stops, as `sh -c 'worker & wait'` does after Ctrl+C. So all its descendants keep
+//! the lock for five seconds, and are then killed. A command that catches the signal and cleans up looks like one that ends
+//! by itself, however long it takes. So each end counts as caused by a signal once the work has been asked to end.
 
 use super::super::console;
 use super::descent::reap;
 use super::log::log;
 use super::processes::{CHECK_PAUSE, Reach, Tree};
 use super::signals::Signals;
+use super::workers::await_workers;
 use std::fs::File;
 use std::io::{self, IsTerminal};
 use std::process::ExitStatus;
@@ -48,29 +49,37 @@ fn rule(signal: Signal, has_terminal: bool) -> (Signal, Reach, bool) {
     }
 }
 
-/// Passes signals on until the work has ended. Returns the command's status.
+/// Passes signals on until the work has ended. Returns the exit code.
 pub async fn await_end(
     child: &mut Child,
     tree: &mut Tree,
     signals: &mut Signals,
-) -> io::Result<ExitStatus> {
+    lock: &str,
+) -> io::Result<u8> {
     // Ctrl+C also reaches a command whose streams are all redirected.
     let has_terminal = io::stdin().is_terminal()
         || console::stderr_is_terminal()
         || File::open("/dev/tty").is_ok();
     let (mut is_asked, mut terminated, mut ended) = (false, None::<Instant>, None);
+    let mut interrupted = None;
     loop {
         let spared = [child.id(), tree.watchdog, tree.witness];
-        let (received, _) = tokio::select! {
+        let (received, code) = tokio::select! {
             biased;
             signal = signals.next() => signal,
-            status = await_work(child, tree, is_asked, &mut ended) => return status,
+            status = await_work(child, tree, lock, is_asked, &mut ended) => {
+                return status.map(|status| interrupted.unwrap_or(code_of(status)));
+            }
             () = reap(spared) => continue,
         };
         let is_late = terminated.map(|first| first.elapsed() > REPEAT_MAX);
+        let (signal, reach, asks) = rule(received, has_terminal);
+        // The command has ended before this signal, so its code would hide that the workers were stopped.
+        if asks && !is_asked && ended.is_none() && child.id().is_none() {
+            interrupted = Some(code);
+        }
         let group_has_it = signals.has_reached_group().await;
         tree.witness = signals.witness();
-        let (signal, reach, asks) = rule(received, has_terminal);
         is_asked |= asks;
         match is_late.filter(|_| signal == Signal::Term) {
             None => drop(tree.pass(signal, reach, group_has_it && signal == received)),
@@ -82,17 +91,22 @@ pub async fn await_end(
     }
 }
 
-/// Each signal interrupts this wait, so the caller keeps the time at which the command has `ended`.
+/// Each signal interrupts this wait, so the caller keeps the time at which the command has `ended` because of one.
 async fn await_work(
     child: &mut Child,
     tree: &mut Tree,
+    lock: &str,
     is_asked: bool,
     ended: &mut Option<Instant>,
 ) -> io::Result<ExitStatus> {
     let status = child.wait().await?;
-    let mut deadline = Some(*ended.get_or_insert_with(Instant::now) + CLEANUP_MAX);
     // A command has no code if a signal has ended it.
-    while (is_asked || status.code().is_none()) && !tree.is_empty() {
+    if !is_asked && status.code().is_some() {
+        await_workers(tree, lock).await;
+        return Ok(status);
+    }
+    let mut deadline = Some(*ended.get_or_insert_with(Instant::now) + CLEANUP_MAX);
+    while !tree.is_empty() {
         if deadline.take_if(|at| *at < Instant::now()).is_some() {
             kill(tree);
         }
@@ -105,4 +119,13 @@ fn kill(tree: &mut Tree) {
     if let Err(failure) = tree.kill() {
         log(&format!("synod: {failure}, so the lock stays held"));
     }
+}
+
+/// The exit code as a shell reports it.
+fn code_of(status: ExitStatus) -> u8 {
+    #[cfg(unix)]
+    if let Some(signal) = std::os::unix::process::ExitStatusExt::signal(&status) {
+        return 128 + signal as u8;
+    }
+    status.code().and_then(|code| u8::try_from(code).ok()).unwrap_or(u8::MAX)
 }

@@ -10,7 +10,6 @@ use super::processes::{CLIENT_VARIABLE, MARKS_VARIABLE, Tree, Watchdog};
 use super::signals::Signals;
 use std::ffi::OsString;
 use std::io::{self, ErrorKind};
-use std::process::ExitStatus;
 use std::time::Duration;
 use tokio::process::Child;
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
@@ -128,14 +127,15 @@ impl Holder {
             }
         };
         child.id().and_then(|id| tree.plant(id)).inspect(|root| watchdog.watch(*root));
+        let lock = self.wish.lock.clone();
         let cause = tokio::select! {
             // After a pause of this process, the command may have run on without the lock.
             biased;
             cause = self.renew(token, &mut since) => cause,
-            status = await_end(&mut child, &mut tree, signals) => {
+            code = await_end(&mut child, &mut tree, signals, &lock) => {
                 watchdog.dismiss();
                 self.release(token).await;
-                return Ok(status.map_or(CANNOT_START, code_of));
+                return Ok(code.unwrap_or(CANNOT_START));
             }
         };
         // The service may have ended the lease long before that is due.
@@ -145,7 +145,7 @@ impl Holder {
             Ok(0) => "the command may have finished without it".to_owned(),
             Ok(_) => "stopped the command".to_owned(),
         };
-        Err(Failure(LOST, format!("lost the lock {}, and {outcome}: {cause}", self.wish.lock)))
+        Err(Failure(LOST, format!("lost the lock {lock}, and {outcome}: {cause}")))
     }
 
     /// Renews the lease until that fails. Returns the cause while a fifth of the lease is left to stop the command.
@@ -197,13 +197,4 @@ fn start(words: &[&OsString], client: &str, token: u64) -> Result<Child, Failure
         .env(CLIENT_VARIABLE, client)
         .env(MARKS_VARIABLE, format!("{outer} {client}").trim_start());
     command.spawn().map_err(failure)
-}
-
-/// The exit code as a shell reports it.
-fn code_of(status: ExitStatus) -> u8 {
-    #[cfg(unix)]
-    if let Some(signal) = std::os::unix::process::ExitStatusExt::signal(&status) {
-        return 128 + signal as u8;
-    }
-    status.code().and_then(|code| u8::try_from(code).ok()).unwrap_or(u8::MAX)
 }

@@ -86,6 +86,19 @@ impl Tree {
         self.running().is_empty()
     }
 
+    /// The members that have not ended, with their programs, arguments and variables.
+    pub fn described(&mut self) -> Vec<&Process> {
+        let ids = Vec::from_iter(self.running().into_iter().map(Process::pid));
+        self.processes.describe(&ids);
+        ids.into_iter().filter_map(|id| self.processes.get(id)).collect()
+    }
+
+    /// Whether there is an orphan that the last search has missed.
+    pub fn has_new_orphans(&mut self) -> bool {
+        self.processes.scan();
+        self.orphans().into_iter().any(|id| self.processes.start_of(id).is_some())
+    }
+
     /// Sends a signal to the processes within `reach` that have not had it. Returns the number of all that run.
     pub fn pass(&mut self, signal: Signal, reach: Reach, group_has_it: bool) -> usize {
         let root = self.root.filter(|(id, start)| self.processes.start_of(*id) == Some(*start));
@@ -256,7 +269,7 @@ fn next_parent(ended: Option<u32>) -> u32 {
 }
 
 /// Whether a process is in the session of this one, and whether it is in its process group.
-fn kinship(process: &Process) -> (bool, bool) {
+pub fn kinship(process: &Process) -> (bool, bool) {
     #[cfg(unix)]
     {
         use nix::unistd::{Pid, getpgid, getsid};
