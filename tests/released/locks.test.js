@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
+import { copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { request } from "node:http";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
@@ -14,7 +15,7 @@ const PROGRAM = await findProgram();
 const RELEASE = "4fefe6d5";
 const LIMIT = { timeout: 180_000 };
 
-async function startCluster(t, { data, secret = "" }, release = RELEASE) {
+async function startCluster(t, { data, secret = "", prepare }, release = RELEASE) {
   const nodes = [];
   t.after(async () => {
     const running = nodes.filter(({ child }) => !child.killed).map(({ address }) => address);
@@ -26,6 +27,7 @@ async function startCluster(t, { data, secret = "" }, release = RELEASE) {
   });
   const cwd = join(copyOf(t, release), "locks");
   if (data) execFileSync("tar", ["-xzf", data], { cwd });
+  prepare?.(cwd);
   const addresses = (await Promise.all([0, 1, 2].map(freePort))).map((port) => `127.0.0.1:${port}`);
   const env = { ...process.env, SYNOD_LOCKS_NODES: addresses.join(","), SYNOD_LOCKS_SECRET: secret };
   for (const [id, address] of addresses.entries()) {
@@ -102,6 +104,25 @@ for (const [release, file] of [
       assert.deepEqual([step.note, status, withKeysOf(expected, body)], [step.note, step.status, expected]);
     }
   });
+
+test("one journal of 8caf3ed1 gives its grants to two empty nodes", LIMIT, async (t) => {
+  const { data, steps } = readJson("8caf3ed1", "locks/stored.json");
+  const prepare = (cwd) => [0, 1].forEach((id) => rmSync(join(cwd, `data/node-${id}.journal`)));
+  const { nodes } = await startCluster(t, { data, prepare }, "8caf3ed1");
+  const { response } = steps[0];
+  assert.deepEqual(withKeysOf(response, (await call(t, nodes[0].address, steps[0])).body), response);
+});
+
+test("the copy that a node of 88185d29 has kept gives its lost grant", LIMIT, async (t) => {
+  const prepare = (cwd) => {
+    mkdirSync(join(cwd, "data"));
+    copyFileSync(join(cwd, "node-1.bf156298.copy"), join(cwd, "data/node-1.journal"));
+  };
+  const { nodes } = await startCluster(t, { prepare }, "88185d29");
+  const { body } = await call(t, nodes[0].address, { request: "GET /status" });
+  const holders = [{ client: "writer", mode: "exclusive", token: 6 }];
+  assert.deepEqual(body.locks, [{ lock: "printer", holders, queue: [] }]);
+});
 
 test("`run` and `status` work on the released journals", LIMIT, async (t) => {
   const stored = readJson(RELEASE, "locks/stored.json");

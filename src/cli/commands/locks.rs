@@ -28,6 +28,7 @@ mod client;
 mod cluster;
 mod descent;
 mod ending;
+mod force;
 mod holder;
 mod processes;
 mod signals;
@@ -68,7 +69,7 @@ pub fn command() -> Command {
         .subcommand_required(true)
         .arg_required_else_help(true)
         .subcommands(
-            [serve_command(), run_command(), status, watch]
+            [serve_command(), run_command(), status, watch, force_command()]
                 .map(|it| it.arg(&nodes).after_help(&secret)),
         )
         .subcommand(Command::new(WATCHDOG).hide(true).arg(Arg::new("client").required(true)))
@@ -81,6 +82,17 @@ fn serve_command() -> Command {
         .about("Starts all nodes on this machine, or one node")
         .arg(options::number("node", "NUMBER", node))
         .arg(options::path("data", data).value_name("FOLDER").value_hint(ValueHint::DirPath))
+}
+
+fn force_command() -> Command {
+    let without = options::text("without", "NUMBERS", "The missing nodes, such as 2 or 0,3")
+        .value_delimiter(',')
+        .value_parser(|text: &str| {
+            text.parse().map(NodeId).map_err(|_| "a node's number is expected")
+        });
+    Command::new("force-start")
+        .about("Makes the nodes that wait for a missing one go on without it. That can lose grants")
+        .arg(without)
 }
 
 fn run_command() -> Command {
@@ -118,6 +130,7 @@ pub fn run(args: &ArgMatches) -> ExitCode {
         Some(("serve", args)) => serve(args).map(|()| 0),
         Some(("run", args)) => hold(args),
         Some(("status", args)) => show(args).map(|()| 0),
+        Some(("force-start", args)) => force_start(args).map(|()| 0),
         Some(("watch", args)) => {
             Cluster::of(args).and_then(|it| watch::serve(Client::new(it), args)).map(|()| 0)
         }
@@ -173,6 +186,11 @@ fn hold(args: &ArgMatches) -> Result<u8, String> {
 
 fn show(args: &ArgMatches) -> Result<(), String> {
     runtime()?.block_on(status::show(Client::new(Cluster::of(args)?), args.get_flag("json")))
+}
+
+fn force_start(args: &ArgMatches) -> Result<(), String> {
+    let without = args.get_many("without").into_iter().flatten().copied().collect();
+    runtime()?.block_on(force::start(Client::new(Cluster::of(args)?), without))
 }
 
 fn runtime() -> Result<Runtime, String> {

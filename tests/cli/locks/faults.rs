@@ -72,6 +72,9 @@ fn one_command_starts_all_nodes_and_ends_them() {
     let mut log = BufReader::new(parent.0.stderr.take().unwrap());
     let line = line_with("Node 1 listens", &mut log);
     // New nodes would wait for one that is missing.
+    for id in 0..3 {
+        while cluster.api.call_at(id, "/node", &Value::Null).1["waiting"] == true {}
+    }
     cluster.api.leader();
     let id = line.trim_end_matches('.').rsplit(' ').next().unwrap();
     crate::run(crate::command("sh").args(["-c", &format!("kill -KILL {id}")]), "");

@@ -70,7 +70,7 @@ fn a_node_says_when_it_cannot_read_another() {
     cluster.start(0);
     let [own, other] = [0, 1].map(|id| cluster.api.addresses[id]);
     let mut link = TcpStream::connect(own).unwrap();
-    let upgrade = "Connection: upgrade\r\nUpgrade: synod-locks/2\r\nsynod-from: 1";
+    let upgrade = "Connection: upgrade\r\nUpgrade: synod-locks/3\r\nsynod-from: 1";
     let head = format!("{}{upgrade}\r\nsynod-nodes: {own},{other}", cluster.api.headers());
     write!(link, "GET /peer HTTP/1.1\r\n{head}\r\n\r\n{{}}\n").unwrap();
     // The node closes the link.
@@ -78,6 +78,16 @@ fn a_node_says_when_it_cannot_read_another() {
     // Another thread writes the line, so the node must live until it has come.
     let (_process, mut log) = cluster.nodes[0].take().unwrap();
     assert!(line_with("refuses node 1", &mut log).contains("unreadable"));
+}
+
+#[test]
+fn a_node_of_an_older_release_is_refused_by_name() {
+    let mut cluster = Cluster::stopped(2, "");
+    cluster.start(0);
+    let headers = cluster.api.headers() + "Upgrade: synod-locks/2\r\nsynod-from: 1\r\n";
+    assert_eq!(cluster.api.send(0, "/peer", &headers, "").unwrap().0, 403);
+    let said = line_with("Node 0 refuses node 1", &mut cluster.nodes[0].as_mut().unwrap().1);
+    assert!(said.contains("not synod-locks/2. All nodes need the same release"), "{said}");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Journals and nodes of other clusters.
 
+use super::lost_disks::force_as_told;
 use super::{Cluster, HANG_LIMIT, SECRET, line_with};
 use serde_json::{Value, json};
 use std::fs;
@@ -19,15 +20,17 @@ pub fn swap_and_repair(cluster: &mut Cluster, id: usize, journal: &[u8]) {
     assert_eq!(process.0.wait().unwrap().code(), Some(2));
 
     assert!(said.contains("may be the only file with your grants"), "{said}");
-    let [repair, status] = [1, 3].map(|place| {
-        let words = Vec::from_iter(said.split('`').nth(place).unwrap().split(' ').skip(2));
-        assert_eq!(words[1], "--nodes");
-        crate::run(&mut cluster.locks("unset SYNOD_LOCKS_NODES; cd /", &words), "")
-    });
-    assert_eq!((repair.0, status.0, status.1.matches(" term ").count()), (0, 0, 2), "{status:?}");
+    assert!(said.contains("stop them first") && said.contains("rename the file"), "{said}");
     fs::rename(&file, file.with_extension("old")).unwrap();
     cluster.start(id);
     line_with("starts empty", &mut cluster.nodes[id].as_mut().unwrap().1);
+    // The next failure must wait until the node has copied the entries.
+    let api = &cluster.api;
+    let last = api.call_at(api.leader(), "/node", &Value::Null).1["last"].as_u64();
+    let start = Instant::now();
+    while api.call_at(id, "/node", &Value::Null).1["applied"].as_u64() < last {
+        assert!(start.elapsed() < HANG_LIMIT, "node {id} does not catch up");
+    }
 }
 
 /// The journal of node `id` in a cluster that has granted two locks.
@@ -83,6 +86,7 @@ fn a_node_whose_grants_the_others_have_lost_names_a_copy_and_stops() {
     let data = cluster.folder.path().join("data");
     fs::remove_file(data.join(format!("node-{wiped}.journal"))).unwrap();
     [behind, wiped].into_iter().for_each(|id| cluster.start(id));
+    assert_eq!(force_as_told(&mut cluster, wiped, old).0, 0);
     cluster.api.acquire("bob", "b");
     cluster.signal(old, "CONT");
 
@@ -94,6 +98,7 @@ fn a_node_whose_grants_the_others_have_lost_names_a_copy_and_stops() {
     }
     assert_eq!(process.0.wait().unwrap().code(), Some(2));
     let said = line_with("stops", &mut log);
+    assert!(said.contains("stop them first") && said.contains("ann holds precious"), "{said}");
     let copy = said.split(' ').find(|word| word.ends_with(".copy")).expect(&said);
     let journal = data.join(format!("node-{old}.journal"));
     assert_eq!(fs::read(copy).unwrap(), fs::read(&journal).unwrap());

@@ -1,12 +1,16 @@
 //! `synod locks` as processes on loopback. tests/locks/host has the rules and the power cuts.
 #![expect(clippy::disallowed_types, reason = "real processes have real time")]
 
+mod chaos;
 mod clients;
 mod descendants;
 mod faults;
 mod guards;
 mod identity;
+mod lost_disks;
 mod run;
+#[path = "../../common/seeds.rs"]
+mod seeds;
 mod signals;
 mod slow;
 mod stalls;
@@ -72,6 +76,10 @@ impl Cluster {
         let mut cluster = Cluster::stopped(count, secret);
         (0..count).for_each(|id| cluster.start(id));
         cluster.api.call("/status", &Value::Null);
+        // Until then, a node may still need an answer from each other node.
+        if count > 1 {
+            cluster.await_same_entry();
+        }
         cluster
     }
 

@@ -133,10 +133,10 @@ fn a_nested_command_that_waits_for_its_parent_is_refused() {
 #[test]
 #[ignore = "slow"]
 fn a_silent_minority_does_not_stop_a_command() {
-    let mut cluster = Cluster::stopped(5, "");
+    let mut cluster = Cluster::running(5, "");
+    (0..2).for_each(|id| cluster.nodes[id] = None);
     // The system accepts connections for these, and nobody reads them.
     let _silent = [0, 1].map(|id| std::net::TcpListener::bind(cluster.api.addresses[id]).unwrap());
-    (2..5).for_each(|id| cluster.start(id));
     assert_eq!(run(&mut cluster.locks("", &["run", "--wait", "60", "a", "true"]), "").0, 0);
     assert_eq!(run(&mut cluster.locks("", &["run", "--wait", "0", "a", "true"]), "").0, 0);
 }

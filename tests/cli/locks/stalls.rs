@@ -20,18 +20,15 @@ fn nodes_work_while_nobody_reads_their_lines() {
 }
 
 #[test]
-fn a_follower_gets_the_status_from_its_leader_in_both_ways() {
+fn a_follower_gets_the_status_from_its_leader() {
     let cluster = Cluster::running(3, super::SECRET);
     let api = &cluster.api;
     api.acquire("ann", "a");
     let holder = json!({ "client": "ann", "mode": "exclusive", "token": 1 });
     let status = json!({ "locks": [{ "lock": "a", "holders": [holder], "queue": [] }] });
     let (leader, follower) = (api.leader(), (api.leader() + 1) % 3);
-    // With this header the follower uses its link, as those of 0.1.7 always do.
-    for headers in [api.headers(), api.headers() + "Synod-From: 0\r\n"] {
-        let mut tries = (0..100).flat_map(|_| api.send(follower, "/status", &headers, ""));
-        assert_eq!(tries.find(|it| it.0 != 503), Some((200, status.clone())));
-    }
+    let mut tries = (0..100).flat_map(|_| api.send(follower, "/status", &api.headers(), ""));
+    assert_eq!(tries.find(|it| it.0 != 503), Some((200, status)));
     // A follower never responds from its own table.
     let others = [leader, 3 - leader - follower];
     others.iter().for_each(|id| cluster.signal(*id, "STOP"));

@@ -19,6 +19,8 @@ pub struct State {
     /// The file that has the journal's name, and the one that has it after a power cut.
     named: Option<usize>,
     named_on_device: Option<usize>,
+    /// The marks since the last power cut. Any of them may be the one on the device.
+    marks: Vec<Vec<u8>>,
     /// After this many further operations, each one fails.
     pub fuse: Option<u64>,
     pub syncs: u64,
@@ -49,6 +51,8 @@ impl Device {
             state.named = state.named_on_device;
         }
         state.named_on_device = state.named;
+        let kept = rng.between(0, state.marks.len() as u64) as usize;
+        state.marks = state.marks.get(kept).cloned().into_iter().collect();
         let Some(File { bytes, synced }) = state.named.map(|named| &mut state.files[named]) else {
             return;
         };
@@ -60,6 +64,18 @@ impl Device {
             _ => bytes.truncate(*synced),
         }
         *synced = bytes.len();
+    }
+
+    /// A fault of the disk: the journal loses synced records, or a part of one. The first record stays.
+    pub fn cut_journal(&self, rng: &mut Draws) {
+        let state = &mut *self.0.borrow_mut();
+        let File { bytes, synced } = &mut state.files[state.named.unwrap()];
+        let ends = Vec::from_iter((1..bytes.len()).filter(|end| bytes[end - 1] == b'\n'));
+        if !ends.is_empty() {
+            *synced = ends[rng.between(0, ends.len() as u64 - 1) as usize];
+            *synced += 30 * rng.between(0, 1) as usize;
+            bytes.truncate(*synced);
+        }
     }
 
     fn operate(&self, operation: impl FnOnce(&mut State)) -> io::Result<()> {
@@ -92,6 +108,14 @@ impl Storage for Device {
             file.synced = file.bytes.len();
             state.syncs += 1;
         })
+    }
+
+    fn read_mark(&mut self) -> io::Result<Vec<u8>> {
+        Ok(self.0.borrow().marks.last().cloned().unwrap_or_default())
+    }
+
+    fn write_mark(&mut self, mark: &[u8]) -> io::Result<()> {
+        self.operate(|state| state.marks.push(mark.to_vec()))
     }
 
     fn keep_copy(&mut self) -> io::Result<String> {

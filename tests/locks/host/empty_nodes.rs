@@ -2,7 +2,7 @@
 
 use super::acquire;
 use super::device::Device;
-use super::network::{Network, TICK};
+use super::network::Network;
 use crate::common::seeds::seeds;
 use serde_json::json;
 use synod::base::NodeId;
@@ -35,7 +35,7 @@ impl Stored {
             network.request(leader, (), acquire(&lock.to_string(), &lock.to_string()));
         }
         network.settle("the first cluster");
-        assert!(!network.log.iter().any(|line| line.contains("is empty")), "{:?}", network.log);
+        assert!(!network.log.iter().any(|line| line.contains("waits for")), "{:?}", network.log);
         Stored {
             identity: network.reports()[0].cluster.clone(),
             early,
@@ -94,13 +94,14 @@ fn check(seed: u64, mix: &[Kind], good: &Stored, foreign: &Stored) {
     let mut network = start(seed, mix.iter().enumerate().map(device).collect());
     let [empties, goods, foreigners] =
         [Empty, Good, Foreign].map(|kind| mix.iter().filter(|it| **it == kind).count());
-    let wins =
-        |own: usize, other: usize| 2 * (own + if other == 0 { empties } else { 0 }) > mix.len();
+    // Empty nodes take part only if all nodes answer, and none is of another cluster.
+    let helpers = if mix.contains(&Down) || goods.min(foreigners) > 0 { 0 } else { empties };
+    let wins = |own: usize| 2 * (own + helpers) > mix.len();
     // The cluster, its locks, and the number of nodes that must stop.
     let expected = match () {
-        _ if goods > 0 && wins(goods, foreigners) => Some((&good.identity, 2, foreigners)),
-        _ if foreigners > 0 && wins(foreigners, goods) => Some((&foreign.identity, 40, goods)),
-        _ if wins(0, goods + foreigners) => Some((&None, 0, 0)),
+        _ if goods > 0 && wins(goods) => Some((&good.identity, 2, foreigners)),
+        _ if foreigners > 0 && wins(foreigners) => Some((&foreign.identity, 40, goods)),
+        _ if wins(0) => Some((&None, 0, 0)),
         _ => None,
     };
     let Some((identity, locks, losers)) = expected else {
@@ -108,16 +109,24 @@ fn check(seed: u64, mix: &[Kind], good: &Stored, foreign: &Stored) {
         assert!(!has_said(&network, "stops"), "{case}: {:?}", network.log);
         let still_empty = network.reports().iter().filter(|it| it.last == 0).count();
         assert_eq!(still_empty, empties, "{case}");
-        let is_torn = empties > 0 && goods > 0 && foreigners > 0;
+        assert_eq!(has_said(&network, "waits for"), empties > 0 && mix.contains(&Down), "{case}");
+        let is_torn = empties > 0 && goods > 0 && foreigners > 0 && !mix.contains(&Down);
         assert_eq!(has_said(&network, "different clusters"), is_torn, "{case}");
         return;
     };
+    if helpers < empties {
+        pass(&mut network, 5_000);
+        for (id, _) in mix.iter().enumerate().filter(|(_, kind)| **kind == Empty) {
+            let (replica, _) = network.nodes[id].take().unwrap();
+            assert_eq!(replica.report(false).last, 0, "{case}");
+        }
+    }
     network.settle(&case);
     let reports = network.reports();
-    assert_eq!(reports.len(), empties + goods + foreigners - losers, "{case}: {:?}", network.log);
+    assert_eq!(reports.len(), helpers + goods + foreigners - losers, "{case}: {:?}", network.log);
     assert_eq!(reports[0].lock_count, locks, "{case}");
     assert!(identity.is_none() || reports[0].cluster == *identity, "{case}");
-    assert!(empties == 0 || locks == 0 || has_said(&network, "starts no new cluster"), "{case}");
+    assert!(helpers == 0 || locks == 0 || has_said(&network, "starts no new cluster"), "{case}");
 }
 
 fn check_each_mix(good: &Stored, kinds: &[Kind], orders: u64) {
@@ -162,14 +171,15 @@ fn an_empty_node_votes_only_for_the_newest_log() {
 }
 
 #[test]
-fn an_empty_node_votes_when_the_foreign_one_has_been_stopped() {
+fn an_empty_node_votes_when_the_foreign_one_has_been_emptied() {
     let (good, foreign) = (Stored::new(1, 3, 2), Stored::new(2, 3, 3));
     let journals = [&good.journals[0], &foreign.journals[1]].map(|it| Some(Device::with(it)));
     let mut network = start(1, [&journals[..], &[Some(Device::default())]].concat());
-    pass(&mut network, 1_000);
+    pass(&mut network, 2_000);
     assert!(network.reports()[2].refusals[0].contains("different clusters"));
-    network.nodes[1] = None;
-    network.settle("without the foreign node");
+    network.devices[1] = Device::default();
+    network.start(NodeId(1)).unwrap();
+    network.settle("without the foreign journal");
     assert_eq!(network.reports()[1].cluster, good.identity);
 }
 
@@ -183,43 +193,9 @@ fn entries_that_were_seen_once_rule_out_a_new_cluster() {
     network.nodes[0] = None;
     pass(&mut network, 8_000);
     assert!(
-        network
-            .reports()
-            .iter()
-            .all(|it| it.last == 0 && it.refusals[0].contains("node 0 had entries"))
+        network.reports().iter().all(|it| it.last == 0 && it.refusals[0].contains("Start node 0"))
     );
     network.start(NodeId(0)).unwrap();
     network.settle("with the good node");
     assert_eq!(network.reports()[1].lock_count, 2);
-}
-
-/// Node 0 returns when one of the empty nodes has just been elected.
-#[test]
-fn a_late_response_still_stops_a_new_cluster() {
-    let good = Stored::new(1, 3, 2);
-    for seed in seeds(4).take(100) {
-        let mut network = start(seed, vec![None, Some(Device::default()), Some(Device::default())]);
-        let leader = loop {
-            network.now += TICK;
-            let is_elected = |id: &u16| {
-                network.step(NodeId(*id)).unwrap();
-                network.reports()[usize::from(*id) - 1].role == "leader"
-            };
-            if let Some(leader) = (1..3).find(is_elected) {
-                break NodeId(leader);
-            }
-        };
-        network.devices[0] = Device::with(&good.journals[0]);
-        network.start(NodeId(0)).unwrap();
-        while !has_said(&network, "no new cluster") {
-            network.messages.retain(|(from, ..)| *from != leader);
-            network.now += TICK;
-            [NodeId(0), NodeId(3 - leader.0)].into_iter().for_each(|id| network.step(id).unwrap());
-            assert!(network.now.0 < 60_000_000, "seed {seed}: {:?}", network.log);
-        }
-        pass(&mut network, 3_000);
-        let clusters = Vec::from_iter(network.reports().into_iter().flat_map(|it| it.cluster));
-        assert!(clusters.iter().all(|it| Some(it) == good.identity.as_ref()), "seed {seed}");
-        assert!(!has_said(&network, "Node 0 stops"), "seed {seed}: {:?}", network.log);
-    }
 }

@@ -101,10 +101,10 @@ fn other_damage_is_refused() {
 
 #[test]
 fn a_file_of_another_version_or_node_is_refused() {
-    let json = r#"{"version":3}"#;
+    let json = r#"{"version":4}"#;
     let later =
         format!("{:08x} {:08x} {json}\n", json.len() + 19, crc32fast::hash(json.as_bytes()));
-    assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 3"));
+    assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 4"));
     let seat = Seat { nodes: 3, ..ALONE };
     let refusal =
         Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1, drop).err();

@@ -2,7 +2,7 @@
 
 use super::commands::locks::command::{Command, Refusal, Response};
 use super::commands::locks::recent::{PAIRS_MAX, Recent};
-use super::network::{Network, as_of_0_1_6};
+use super::network::Network;
 use super::{acquire, grant};
 use synod::base::NodeId;
 use synod::protocol::raft::Position;
@@ -118,10 +118,9 @@ fn other_old_requests_are_admitted() {
     let mut cluster = Cluster::new();
     let commands = [acquire("ann", "b"), acquire("cat", "a"), Command::Renew(grant("ann", "a", 1))];
     let old = commands.map(|command| cluster.stall(command));
-    let (from, to, json) = cluster.stall(acquire("ann", "a"));
     cluster.take_and_release(cluster.leader, "ann");
     (0..40).for_each(|_| cluster.take_and_release(cluster.leader, "bob"));
-    for sent in old.into_iter().chain([(from, to, as_of_0_1_6(&json))]) {
+    for sent in old {
         assert!(cluster.deliver(sent).0);
     }
 }

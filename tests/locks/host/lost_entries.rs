@@ -1,12 +1,11 @@
 //! A node stops if its leader contradicts what it has applied, and only then.
 
 use super::acquire;
-use super::commands::locks::replica::Message;
 use super::device::Device;
-use super::network::{Network, as_of_0_1_6};
+use super::network::Network;
 use crate::common::seeds::seeds;
 use serde_json::{Value, json};
-use synod::base::{Micros, NodeId};
+use synod::base::NodeId;
 
 fn grant_locks(network: &mut Network<()>, client: &str, count: usize) {
     let leader = network.settle(client);
@@ -20,8 +19,8 @@ fn stops(network: &Network<()>) -> Vec<&String> {
     network.log.iter().filter(|line| line.contains("stops")).collect()
 }
 
-/// Only the leader and one follower get the `lost` grants. That follower loses its disk, and elects the third node while the
-/// leader is paused. They make `later` grants. Then the old leader goes on, and is returned.
+/// Only the leader and one follower get the `lost` grants. That follower loses its disk, and is forced to elect the third node
+/// while the leader is paused. They make `later` grants. Then the old leader goes on, and is returned.
 fn accident(seed: u64, lost: usize, later: usize) -> (Network<()>, NodeId) {
     let mut network = Network::running(seed, 3);
     grant_locks(&mut network, "early", 2);
@@ -33,6 +32,7 @@ fn accident(seed: u64, lost: usize, later: usize) -> (Network<()>, NodeId) {
     network.messages.clear();
     network.devices[wiped.index()] = Device::default();
     [behind, wiped].into_iter().for_each(|id| network.start(id).unwrap());
+    network.force(&[old]);
     // The new leader keeps no entries for a node that has been silent for long.
     network.settle("the election");
     (0..50).for_each(|_| network.tick());
@@ -47,10 +47,9 @@ fn a_contradicted_node_keeps_a_copy_and_stops() {
     for (lost, later) in
         [(8, 0), (8, 20), (40, 0), (40, 5), (70, 40), (29, 29), (100, 70), (8, 70), (40, 100)]
     {
-        // A leader of 0.1.6 does not compare logs before it sends a snapshot.
-        for (seed, is_old) in [(1, false), (2, later < 25)] {
+        for seed in [1, 2] {
             let (mut network, old) = accident(seed, lost, later);
-            (network.speaks_0_1_6, network.keeps_order) = (is_old, true);
+            network.keeps_order = true;
             let journal = network.devices[old.index()].journal();
             (0..100).for_each(|_| network.tick());
             let (case, said) =
@@ -58,6 +57,10 @@ fn a_contradicted_node_keeps_a_copy_and_stops() {
             assert_eq!(said.len(), 1, "{case}: {:?}", network.log);
             assert!(said[0].starts_with(&format!("Node {old} stops")), "{case}: {said:?}");
             assert!(said[0].contains("has kept a copy in copy-1 "), "{case}: {said:?}");
+            assert!(said[0].contains("so stop them first"), "{case}: {said:?}");
+            let names =
+                said[0].contains("lost7 holds lost7") || said[0].contains("stop all clients");
+            assert!(names, "{case}: {said:?}");
             assert!(!said[0].contains("another cluster"), "{case}: {said:?}");
             assert!(network.devices[old.index()].0.borrow().copies[0].starts_with(&journal));
         }
@@ -124,7 +127,6 @@ fn only_the_current_leader_stops_a_node() {
 fn a_healthy_node_never_stops() {
     for seed in seeds(12).take(1_000) {
         let mut network = Network::running(seed, [3, 5][seed as usize % 2]);
-        network.speaks_0_1_6 = seed % 3 == 0;
         let (ids, mut old, mut cut) = (network.ids(), Vec::new(), NodeId(0));
         for tick in 0..2_000 {
             let any = ids[network.rng.between(0, ids.len() as u64 - 1) as usize];
@@ -145,23 +147,5 @@ fn a_healthy_node_never_stops() {
         assert!(network.log.iter().any(|line| line.contains("installs")), "seed {seed}");
         let wrong = network.refusals.iter().find(|why| !why.starts_with("it wants to lead"));
         assert_eq!(wrong, None, "seed {seed}");
-    }
-}
-
-/// Each line has a sender, and what node 2 of a cluster of 0.1.7 has got from it. Both other nodes have led.
-#[test]
-fn a_node_follows_the_leaders_of_0_1_7() {
-    let lines = std::fs::read_to_string("tests/data/lock-links-0.1.7.txt").unwrap();
-    for change in [str::to_owned, as_of_0_1_6] {
-        let mut network = Network::<()>::new(1, 3);
-        network.start(NodeId(2)).unwrap();
-        let (replica, _) = network.nodes[2].as_mut().unwrap();
-        // The second time, each message is old.
-        for (from, json) in lines.repeat(2).lines().map(|line| line.split_once(' ').unwrap()) {
-            let message: Message = serde_json::from_str(&change(json)).unwrap();
-            replica.receive(NodeId(from.parse().unwrap()), message, Micros::ZERO).unwrap();
-        }
-        let report = replica.report(false);
-        assert!(report.term > 1 && report.applied == report.last && report.lock_count == 2);
     }
 }

@@ -28,9 +28,11 @@ mod commands {
 mod catch_up;
 mod device;
 mod empty_nodes;
+mod forgotten;
 mod journal;
 mod late_requests;
 mod links;
+mod lost_disks;
 mod lost_entries;
 mod network;
 mod power_cuts;

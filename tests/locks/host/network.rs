@@ -11,19 +11,13 @@ use synod::protocol::raft::Options;
 
 pub const TICK: Micros = Micros::from_ms(20);
 
-/// A message without the end of its sender's log.
-pub fn as_of_0_1_6(json: &str) -> String {
-    let mut message: serde_json::Value = serde_json::from_str(json).unwrap();
-    message.as_object_mut().unwrap().remove("last");
-    message.to_string()
-}
-
 /// `C` names the caller of a request.
 pub struct Network<C> {
     pub rng: Draws,
     pub now: Micros,
     pub snapshot_every: u32,
-    pub speaks_0_1_6: bool,
+    /// The most entries in one message.
+    pub batch: u32,
     /// Whether each message arrives at once, as over a link that works.
     pub keeps_order: bool,
     pub devices: Vec<Device>,
@@ -42,7 +36,7 @@ impl<C> Network<C> {
             rng: Context::rng_of(seed, NodeId(0)),
             now: Micros::ZERO,
             snapshot_every: 30,
-            speaks_0_1_6: false,
+            batch: options().batch,
             keeps_order: false,
             devices: (0..nodes).map(|_| Device::default()).collect(),
             nodes: (0..nodes).map(|_| None).collect(),
@@ -64,7 +58,8 @@ impl<C> Network<C> {
     }
 
     pub fn start(&mut self, node: NodeId) -> io::Result<()> {
-        let options = Options { snapshot_every: self.snapshot_every, ..options() };
+        let options =
+            Options { snapshot_every: self.snapshot_every, batch: self.batch, ..options() };
         let (device, seat) =
             (self.devices[node.index()].clone(), Seat { node, nodes: self.nodes.len() });
         let replica =
@@ -79,6 +74,13 @@ impl<C> Network<C> {
         }
     }
 
+    /// Does what `synod locks force-start` does.
+    pub fn force(&mut self, without: &[NodeId]) {
+        for (replica, started) in self.nodes.iter_mut().flatten() {
+            replica.force(without.to_vec(), self.now.since(*started));
+        }
+    }
+
     /// Gives a node most of its messages, and takes its output. After an error the node must stop.
     pub fn step(&mut self, id: NodeId) -> io::Result<()> {
         let rng = &mut self.rng;
@@ -89,7 +91,6 @@ impl<C> Network<C> {
         let Some((replica, started)) = &mut self.nodes[id.index()] else { return Ok(()) };
         let now = self.now.since(*started);
         for (from, _, json) in arrived {
-            let json = if self.speaks_0_1_6 { as_of_0_1_6(&json) } else { json };
             replica.receive(from, serde_json::from_str::<Message>(&json).unwrap(), now)?;
         }
         replica.fire_timers(now);
@@ -121,6 +122,15 @@ impl<C> Network<C> {
 
     /// Ticks until all running nodes follow one leader, and have applied its whole log. Returns that leader.
     pub fn settle(&mut self, case: &str) -> NodeId {
+        self.try_settle().unwrap_or_else(|| {
+            panic!(
+                "{case}: the nodes do not reach one entry: {}",
+                serde_json::json!(self.reports())
+            )
+        })
+    }
+
+    pub fn try_settle(&mut self) -> Option<NodeId> {
         for _ in 0..1_000 {
             self.tick();
             let reports = self.reports();
@@ -130,9 +140,9 @@ impl<C> Network<C> {
                     == (leader.leader, leader.last, &leader.cluster)
             };
             if reports.iter().all(is_level) {
-                return leader.node;
+                return Some(leader.node);
             }
         }
-        panic!("{case}: the nodes do not reach one entry: {}", serde_json::json!(self.reports()));
+        None
     }
 }

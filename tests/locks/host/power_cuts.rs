@@ -28,8 +28,8 @@ struct World {
     /// The node that gets no messages, and the one that does nothing. Each may be none of the cluster.
     deaf: NodeId,
     paused: NodeId,
-    /// A node that has lost its disk, and the number of grants at that time.
-    lost: Option<(NodeId, usize)>,
+    /// The nodes that have not been whole since their first start, or since they have lost their disk.
+    lacking: BTreeSet<NodeId>,
     clients: [Client; CLIENTS],
     tokens: BTreeSet<u64>,
     /// The newest token of each of the two locks.
@@ -44,7 +44,7 @@ impl World {
             network: Network::new(seed, nodes),
             deaf: NodeId(0),
             paused: NodeId(9),
-            lost: None,
+            lacking: NodeId::first(nodes).collect(),
             clients: Default::default(),
             tokens: BTreeSet::new(),
             newest: [0; 2],
@@ -65,11 +65,10 @@ impl World {
         if self.draw(40) == 0 {
             self.paused = NodeId(self.draw(9) as u16);
         }
-        self.wipe_and_repair();
+        self.wipe();
         self.network.messages.retain(|(_, to, _)| *to != self.deaf);
         for id in self.network.ids() {
-            let is_lost = self.lost.is_some_and(|(lost, _)| lost == id);
-            if self.network.nodes[id.index()].is_none() && !is_lost && self.draw(5) == 0 {
+            if self.network.nodes[id.index()].is_none() && self.draw(5) == 0 {
                 self.start(id);
             }
             if id != self.paused {
@@ -78,25 +77,17 @@ impl World {
         }
     }
 
-    /// The manual's repair: the node stays down until the others have served new requests, and are in one term.
-    fn wipe_and_repair(&mut self) {
-        let (reports, nodes) = (self.network.reports(), self.network.nodes.len());
-        let in_term = reports.iter().filter(|it| it.term == reports[0].term).count();
-        let is_due = nodes > 1 && self.draw(300) == 0;
-        match self.lost {
-            None if is_due => {
-                let id = NodeId(self.draw(nodes as u64 - 1) as u16);
-                self.network.nodes[id.index()] = None;
-                self.network.devices[id.index()] = Device::default();
-                self.network.messages.retain(|(from, ..)| *from != id);
-                self.lost = Some((id, self.tokens.len()));
-            }
-            // Each of the two locks may have had a grant under way.
-            Some((_, grants)) if self.tokens.len() > grants + 2 && in_term == nodes - 1 => {
-                self.lost = None;
-                self.wipes += 1;
-            }
-            _ => {}
+    /// One node at a time loses its disk.
+    fn wipe(&mut self) {
+        let nodes = &self.network.nodes;
+        self.lacking.retain(|id| !nodes[id.index()].as_ref().is_some_and(|it| it.0.is_whole()));
+        let count = nodes.len() as u64;
+        if count > 1 && self.lacking.is_empty() && self.draw(300) == 0 {
+            let id = NodeId(self.draw(count - 1) as u16);
+            self.network.nodes[id.index()] = None;
+            self.network.devices[id.index()] = Device::default();
+            self.lacking.insert(id);
+            self.wipes += 1;
         }
     }
 
@@ -141,12 +132,11 @@ impl World {
         }
     }
 
-    /// Ends the faults, and starts each node that may run.
+    /// Ends the faults, and starts each node.
     fn heal(&mut self) {
         for id in self.network.ids() {
             self.network.devices[id.index()].0.borrow_mut().fuse = None;
-            let is_lost = self.lost.is_some_and(|(lost, _)| lost == id);
-            if self.network.nodes[id.index()].is_none() && !is_lost {
+            if self.network.nodes[id.index()].is_none() {
                 self.network.start(id).unwrap();
             }
         }

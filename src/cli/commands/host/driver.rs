@@ -36,6 +36,7 @@ impl Clock {
 
 pub struct Driver<M: StateMachine> {
     raft: Raft<M>,
+    options: Arc<Options<M::Options>>,
     members: Vec<NodeId>,
     rng: Draws,
     deadlines: BTreeMap<Timer, Micros>,
@@ -57,14 +58,31 @@ impl<M: StateMachine<Stamp = ()>> Driver<M> {
         let mut rng = Context::rng_of(seed, id);
         let mut effects = base::Effects::default();
         let mut context = Context::new(id, Micros::ZERO, &members, &mut rng);
-        let raft = Raft::boot(&Arc::new(options), disk, &mut context, &mut effects);
+        let options = Arc::new(options);
+        let raft = Raft::boot(&options, disk, &mut context, &mut effects);
         // A late reply to a request from before a restart must not match a new request.
         let serial = rng.between(0, RequestId::BACKGROUND);
-        let mut driver =
-            Driver { raft, members, rng, deadlines: BTreeMap::new(), serial, timeout_factor: 1 };
+        let mut driver = Driver {
+            raft,
+            options,
+            members,
+            rng,
+            deadlines: BTreeMap::new(),
+            serial,
+            timeout_factor: 1,
+        };
         // A start only sets a timer.
         driver.take_timers(effects.list, Micros::ZERO);
         driver
+    }
+
+    /// Starts the core again from `disk`, as after a crash.
+    pub fn reboot(&mut self, disk: Disk<M>, now: Micros) {
+        let mut effects = base::Effects::default();
+        let mut context = Context::new(self.raft.id(), now, &self.members, &mut self.rng);
+        self.raft = Raft::boot(&self.options, disk, &mut context, &mut effects);
+        self.deadlines.clear();
+        self.take_timers(effects.list, now);
     }
 
     pub fn raft(&self) -> &Raft<M> {

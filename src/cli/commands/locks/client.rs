@@ -8,12 +8,13 @@
 
 use super::cluster::Cluster;
 use super::command::{Command, Refusal, Response};
+use super::replica::NO_LEADER;
 use super::report::Report;
 use axum::body::Body;
 use axum::http::{self, Request, header};
 use hyper::body::Incoming;
 use serde::Serialize;
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use std::collections::BTreeMap;
 use std::io;
 use std::net::SocketAddr;
@@ -121,7 +122,8 @@ impl Client {
                 let leader = timeout(LEADER_WAIT, first_leader(asked)).await;
                 return Ok(leader.ok().flatten().unwrap_or(place));
             }
-            let message = "this node knows no leader".to_owned();
+            let reasons = row.report.map(|it| it.refusals).unwrap_or_default().join(" ");
+            let message = format!("{NO_LEADER}. {reasons}").trim_end().to_owned();
             let trouble =
                 row.trouble.unwrap_or(Trouble { error: Some(Refusal::Unavailable), message });
             self.troubles.insert(row.address, trouble);
@@ -140,9 +142,23 @@ impl Client {
 
     /// Says that [`Client::call`] has found no leader.
     pub fn no_leader(&self) -> String {
-        let troubles = self.troubles.iter().map(|(node, it)| format!(" {node}: {}.", it.message));
+        let troubles = self
+            .troubles
+            .iter()
+            .map(|(node, it)| format!(" {node}: {}.", it.message.trim_end_matches('.')));
         let advice = "More than half of the nodes must run: see `synod locks serve --help`.";
         format!("found no leader.{} {advice}", troubles.collect::<String>())
+    }
+
+    /// Sends one request to one node.
+    pub async fn post(
+        &self,
+        node: SocketAddr,
+        path: &str,
+        body: &impl Serialize,
+    ) -> Result<(), Trouble> {
+        let body = Some(serde_json::to_vec(body)?);
+        ask(&self.cluster, node, path, body, LEADER_TIMEOUT).await.map(|IgnoredAny| ())
     }
 
     /// Asks all nodes at once for the report at `path`.

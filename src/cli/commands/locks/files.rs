@@ -3,7 +3,7 @@
 use super::super::host::driver::Clock;
 use super::journal::Storage;
 use std::fs::{self, File, TryLockError};
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, ErrorKind, Read, Seek, Write};
 use std::path::{Path, PathBuf};
 use synod::base::Micros;
 
@@ -11,8 +11,8 @@ pub struct Files {
     journal: PathBuf,
     /// The file that gets the writes.
     current: Option<File>,
-    /// Keeps a second process away.
-    _lock: File,
+    /// Keeps a second process away, and has the journal's mark.
+    lock: File,
     /// The times of the last two syncs. One slow sync does not make a slow disk.
     syncs: [Micros; 2],
 }
@@ -26,12 +26,17 @@ impl Files {
             fs::create_dir_all(folder)?;
             sync_name(folder)?;
         }
-        let lock = File::create(journal.with_extension("lock"))?;
+        let lock = File::options()
+            .read(true)
+            .write(true)
+            .create(true)
+            .truncate(false)
+            .open(journal.with_extension("lock"))?;
         lock.try_lock().map_err(|error| match error {
             TryLockError::WouldBlock => io::Error::other("another process uses this file"),
             TryLockError::Error(error) => error,
         })?;
-        Ok(Files { journal, current: None, _lock: lock, syncs: [Micros(u64::MAX); 2] })
+        Ok(Files { journal, current: None, lock, syncs: [Micros(u64::MAX); 2] })
     }
 
     fn draft(&self) -> PathBuf {
@@ -65,6 +70,17 @@ impl Storage for Files {
         self.current().sync_data()?;
         self.syncs = [clock.now(), self.syncs[0]];
         Ok(())
+    }
+
+    fn read_mark(&mut self) -> io::Result<Vec<u8>> {
+        let mut mark = Vec::new();
+        self.lock.rewind()?;
+        self.lock.read_to_end(&mut mark).map(|_| mark)
+    }
+
+    fn write_mark(&mut self, mark: &[u8]) -> io::Result<()> {
+        self.lock.rewind()?;
+        self.lock.write_all(mark)
     }
 
     fn keep_copy(&mut self) -> io::Result<String> {

@@ -7,7 +7,7 @@ use super::node::Input;
 use super::replica::unavailable;
 use super::report::Report;
 use super::site::Site;
-use super::{listing, peers};
+use super::{force, listing, peers};
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::uri::Authority;
@@ -22,6 +22,7 @@ use tokio::sync::oneshot;
 
 const BODY_MAX: usize = 4_096;
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
+const WAS_PAUSED: &str = "this node was paused, so the request may be old";
 
 pub fn router(site: Arc<Site>) -> Router {
     Router::new().fallback(respond).with_state(site)
@@ -69,8 +70,17 @@ async fn route(
         (&Method::GET, "/node") => {
             let report = ask(&site, |it| Input::Report(it, uri.query() == Some("details"))).await?;
             let refusals = [report.refusals, site.refusals()].concat();
-            let (nodes, process) = (site.cluster.nodes.clone(), Some(std::process::id()));
+            let (nodes, process) = (site.cluster.nodes.clone(), std::process::id());
             return Ok(json(StatusCode::OK, &Report { nodes, process, refusals, ..report }));
+        }
+        (&Method::POST, force::PATH) => {
+            let order = read(request).await?;
+            // Its sender has given up, and the missing nodes may be back.
+            if site.was_paused() {
+                return Err(unavailable(WAS_PAUSED));
+            }
+            ask(&site, |it| Input::Force(it, order)).await?;
+            return Ok(json(StatusCode::OK, &serde_json::json!({})));
         }
         _ => {
             let message = "the routes are POST /acquire, POST /renew, POST /release, GET /status and GET /node";
@@ -79,12 +89,10 @@ async fn route(
     };
     command.check().map_err(|message| Response::refused(Refusal::BadRequest, message))?;
     if site.was_paused() {
-        return Err(unavailable("this node was paused, so the request may be old"));
+        return Err(unavailable(WAS_PAUSED));
     }
     Ok(match ask(&site, |caller| Input::Request(caller, command)).await? {
-        long @ (Response::Table(_) | Response::Status { .. }) => {
-            listing::aside(move || encode(&long)).await
-        }
+        long @ Response::Table(_) => listing::aside(move || encode(&long)).await,
         response => encode(&response),
     })
 }

@@ -4,7 +4,10 @@
 //! first record is a [`Start`], and each later one a [`Change`]. A node syncs after each record, so a crash can tear only
 //! the last one. With each snapshot the node writes a new file, and renames it to the old one.
 //!
-//! Version 1 has no identity, and its requests have no parent.
+//! A file that has lost its end looks like a torn one, but its node has promised what is missing. So after each sync the
+//! node notes the file's length in a *mark* outside it. The mark is not synced, and may be too low, but never too high.
+//!
+//! Version 1 has no identity, and its requests have no parent. Version 2 has no floor.
 
 use super::super::host::change::Change;
 use super::super::host::wire::StoredSnapshot;
@@ -15,10 +18,10 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::io;
 use synod::base::{Micros, NodeId};
-use synod::protocol::raft::Disk;
+use synod::protocol::raft::{Disk, Position};
 
-/// The version of the records, and of the messages between nodes.
-pub const VERSION: u32 = 2;
+/// The version of the records.
+const VERSION: u32 = 3;
 /// The bytes before a record's JSON.
 const HEAD: usize = 18;
 
@@ -40,6 +43,10 @@ pub trait Storage {
     fn rename_draft(&mut self) -> io::Result<()>;
     /// Waits until the device has the new name.
     fn sync_folder(&mut self) -> io::Result<()>;
+    /// The last mark, an earlier one, or nothing of use.
+    fn read_mark(&mut self) -> io::Result<Vec<u8>>;
+    /// Overwrites the mark, which always has the same length. It does not wait for the device.
+    fn write_mark(&mut self, mark: &[u8]) -> io::Result<()>;
     /// Copies the journal to the device, and leaves earlier copies as they are. Returns the name of the copy.
     fn keep_copy(&mut self) -> io::Result<String>;
     /// How long a sync takes at present.
@@ -59,6 +66,8 @@ struct Start {
     seat: Seat,
     /// It is here once the node knows that it is committed.
     identity: Option<Identity>,
+    /// See `survey.rs`. There is none until the other nodes have answered.
+    floor: Option<Position>,
     snapshot: Option<StoredSnapshot<Service>>,
     state: Change<Command>,
 }
@@ -74,6 +83,9 @@ pub struct Journal<S> {
     seat: Seat,
     saved: Disk<Service>,
     identity: Option<Identity>,
+    floor: Option<Position>,
+    /// The CRC-32 of the first record, which tells this file from the earlier ones, and the file's length.
+    mark: (u32, u32),
 }
 
 /// What a file holds.
@@ -81,23 +93,35 @@ pub struct Journal<S> {
 struct Stored {
     disk: Disk<Service>,
     identity: Option<Identity>,
+    floor: Option<Position>,
     /// The length of a torn last record.
     torn: usize,
+    /// How many synced bytes are missing.
+    lost: usize,
 }
 
 impl<S: Storage> Journal<S> {
     /// Opens the journal, or creates it. It calls `warn` before it drops anything, and if there is no journal.
     pub fn open(mut storage: S, seat: Seat, warn: impl FnOnce(String)) -> io::Result<Journal<S>> {
-        let stored = storage.read()?.map(|bytes| replay(&bytes, seat)).transpose()?;
-        match stored.as_ref().map(|stored| stored.torn) {
+        let mark = storage.read_mark()?;
+        let stored = storage.read()?.map(|bytes| replay(&bytes, &mark, seat)).transpose()?;
+        match stored.as_ref().map(|stored| (stored.torn, stored.lost)) {
             None => warn("has no journal, and starts empty".to_owned()),
-            Some(0) => {}
-            Some(torn) => warn(format!(
+            Some((0, 0)) => {}
+            Some((torn, 0)) => warn(format!(
                 "drops the last {torn} bytes of its journal, which are no whole record"
             )),
+            Some((_, lost)) if seat.nodes == 1 => {
+                return Err(io::Error::other(format!(
+                    "the file has lost its last {lost} bytes, and no other node has their grants. To go on without them, \
+                    stop all holders of locks, and delete the file beside it that ends in .lock"
+                )));
+            }
+            Some((_, lost)) => warn(format!("has lost the last {lost} bytes of its journal")),
         }
-        let Stored { disk, identity, .. } = stored.unwrap_or_default();
-        let mut journal = Journal { storage, seat, saved: Disk::default(), identity };
+        let Stored { disk, identity, floor, .. } = stored.unwrap_or_default();
+        let mut journal =
+            Journal { storage, seat, saved: Disk::default(), identity, floor, mark: (0, 0) };
         // This drops a torn record. It also syncs a record that a killed process has written but not synced.
         journal.rewrite(disk)?;
         Ok(journal)
@@ -105,6 +129,10 @@ impl<S: Storage> Journal<S> {
 
     pub fn identity(&self) -> Option<Identity> {
         self.identity
+    }
+
+    pub fn floor(&self) -> Option<Position> {
+        self.floor
     }
 
     pub fn sync_time(&self) -> Micros {
@@ -121,15 +149,21 @@ impl<S: Storage> Journal<S> {
     }
 
     /// Returns when the device has `disk`. After an error the file's end is unknown, so the node must stop.
-    pub fn save(&mut self, disk: Disk<Service>, identity: Option<Identity>) -> io::Result<()> {
+    pub fn save(
+        &mut self,
+        disk: Disk<Service>,
+        identity: Option<Identity>,
+        floor: Option<Position>,
+    ) -> io::Result<()> {
         let covered = |disk: &Disk<Service>| disk.snapshot.as_ref().map(|snapshot| snapshot.last);
         let is_named = self.identity.is_none() && identity.is_some();
-        if is_named || covered(&disk) != covered(&self.saved) {
-            self.identity = self.identity.or(identity);
+        if is_named || floor != self.floor || covered(&disk) != covered(&self.saved) {
+            (self.identity, self.floor) = (self.identity.or(identity), floor);
             return self.rewrite(disk);
         }
         if let Some(change) = Change::between(&self.saved, &disk) {
-            self.write(&change)?;
+            let (_, length) = self.write(&change)?;
+            self.set_mark(self.mark.0, self.mark.1.saturating_add(length))?;
             self.saved = disk;
         }
         Ok(())
@@ -138,28 +172,36 @@ impl<S: Storage> Journal<S> {
     fn rewrite(&mut self, disk: Disk<Service>) -> io::Result<()> {
         let snapshot = disk.snapshot.as_ref().map(StoredSnapshot::from);
         self.storage.create_draft()?;
-        self.write(&Start {
+        let (sum, length) = self.write(&Start {
             version: VERSION,
             seat: self.seat,
             identity: self.identity,
+            floor: self.floor,
             snapshot,
             state: Change::whole(&disk),
         })?;
         self.storage.rename_draft()?;
         self.storage.sync_folder()?;
+        self.set_mark(sum, length)?;
         self.saved = disk;
         Ok(())
     }
 
-    fn write(&mut self, record: &impl Serialize) -> io::Result<()> {
+    /// Returns the record's CRC-32 and its length.
+    fn write(&mut self, record: &impl Serialize) -> io::Result<(u32, u32)> {
         let json = serde_json::to_string(record)?;
         let (length, sum) = (HEAD + json.len() + 1, crc32fast::hash(json.as_bytes()));
         self.storage.append(format!("{length:08x} {sum:08x} {json}\n").as_bytes())?;
-        self.storage.sync()
+        self.storage.sync().map(|()| (sum, length as u32))
+    }
+
+    fn set_mark(&mut self, sum: u32, length: u32) -> io::Result<()> {
+        self.mark = (sum, length);
+        self.storage.write_mark(format!("{length:08x} {sum:08x}\n").as_bytes())
     }
 }
 
-fn replay(bytes: &[u8], seat: Seat) -> io::Result<Stored> {
+fn replay(bytes: &[u8], mark: &[u8], seat: Seat) -> io::Result<Stored> {
     let mut records = Vec::new();
     let mut rest = bytes;
     while let Some((json, after)) = first_record(rest) {
@@ -193,11 +235,13 @@ fn replay(bytes: &[u8], seat: Seat) -> io::Result<Stored> {
             before + 2
         )));
     }
-    Ok(Stored {
-        disk: Change::replay(snapshot, changes),
-        identity: start.identity,
-        torn: rest.len(),
-    })
+    let disk = Change::replay(snapshot, changes);
+    let synced = number_at(mark, 0).filter(|_| number_at(mark, 9) == number_at(bytes, 9));
+    let lost = (synced.unwrap_or(0) as usize).saturating_sub(bytes.len() - rest.len());
+    // An older journal without entries may be that of a node which had just lost its disk.
+    let older = (version < 3 && disk.log.last_index() > 0).then(Position::default);
+    let floor = start.floor.or(older).filter(|_| lost == 0);
+    Ok(Stored { disk, identity: start.identity, floor, torn: rest.len(), lost })
 }
 
 fn parse<T: DeserializeOwned>(json: &[u8]) -> io::Result<T> {

@@ -5,6 +5,7 @@ use super::super::host::driver::Clock;
 use super::cluster::Cluster;
 use super::command::{Command, Response};
 use super::files::Files;
+use super::force::Order;
 use super::journal::Seat;
 use super::log::log;
 use super::replica::{self, Message, OPEN_MAX, Output, Replica};
@@ -21,20 +22,26 @@ use synod_harness::shell;
 use tokio::net::{TcpListener, TcpSocket};
 use tokio::sync::oneshot;
 
+const REPAIR: &str = ". To repair the node, rename the file, and start the node: it copies the entries of the others, once \
+    they all run. Do not delete the file.";
+const REPAIR_ALONE: &str = ". No other node has its grants. To start empty, stop all holders of locks, and rename the file. \
+    Tokens then begin at 1 again.";
+
 pub enum Input {
     Message(NodeId, Message),
     Request(oneshot::Sender<Response>, Command),
     /// Asks for a report, with or without details.
     Report(oneshot::Sender<Report>, bool),
+    Force(oneshot::Sender<()>, Order),
 }
 
 /// Returns only with an error.
 pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> {
     let (address, nodes) = (cluster.nodes[id.index()], cluster.nodes.len());
     let path = folder.join(format!("node-{id}.journal"));
-    let repair = repair_advice(&cluster);
+    let repair = if nodes == 1 { REPAIR_ALONE } else { REPAIR };
     let stop = |error: io::Error| {
-        let advice = if error.kind() == io::ErrorKind::InvalidData { &repair } else { "" };
+        let advice = if error.kind() == io::ErrorKind::InvalidData { repair } else { "" };
         format!("node {id} stops: {}: {error}{advice}", path.display())
     };
     let runtime = super::runtime()?;
@@ -52,6 +59,8 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
     }
     warning.inspect(|warning| log(&format!("Node {id} {warning}: {}", path.display())));
     let mut replica = replica.map_err(stop)?;
+    // In another terminal, a command without the nodes might reach another cluster.
+    replica.name_command(shell::command("locks force-start", &["--nodes".into(), cluster.list()]));
 
     let (sender, inbox) = mpsc::sync_channel(OPEN_MAX);
     let site = Site::start(cluster, id, sender);
@@ -79,6 +88,11 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
                     replica.receive(from, message, clock.now()).map_err(stop)?
                 }
                 Input::Report(caller, details) => drop(caller.send(replica.report(details))),
+                Input::Force(caller, Order { without }) => {
+                    if caller.send(()).is_ok() {
+                        replica.force(without, clock.now());
+                    }
+                }
                 // The client has gone while this thread waited for the disk.
                 Input::Request(caller, Command::Acquire(_)) if caller.is_closed() => {}
                 Input::Request(caller, command) => replica.request(caller, command, clock.now()),
@@ -87,17 +101,6 @@ pub fn serve(cluster: Cluster, id: NodeId, folder: &Path) -> Result<(), String> 
         replica.fire_timers(clock.now());
         replica.flush(emit).map_err(stop)?;
     }
-}
-
-/// The commands name the nodes. In another terminal they might otherwise succeed at another cluster.
-fn repair_advice(cluster: &Cluster) -> String {
-    let nodes = ["--nodes".to_owned(), cluster.list()];
-    let (run, status) =
-        (shell::command("locks run", &nodes), shell::command("locks status", &nodes));
-    format!(
-        ". Keep this node stopped until `{run} repair true` succeeds, and `{status}` then shows all other nodes in one \
-        term. Only then rename the file, and start the node. Do not delete the file."
-    )
 }
 
 fn listen(address: SocketAddr) -> io::Result<TcpListener> {

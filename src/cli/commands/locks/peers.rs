@@ -5,8 +5,6 @@ use super::client::decode;
 use super::cluster::NODES;
 use super::command::{Refusal, Response};
 use super::http::{admit, text_of};
-use super::journal::VERSION;
-use super::listing::aside;
 use super::node::Input;
 use super::replica::{Message, OPEN_MAX};
 use super::site::Site;
@@ -25,6 +23,8 @@ use tokio::sync::mpsc;
 use tokio::time::{sleep, timeout};
 
 pub const PATH: &str = "/peer";
+/// Nodes link only to those with the same version of the messages.
+const PROTOCOL: &str = "synod-locks/3";
 /// Marks a request of another node, and has its number.
 pub const FROM: HeaderName = HeaderName::from_static("synod-from");
 
@@ -37,29 +37,12 @@ const RETRY_PAUSE: Duration = Duration::from_millis(50);
 const PULSE: Duration = Duration::from_secs(1);
 const SILENCE_MAX: Duration = Duration::from_secs(3);
 
-fn protocol() -> String {
-    format!("synod-locks/{VERSION}")
-}
-
 /// The queue of a link.
-pub struct Link(mpsc::Sender<Queued>);
-
-enum Queued {
-    Message(Message),
-    Json(Vec<u8>),
-}
+pub struct Link(mpsc::Sender<Message>);
 
 impl Link {
     pub fn send(&self, message: Message) {
-        if !message.has_table() {
-            return drop(self.0.try_send(Queued::Message(message)));
-        }
-        // Followers of 0.1.6 and 0.1.7 ask for the status over their links. Heartbeats pass it while it is written.
-        let queue = self.0.clone();
-        tokio::spawn(timeout(SILENCE_MAX, async move {
-            let json = aside(move || serde_json::to_vec(&message)).await;
-            json.map(|json| drop(queue.try_send(Queued::Json(json))))
-        }));
+        let _ = self.0.try_send(message);
     }
 }
 
@@ -84,7 +67,7 @@ pub fn link(site: Arc<Site>, to: NodeId) -> Link {
 async fn connect(site: &Site, to: NodeId) -> io::Result<Result<Upgraded, String>> {
     let request = Request::get(PATH)
         .header(header::CONNECTION, "upgrade")
-        .header(header::UPGRADE, protocol())
+        .header(header::UPGRADE, PROTOCOL)
         .header(FROM, site.id.0)
         .body(Body::empty());
     let address = site.cluster.nodes[to.index()];
@@ -96,18 +79,15 @@ async fn connect(site: &Site, to: NodeId) -> io::Result<Result<Upgraded, String>
 }
 
 /// Returns when the link breaks.
-async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Queued>) -> io::Result<()> {
+async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Message>) -> io::Result<()> {
     let (mut reader, mut writer) = tokio::io::split(TokioIo::new(stream));
     let pulses = async { while let Ok(Ok(_)) = timeout(SILENCE_MAX, reader.read_u8()).await {} };
     let messages = async {
         let mut batch = Vec::new();
         while queue.recv_many(&mut batch, QUEUE_MAX).await > 0 {
             let mut lines = Vec::new();
-            for queued in batch.drain(..) {
-                match queued {
-                    Queued::Message(message) => serde_json::to_writer(&mut lines, &message)?,
-                    Queued::Json(mut json) => lines.append(&mut json),
-                }
+            for message in batch.drain(..) {
+                serde_json::to_writer(&mut lines, &message)?;
                 lines.push(b'\n');
             }
             writer.write_all(&lines).await?;
@@ -121,8 +101,12 @@ async fn send_all(stream: Upgraded, queue: &mut mpsc::Receiver<Queued>) -> io::R
 fn check(site: &Site, from: Option<NodeId>, headers: &HeaderMap) -> Result<NodeId, Response> {
     admit(&site.cluster, headers)?;
     let refusal = |message: String| Response::refused(Refusal::Forbidden, message);
-    if text_of(headers, header::UPGRADE) != protocol() {
-        return Err(refusal(format!("its links speak {}", protocol())));
+    let theirs = text_of(headers, header::UPGRADE);
+    if theirs != PROTOCOL {
+        return Err(refusal(format!(
+            "node {} speaks {PROTOCOL}, and not {theirs:.32}. All nodes need the same release of Synod",
+            site.id
+        )));
     }
     let from = from.filter(|_| text_of(headers, NODES) == site.cluster.list());
     from.ok_or_else(|| refusal(format!("its nodes are {}", site.cluster.list())))
@@ -141,7 +125,7 @@ pub fn accept(site: Arc<Site>, request: Request) -> Result<response::Response, R
         let stream = hyper::upgrade::on(request).await.map_err(io::Error::other)?;
         receive_all(stream, from, &site).await
     });
-    let headers = [(header::CONNECTION, "upgrade".to_owned()), (header::UPGRADE, protocol())];
+    let headers = [(header::CONNECTION, "upgrade"), (header::UPGRADE, PROTOCOL)];
     Ok((StatusCode::SWITCHING_PROTOCOLS, headers).into_response())
 }
 

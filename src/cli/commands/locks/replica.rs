@@ -12,11 +12,11 @@
 //! 3. A follower's acknowledgement waits in `output` until its sync has ended.
 //! 4. The leader commits and applies the entry. The response returns through the follower.
 //!
-//! **A node may have the wrong folder.** So `accept` checks each message before the core sees it. `identity.rs` refuses the nodes of
-//! another cluster, and `survey.rs` keeps an empty node from electing the wrong leader.
+//! **A node may have the wrong folder, or have lost its disk.** So `accept` checks each message before the core sees it.
+//! `identity.rs` refuses the nodes of another cluster, and `survey.rs` keeps an empty node from breaking its old promises.
 //!
-//! **Other nodes may have lost their disks.** The core trusts its leader, and would replace entries that it has applied. So
-//! `hear` compares the logs first, and the node stops if they contradict each other.
+//! **The other nodes may have been forced to start without this one.** The core trusts its leader, and would replace entries that
+//! it has applied. So `hear` compares the logs first, and the node stops if they contradict each other.
 //!
 //! **A link may deliver a request long after its client has gone on.** `recent.rs` finds such requests.
 //!
@@ -28,7 +28,7 @@
 
 use super::super::host::driver::{Driver, Effects};
 use super::super::host::wire::RaftMessage;
-use super::command::{Command, Refusal, Response};
+use super::command::{Command, LockStatus, Refusal, Response};
 use super::digests::Digests;
 use super::identity::{self, Claim, Excerpt};
 use super::journal::{Journal, Seat, Storage, needs_repair};
@@ -36,19 +36,22 @@ use super::pace::Pace;
 use super::recent::Recent;
 use super::report::Report;
 use super::service::Service;
-use super::survey::{Standing, Survey};
+use super::survey::{Answer, Survey};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::io;
 use synod::base::{Effect, Micros, Milestone as _, NodeId, RequestId};
 use synod::protocol::locks;
-use synod::protocol::raft::{self, Append, Batch, Milestone, Options, Position, Reply};
+use synod::protocol::raft::{self, Append, Batch, Disk, Milestone, Options, Position, Reply};
 
 /// The longest time until a client in a queue is told to repeat its request.
 pub const POLL: Micros = Micros::from_ms(1_000);
 /// The requests without a response.
 pub const OPEN_MAX: usize = 10_000;
+/// A node's last words name at most this many holders.
+const NAMED_MAX: usize = 100;
 
+pub const NO_LEADER: &str = "this node knows no leader";
 /// Why a follower gives up a request that it has passed on.
 pub const LEADER_LOST: &str = "this node has lost its leader";
 pub const LEADER_SILENT: &str = "the leader has not responded";
@@ -58,18 +61,11 @@ const LATE: &str =
 #[derive(Serialize, Deserialize)]
 pub struct Message {
     claim: Claim,
-    /// Where the sender's log ends. Nodes of 0.1.6 leave this out.
-    last: Option<Position>,
+    /// Where the sender's log ends.
+    last: Position,
     /// How long the sender's disk needs for a sync.
     sync_us: u64,
     body: Body,
-}
-
-impl Message {
-    /// Whether its JSON lists all locks.
-    pub fn has_table(&self) -> bool {
-        matches!(self.body, Body::Response(_, Response::Table(_)))
-    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -80,9 +76,9 @@ enum Body {
     /// A follower passes on a request, with its own serial number.
     Request(u64, Command),
     Response(u64, Response),
-    /// An empty node asks how a log ends. Each message tells that, so the answer has nothing else.
-    Question,
-    Answer,
+    /// A node without a whole journal asks, with the number of its start.
+    Question(u64),
+    Answer(Answer),
 }
 
 /// `C` is the connection of a client.
@@ -123,6 +119,8 @@ pub struct Replica<S, C> {
     /// Where the log of each other node has last ended.
     ends: BTreeMap<NodeId, Position>,
     survey: Survey,
+    /// The node votes only for logs that reach this entry. Without one, it waits for the survey's result.
+    floor: Option<Position>,
     /// The survey's last sentence in the log.
     said: String,
     /// The identity that this node proposes if the cluster has none.
@@ -163,36 +161,81 @@ impl<S: Storage, C> Replica<S, C> {
         warn: impl FnOnce(String),
     ) -> io::Result<Replica<S, C>> {
         let journal = Journal::open(storage, seat, warn)?;
-        Ok(Replica {
+        let mut replica = Replica {
             driver: Driver::boot(options, seat.node, seat.nodes, journal.saved().clone(), seed),
             digests: Digests::new(&journal.saved().log),
+            floor: journal.floor(),
             journal,
             pace: Pace::default(),
             recent: Recent::default(),
             ends: BTreeMap::new(),
-            survey: Survey::new(seat.node, seat.nodes),
+            survey: Survey::new(seat.node, seat.nodes, seed),
             said: String::new(),
             random: seed,
             open: BTreeMap::new(),
             leader: None,
             output: Vec::new(),
             passed: Vec::new(),
-        })
+        };
+        // A single node has nobody to ask.
+        replica.end_survey(Micros::ZERO);
+        Ok(replica)
+    }
+
+    /// Sets the command that the node names while it waits.
+    pub fn name_command(&mut self, force_start: String) {
+        self.survey.command = force_start;
     }
 
     pub fn next_deadline(&self) -> Option<Micros> {
         self.driver.next_deadline().into_iter().chain(self.next_round()).min()
     }
 
-    /// An empty node asks the others until it has a leader.
     fn next_round(&self) -> Option<Micros> {
-        (self.is_empty() && self.leader.is_none()).then_some(self.survey.due)
+        self.is_waiting().then_some(self.survey.due)
+    }
+
+    /// Whether the node has all that it may have promised. Only then does it stand for election.
+    pub fn is_whole(&self) -> bool {
+        self.floor.is_some_and(|floor| self.driver.raft().log().last() >= floor)
+    }
+
+    fn is_waiting(&self) -> bool {
+        !self.is_whole() && self.leader.is_none()
+    }
+
+    fn why_it_waits(&self) -> Option<String> {
+        self.is_waiting().then(|| self.survey.sentence(self.floor)).flatten()
     }
 
     pub fn report(&self, details: bool) -> Report {
-        let refusals = self.next_round().and_then(|_| self.survey.sentence(self.id()));
         let report = Report::of(self.driver.raft(), self.journal.identity(), details);
-        Report { refusals: refusals.into_iter().collect(), ..report }
+        let role = if self.is_whole() { report.role } else { "follower".to_owned() };
+        let refusals = self.why_it_waits().into_iter().collect();
+        Report { role, refusals, waiting: self.is_waiting(), ..report }
+    }
+
+    /// Makes a node that waits go on without these nodes, and without entries that no other node has.
+    pub fn force(&mut self, without: Vec<NodeId>, now: Micros) {
+        if self.is_waiting() {
+            let line = format!("Node {} is forced to start, and may lack grants.", self.id());
+            self.output.push(Output::Log(line));
+            self.floor = None;
+            self.survey.force(without);
+            self.end_survey(now);
+        }
+    }
+
+    /// Takes the survey's result, if the node waits for that and it is there. The next flush syncs it.
+    fn end_survey(&mut self, now: Micros) {
+        let Some((term, floor)) = self.survey.result().filter(|_| self.floor.is_none()) else {
+            return;
+        };
+        // A vote for itself is one that no other node can get.
+        let (disk, vote) = (self.driver.disk(), Some(self.id()));
+        self.driver.reboot(Disk { term: term.max(disk.term), vote, ..disk }, now);
+        (self.floor, self.survey.without) = (Some(floor), None);
+        self.output.extend(self.survey.finding().filter(|_| !self.is_whole()).map(Output::Log));
     }
 
     /// Fails if the message proves that the journal is not from the cluster that runs at these addresses, or that
@@ -208,7 +251,7 @@ impl<S: Storage, C> Replica<S, C> {
                     stop them, and start them with their own folders. Otherwise this node needs a repair";
                 let cause =
                     format!("the file is from another cluster. Node {from} leads, but {why}");
-                return Err(needs_repair(format!("{cause}. {doubt}")));
+                return Err(needs_repair(format!("{cause}. {doubt}. {}", self.holders())));
             }
             Err(Objection::Foreign(why)) => self.output.push(Output::Refuse(from, why)),
         }
@@ -218,8 +261,7 @@ impl<S: Storage, C> Replica<S, C> {
     /// Keeps a copy of the journal, and returns the node's last words. A restart forgets the commit index, and the leader
     /// then replaces the entries that follow the snapshot.
     fn give_up(&mut self, leader: NodeId, index: u64) -> io::Error {
-        let saved = self.journal.save(self.driver.disk(), self.driver.raft().machine().identity);
-        let copy = match saved.and_then(|()| self.journal.keep_copy()) {
+        let copy = match self.save().and_then(|()| self.journal.keep_copy()) {
             Ok(name) => format!("so this node has kept a copy in {name}"),
             Err(error) => {
                 format!("but this node could not keep a copy ({error}). Copy it yourself")
@@ -228,8 +270,27 @@ impl<S: Storage, C> Replica<S, C> {
         needs_repair(format!(
             "node {leader} leads, but its log contradicts this node's log at entry {index} or before. So some nodes \
             have lost their data, and the leader may lack committed entries. This may be the only file with some grants, \
-            {copy} because a restart can overwrite them"
+            {copy} because a restart can overwrite them. {}",
+            self.holders()
         ))
+    }
+
+    /// The first step of a repair. The leader may give the locks of these holders to others.
+    fn holders(&self) -> String {
+        let service = self.driver.raft().machine();
+        let mut holds = Vec::new();
+        for LockStatus { lock, holders, .. } in service.locks(NAMED_MAX) {
+            holds.extend(holders.iter().map(|it| format!("{} holds {lock}", it.client)));
+        }
+        if service.lock_count().max(holds.len()) > NAMED_MAX {
+            holds.truncate(NAMED_MAX);
+            holds.push("and there are more, so stop all clients".to_owned());
+        }
+        let advice = "The holders of this file's grants may still work, so stop them first";
+        match holds.is_empty() {
+            true => advice.to_owned(),
+            false => format!("{advice}. As far as this node knows, {}", holds.join(", ")),
+        }
     }
 
     fn accept(&mut self, from: NodeId, message: Message, now: Micros) -> Result<(), Objection> {
@@ -237,29 +298,17 @@ impl<S: Storage, C> Replica<S, C> {
         own.conflict(claim, self.driver.raft())
             .map_or(Ok(()), |why| Err(Objection::Foreign(why)))?;
         self.note_sync(from, Micros(sync_us), now);
-        let sender = Standing { claim, last: last.unwrap_or_default() };
-        self.ends.extend(last.map(|last| (from, last)));
-        if self.is_empty() {
-            self.survey.note(from, sender);
-            // A node that has a term has seen an election, so the first leader's entries are no news.
-            if self.driver.raft().term() == 0 {
-                self.log_survey();
-            }
-        }
+        self.ends.insert(from, last);
         match body {
             // The survey's sentence gives the reason.
-            Body::Raft(message, _) if self.is_empty() && !self.may_hear(&message, sender) => {}
+            Body::Raft(message, _) if !self.may_hear(&message) => {}
             Body::Raft(message, _) if identity::wants_to_lead(&message) && own.bars(claim) => {
                 self.output.push(Output::Refuse(from, identity::BARRED.to_owned()));
             }
-            Body::Raft(message, chain) => {
-                self.hear(from, message.into(), chain, sender.last, now)?
-            }
+            Body::Raft(message, chain) => self.hear(from, message.into(), chain, last, now)?,
             Body::Request(serial, command)
                 if self.driver.raft().is_leader()
-                    && last.is_some_and(|seen| {
-                        self.recent.is_late(&command, (from, serial), seen)
-                    }) =>
+                    && self.recent.is_late(&command, (from, serial), last) =>
             {
                 self.passed.push(self.message(from, Body::Response(serial, unavailable(LATE))));
             }
@@ -270,8 +319,11 @@ impl<S: Storage, C> Replica<S, C> {
                 let open = self.open.remove(&serial);
                 self.passed.extend(open.map(|open| self.response(open.caller, response)));
             }
-            Body::Question => self.passed.push(self.message(from, Body::Answer)),
-            Body::Answer => {}
+            Body::Question(start) => self.answer(from, start),
+            Body::Answer(answer) => {
+                self.survey.note(from, answer, claim);
+                self.end_survey(now);
+            }
         }
         Ok(())
     }
@@ -306,18 +358,29 @@ impl<S: Storage, C> Replica<S, C> {
         Ok(())
     }
 
-    /// Whether an empty node passes a message to its core. It drops those that would help the wrong node to lead.
-    fn may_hear(&self, message: &RaftMessage<Service>, sender: Standing) -> bool {
-        match message {
-            RaftMessage::PreVoteReply(_) | RaftMessage::RequestVoteReply(_) => {
-                self.survey.supports(Standing { claim: Claim::Unknown, last: Position::default() })
-            }
-            _ => identity::has_majority(message, sender.claim) || self.survey.supports(sender),
+    /// Whether a message may reach the core. It must not break a promise that the node has forgotten.
+    fn may_hear(&self, message: &RaftMessage<Service>) -> bool {
+        self.floor.is_some_and(|floor| match message {
+            RaftMessage::PreVote(ask) | RaftMessage::RequestVote(ask) => ask.last >= floor,
+            // Without pre-votes the core does not stand.
+            RaftMessage::PreVoteReply(_) => self.is_whole(),
+            _ => true,
+        })
+    }
+
+    /// The device has all that the asker's earlier starts can have seen, because each flush ends with a sync.
+    fn answer(&mut self, to: NodeId, start: u64) {
+        let (saved, floor) = (self.journal.saved(), self.journal.floor().unwrap_or_default());
+        let answer = Answer { start, term: saved.term, last: saved.log.last(), floor };
+        self.passed.push(self.message(to, Body::Answer(answer)));
+        // So the nodes of a new cluster end their surveys together, and the first leader has no follower that still asks.
+        if self.floor.is_none() && !self.survey.has_heard(to) {
+            self.passed.push(self.message(to, Body::Question(self.survey.start)));
         }
     }
 
     fn log_survey(&mut self) {
-        let news = self.survey.sentence(self.id()).filter(|it| *it != self.said);
+        let news = self.why_it_waits().filter(|it| *it != self.said);
         self.output.extend(news.inspect(|it| self.said.clone_from(it)).map(Output::Log));
     }
 
@@ -326,13 +389,12 @@ impl<S: Storage, C> Replica<S, C> {
     }
 
     fn admit(&mut self, caller: Caller<C>, command: Command, now: Micros) {
-        let (leads, is_client) =
-            (self.driver.raft().is_leader(), matches!(caller, Caller::Client(_)));
-        // A request is passed on only once.
-        let Some(leader) = self.leader.filter(|_| leads || is_client) else {
-            return self
-                .output
-                .push(self.response(caller, unavailable("this node knows no leader")));
+        // A request is passed on only once. A status is too long for a link (`listing.rs`).
+        let may_pass = matches!(caller, Caller::Client(_)) && command != Command::Status;
+        let leads = self.driver.raft().is_leader();
+        let Some(leader) = self.leader.filter(|_| leads || may_pass) else {
+            let why = self.why_it_waits().unwrap_or_else(|| NO_LEADER.to_owned());
+            return self.output.push(self.response(caller, unavailable(&why)));
         };
         if self.open.len() >= OPEN_MAX {
             let message = format!("{OPEN_MAX} requests are under way already");
@@ -372,7 +434,7 @@ impl<S: Storage, C> Replica<S, C> {
         }
         if self.next_round().is_some_and(|due| due <= now) {
             for other in self.survey.ask(now) {
-                self.passed.push(self.message(other, Body::Question));
+                self.passed.push(self.message(other, Body::Question(self.survey.start)));
             }
             self.log_survey();
         }
@@ -406,17 +468,21 @@ impl<S: Storage, C> Replica<S, C> {
         if raft.is_leader() && is_saved {
             self.output.drain(..).for_each(&mut emit);
         }
-        self.journal.save(self.driver.disk(), raft.machine().identity)?;
+        self.save()?;
         self.output.drain(..).for_each(emit);
         Ok(())
     }
 
-    fn id(&self) -> NodeId {
-        self.driver.raft().id()
+    fn save(&mut self) -> io::Result<()> {
+        // From now on the log itself keeps the promises. A later leader may replace its end with older entries.
+        if self.is_whole() {
+            self.floor = Some(Position::default());
+        }
+        self.journal.save(self.driver.disk(), self.driver.raft().machine().identity, self.floor)
     }
 
-    fn is_empty(&self) -> bool {
-        self.driver.raft().log().last_index() == 0
+    fn id(&self) -> NodeId {
+        self.driver.raft().id()
     }
 
     fn claim(&self) -> Claim {
@@ -424,7 +490,7 @@ impl<S: Storage, C> Replica<S, C> {
     }
 
     fn message(&self, to: NodeId, body: Body) -> Output<C> {
-        let (last, sync_us) = (Some(self.driver.raft().log().last()), self.journal.sync_time().0);
+        let (last, sync_us) = (self.driver.raft().log().last(), self.journal.sync_time().0);
         Output::Send(to, Message { claim: self.claim(), last, sync_us, body })
     }
 

@@ -15,8 +15,8 @@ const LOCKS_MAX: usize = 32;
 pub struct Report {
     pub node: NodeId,
     pub nodes: Vec<SocketAddr>,
-    /// The id of its process. Nodes of 0.1.6 report none.
-    pub process: Option<u32>,
+    /// The id of its process.
+    pub process: u32,
     pub cluster: Option<String>,
     pub role: String,
     pub term: u64,
@@ -25,8 +25,11 @@ pub struct Report {
     pub snapshot: u64,
     pub applied: u64,
     pub last: u64,
-    /// Whom it refuses, who refuses it, and what it has found if it is empty, as sentences.
+    /// Whom it refuses, who refuses it, and why it waits, as sentences.
     pub refusals: Vec<String>,
+    /// Whether it has no whole journal, and no leader to copy one from.
+    #[serde(default)]
+    pub waiting: bool,
     pub lock_count: usize,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub entries: Vec<Entry>,

@@ -60,9 +60,8 @@ fn add_row(text: Text, Row { address, report, trouble }: &Row) -> Text {
         });
     };
     let cluster = cluster.as_deref().unwrap_or("unknown");
-    let process = process.map(|id| format!(", process {id}")).unwrap_or_default();
     let row = format!(
-        "Node {node} at {address}: {role:9} term {term}, applied {applied} of {last} entries, cluster {cluster}{process}"
+        "Node {node} at {address}: {role:9} term {term}, applied {applied} of {last} entries, cluster {cluster}, process {process}"
     );
     refusals.iter().fold(text.line(&row), |text, refusal| text.line(&format!("  {refusal}")))
 }

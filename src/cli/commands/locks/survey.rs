@@ -1,62 +1,78 @@
-//! What an empty node has found out about the others, and whom it may therefore help to lead.
+//! How a node without a whole journal finds out what it may have promised.
 //!
-//! Raft lets a node without entries vote for anybody, because it assumes that no disk is ever lost. But an empty node may just
-//! have the wrong folder. Two such nodes would elect one of themselves beside the node that has the grants, and give out
-//! the same locks again. So an empty node first asks the others how their logs end, and then votes only as all of them would:
-//! for a log that is as new as each of theirs, and that has each committed identity.
+//! Raft assumes that no disk is ever lost. Say that node 0 and node 1 store a grant, and node 2 is behind. Node 0 stops, and
+//! node 1 loses its disk. If node 1 now voted for node 2, the lock would be granted again. Node 1 cannot tell this from the
+//! start of a new cluster, and no timeout helps. But each promise that it has made is known to the node that got it. So:
 //!
-//! | the others that respond | the empty node |
-//! |---|---|
-//! | are all empty | helps to start a new cluster |
-//! | have entries of one cluster | votes for the newest log, and then copies it |
-//! | have entries of different clusters | votes for nobody |
+//! 1. It neither votes nor acknowledges entries until *every* other node has answered a question of this start. An answer to
+//!    an earlier start may be older than a promise.
+//! 2. It then syncs the highest term that it has heard, as one in which it has voted. So it helps no deposed leader, and
+//!    elects no second one.
+//! 3. It also syncs the newest end of a log that it has heard: its *floor*. Until its own log is that new, it does not stand,
+//!    and votes only for logs that reach the floor. So it votes as if it still had each entry that it has acknowledged.
 //!
-//! A new cluster must start with a node missing, so the wait for a silent node has an end. If that node alone has the grants,
-//! they are lost. The wait is counted in rounds of questions, so a pause of this process does not shorten it.
+//! An answer tells only what is on the device. A floor of entries that a crash then loses might never be reached. It also
+//! tells the sender's own floor, so two losses in a row stop the cluster if they have taken the last copy of an entry.
+//!
+//! Only `synod locks force-start` ends these waits. The node then asks again, and takes its floor from the logs that are left.
 
 use super::identity::Claim;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use synod::base::{Micros, NodeId};
 use synod::protocol::raft::Position;
 
 const ROUND: Micros = Micros::from_ms(100);
-/// A node is silent after this many rounds. A link may need three seconds to notice that a machine has restarted.
+/// A node that has answered is silent after this many rounds. That only changes the sentences.
 const ROUNDS_MAX: u64 = 30;
 /// A shorter wait is not worth a sentence.
-const ROUNDS_QUIET: u64 = 5;
+const ROUNDS_QUIET: u64 = 10;
 
-const WITHOUT_RESPONSE: &str = "After 3 s, a majority of empty nodes starts a new cluster";
-const IF_SILENT: &str = "Start what is silent. To give those entries up, restart this node";
 const IF_WRONG_FOLDER: &str = "If it has a journal in another folder, restart it with that --data";
 const IF_FOREIGN: &str = "Stop each node whose --data is wrong, and keep its journal";
 
-/// What a node says about its log, with each message.
-#[derive(Clone, Copy)]
-pub struct Standing {
-    pub claim: Claim,
+/// What a node has on its device.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub struct Answer {
+    /// The number of the start that has asked.
+    pub start: u64,
+    pub term: u64,
     pub last: Position,
+    pub floor: Position,
 }
 
-impl Standing {
-    fn is_empty(self) -> bool {
-        self.last.index == 0 && self.claim == Claim::Unknown
-    }
+struct Heard {
+    answer: Answer,
+    claim: Claim,
+    round: u64,
 }
 
 pub struct Survey {
+    id: NodeId,
     others: Vec<NodeId>,
-    /// The newest response of each node, and its round.
-    heard: BTreeMap<NodeId, (Standing, u64)>,
+    /// A random number, which differs for each start.
+    pub start: u64,
+    heard: BTreeMap<NodeId, Heard>,
+    /// From `force-start` until the survey has its result: the nodes that need not answer.
+    pub without: Option<Vec<NodeId>>,
+    /// That command for this cluster.
+    pub command: String,
     round: u64,
-    /// The round in which a silent node last began to respond. Others may be starting too, so the wait begins again then.
-    since: u64,
     pub due: Micros,
 }
 
 impl Survey {
-    pub fn new(id: NodeId, nodes: usize) -> Survey {
-        let others = NodeId::first(nodes).filter(|other| *other != id).collect();
-        Survey { others, heard: BTreeMap::new(), round: 0, since: 0, due: Micros::ZERO }
+    pub fn new(id: NodeId, nodes: usize, start: u64) -> Survey {
+        Survey {
+            id,
+            others: NodeId::first(nodes).filter(|other| *other != id).collect(),
+            start,
+            heard: BTreeMap::new(),
+            without: None,
+            command: "synod locks force-start".to_owned(),
+            round: 0,
+            due: Micros::ZERO,
+        }
     }
 
     /// Begins a round, and returns the nodes to ask.
@@ -66,61 +82,92 @@ impl Survey {
         self.others.clone()
     }
 
-    pub fn note(&mut self, from: NodeId, standing: Standing) {
-        if !self.responds(from) {
-            self.since = self.round;
+    pub fn note(&mut self, from: NodeId, answer: Answer, claim: Claim) {
+        if answer.start == self.start {
+            self.heard.insert(from, Heard { answer, claim, round: self.round });
         }
-        self.heard.insert(from, (standing, self.round));
     }
 
-    /// Whether this node may vote for a candidate, or store its first entries. The candidate may be this node.
-    pub fn supports(&self, candidate: Standing) -> bool {
-        let has_asked = self.silent().is_empty() || self.round > self.since + ROUNDS_MAX;
-        has_asked && self.would_elect(candidate)
+    pub fn has_heard(&self, node: NodeId) -> bool {
+        self.heard.contains_key(&node)
     }
 
-    /// What this node has found, and what its user can do. There is nothing to say while a new cluster starts at once.
-    pub fn sentence(&self, id: NodeId) -> Option<String> {
-        let full = Vec::from_iter(self.with_entries().map(|(node, _)| node));
-        let is_electable = |(node, it)| self.responds(node) && self.would_elect(it);
-        let (silent, nodes) = (self.silent(), listed(&full));
-        let found = if full.is_empty() {
-            if silent.is_empty() || self.round < self.since + ROUNDS_QUIET {
-                return None;
+    /// Forgets all answers, and from now on waits for none of the nodes in `without`.
+    pub fn force(&mut self, without: Vec<NodeId>) {
+        self.heard.clear();
+        (self.without, self.round) = (Some(without), 0);
+    }
+
+    /// The highest term and the floor, once all nodes have answered.
+    pub fn result(&self) -> Option<(u64, Position)> {
+        let is_excused = |node| self.without.as_ref().is_some_and(|it| it.contains(node));
+        let is_complete = self.others.iter().all(|node| self.has_heard(*node) || is_excused(node));
+        let answers = || self.heard.values().map(|it| it.answer);
+        let floors = answers().map(|it| it.floor).filter(|_| self.without.is_none());
+        let floor = answers().map(|it| it.last).chain(floors).max().unwrap_or_default();
+        let term = answers().map(|it| it.term).max().unwrap_or_default();
+        (is_complete && self.is_one_cluster()).then_some((term, floor))
+    }
+
+    /// Within one cluster, the newest log has the committed identity.
+    fn is_one_cluster(&self) -> bool {
+        let newest = self.heard.values().max_by_key(|it| it.answer.last);
+        newest.is_none_or(|newest| !self.heard.values().any(|it| it.claim.bars(newest.claim)))
+    }
+
+    /// What the node logs with its result. There is nothing to say in a new cluster.
+    pub fn finding(&self) -> Option<String> {
+        let (id, nodes) = (self.id, listed(&self.with_entries()));
+        let found = format!("starts no new cluster: it will copy the entries of {nodes}");
+        (!nodes.is_empty()).then(|| format!("Node {id} {found}. {IF_WRONG_FOLDER}."))
+    }
+
+    /// Why the node waits, and what its user can do. It waits for a log that reaches `floor`, or without one for answers.
+    pub fn sentence(&self, floor: Option<Position>) -> Option<String> {
+        let is_fresh = |it: &&Heard| self.round <= it.round + ROUNDS_MAX;
+        let is_silent = |node: &NodeId| self.heard.get(node).filter(is_fresh).is_none();
+        let silent = Vec::from_iter(self.others.iter().copied().filter(is_silent));
+        let (id, missing) = (self.id, listed(&silent));
+        let cause = match floor {
+            _ if self.round < ROUNDS_QUIET => return None,
+            None if silent.is_empty() => {
+                let nodes = listed(&self.with_entries());
+                let found = format!("{nodes} have entries of different clusters");
+                return Some(format!("Node {id} votes for nobody: {found}. {IF_FOREIGN}."));
             }
-            format!("has no response from {}. {WITHOUT_RESPONSE}", listed(&silent))
-        } else if full.iter().all(|node| silent.contains(node)) {
-            format!("starts no new cluster: {nodes} had entries. {IF_SILENT}")
-        } else if self.with_entries().any(is_electable) {
-            format!("starts no new cluster: it will copy the entries of {nodes}. {IF_WRONG_FOLDER}")
-        } else {
-            format!("votes for nobody: {nodes} have entries of different clusters. {IF_FOREIGN}")
+            None => format!(
+                "waits for {missing}: without a whole journal, it cannot tell a new cluster from a lost disk"
+            ),
+            Some(floor) => {
+                if self.heard.values().filter(is_fresh).any(|it| it.answer.last >= floor) {
+                    return None;
+                }
+                let Position { index, term } = floor;
+                format!("waits for entry {index} of term {term}, which no node that responds has")
+            }
         };
-        Some(format!("Node {id} is empty, and {found}."))
+        let (first, command) = match silent.is_empty() {
+            true => ("To go on".to_owned(), self.command.clone()),
+            false => (
+                format!("Start {missing}. To go on anyway"),
+                format!("{} {}", self.command, without_option(&silent)),
+            ),
+        };
+        Some(format!(
+            "Node {id} {cause}. {first}, which can lose grants, stop all holders of locks and run `{command}`."
+        ))
     }
 
-    /// Entries that a node has shown rule out a new cluster even after it has fallen silent.
-    fn would_elect(&self, candidate: Standing) -> bool {
-        self.with_entries().all(|(node, voter)| {
-            let is_enough = candidate.last >= voter.last && !voter.claim.bars(candidate.claim);
-            !candidate.is_empty() && (is_enough || !self.responds(node))
-        })
-    }
-
-    fn with_entries(&self) -> impl Iterator<Item = (NodeId, Standing)> {
-        let all = self.heard.iter().map(|(node, (standing, _))| (*node, *standing));
-        all.filter(|(_, standing)| !standing.is_empty())
-    }
-
-    fn responds(&self, node: NodeId) -> bool {
-        self.heard.get(&node).is_some_and(|(_, round)| self.round <= round + ROUNDS_MAX)
-    }
-
-    fn silent(&self) -> Vec<NodeId> {
-        self.others.iter().copied().filter(|node| !self.responds(*node)).collect()
+    fn with_entries(&self) -> Vec<NodeId> {
+        self.heard.iter().filter(|(_, it)| it.answer.last.index > 0).map(|it| *it.0).collect()
     }
 }
 
-fn listed(nodes: &[NodeId]) -> String {
+pub fn listed(nodes: &[NodeId]) -> String {
     Vec::from_iter(nodes.iter().map(|node| format!("node {node}"))).join(" and ")
+}
+
+/// The option of `force-start` that names these nodes.
+pub fn without_option(nodes: &[NodeId]) -> String {
+    format!("--without {}", Vec::from_iter(nodes.iter().map(NodeId::to_string)).join(","))
 }
