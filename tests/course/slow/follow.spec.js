@@ -321,6 +321,23 @@ test(
   },
 );
 
+test("a student's address has no key, and follows only in their browser", async ({ page, browser }) => {
+  const link = await invite(page);
+  const student = await join(browser, link);
+  await expectSame(page, student);
+  const address = student.url();
+  expect(address).not.toContain("key=");
+  const later = await student.context().newPage();
+  await later.goto(address);
+  await expectSame(page, later);
+  await expect(
+    (await join(browser, address)).getByRole("heading", { name: "Follow a lecture" }),
+  ).toBeVisible();
+  await later.evaluate(() => addEventListener("copy", ({ target }) => (window.copied = target.value)));
+  await press(later, "Copy the link");
+  expect(await later.evaluate(() => window.copied)).toBe(link);
+});
+
 test("without a relay the lecturer gets advice, and a cut link is refused", async ({ page }) => {
   await openRun(page, "raft");
   await press(page, "Present");

@@ -23,7 +23,7 @@ test("a copied address opens the same text or none, and a damaged link opens", a
   await bob.goto(ann.url());
   await expect(headline(bob)).toHaveText(REFUSED);
   await visit(bob, `${links.read.replace("?key=", "%3Fkey%3D")}?utm_source=mail).`);
-  expect(bob.url()).toBe(links.read);
+  expect(bob.url()).not.toContain("key");
   await converge([ann, bob], "Minutes.");
   await turnTo(bob, "notes");
   expect(await textOf(bob)).toBe("Shopping.");

@@ -77,3 +77,46 @@ test("each sheet is one page without answers, and the key has them", async ({ pa
   expect(overview).toContain("seed 987654");
   expect(reasons.join()).toMatch(/key to sheet 1.*misconception.*key to sheet 3/);
 });
+
+/** The address and the title that a browser's header and footer would show. */
+async function printedMargins(page) {
+  await page.evaluate(() =>
+    addEventListener("beforeprint", () => (window.margins = `${location.href} ${document.title}`)),
+  );
+  await page.pdf();
+  return page.evaluate(() => window.margins);
+}
+
+test("the address of sheets has no seed, and opens them only in the teacher's browser", async ({
+  page,
+  context,
+  browser,
+}) => {
+  const sheetOf = (tab) => tab.locator(".quiz-sheet").innerText();
+  await page.goto("./#/quiz?protocol=kv&seed=987654&sheets=1");
+  const [sheet, address] = [await sheetOf(page), page.url()];
+  expect(address + (await printedMargins(page))).not.toContain("987654");
+  await page.reload();
+  expect([await sheetOf(page), page.url()]).toEqual([sheet, address]);
+  const later = await context.newPage();
+  await later.goto(`${address}&key=1`);
+  await expect(later.locator(".quiz-overview")).toContainText("seed 987654");
+  await later.close();
+
+  const other = await browser.newPage();
+  await other.goto(`${address}&key=1`);
+  await expect(other.locator("#notices")).toContainText("only in the browser that made them");
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.getByRole("button", { name: "Copy the link" }).click();
+  await expect(page.locator("#notices")).toContainText("The link is copied");
+  await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  expect(await sheetOf(other)).toBe(sheet);
+  await other.close();
+});
+
+test("a question on the screen is printed without its seed", async ({ page }) => {
+  await openTask(page, () => true);
+  const address = page.url();
+  expect(await printedMargins(page)).not.toContain("seed");
+  await expect(page).toHaveURL(address);
+});

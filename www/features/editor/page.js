@@ -171,7 +171,8 @@ export class EditorPage {
   /** @param {Route} route */
   async go(route) {
     this.route = route;
-    const token = takeToken(route);
+    const token = await takeToken(route);
+    if (this.route !== route || this.host.hidden) return;
     const local = localRoute(route);
     const { hash } = location;
     try {

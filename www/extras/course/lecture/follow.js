@@ -1,13 +1,18 @@
 // The student's page: it shows what the lecturer shows, until the student branches off.
 
+import { Link } from "lucide";
+import { copyText } from "../../../lib/copying.js";
 import { html, nothing, render } from "../../../lib/dom.js";
+import { icon } from "../../../lib/icons.js";
 import { listenForKeys } from "../../../lib/keys.js";
-import { CODE_DECLINED, errorWords } from "../../../lib/notices.js";
+import { CODE_DECLINED, errorWords, notice } from "../../../lib/notices.js";
 import { relayUrl } from "../../../lib/relay/address.js";
 import { readToken, tokenOf } from "../../../lib/relay/keys.js";
 import { Follower } from "../../../common/lecture/follower.js";
 import { RUNS_MAX, paused } from "../../../common/lecture/slide.js";
-import { onRoute } from "../../../run/links/route.js";
+import { currentVisit, writeRoute } from "../../../run/links/address-bar.js";
+import { onRoute, pageAddress, routeHash } from "../../../run/links/route.js";
+import { entrySecret, storeSecret, storedSecret } from "../../../run/links/secrets.js";
 import { timeKeys } from "../../../run/scene.js";
 import { Answering } from "./answering.js";
 import { Consent } from "./consent.js";
@@ -32,6 +37,22 @@ const ELSEWHERE = new Map([
 const elsewhereWords = (page) =>
   `The lecturer shows ${ELSEWHERE.get(page) ?? "another page"}, which you cannot follow here`;
 
+/** How many hexadecimal digits the address has of the room's name. */
+const ROOM_DIGITS = 12;
+
+/** Returns the keys of a route's lecture, or null. They leave the address. Throws if they are invalid. @param {Route} route */
+async function takeKeys({ query }) {
+  const [fields, visit] = [new URLSearchParams(query), currentVisit()];
+  const token = fields.get("key") ?? entrySecret() ?? (await storedSecret(`lecture/${fields.get("room")}`));
+  if (token === null) return null;
+  const secret = tokenOf(readToken(token), "read");
+  const keys = readToken(secret);
+  const room = keys.room.slice(0, ROOM_DIGITS);
+  await storeSecret(`lecture/${room}`, secret);
+  writeRoute(routeHash("follow", { room }), { visit, state: { secret } });
+  return keys;
+}
+
 const NO_LINK = html`<div class="missing" role="main">
   <h1>Follow a lecture</h1>
   <p>Scan your lecturer’s QR code, or open their whole link.</p>
@@ -55,6 +76,8 @@ export class FollowPage {
   isLoading = false;
   isBranched = false;
   wasOpen = false;
+  /** The link by which a neighbour can follow too. */
+  link = "";
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -64,11 +87,13 @@ export class FollowPage {
   }
 
   /** Throws if the link is invalid. @param {Route} route */
-  go({ query }) {
+  async go(route) {
     this.leave();
-    const token = new URLSearchParams(query).get("key");
-    if (token === null) return void render(NO_LINK, this.host);
-    const keys = readToken(tokenOf(readToken(token), "read"));
+    const visit = currentVisit();
+    const keys = await takeKeys(route);
+    if (visit !== currentVisit()) return;
+    if (keys === null) return void render(NO_LINK, this.host);
+    this.link = pageAddress() + routeHash("follow", { key: tokenOf(keys) });
     const relay = relayUrl();
     if (!relay) throw new Error("The single file cannot follow a lecture. Open the lecturer’s own link.");
     this.follower = new Follower({ relay, keys }, () => void this.update());
@@ -172,6 +197,15 @@ export class FollowPage {
   }
 
   /** @param {Follower} follower */
+  drawCopy({ connection }) {
+    if (connection.state === "deleted") return nothing;
+    const copy = async () => void ((await copyText(this.link)) && notice("The lecture’s link is copied."));
+    return html`<button class="quiet" aria-label="Copy the link" title="Copy the link" @click=${copy}>
+      ${icon(Link)}
+    </button>`;
+  }
+
+  /** @param {Follower} follower */
   drawButton({ connection }) {
     if (connection.state === "deleted") return this.drawWayOut();
     if (!this.isBranched)
@@ -194,7 +228,7 @@ export class FollowPage {
     render(
       html`<header class="follow-bar">
           <p class=${tone} role="status">${status}</p>
-          ${this.drawButton(follower)}
+          ${this.drawCopy(follower)} ${this.drawButton(follower)}
         </header>
         <main class=${isStale ? "stale" : ""}>
           ${other ?? (runs.length > 0 ? runs.map(({ scene }) => scene.host) : empty)}

@@ -6,6 +6,7 @@ import { loadLook } from "../../../protocols/positions.js";
 import { parseRoute } from "../../../run/links/route.js";
 import { PositionEngine } from "../../../wasm/position-engine.js";
 import { quizHash, readAddress } from "./address.js";
+import { hideSeedForPrint, withSeed } from "./hidden-seed.js";
 import { QuestionsView } from "./questions.js";
 import { SheetsView } from "./sheets.js";
 import { Sitting, unfinishedHash } from "./sitting.js";
@@ -20,14 +21,14 @@ export class QuizPage {
     this.questions = null;
     /** Counts the addresses that the page has opened. */
     this.turns = 0;
-    onPrint(() => !host.hidden);
+    onPrint(() => !host.hidden, hideSeedForPrint);
   }
 
   /** Rejects if the address names no quiz. @param {Route} route @returns {Promise<void>} */
   async go({ query }) {
     const turn = ++this.turns;
     const isShown = () => turn === this.turns && parseRoute(location.hash).page === "quiz";
-    const address = resumed(readAddress(query));
+    const address = resumed(readAddress(await withSeed(query)));
     const look = await loadLook(address.order.protocol);
     if (!isShown()) return;
     if (address.sheets > 0) return this.sheets.show(look, address, isShown);

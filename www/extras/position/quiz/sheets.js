@@ -1,11 +1,14 @@
 // The teacher's page: different sheets for a class, and their key, as they will be printed.
 
 import { live } from "lit-html/directives/live.js";
+import { copyText } from "../../../lib/copying.js";
 import { guard, html, nothing, render, valueOf } from "../../../lib/dom.js";
+import { notice } from "../../../lib/notices.js";
 import { homeworkHash } from "../../../common/lecture/homework.js";
-import { writeRoute } from "../../../run/links/address-bar.js";
+import { pageAddress } from "../../../run/links/route.js";
 import { SHEETS_MAX, newSeed, quizHash } from "./address.js";
 import { drawHead } from "./head.js";
+import { writeSheetsAddress } from "./hidden-seed.js";
 import { drawKey, drawSheet } from "./paper.js";
 
 /** @import { Look } from "../../../common/position/types" */
@@ -32,7 +35,8 @@ export class SheetsView {
     const id = quizHash({ order });
     if (this.made.id !== id) this.made = { id, sheets: [] };
     const { sheets } = this.made;
-    writeRoute(quizHash(address));
+    await writeSheetsAddress(address);
+    if (!isShown()) return;
     while (sheets.length < address.sheets) {
       this.draw(look, address);
       const tasks = await this.make({ ...order, sheet: sheets.length + 1 });
@@ -74,8 +78,8 @@ export class SheetsView {
         <div class="story">
           <h1>Sheets for a class</h1>
           <p>
-            All sheets ask the same kinds of questions, about different positions. Keep this page’s address to
-            get them again. It also opens the key, so print without headers and footers.
+            All sheets ask the same kinds of questions, about different positions. To get them and their key
+            again, copy the link and keep it. This page’s address works only in this browser.
           </p>
         </div>
         ${drawControls(address, isReady)}
@@ -97,6 +101,10 @@ function drawControls(address, isReady) {
     const field = /** @type {HTMLInputElement} */ (event.currentTarget);
     if (field.reportValidity()) change({ sheets: Number(valueOf(event)) });
   };
+  const copy = async () => {
+    if (await copyText(pageAddress() + quizHash(address)))
+      notice("The link is copied. It also opens the answer key, so keep it from the class.");
+  };
   return html`<div class="quiz-controls">
     <label>
       Sheets
@@ -116,6 +124,7 @@ function drawControls(address, isReady) {
     <button class="primary" ?disabled=${!isReady} @click=${() => print()}>
       ${isKey ? "Print the key" : "Print the sheets"}
     </button>
+    <button @click=${copy}>Copy the link</button>
     <button @click=${() => change({ order: { ...order, seed: newSeed() } })}>Other positions</button>
     <a href=${quizHash({ order })}>Quiz me</a>
     <a href=${homeworkHash(order.protocol)}>Set homework</a>

@@ -50,6 +50,9 @@ export function acceptShare(doc, share) {
   else unstored.set(doc, share);
 }
 
+/** Whether only this page has the keys of a text, because the storage has refused them. @param {string} doc */
+export const isShareUnstored = (doc) => unstored.has(doc);
+
 /** @param {string} doc */
 export function deleteShare(doc) {
   const share = shareOf(doc);

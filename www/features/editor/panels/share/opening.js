@@ -46,7 +46,7 @@ export function refuseAddress(host, { doc }) {
   drawMessage(
     host,
     "This address does not open the text here",
-    `${text} is in the browser from which the address was copied. Ask the sender to choose Share there, and to send you the link to edit or to read.`,
+    `${text} is in the browser from which the address was copied. Open the link to edit or to read instead. Share, in that browser, shows those links.`,
   );
 }
 

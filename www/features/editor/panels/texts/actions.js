@@ -13,6 +13,7 @@ import { publishLeftDrafts } from "../../storage/offline/publish.js";
 import { forgetRescued, rescued } from "../../storage/rescue.js";
 import { deleteShare } from "../../storage/shares.js";
 import { fileOf, shownVersion } from "../files/save.js";
+import { forgetLinks } from "./address.js";
 import { announceDeletion } from "./background.js";
 
 /** @typedef {import("./text-list.js").TextList} TextList */
@@ -167,10 +168,11 @@ async function deleteText(open, discard) {
   }
   await discard();
   announceDeletion(doc);
+  const forgetting = forgetLinks(doc);
   deleteShare(doc);
   forgetRead(doc);
   forgetSeen(doc);
   forgetRescued(rescued(doc).map(([key]) => key));
-  await deleteAnnotations(doc);
+  await Promise.all([forgetting, deleteAnnotations(doc)]);
   location.hash = routeHash("editor");
 }
