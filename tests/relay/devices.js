@@ -1,6 +1,7 @@
 // Browsers with separate storage that share texts through the real program.
 import { test as base, expect } from "@playwright/test";
 import { DIST, findProgram, startRelay } from "./program.js";
+import { shareWithHistory } from "./sharing.js";
 import config from "../playwright.config.js";
 import { button } from "../common/controls.js";
 import { callOneself, errors, put } from "../editor/tabs.js";
@@ -76,9 +77,9 @@ export async function saved(page) {
   await expect(status(page)).toContainText("Saved on the relay");
 }
 
-/** Shares the open text as its owner, and returns the links. */
+/** Shares the open text with its history as its owner, and returns the links. */
 export async function share(page) {
-  await button(page, "Share").click();
+  await shareWithHistory(page);
   const [edit, read, owner] = await Promise.all(
     ["edit", "read", "owner"].map((role) => page.locator(`#link-${role}`).inputValue()),
   );

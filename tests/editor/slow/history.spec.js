@@ -99,10 +99,9 @@ test("a second device asks who the user is, and readers of a clean copy get no d
     button(ann, "Text without its history").click(),
   ]);
   expect(gunzipSync(readFileSync(await download.path())).toString()).not.toContain("Is 9000");
-  await button(ann, "Share").click();
-  await button(ann, "Share without the history").click();
+  await choose(ann, "Duplicate without history");
   await opened(ann, "Plan (clean copy)");
-  await expect(ann.getByRole("dialog")).toContainText(/separate copy.*Saved on the relay/s);
+  await button(ann, "Share").click();
   const reader = await device(await ann.locator("#link-read").inputValue());
   await converge([ann, reader], "The salary is fair.\n");
   const held = await reader.evaluate(() => {

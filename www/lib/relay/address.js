@@ -37,8 +37,18 @@ export function relayUrl() {
 export async function findRelay() {
   const url = relayUrl();
   if (!url) return null;
+  return relayAt(url, configuredUrl() ? null : await headersOf(location.origin + location.pathname));
+}
+
+/** Returns the relay as far as the page knows it without its server. */
+export function assumedRelay() {
+  const url = relayUrl();
+  return url ? relayAt(url, null) : null;
+}
+
+/** @param {string} url @param {Headers | null} headers of the page @returns {Relay | null} */
+function relayAt(url, headers) {
   const page = location.origin + location.pathname;
-  const headers = configuredUrl() ? null : await headersOf(page);
   const announced = headers ? headers.get(HEADER) : page;
   if (!announced) return null;
   // Behind a proxy the server cannot guess its public address. So the page's own address comes before a guess.

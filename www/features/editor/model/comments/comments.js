@@ -79,6 +79,9 @@ export const postIdsOf = ({ annotations }) =>
     annotations.under(prefix).map(([key]) => key.slice(key.indexOf("/") + 1)),
   );
 
+/** An edited comment or reply keeps its first wording. @param {Pick<SharedText, "annotations">} shared */
+export const hasEditedPosts = ({ annotations }) => annotations.under(EDIT).length > 0;
+
 /** Whether a comment is listed only for the sake of its replies. @param {Post} post */
 export const isDeleted = ({ key }) => key.startsWith(DELETED);
 

@@ -1,13 +1,14 @@
-// The Share dialog: the links of a text, and the owner's actions.
+// The Share dialog: the question before a history is uploaded, the links of a text, and the owner's actions.
 
 import { tryToCopy } from "../../../../lib/copying.js";
 import { drawDialog, openDialog, redrawDialog } from "../../../../lib/dialog.js";
 import { html, nothing, selectField } from "../../../../lib/dom.js";
 import { errorWords, notice } from "../../../../lib/notices.js";
 import { qrCode } from "../../../../lib/qr.js";
-import { findRelay } from "../../../../lib/relay/address.js";
+import { assumedRelay, findRelay } from "../../../../lib/relay/address.js";
 import { drawRelayAdvice, restartCommand } from "../../../../lib/relay/advice.js";
 import { linkOf } from "../../relay/links.js";
+import { hidesWords, storageHidesWords } from "../../storage/hidden-words.js";
 import { roomState } from "../../storage/shares.js";
 import { askHowToSave } from "../files/save.js";
 import { drawMessage } from "../status/line.js";
@@ -39,7 +40,7 @@ let isDialogOpen = () => false;
 export const drawShareDialog = () => isDialogOpen() && drawDialog();
 
 /**
- * Shares the open text if it is not shared yet, and shows its links.
+ * Shares the open text if it is not shared yet, and shows its links. If the text has deleted words, it asks first.
  * @param {OpenText} open
  * @param {TextList} texts
  * @param {string} [original] the title of the text of which this one is a new clean copy
@@ -62,6 +63,8 @@ class ShareDialog {
   copied = "";
   problem = "";
   isBusy = false;
+  /** Whether the upload waits for the user to choose between a clean copy and the history. */
+  isAsking = false;
   /** The token that the text had when the user last saw a question. @type {string | undefined} */
   oldToken;
   isOpen = () => false;
@@ -104,9 +107,39 @@ class ShareDialog {
 
   start() {
     return this.run(async () => {
-      this.relay = await findRelay();
-      if (this.relay && this.isOpen()) this.sharing.start(this.open.title);
+      const { sharing, open } = this;
+      this.relay = await findRelay().catch((error) => {
+        // The address has no key, so the user needs the links from here, also without a connection.
+        if (sharing.state) return assumedRelay();
+        throw error;
+      });
+      if (!this.relay) return;
+      const hasStoredWords = !sharing.state && (await storageHidesWords(open.doc));
+      if (!this.isOpen()) return;
+      this.isAsking = !sharing.state && (hasStoredWords || hidesWords(open.text));
+      if (this.isAsking) this.focusFirstButton();
+      else sharing.start(open.title);
     });
+  }
+
+  shareHistory() {
+    return this.run(async () => {
+      this.sharing.start(this.open.title);
+      this.isAsking = false;
+      this.focusFirstButton();
+    });
+  }
+
+  /** @param {() => void} close */
+  async shareCleanCopy(close) {
+    const { open, texts } = this;
+    const { title } = open;
+    close();
+    // Another tab may have added a text of the copy's name. The words would be merged into that.
+    await texts.refresh();
+    if (!open.isCurrent) return;
+    open.history?.close();
+    openCleanCopy(open, texts, () => texts.current && openShareDialog(texts.current, texts, title));
   }
 
   /** @param {() => void} close */
@@ -124,6 +157,7 @@ class ShareDialog {
   drawBody(close) {
     const { share, state, text, ended } = this.sharing;
     if (this.question) return this.drawQuestion(this.question, close);
+    if (this.isAsking && !state) return this.drawChoice(close);
     if (state && ended && !share?.next) return html`<p>${sharedStoryWords(state, text).join(". ")}</p>`;
     if (this.relay === null) return this.drawNoRelay();
     if (!this.relay || !share || !state)
@@ -139,37 +173,39 @@ class ShareDialog {
       ${this.hasNewLinks ? html`<p role="status"><b>These are the new links.</b> The owner's link is new too.</p>` : nothing}
       ${share.role === "read" ? nothing : this.drawLink(linkBase, share, "edit")}
       ${this.drawLink(linkBase, share, "read")}
-      ${this.original === undefined ? this.drawCleanOffer(close) : nothing}
       <p class="editor-status">${drawMessage(relayWords(state))} ${state.why}</p>
       ${share.role === "owner" ? this.drawOwner(linkBase, share) : nothing}`;
+  }
+
+  /** @param {() => void} close */
+  drawChoice(close) {
+    return html`<p>
+        <b>This text still holds words that were deleted or replaced.</b>
+        Anybody who gets its history can read them.
+      </p>
+      <ul class="kinds">
+        <li>
+          <button class="primary" @click=${() => this.shareCleanCopy(close)}>Share a clean copy</button>
+          <span class="soft">
+            Opens and shares a new text with only the current words, without comments. The original stays
+            private.
+          </span>
+        </li>
+        <li>
+          <button @click=${() => this.shareHistory()}>Share with the history</button>
+          <span class="soft">Shares this text with all its versions, deleted words and comments.</span>
+        </li>
+      </ul>`;
   }
 
   /** Says what a link opens. */
   drawScope() {
     return this.original === undefined
-      ? html`<p class="soft">
-          Anybody with a link can open the text and its whole history, with deleted passages. The relay cannot
-          read them.
-        </p>`
+      ? html`<p>A link opens the text with its comments and its history. The relay cannot read them.</p>`
       : html`<p role="status">
-          <b>These links open a separate copy, without earlier versions or comments.</b> Its own history
-          starts now. Edits in “<bdi>${this.original}</bdi>” do not reach it.
+          <b>The original, “<bdi>${this.original}</bdi>”, stays private.</b> You are in its clean copy, which
+          these links open. The copy's history starts here, and edits in the original do not reach it.
         </p>`;
-  }
-
-  /** @param {() => void} close */
-  drawCleanOffer(close) {
-    const { open, texts } = this;
-    const share = () => {
-      const { title } = open;
-      close();
-      open.history?.close();
-      openCleanCopy(open, texts, () => texts.current && openShareDialog(texts.current, texts, title));
-    };
-    return html`<p>
-      <button class="link" @click=${share}>Share without the history</button>
-      <span class="soft">makes a copy with links of its own.</span>
-    </p>`;
   }
 
   drawNoRelay() {
@@ -227,6 +263,10 @@ class ShareDialog {
   ask(question) {
     if (question) this.oldToken = this.sharing.share?.token;
     this.set({ question, problem: "" });
+    this.focusFirstButton();
+  }
+
+  focusFirstButton() {
     drawDialog();
     /** @type {HTMLElement | null} */ (document.querySelector(".text-share button"))?.focus();
   }
