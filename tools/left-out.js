@@ -47,7 +47,11 @@ function neverLoaded({ kinds, unitRuns, nodeFiles, pageFiles }) {
     all[field].filter((file) => !usual[field].includes(file) && !run.includes(file)).length;
   const otherKinds = (/** @type {string[]} */ offered, /** @type {string} */ command) => {
     const missing = offered.filter((kind) => !kinds.includes(kind) && !usual.kinds.includes(kind));
-    return { count: missing.length, what: `kinds of tests: ${missing.join(", ")}`, command };
+    return {
+      count: missing.length,
+      what: `${missing.length === 1 ? "kind" : "kinds"} of tests: ${missing.join(", ")}`,
+      command,
+    };
   };
   const rust = () => [
     { count: rustTestsIn(slowPrograms), what: SLOW_RUST, command: ALL },

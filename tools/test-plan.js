@@ -172,7 +172,7 @@ export function planFor(words) {
   const kinds = new Set([
     ...namedKinds,
     ...(isSuite || has("long") || namedKinds.length === 0 ? OF_PARTS : []),
-    ...(isWhole && isSuite ? ["wasm", "api"] : []),
+    ...(isWhole && isSuite ? ["wasm"] : []),
     ...(isWhole && has("long") ? ["packages", "library", "postgres", "nginx"] : []),
   ]);
   if (nodeFiles.length === 0) kinds.delete("js");

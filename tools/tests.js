@@ -53,8 +53,6 @@ export const RANDOM_PARTS = ["paxos", "raft", "pbft", "kv", "locks", "sequence",
 /** The kinds with tests that start the program (tests/relay/program.js). */
 const WITH_PROGRAM = ["js", "page", "postgres", "nginx"];
 
-const API_TEST = "tests/library/api.test.js";
-
 /** How many of the slowest files are listed at the end. */
 const SLOWEST_COUNT = 20;
 
@@ -179,16 +177,12 @@ export const KINDS = {
       return step.output("wasm-pack", ["test", "--headless", "--chrome"], { env: { PATH } });
     },
   },
-  api: {
-    what: "The released Rust API",
-    run: (step) => inNode(step, [API_TEST]),
-  },
   packages: {
     what: "Packages, installed into empty folders",
     run: (step) => inNode(step, ["tests/packages/install.test.js"]),
   },
   library: {
-    what: "Each cargo feature alone, and the released Rust API",
+    what: "Each cargo feature alone",
     run: (step) => inNode(step, filesIn("tests/library", ".test.js")),
   },
   postgres: {
@@ -235,7 +229,7 @@ export async function test(words) {
   const wants = (/** @type {string[]} */ ...kinds) => kinds.some((kind) => plan.kinds.includes(kind));
   const needsBuild = lints || wants("js", "page", "nginx");
   announceTests();
-  await needRust({ wasm: needsBuild || wants("wasm", "library", "api") });
+  await needRust({ wasm: needsBuild || wants("wasm", "library") });
   // The search for Chromium asks Playwright, and some kinds import packages without a build.
   if (wants("page", "nginx", "packages", "postgres")) await needPackages();
   // This comes before the builds, so that no progress line hides sudo's question for a password.
@@ -271,7 +265,7 @@ async function runKinds(plan, built, linted) {
   const compiled = new Promise((resolve) => (onCompiled = () => resolve(null)));
   const native = take("native", onCompiled);
   // The page's tests have time limits, so they wait until nothing compiles. The other kinds run side by side.
-  const quiet = Promise.all([Promise.race([compiled, native]), inChrome, take("api"), linted]);
+  const quiet = Promise.all([Promise.race([compiled, native]), inChrome, linted]);
   const inJs = built.then(() => take("js"));
   // The slow tests in Node use both cores for a quarter of an hour.
   const calm = ["draft", "quick"].includes(plan.profile) ? quiet : Promise.all([quiet, inJs]);

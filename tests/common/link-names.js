@@ -2,4 +2,4 @@
 
 import { readFileSync } from "node:fs";
 
-export const { names } = JSON.parse(readFileSync("tests/data/released/d60f3611/page-api.json", "utf8"));
+export const names = JSON.parse(readFileSync("tests/data/released/d60f3611/link-names.json", "utf8"));

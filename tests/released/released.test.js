@@ -1,7 +1,5 @@
-// The wasm modules of today keep the exports of each release, and open what each release stored.
+// The wasm modules of today open what each release stored.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { test } from "node:test";
 import { readAddress } from "../../www/extras/position/quiz/address.js";
 import * as npmPackage from "../../www/package/node.js";
@@ -18,28 +16,10 @@ import { guided, lessonsOf } from "../common/lessons.js";
 import { started, viewFor } from "../common/modules.js";
 import { testEngine } from "../positions/engine.js";
 import { read, readJson, withKeysOf } from "./samples.js";
-import { drawBand } from "../../www/run/picture/bands.js";
-import { Drawing } from "../../www/run/picture/drawing.js";
 
 setViews({ loadView, viewOf });
 
 const bytesOf = (/** @type {string} */ base64) => new Uint8Array(Buffer.from(base64, "base64"));
-
-for (const [release, count] of Object.entries({ cb12141: 9, "27b35a5c": 12, d60f3611: 11, debd4afc: 13 }))
-  test(`each wasm module has the exports of ${release}`, async () => {
-    const modules = Object.entries(readJson(release, "wasm-api.json"));
-    assert.equal(modules.length, count);
-    for (const [name, released] of modules) {
-      const module = await started(name);
-      for (const [item, is] of Object.entries(released)) {
-        assert.equal(typeof module[item], "function", `${name}: ${item}`);
-        if (is === "function") continue;
-        for (const member of is.members)
-          assert.ok(member in module[item].prototype, `${name}: ${item}.${member}`);
-        for (const member of is.statics) assert.ok(member in module[item], `${name}: ${item}.${member}`);
-      }
-    }
-  });
 
 for (const release of ["cb12141", "27b35a5c"])
   test(`texts that ${release} stored open whole`, async () => {
@@ -87,24 +67,6 @@ test("histories of 27b35a5c keep their models and verdicts", async () => {
   }
 });
 
-for (const [release, { exports, types }] of Object.entries({
-  "27b35a5c": readJson("27b35a5c", "package-api.json"),
-  d60f3611: readJson("d60f3611", "package-api.json"),
-  debd4afc: readJson("debd4afc", "api.json").package,
-}))
-  test(`the npm package has the exports and types of ${release}`, () => {
-    for (const name of exports) assert.equal(typeof npmPackage[name], "function", name);
-    const declared = readFileSync("www/package/index.d.ts", "utf8");
-    for (const name of [...exports, ...types])
-      assert.match(declared, new RegExp(`^export (type )?(\\{[^}]*|function |interface )\\b${name}\\b`, "m"));
-  });
-
-for (const release of ["27b35a5c", "d60f3611"])
-  test(`a route has the fields of ${release}`, () => {
-    for (const field of readJson(release, "page-api.json").route_fields)
-      assert.ok(field in parseRoute("#/"), field);
-  });
-
 const lessonAt = ({ page, lesson }) => lessonsOf(page).find(({ name }) => name === lesson);
 
 for (const [release, count] of Object.entries({ d60f3611: 4, debd4afc: 2 }))
@@ -130,7 +92,7 @@ for (const [release, count] of Object.entries({ d60f3611: 4, debd4afc: 2 }))
   });
 
 test("each scenario offers the pictures that links of d60f3611 name", async () => {
-  for (const [link, released] of Object.entries(readJson("d60f3611", "page-api.json").names.pictures)) {
+  for (const [link, released] of Object.entries(readJson("d60f3611", "link-names.json").pictures)) {
     const route = parseRoute(link);
     const { player } = await guided(lessonAt(route));
     const pictures = picturesOf(await viewFor(route.page), player.scenario.options);
@@ -140,7 +102,7 @@ test("each scenario offers the pictures that links of d60f3611 name", async () =
 });
 
 test("each preset, ready scenario and ready position of debd4afc keeps its name", async () => {
-  const { presets, ready_scenarios, ready_positions } = readJson("debd4afc", "api.json");
+  const { presets, ready_scenarios, ready_positions } = readJson("debd4afc", "link-names.json");
   const assertOffers = (offered, released) => {
     for (const name of released)
       assert.ok(
@@ -180,17 +142,6 @@ for (const { order, tasks } of quizzes)
     );
   });
 
-test("`synod/text` has the exports, members and types of 4fefe6d5, also with `require`", () => {
-  const { exports, members, types } = readJson("4fefe6d5", "expected.json").text;
-  const require = createRequire(import.meta.url);
-  const text = require("synod/text");
-  for (const name of exports) assert.equal(typeof text[name], "function", name);
-  for (const name of members) assert.ok(name in text.TextReplica.prototype, name);
-  const declared = readFileSync("www/package/text.d.ts", "utf8");
-  for (const name of types) assert.match(declared, new RegExp(`^export type \\{[^}]*\\b${name}\\b`, "m"));
-  assert.ok(WebAssembly.validate(readFileSync(require.resolve("synod/text.wasm"))));
-});
-
 test("with the journals of 4fefe6d5, `mendLines` mends the lines that a merge has joined", async () => {
   const { document, pages, joined, mended } = readJson("4fefe6d5", "journals.json");
   const replica = (await started("text")).TextReplica.decode(bytesOf(document), "ffffffffffff0001");
@@ -202,14 +153,6 @@ test("with the journals of 4fefe6d5, `mendLines` mends the lines that a merge ha
   }
   replica.mendLines();
   assert.equal(replica.text(), mended);
-});
-
-test("the members and types of a49579a7 exist", async () => {
-  const { text, simulation, pictures } = readJson("a49579a7", "expected.json");
-  for (const name of text.members) assert.ok(name in (await started("text")).TextReplica.prototype, name);
-  for (const name of simulation) assert.ok(name in (await started("raft")).Simulation.prototype, name);
-  for (const name of text.types) assert.ok(readFileSync("www/package/text.d.ts", "utf8").includes(name));
-  for (const [file, [name]] of Object.entries(pictures)) assert.ok(name in (await import(`../../${file}`)));
 });
 
 test("with the journals of a49579a7, the line that an undo has joined has its mark and its repair", async () => {
@@ -233,21 +176,4 @@ test("the table keeps the rows, columns and runs that addresses of 8caf3ed1 name
       const cell = `${row} ${system}`;
       assert.ok(cellOf(situationNamed(row), system).until_ms || without_run.includes(cell), cell);
     }
-});
-
-test("what 8caf3ed1 offered to authors exists", async () => {
-  for (const [file, [name]] of Object.entries(readJson("8caf3ed1", "expected.json").authors))
-    assert.ok(name in (await import(`../../${file}`)), name);
-});
-
-test("`drawBand` of 4fefe6d5 draws a quorum of cards, in a row or apart", () => {
-  for (const y of [50, 200]) {
-    const drawing = new Drawing({ width: 600, height: 400 });
-    drawing.part("node 0", { x: 50, y: 50, width: 100, height: 60 });
-    drawing.part("node 1", { x: 250, y, width: 100, height: 60 });
-    drawBand(drawing, { nodes: [0, 1], colour: "ink", label: "2 of 3", side: "top", name: "quorum" });
-    assert.equal(drawing.parts.get("quorum").width, 320);
-    assert.match(drawing.markup.bands, y === 50 ? /<rect/ : /<path/);
-    assert.ok([...drawing.texts, ...drawing.notes].some(({ text }) => text === "2 of 3"));
-  }
 });

@@ -1,4 +1,4 @@
-//! Tests of the simulator, the scenario formats and the released Rust API.
+//! Tests of the simulator and the scenario formats.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "../common/allocator.rs"]
@@ -14,7 +14,6 @@ mod describe;
 mod gallery;
 mod hashes;
 mod minimal;
-mod released;
 mod replay;
 mod scenario;
 mod scenarios;

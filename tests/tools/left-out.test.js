@@ -36,7 +36,7 @@ test("each suite names what it neither compiles nor loads", () => {
   assert.match(lines, /^\d{3,} unit tests.* all$/m);
   assert.match(lines, /^\d{3,} slow tests in Rust.* all$/m);
   assert.ok(lines.includes(`${all.nodeFiles.length - usual.nodeFiles.length} files of slow tests in Node`));
-  assert.ok(lines.includes("2 kinds of tests: wasm, api | ./build.sh test all"));
+  assert.ok(lines.includes("1 kind of tests: wasm | ./build.sh test all"));
   assert.deepEqual(linesOf(["all"]), [
     "5 kinds of tests: long, packages, library, postgres, nginx | ./build.sh test long",
   ]);

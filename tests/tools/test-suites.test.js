@@ -22,7 +22,7 @@ test("the default suite and the rest together run everything of `all`", () => {
   assert.equal(usual.profile, "draft", "it reuses the modules of `serve`");
 });
 
-test("CI runs all of Rust, wasm-pack, the released API and samples, and a part of the other slow tests", () => {
+test("CI runs all of Rust, wasm-pack, the released samples, and a part of the other slow tests", () => {
   const [ci, rest] = [["ci"], ["rest"]].map(planFor);
   for (const field of ["kinds", "rustRuns", "unitRuns"]) assert.deepEqual(ci[field], rest[field], field);
   const files = [...ci.nodeFiles, ...ci.pageFiles];

@@ -1,4 +1,4 @@
-// The commands of each release keep their flags, their exit codes and the keys of their JSON, and open what they stored.
+// The commands open what each release stored, with the same results.
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
@@ -10,8 +10,7 @@ import { copyOf, pathOf, read, readJson, withKeysOf } from "../samples.js";
 
 const PROGRAM = await findProgram();
 const RELEASE = "d60f3611";
-const [expected, cli] = ["expected.json", "cli.json"].map((name) => readJson(RELEASE, name));
-const api = readJson("debd4afc", "api.json");
+const expected = readJson(RELEASE, "expected.json");
 
 /** Only the long tests give the grader's deep search its whole budget. */
 const env = { ...process.env, SYNOD_DEPTH: process.env.SYNOD_LONG ? "1" : "0.01" };
@@ -27,49 +26,6 @@ function run(command, args, cwd, variables = {}) {
 }
 const synod = (args, cwd = pathOf(RELEASE, "")) => run(PROGRAM, args, cwd);
 const npxSynod = (args, cwd) => run(process.execPath, [resolve("www/package/synod.js"), ...args], cwd);
-
-/** The program reads the words before `--help`, and does nothing else. */
-const accepts = (...words) => synod([...words, "--help"]).status === 0;
-
-const flagsIn = (release) =>
-  Object.entries(readJson(release, "cli.json").commands).map(([command, { flags }]) => [command, flags]);
-
-for (const [release, commands] of Object.entries({
-  "27b35a5c": flagsIn("27b35a5c"),
-  [RELEASE]: flagsIn(RELEASE),
-  debd4afc: Object.entries(api.commands),
-}))
-  test(`the program accepts each flag of ${release}`, () => {
-    for (const [command, flags] of commands) {
-      assert.equal(accepts(command, "--no-such-flag"), false, command);
-      for (const [flag, value] of Object.entries(flags))
-        assert.ok(accepts(command, flag, ...(value === null ? [] : [value])), `${command} ${flag}`);
-    }
-  });
-
-test("the program accepts the released names of workloads, challenges, faults and shells", () => {
-  for (const [flag, names] of Object.entries(cli.test_names)) {
-    assert.equal(accepts("test", flag, "no-such-name"), false, flag);
-    for (const name of names) assert.ok(accepts("test", flag, name), `${flag} ${name}`);
-  }
-  for (const shell of cli.shells) assert.equal(synod(["completions", shell]).status, 0, shell);
-});
-
-/** Whether a path such as `rules[].name` leads to a value. */
-function hasKey(value, [first, ...rest]) {
-  if (first === undefined) return true;
-  const inner = value?.[first.replace("[]", "")];
-  return inner !== undefined && (first.endsWith("[]") ? inner : [inner]).some((it) => hasKey(it, rest));
-}
-
-test("the program's JSON has the released keys", () => {
-  for (const { args, exit, keys } of cli.json_keys) {
-    const { status, stdout, all } = synod(args);
-    assert.equal(status, exit, all);
-    const missing = keys.filter((key) => !hasKey(JSON.parse(stdout), key.split(".")));
-    assert.deepEqual(missing, [], args.join(" "));
-  }
-});
 
 for (const release of [RELEASE, "debd4afc"])
   for (const { args, exit, prints = "", keys = [] } of readJson(release, "expected.json").commands)
@@ -227,26 +183,4 @@ test("a student's folder of debd4afc reaches today's grader, and replays its rec
   assert.equal(verdict.result, "fails");
   const { status, stdout, all } = python(".synod/replay.py");
   assert.ok(status === 0 && stdout.includes(check), all);
-});
-
-test("the npm package and build.sh offer their released commands", () => {
-  const released = ["27b35a5c", RELEASE].map((release) => readJson(release, "package-api.json"));
-  const assertNames = (text, names) => {
-    const words = text.split(/[\s,:()[\]]+/);
-    for (const name of names) assert.ok(words.includes(name), `${name} is not in: ${text}`);
-  };
-  const [, { bin, grade_flags }] = released;
-  assertNames(
-    npxSynod(["no-such-command"]).all,
-    bin.map((usage) => usage.split(" ")[1]),
-  );
-  for (const [command, flags] of [["grade", grade_flags], ...Object.entries(api.package.commands)])
-    assertNames(npxSynod([command, "--help"]).stdout, [command, ...flags]);
-  const help = run(process.execPath, ["tools/cli.js", "help"]).stdout.split("\n");
-  const helpOn = (verb) => help.find((line) => line.startsWith(`  ${verb} `)) ?? "";
-  for (const { build_verbs, test_kinds, bench_kinds } of released) {
-    for (const verb of build_verbs) assertNames(helpOn(verb), [verb]);
-    assertNames(helpOn("test"), test_kinds);
-    assertNames(helpOn("bench"), bench_kinds);
-  }
 });

@@ -27,7 +27,7 @@ import { linkOf, pathOf, read, readJson, useStorage } from "../samples.js";
 
 const RELEASE = "d60f3611";
 const expected = readJson(RELEASE, "expected.json");
-const { names } = readJson(RELEASE, "page-api.json");
+const names = readJson(RELEASE, "link-names.json");
 const [chapter, puzzle, recording] = expected.files;
 
 const dataFile = (path) => new DataFile(path, readFileSync(path));

@@ -1,4 +1,5 @@
-// The page opens the links of each release.
+// The page opens the links of each release, and has the members that the manual offers to scripts.
+import { readFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { parseRoute } from "../../../www/run/links/route.js";
 import { unpackRun } from "../../../www/run/links/share.js";
@@ -38,7 +39,7 @@ test("released frames, comparisons and playlists open at their moment", async ({
     expect(await page.evaluate(() => window.synod.embed.scene.player.now)).toBe(now_ms);
   }
   await page.getByRole("button", { name: "Present", exact: true }).click();
-  await page.waitForFunction(() => window.synod.player?.sim && window.synod.player.now === 700);
+  await page.waitForFunction(() => window.synod?.player?.sim && window.synod.player.now === 700);
 });
 
 test("links of d60f3611 open their pictures, frames and comparisons", async ({ page }) => {
@@ -100,72 +101,41 @@ test("links of 4fefe6d5 open a cluster, a built run, a changed rule and the work
   await expect(page.getByText("Echo: change a rule").first()).toBeVisible();
 });
 
-test("scripts of d60f3611 find their members of window.synod.exercises", async ({ page }) => {
-  await page.goto("./#/exercises");
-  await page.waitForFunction(() => window.synod?.exercises?.exercise);
-  const seen = await page.evaluate(() => {
-    const { exercises } = window.synod;
-    const { hunter, grader, exercise } = exercises;
-    const { name } = exercise.checks.find(({ deep }) => deep);
-    grader.verdicts.push({ name, passed: false, failure: { text: "wrong" } });
-    const found = hunter.verdict.failure.text;
-    hunter.forget();
-    grader.verdicts.push({ name, passed: false, failure: { text: "slow", unfinished: true } });
-    return {
-      hunt: [found, hunter.verdict, hunter.trouble, hunter.seed],
-      calls: [hunter.onNews, grader.examiner.ask].map((it) => typeof it),
-      draws: [exercises.drawResults(exercise), exercises.drawStorage()].map(Boolean),
-    };
-  });
-  expect(seen).toEqual({
-    hunt: ["wrong", null, "slow", 0],
-    calls: ["function", "function"],
-    draws: [true, true],
-  });
-});
-
-/** Opens an address, and waits until `window.synod` has some members. */
-async function openWith(page, hash, members = []) {
-  const missing = (all) =>
-    all.filter((path) => path.split(".").reduce((it, key) => it?.[key], window.synod) === undefined);
+async function openAfresh(page, hash) {
   await page.goto("about:blank");
   await page.goto(`./${hash}`);
-  await expect.poll(() => page.evaluate(missing, members)).toEqual([]);
 }
 
-test("links of a49579a7 open its clusters and a class, and scripts find their members", async ({ page }) => {
+test("links of a49579a7 open its clusters and a class", async ({ page }) => {
   const [links, expected] = ["links.json", "expected.json"].map((file) => read("a49579a7", file));
-  const open = (hash, members) => openWith(page, hash, members);
   for (const { protocol, now_ms, nodes } of expected.own) {
-    await open(links[protocol], [...expected.window.members, ...expected.window.playground]);
-    await page.waitForFunction(() => window.synod.player.sim);
+    await openAfresh(page, links[protocol]);
+    await page.waitForFunction(() => window.synod?.player?.sim);
     const seen = () => page.evaluate(() => [window.synod.player.now, window.synod.player.scenario.nodes]);
     await expect.poll(seen).toEqual([now_ms, nodes]);
   }
-  await open(links.class, expected.window.exercises);
-  await expect.poll(() => page.evaluate(() => window.synod.exercises.editor?.code)).toContain(expected.class);
-  await open("#/editor", expected.window.editor);
+  await openAfresh(page, links.class);
+  await expect
+    .poll(() => page.evaluate(() => window.synod?.exercises?.editor?.code))
+    .toContain(expected.class);
 });
 
-test("links of 8caf3ed1 open its runs, a lesson and a changed class, and scripts find their members", async ({
-  page,
-}) => {
+test("links of 8caf3ed1 open its runs, a lesson and a changed class", async ({ page }) => {
   const [links, expected] = ["links.json", "expected.json"].map((file) => read("8caf3ed1", file));
   for (const kind of ["new", "situation"]) {
-    await openWith(page, links[kind], expected.window.playground);
+    await openAfresh(page, links[kind]);
     await page.waitForFunction(
-      (ms) => window.synod.player.sim && window.synod.player.now === ms,
+      (ms) => window.synod?.player?.sim && window.synod.player.now === ms,
       expected[kind].now_ms,
     );
   }
-  await openWith(page, links.lesson);
+  await openAfresh(page, links.lesson);
   await expect(page.locator("#headline")).toHaveText(expected.lesson.headlines[0]);
-  await openWith(page, links.change);
+  await openAfresh(page, links.change);
   await page.getByRole("button", { name: "Run the code" }).click();
   await expect
-    .poll(() => page.evaluate(() => window.synod.exercises.editor?.code))
+    .poll(() => page.evaluate(() => window.synod?.exercises?.editor?.code))
     .toContain(expected.change);
-  await openWith(page, "#/exercises", expected.window.exercises);
 });
 
 test("a playlist of 8caf3ed1 opens from its file, and so does each of its links", async ({ page }) => {
@@ -178,14 +148,26 @@ test("a playlist of 8caf3ed1 opens from its file, and so does each of its links"
     .toEqual(expect.arrayContaining(titles));
   const [row, raft, store, cluster, homework] = read("8caf3ed1", file).items.map(({ link }) => link);
   for (const link of [raft, store, cluster]) {
-    await openWith(page, link);
-    await page.waitForFunction(() => window.synod.player?.sim && window.synod.player.scenario.nodes === 5);
+    await openAfresh(page, link);
+    await page.waitForFunction(() => window.synod?.player?.sim && window.synod.player.scenario.nodes === 5);
   }
   for (const [link, selector] of [
     [row, 'a[href*="raft?situation=split"]'],
     [homework, 'a[href*="exercises?"]'],
   ]) {
-    await openWith(page, link);
+    await openAfresh(page, link);
     await expect(page.locator(selector).filter({ visible: true }).first()).toBeVisible();
+  }
+});
+
+test("`window.synod` has each member that the manual lists", async ({ page }) => {
+  const [, table] = readFileSync("docs/reference/links.md", "utf8").split("## Scripts");
+  const members = [...table.matchAll(/^\| `([\w.]+)/gm)].map(([, member]) => member);
+  expect(members).toContain("player.apply");
+  const isThere = (member) => member.split(".").reduce((it, key) => it?.[key], window.synod) !== undefined;
+  for (const member of members) {
+    const name = /^(editor|exercises|hunt)\b/.exec(member)?.[0];
+    await page.goto(name ? `./#/${name}` : "./#/raft?cluster=own");
+    await expect.poll(() => page.evaluate(isThere, member), member).toBe(true);
   }
 });

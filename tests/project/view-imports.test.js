@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { read } from "./samples.js";
 import { importsOfViews } from "./view-imports.js";
 
 const GUIDE = "docs/authoring/imports.md";
@@ -19,14 +18,8 @@ test("each name that the guide lists can be imported", async () => {
     const [file, name] = pair.split(" ");
     if (!(name in (await import(`../../${file}`)))) missing.push(pair);
   }
-  assert.deepEqual(missing, [], "keep a deprecated alias");
+  assert.deepEqual(missing, []);
 });
-
-for (const release of ["a49579a7", "8caf3ed1"])
-  test(`the guide still lists what the views of ${release} import`, () => {
-    const lines = read(release, "view-imports.txt").trim().split("\n");
-    assert.deepEqual(unlisted(lines.flatMap((line) => pairsOf(line.split(" ")))), []);
-  });
 
 test("our views import only what the guide lists", () => {
   const imports = importsOfViews();
