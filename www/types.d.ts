@@ -94,8 +94,7 @@ type Own<T> = Partial<Omit<T, "mutant" | "reads" | "design" | "machine">>;
 /** The options of a run. Each protocol has some of them. */
 export type ProtocolOptions = Own<import("./pkg/types").RaftOptions> &
   Own<import("./pkg/types").PaxosOptions> &
-  Own<import("./pkg/types").FurtherPaxos> &
-  Own<import("./pkg/types").FurtherLocks> &
+  Own<import("./pkg/types").SimulatedLocks> &
   Own<import("./pkg/types").PbftOptions> &
   Own<import("./pkg/types").KvOptions> &
   Own<import("./pkg/types").SequenceOptions> & {

@@ -1,7 +1,6 @@
 //! The whole cluster at one moment. No node has this view; it serves only to show the truth about a run.
 
 use super::core::{Core, NodeId, RequestId};
-use super::further::FurtherValues;
 use synod_types::{ClientId, Micros};
 
 /// The input of [`Core::cluster_facts`].
@@ -19,9 +18,6 @@ pub struct Cluster<'a, C: Core> {
     pub nodes: Vec<NodeState<'a, C>>,
     /// All clients, by number.
     pub clients: Vec<ClientState<'a, C::Memory>>,
-    /// The values of [`Core::FURTHER`].
-    #[cfg_attr(not(feature = "hunt"), allow(unused))]
-    pub(crate) further: &'a FurtherValues,
 }
 
 impl<'a, C: Core> Cluster<'a, C> {

@@ -2,7 +2,6 @@
 
 use super::chance::{Chance, Draws};
 use super::core::NodeId;
-use super::further::FurtherValues;
 use synod_types::Micros;
 
 /// The latest format version of scenarios. Outside a scenario, cores follow its rules.
@@ -20,15 +19,12 @@ pub struct Context<'a> {
     pub(super) rng: &'a mut Draws,
     /// The format version of the scenario. A core keeps the rules of that version, so that a stored run stays the same.
     pub(crate) version: u32,
-    /// The values of [`Core::FURTHER`](super::Core::FURTHER). Only a start gets them.
-    #[cfg_attr(not(feature = "hunt"), allow(unused))]
-    pub(crate) further: &'a FurtherValues,
 }
 
 impl<'a> Context<'a> {
     /// A context for one input. `rng` is the node's own and outlives its crashes.
     pub fn new(id: NodeId, now: Micros, members: &'a [NodeId], rng: &'a mut Draws) -> Context<'a> {
-        Context { id, now, members, rng, version: LATEST_VERSION, further: FurtherValues::NONE }
+        Context { id, now, members, rng, version: LATEST_VERSION }
     }
 
     /// The same context in a scenario of that format version.
@@ -45,11 +41,5 @@ impl<'a> Context<'a> {
     /// The random number generator of node `id` in a run with this seed.
     pub fn rng_of(seed: u64, id: NodeId) -> Draws {
         Draws::new(Chance::from_seed(seed).of(0x6e6f_6465).of(u64::from(id.0)))
-    }
-
-    /// The former name of [`Context::rng_of`].
-    #[deprecated(note = "use `rng_of`")]
-    pub fn luck_of(seed: u64, id: NodeId) -> Draws {
-        Context::rng_of(seed, id)
     }
 }

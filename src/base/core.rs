@@ -8,7 +8,6 @@ use super::cluster::Cluster;
 use super::conduct::Conduct;
 use super::context::Context;
 use super::describe::{Details, mutants_of};
-use super::further::Further;
 use super::milestone::Milestone;
 use super::monitor::Monitor;
 use super::recovery::Recovery;
@@ -149,10 +148,6 @@ pub trait Core: Clone + Sized + 'static {
 
     /// The protocol's options. A scenario's `options` set some of them, and the others have their defaults.
     type Options: Clone + Debug + Default + Serialize + DeserializeOwned;
-
-    /// The options and mutants that a built-in core has gained since its release.
-    #[doc(hidden)]
-    const FURTHER: Further<Self::Options> = Further::NONE;
 
     /// Checks `options` for a cluster of `nodes`, and names the option that is invalid.
     fn check_options(options: &Self::Options, nodes: usize) -> Result<(), InvalidValue>;

@@ -27,7 +27,6 @@ mod describe;
 mod digest;
 pub mod explain;
 #[cfg_attr(not(feature = "hunt"), allow(unused))]
-pub(crate) mod further;
 mod milestone;
 mod monitor;
 mod protocol;
@@ -93,11 +92,3 @@ pub(crate) use schema::{Schema, schema};
 #[cfg(feature = "kv")]
 pub(crate) use synod_types::unexpected;
 pub(crate) use synod_types::words;
-
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use setup::Ground;
-
-#[doc(hidden)]
-#[deprecated(note = "use `InvalidValue`")]
-pub type Misfit = InvalidValue;

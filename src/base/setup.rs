@@ -72,10 +72,6 @@ pub struct TestSetup {
     pub latency: Option<[u64; 2]>,
 }
 
-/// The former name of [`TestSetup`].
-#[deprecated(note = "use `TestSetup`")]
-pub type Ground = TestSetup;
-
 impl Default for TestSetup {
     fn default() -> TestSetup {
         TestSetup {

@@ -60,11 +60,3 @@ pub use orders::{Bounds, End, Reach};
 pub use session::{Catch, Figures, Hunt, Order, Strategy};
 pub use shrink::{OnProgress, Progress, Shrunk, shrink, shrink_in};
 pub use trial::{Breach, Trial, try_out, try_out_in};
-
-/// The former name of [`Target`].
-#[deprecated(note = "use `Target`")]
-pub type Quarry = Target;
-
-/// The former name of [`OnProgress`].
-#[deprecated(note = "use `OnProgress`")]
-pub type Tell<'a> = OnProgress<'a>;

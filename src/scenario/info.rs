@@ -1,7 +1,6 @@
 //! The description of a protocol: its roles, messages, options and mutants.
 
 use super::format::described;
-use crate::base::further::FurtherValues;
 use crate::base::{
     Chance, Class, Core, Details, Draws, Membership, Monitor, Named, NodeId, OptionInfo, Wire,
 };
@@ -48,7 +47,6 @@ pub struct ProtocolInfo {
 pub(super) fn info<C: Core>(name: &str) -> ProtocolInfo {
     let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect();
     let details = details::<C>();
-    let own_options = serde_json::to_value(C::Options::default()).unwrap_or_default();
     ProtocolInfo {
         name: name.to_owned(),
         glance: owned(C::GLANCE),
@@ -56,10 +54,10 @@ pub(super) fn info<C: Core>(name: &str) -> ProtocolInfo {
         kinds: owned(C::Message::KINDS),
         workloads: owned(C::WORKLOADS),
         requests: examples::<C>(),
-        options: FurtherValues::defaults::<C>().added_to(own_options),
+        options: serde_json::to_value(C::Options::default()).unwrap_or_default(),
         invariants: owned(C::Invariants::NAMES),
         conducts: owned(C::CONDUCTS),
-        mutants: C::FURTHER.mutants().unwrap_or_else(C::mutants),
+        mutants: C::mutants(),
         membership: C::membership(Membership::Join(NodeId(0))).is_some(),
         learners: C::learner(NodeId(0)).is_some(),
         model: C::model(&C::Options::default()).map(str::to_owned),
@@ -100,7 +98,6 @@ fn common(nodes_max: u16) -> Vec<OptionInfo> {
 /// The description of a protocol. Messages, roles and conducts without one get their names.
 fn details<C: Core>() -> Details {
     let mut details = C::details();
-    C::FURTHER.describe(&mut details.options);
     for (described, names) in [
         (&mut details.messages, C::Message::KINDS),
         (&mut details.roles, C::ROLES),

@@ -26,8 +26,6 @@ mod hunting;
 mod info;
 mod notes;
 mod opened;
-#[doc(hidden)]
-pub mod parts;
 mod registered;
 mod registry;
 mod report;
@@ -44,12 +42,8 @@ pub use format::{SCRIPT_MAX, action_object, read_action, read_entries};
 #[cfg(feature = "hunt")]
 pub use history::contradicts;
 #[cfg(feature = "hunt")]
-#[allow(deprecated)]
 #[doc(hidden)]
-pub use hunting::ground;
-#[cfg(feature = "hunt")]
-#[doc(hidden)]
-pub use hunting::{build_walk, least_nodes, sample_op, test_setup};
+pub use hunting::{build_walk, test_setup};
 pub use info::ProtocolInfo;
 pub use opened::{Opened, open, open_text};
 pub use registry::Registry;

@@ -2,7 +2,6 @@
 
 use super::format::Scenario;
 use super::info::{ProtocolInfo, info};
-use crate::base::further::FurtherValues;
 use crate::base::{Core, InvalidValue, NodeId};
 use crate::sim::{Action, Checked, Run, Script, Setup, Simulation, Step};
 #[cfg(feature = "hunt")]
@@ -64,7 +63,7 @@ impl Registered {
                 workloads: C::WORKLOADS,
                 setup: C::ground,
                 nodes_min: |options| {
-                    FurtherValues::read::<C>(options).map_or(1, |(own, _)| C::least_nodes(&own))
+                    C::read_options(options).map_or(1, |options| C::least_nodes(&options))
                 },
                 op: |workload, client, n, rng| {
                     serde_json::to_value(C::sample(workload, client, n, rng)).unwrap_or_default()
@@ -103,8 +102,8 @@ fn start<C: Core>(
     let script = Script::parse(scenario.script.iter().map(|entry| entry.0.clone()).collect());
     check(script.checked())?;
     let nodes = usize::from(scenario.nodes);
-    let (mut options, further) = FurtherValues::read::<C>(scenario.options.clone())
-        .map_err(|invalid| invalid.under("options"))?;
+    let mut options =
+        C::read_options(scenario.options.clone()).map_err(|invalid| invalid.under("options"))?;
     C::check_options(&options, nodes).map_err(|invalid| match invalid.path.as_str() {
         "nodes" => invalid, // The scenario's own: too many for this protocol.
         _ => invalid.under("options"),
@@ -127,5 +126,5 @@ fn start<C: Core>(
         workload,
         watch: scenario.invariants,
     };
-    Ok(Run::with_script(setup, script, scenario.version, further, budget))
+    Ok(Run::with_script(setup, script, scenario.version, budget))
 }

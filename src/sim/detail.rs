@@ -86,7 +86,7 @@ impl<C: Core> Simulation for Run<C> {
         Run::weight(self)
     }
     fn options(&self) -> Value {
-        self.world.further.added_to(C::write_options(&self.world.setup.options))
+        C::write_options(&self.world.setup.options)
     }
     fn explain(&mut self) {
         Run::explain(self);
@@ -124,8 +124,8 @@ impl<C: Core> Simulation for Run<C> {
     fn last_requests(&self, client: ClientId) -> Vec<RequestRecord> {
         self.world.request_records(client, &self.trace)
     }
-    fn copy(&self) -> Option<Box<dyn Simulation>> {
-        Some(Box::new(self.clone()))
+    fn copy(&self) -> Box<dyn Simulation> {
+        Box::new(self.clone())
     }
 
     fn frame(&self, out: &mut Vec<f64>) {
@@ -397,7 +397,6 @@ impl<C: Core> Run<C> {
                 let now = slot.clock.shows(self.world.now);
                 let mut ctx =
                     Context::new(id, now, members, &mut rng).in_version(self.world.version);
-                ctx.further = &self.world.further;
                 let mut unheard = Effects::default();
                 let core = C::boot(&setup.options, disk.clone(), &mut ctx, &mut unheard);
                 to_value(&core.view())

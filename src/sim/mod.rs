@@ -52,8 +52,6 @@ pub use simulation::{
 pub use step::{BANDWIDTH_MAX, SEED_MAX};
 pub(crate) use step::{Step, check_nodes};
 #[doc(hidden)]
-pub use step::{check_newcomer, check_order, check_sense};
-#[doc(hidden)]
 pub use trace::{Body, Event, Flight, Mark, NONE, PackedActor, Peer, Place, Reply, Request};
 pub use trace::{EventKind, Trace};
 pub use traffic::Traffic;
@@ -62,11 +60,6 @@ pub use traffic::Traffic;
 pub(crate) use node::timer_name;
 #[cfg(feature = "hunt")]
 pub use walk::{Choice, Walk};
-
-/// The former name of [`PackedActor`].
-#[doc(hidden)]
-#[deprecated(note = "use `PackedActor`")]
-pub type Spot = PackedActor;
 
 #[cfg(test)]
 mod tests;

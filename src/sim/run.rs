@@ -32,7 +32,6 @@ use super::step::{Step, check_nodes};
 use super::trace::Trace;
 use super::world::World;
 use crate::base::explain::Recording;
-use crate::base::further::FurtherValues;
 use crate::base::{ActionError, Core, InvalidValue, LATEST_VERSION, Micros};
 use std::fmt;
 use std::sync::Arc;
@@ -82,24 +81,17 @@ impl<C: Core> Run<C> {
 
     /// A run at time zero, with every node started. `script` is sorted by time.
     pub fn new(setup: Setup<C>, script: Vec<Entry>, budget: u32) -> Run<C> {
-        Run::with_script(
-            setup,
-            Script::parse(script),
-            LATEST_VERSION,
-            FurtherValues::default(),
-            budget,
-        )
+        Run::with_script(setup, Script::parse(script), LATEST_VERSION, budget)
     }
 
     pub(crate) fn with_script(
         setup: Setup<C>,
         script: Script<C>,
         version: u32,
-        further: FurtherValues,
         budget: u32,
     ) -> Run<C> {
         let mut trace = Trace::default();
-        let world = World::new(Arc::new(setup), version, further, &mut trace);
+        let world = World::new(Arc::new(setup), version, &mut trace);
         let mut keyframes = Keyframes::default();
         keyframes.offer(world.mark.events, &world, World::weight);
         Run {

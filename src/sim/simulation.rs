@@ -5,7 +5,7 @@ use super::client::{ClientSummary, RequestRecord};
 use super::meaning::{EventExplanation, MessageRequest};
 use super::run::OverBudget;
 use super::traffic::Traffic;
-use crate::base::{ActionError, Class, ClientId, InvalidValue, Micros, NodeId};
+use crate::base::{ActionError, Class, ClientId, Micros, NodeId};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
@@ -106,32 +106,22 @@ pub trait Simulation {
     fn tallies(&self) -> Vec<Tally>;
     /// What the protocol's monitor has left unchecked up to this moment.
     #[doc(hidden)]
-    fn unchecked(&self) -> Vec<String> {
-        Vec::new()
-    }
+    fn unchecked(&self) -> Vec<String>;
     /// The milestones up to this moment.
     fn milestones(&self) -> Vec<MilestoneRecord>;
     /// The milestones of the kinds that `is_wanted` accepts. A record takes far more memory than its fact in the trace.
     #[doc(hidden)]
-    fn some_milestones(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<MilestoneRecord> {
-        self.milestones().into_iter().filter(|fact| is_wanted(&fact.kind)).collect()
-    }
+    fn some_milestones(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<MilestoneRecord>;
     /// The clients' requests and responses up to this moment.
     fn history(&self) -> Vec<Operation>;
     /// The numbers of events and messages up to this moment.
     fn counts(&self) -> Counts;
     /// The traffic between nodes from a given time up to this moment.
-    fn traffic(&self, _from: Micros) -> Traffic {
-        Traffic::default()
-    }
+    fn traffic(&self, from: Micros) -> Traffic;
     /// The entries of the script that were played up to this moment and had no effect.
-    fn idle_entries(&self) -> Vec<IdleEntry> {
-        Vec::new()
-    }
+    fn idle_entries(&self) -> Vec<IdleEntry>;
     /// The entries of the script that come after this moment.
-    fn later_entries(&self) -> Vec<IdleEntry> {
-        Vec::new()
-    }
+    fn later_entries(&self) -> Vec<IdleEntry>;
     /// A hash of everything that has happened up to this moment.
     fn trace_hash(&self) -> u64;
     /// Roughly how many bytes the trace and the keyframes take.
@@ -142,54 +132,36 @@ pub trait Simulation {
     /// Makes the run record what its protocol says through [`crate::base::explain`]. Events that are already recorded
     /// are replayed for that, except the start at time zero. The monitor then runs even if the scenario switches the
     /// invariants off, but its violations do not count. The trace stays the same.
-    fn explain(&mut self) {}
+    fn explain(&mut self);
     /// What a recorded event means. `None` if there is nothing to say, or before [`Simulation::explain`].
-    fn explanation(&self, _event: u32) -> Option<EventExplanation> {
-        None
-    }
+    fn explanation(&self, event: u32) -> Option<EventExplanation>;
     /// The request that a message belongs to. `None` between nodes, or before [`Simulation::explain`].
-    fn request_of(&self, _flight: u32) -> Option<MessageRequest> {
-        None
-    }
+    fn request_of(&self, flight: u32) -> Option<MessageRequest>;
     /// What is true of the whole cluster at this moment: see [`Core::cluster_facts`].
     ///
     /// [`Core::cluster_facts`]: crate::base::Core::cluster_facts
-    fn cluster_facts(&self, _query: &Value) -> Value {
-        Value::Null
-    }
+    fn cluster_facts(&self, query: &Value) -> Value;
 
     /// Replaces the entries of the script from index `from` on. The run is then the same as if it had begun with the new
     /// script. It forgets the events from the time of the first changed entry on, and goes back if it had reached them.
     ///
     /// # Errors
     /// When an entry is invalid or out of order; nothing has changed then.
-    fn replace_script(&mut self, _from: usize, _entries: Vec<Entry>) -> Result<(), ActionError> {
-        Err(InvalidValue::new("script", "a fixed script", "one that can change").into())
-    }
+    fn replace_script(&mut self, from: usize, entries: Vec<Entry>) -> Result<(), ActionError>;
     /// The event of a script entry, if it is recorded.
-    fn event_of_entry(&self, _entry: usize) -> Option<u32> {
-        None
-    }
+    fn event_of_entry(&self, entry: usize) -> Option<u32>;
     /// An action as a sentence, with its operation in the protocol's words.
     fn sentence(&self, action: &Action) -> String {
         action.sentence(self.nodes(), &Value::to_string)
     }
     /// How far the run has come, and how much of its budget it has used.
-    fn progress(&self) -> Progress {
-        Progress::default()
-    }
+    fn progress(&self) -> Progress;
     /// All clients at this moment.
-    fn client_summaries(&self) -> Vec<ClientSummary> {
-        Vec::new()
-    }
+    fn client_summaries(&self) -> Vec<ClientSummary>;
     /// A client's last eight requests up to this moment, oldest first.
-    fn last_requests(&self, _client: ClientId) -> Vec<RequestRecord> {
-        Vec::new()
-    }
-    /// An independent copy of the run at the same moment, if it can be copied.
-    fn copy(&self) -> Option<Box<dyn Simulation>> {
-        None
-    }
+    fn last_requests(&self, client: ClientId) -> Vec<RequestRecord>;
+    /// An independent copy of the run at the same moment.
+    fn copy(&self) -> Box<dyn Simulation>;
 }
 
 /// How far a run has come at one moment.

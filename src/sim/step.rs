@@ -5,9 +5,7 @@ use super::client::CLIENTS_MAX;
 use super::clock::DRIFT_PPM_MAX;
 use super::forger::conducts;
 use super::node::timer_name;
-use crate::base::{
-    self, ActionError, ClientId, Core, InvalidValue, Membership, Micros, NodeId, Wire,
-};
+use crate::base::{self, ClientId, Core, InvalidValue, Membership, NodeId, Wire};
 use std::collections::BTreeSet;
 
 /// The greatest seed: what a JavaScript number holds exactly.
@@ -55,36 +53,6 @@ fn check_node(path: &str, prefix: &str, node: NodeId, count: usize) -> Result<()
     }
     let expected = format!("a node from 0 to {}", count - 1);
     Err(InvalidValue::new(path, format!("{prefix}{node}"), expected))
-}
-
-/// Checks what can be known about an action of this protocol without a run.
-///
-/// # Errors
-/// When the action is never possible.
-pub fn check_sense<C: Core>(action: &Action) -> Result<(), ActionError> {
-    Step::<C>::parse(action)?;
-    Ok(())
-}
-
-/// Checks that the node that a request adds is one of `count` existing nodes.
-///
-/// # Errors
-/// When there is no such node, or the request is invalid.
-pub fn check_newcomer<C: Core>(action: &Action, count: usize) -> Result<(), ActionError> {
-    if let Action::Request { .. } = action
-        && let Some(node) = Step::<C>::parse(action)?.newcomer()
-    {
-        check_node("op", "node ", node, count)?;
-    }
-    Ok(())
-}
-
-/// Checks that the least value comes before the greatest.
-///
-/// # Errors
-/// When it comes after it.
-pub fn check_order(path: &str, range: [Micros; 2]) -> Result<(), ActionError> {
-    InvalidValue::of_range(path, range).map_or(Ok(()), |invalid| Err(invalid.into()))
 }
 
 fn check_fields<C: Core>(action: &Action) -> Result<(), InvalidValue> {

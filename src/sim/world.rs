@@ -9,7 +9,6 @@ use super::node::{Life, Slot};
 use super::setup::Setup;
 use super::trace::{Body, Event, EventKind, Flight, Mark, NONE, Peer, Place, Request, Trace};
 use super::uplink::Uplinks;
-use crate::base::further::FurtherValues;
 use crate::base::{
     Chance, Class, Cluster, Context, Core, Draws, Effect, Effects, Input, Micros, Milestone,
     Monitor, NodeId, Violation, Wire,
@@ -22,8 +21,6 @@ pub(super) struct World<C: Core> {
     pub setup: Arc<Setup<C>>,
     /// The format version of the scenario, whose rules the cores follow.
     pub version: u32,
-    /// The values of [`Core::FURTHER`].
-    pub further: Arc<FurtherValues>,
     pub now: Micros,
     pub agenda: Agenda,
     pub flying: Slab,
@@ -46,12 +43,7 @@ pub(super) struct World<C: Core> {
 
 impl<C: Core> World<C> {
     /// A world at time zero with every member started.
-    pub(super) fn new(
-        setup: Arc<Setup<C>>,
-        version: u32,
-        further: FurtherValues,
-        trace: &mut Trace<C>,
-    ) -> World<C> {
+    pub(super) fn new(setup: Arc<Setup<C>>, version: u32, trace: &mut Trace<C>) -> World<C> {
         let count = setup.members.len();
         let mut world = World {
             now: Micros::ZERO,
@@ -70,7 +62,6 @@ impl<C: Core> World<C> {
             found: Vec::new(),
             setup,
             version,
-            further: Arc::new(further),
         };
         NodeId::first(count).for_each(|id| world.boot(id, NONE, trace));
         world.start_clients();
@@ -94,7 +85,6 @@ impl<C: Core> World<C> {
             members: &self.setup.members,
             nodes: nodes.map(|(slot, id)| slot.state(id, self.now)).collect(),
             clients: clients.map(|(client, id)| client.state(id, self.now)).collect(),
-            further: &self.further,
         }
     }
 
@@ -143,12 +133,11 @@ impl<C: Core> World<C> {
         slot.paused = false;
         let event = self.event(trace, Place::Node(id.0), cause, EventKind::Boot);
         let mut out = std::mem::take(&mut self.effects);
-        let World { nodes, setup, now, version, further, .. } = self;
+        let World { nodes, setup, now, version, .. } = self;
         let slot = &mut nodes[id.index()];
         let members = if slot.founder { &setup.members[..] } else { &[] };
         let mut ctx =
             Context::new(id, slot.clock.shows(*now), members, &mut slot.rng).in_version(*version);
-        ctx.further = further;
         let core = C::boot(&setup.options, disk, &mut ctx, &mut out);
         slot.life = Life::Up(core);
         let conduct = slot.conduct;

@@ -78,11 +78,6 @@ pub use id::{ElementId, ReplicaId, Version};
 pub use lazy::LazyReplica;
 pub use removals::Removal;
 
-// A type alias would break `use What::*`.
-#[doc(hidden)]
-#[deprecated(note = "use `EditKind`")]
-pub use EditKind as What;
-
 use id::Id;
 use oplog::{Log, Op};
 use tree::{Count, Span, Tree};

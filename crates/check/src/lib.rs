@@ -79,30 +79,3 @@ pub use {
 #[cfg(any(not(synod_module), feature = "gzip"))]
 #[doc(hidden)]
 pub use {read::formats::FORMS, report::judge::EXCERPT_TITLE};
-
-// Former names. Some enums are re-exported, because a type alias would break `use Brief::*`.
-#[doc(hidden)]
-#[deprecated(note = "use `GrowOnly`")]
-pub use GrowOnly as Growing;
-#[doc(hidden)]
-#[deprecated(note = "use `Summary`")]
-pub use Summary as Brief;
-#[doc(hidden)]
-pub use model::grow_only::AppendList;
-
-#[cfg(any(not(synod_module), feature = "gzip"))]
-#[doc(hidden)]
-#[deprecated(note = "use `CheckOptions`")]
-pub type Terms<'a> = CheckOptions<'a>;
-
-#[doc(hidden)]
-#[deprecated(note = "use `OnProgress`")]
-pub type GoOn<'a> = OnProgress<'a>;
-
-#[doc(hidden)]
-#[deprecated(note = "use `LockAction`")]
-pub type LockDeed = LockAction;
-
-#[doc(hidden)]
-#[deprecated(note = "use `ReportedCall`")]
-pub type Told<'a> = ReportedCall<'a>;

@@ -2,7 +2,6 @@
 
 use super::model::{Doubt, Input, growing_variable};
 use super::rules::{FactOf, Rules, TimerOf};
-use crate::base::further::FurtherValues;
 use crate::base::{
     self, Chance, ClientId, Context, Core, Draws, Effect, Effects, Judgement, Micros, NodeId,
     RequestId,
@@ -71,7 +70,6 @@ impl<R: Rules> Handled<R> {
 pub(super) struct Handler<R: Rules> {
     pub rules: R,
     pub options: Arc<<R::Core as Core>::Options>,
-    pub further: FurtherValues,
     pub members: Vec<NodeId>,
     pub crashes: bool,
     /// The timers that never fire.
@@ -138,7 +136,6 @@ impl<R: Rules> Handler<R> {
             Cause::Restart(state) | Cause::Input(state, _) => state.id,
         };
         let ctx = &mut Context::new(id, now, &self.members, &mut draws);
-        ctx.further = &self.further;
         let mut boot = |disk, spent, endless_steps| {
             let core = R::Core::boot(&self.options, disk, ctx, &mut out);
             NodeState { id, core, timers: Vec::new(), spent, endless_steps }

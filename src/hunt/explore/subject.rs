@@ -5,7 +5,6 @@ use super::cores::Cores;
 use super::handler::Handler;
 use super::model::Model;
 use super::rules::{MonitorOf, Rules};
-use crate::base::further::FurtherValues;
 use crate::base::words::listed;
 use crate::base::{Core, Monitor, NodeId};
 use crate::hunt::manual::manual_scenario;
@@ -50,7 +49,7 @@ pub(super) struct Draft<R> {
 impl<R: Rules> Draft<R> {
     pub fn prepare(mut self, bounds: &Bounds) -> Result<Prepared, ScenarioError> {
         if let Some(mutant) = &bounds.mutant {
-            one_of("mutant", mutant, &R::Core::FURTHER.mutants().unwrap_or_else(R::Core::mutants))?;
+            one_of("mutant", mutant, &R::Core::mutants())?;
             self.options.insert("mutant".to_owned(), mutant.as_str().into());
         }
         let scenario = self.registry.read(json!({
@@ -59,7 +58,7 @@ impl<R: Rules> Draft<R> {
         let scenario = manual_scenario(&scenario, []);
         // The simulator checks the options.
         self.registry.build(&scenario, BUDGET)?;
-        let (mut options, further) = FurtherValues::read::<R::Core>(scenario.options.clone())?;
+        let mut options = R::Core::read_options(scenario.options.clone())?;
         R::Core::prepare(&mut options, scenario.seed, usize::from(self.nodes));
 
         let names = Vec::from_iter(MonitorOf::<R>::NAMES.iter().map(|name| (*name).to_owned()));
@@ -78,7 +77,6 @@ impl<R: Rules> Draft<R> {
         let handler = Handler {
             rules: self.rules,
             options: Arc::new(options),
-            further,
             members: NodeId::first(usize::from(self.nodes)).collect(),
             crashes,
             silent_timers: silent.copied().collect(),

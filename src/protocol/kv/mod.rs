@@ -105,7 +105,3 @@ pub use vector::{Actor, Causality, Dot, VersionVector};
 pub use version::{Version, WriteId};
 #[doc(hidden)]
 pub use view::{CallView, KeyView, VersionView, View};
-
-/// The former name of [`ReceiveReason`].
-#[deprecated(note = "use `ReceiveReason`")]
-pub type Way = ReceiveReason;

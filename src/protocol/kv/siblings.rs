@@ -166,13 +166,6 @@ impl Siblings {
         }
     }
 
-    /// Adds a write if the last writer wins.
-    #[deprecated(note = "use `update` with an empty context, then `settle`")]
-    pub fn update_last(&mut self, count: Count, version: Arc<Version>) {
-        self.update(&VersionVector::new(), count, version);
-        self.settle();
-    }
-
     /// Merges the versions of two replicas.
     pub fn sync(&self, other: &Siblings) -> Siblings {
         match (self, other) {

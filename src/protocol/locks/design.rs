@@ -1,17 +1,17 @@
 //! The options of a scenario that are not part of [`Options`]: where the storage is, and how
 //! clients behave.
 
-use super::Options;
-use crate::base::further::FurtherOptions;
-use crate::base::{DescribeChoices, DescribeOptions, InvalidValue, NodeId, Schema};
+use super::{Locks, Options};
+use crate::base::{Core, DescribeChoices, DescribeOptions, InvalidValue, NodeId, Schema};
 use crate::protocol::raft;
 use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
 use std::sync::Arc;
 
-/// The options of the lock manager that only scenarios have.
+/// The options of the lock manager that a real lock service lacks.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize, DescribeOptions, Schema)]
 #[serde(default)]
-pub(super) struct FurtherLocks {
+pub(super) struct SimulatedLocks {
     /// Whether clients reach the storage through the lock service.
     #[describe("The storage is", group = "Sessions and tokens")]
     pub design: Design,
@@ -19,13 +19,6 @@ pub(super) struct FurtherLocks {
     /// unless it is paused. These requests are in no history.
     #[describe("Clients renew their lease")]
     pub keep_alive: bool,
-}
-
-impl FurtherOptions<DesignedOptions> for FurtherLocks {
-    fn join(&self, own: &mut DesignedOptions) -> Result<(), InvalidValue> {
-        own.further = *self;
-        Ok(())
-    }
 }
 
 /// How clients reach the storage.
@@ -44,22 +37,45 @@ pub(super) enum Design {
     SeparateStorage,
 }
 
-/// The options of Raft and the lock table, and what follows from the further ones.
+/// The options of Raft and the lock table, with those of the storage and the clients beside them.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(transparent)]
 pub(crate) struct DesignedOptions {
+    #[serde(flatten)]
     pub(super) raft: Arc<raft::Options<Options>>,
-    #[serde(skip)]
-    pub(super) further: FurtherLocks,
+    #[serde(flatten)]
+    pub(super) simulated: SimulatedLocks,
     /// The node that is the storage, once the size of the cluster is known.
     #[serde(skip)]
     pub(super) storage: Option<NodeId>,
 }
 
 impl DesignedOptions {
+    /// Reads a scenario's `options`. Serde cannot refuse unknown fields beside flattened ones, so this splits them first.
+    pub(super) fn read(mut json: Value) -> Result<DesignedOptions, InvalidValue> {
+        let names = || SimulatedLocks::DESCRIBED.iter().map(|option| option.name);
+        let own: Map<_, _> =
+            names().filter_map(|name| json.as_object_mut()?.remove_entry(name)).collect();
+        let raft = Locks::read_options(json).map_err(|mut invalid| {
+            if invalid.found == format!("an unknown field `{}`", invalid.path) {
+                invalid.expected.extend(names().map(|name| format!(", `{name}`")));
+            }
+            invalid
+        })?;
+        let simulated = InvalidValue::read(own.into())?;
+        Ok(DesignedOptions { raft: Arc::new(raft), simulated, storage: None })
+    }
+
+    /// The options as [`DesignedOptions::read`] reads them.
+    pub(super) fn written(&self) -> Value {
+        let mut json = Locks::write_options(&self.raft);
+        json["design"] = json!(self.simulated.design);
+        json["keep_alive"] = json!(self.simulated.keep_alive);
+        json
+    }
+
     /// How many nodes are not part of the lock service.
     pub(super) fn storage_nodes(&self) -> usize {
-        usize::from(self.further.design == Design::SeparateStorage)
+        usize::from(self.simulated.design == Design::SeparateStorage)
     }
 
     /// The first members of the lock service, among the first nodes of a run.

@@ -1,15 +1,14 @@
 //! The core that a scenario's `"protocol": "locks"` runs: [`Locks`] with the options of
-//! [`FurtherLocks`]. With their defaults, it has the same traces as [`Locks`].
+//! [`SimulatedLocks`]. With their defaults, it has the same traces as [`Locks`].
 //!
 //! A separate storage applies the lock table's own rule for writes, outside any log. A keep-alive request has a serial
 //! number above 2^52 and no Raft session. So it neither ends a wait nor replaces the stored response.
 
-use super::design::{DesignedOptions, FurtherLocks};
+use super::design::{DesignedOptions, SimulatedLocks};
 use super::facts::{LeaderFacts, Lease};
 use super::storage::{NO_ENTRY, Storage};
 use super::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
 use super::{Fact, LockOp, LockOutput, LockTable, LockWatch, Locks, Memory, Stamp};
-use crate::base::further::Further;
 use crate::base::{
     ClientId, ClientState, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue,
     Judgement, Membership, Micros, Named, NodeId, NodeState, Pace, Recovery, RequestId, TestSetup,
@@ -104,18 +103,17 @@ impl Core for Designed {
     type View = View<LockTable>;
     type Invariants = InnerMonitor<Invariants<LockWatch>>;
 
-    const FURTHER: Further<DesignedOptions> = Further::NONE.with_options::<FurtherLocks>();
     const GLANCE: &'static [&'static str] = Locks::GLANCE;
     const ROLES: &'static [&'static str] = &ROLES;
     const TIMERS: &'static [Timer] = Locks::TIMERS;
     const WORKLOADS: &'static [&'static str] = Locks::WORKLOADS;
 
     fn read_options(json: Value) -> Result<DesignedOptions, InvalidValue> {
-        Ok(DesignedOptions { raft: Arc::new(Locks::read_options(json)?), ..Default::default() })
+        DesignedOptions::read(json)
     }
 
     fn write_options(options: &DesignedOptions) -> Value {
-        Locks::write_options(&options.raft)
+        options.written()
     }
 
     fn check_options(options: &DesignedOptions, nodes: usize) -> Result<(), InvalidValue> {
@@ -201,7 +199,7 @@ impl Core for Designed {
 
     fn keep_alive_every(options: &DesignedOptions) -> Option<Micros> {
         let gap = Micros(options.raft.machine.ttl.0 / RENEWALS_PER_LEASE);
-        options.further.keep_alive.then_some(gap.max(RENEWAL_GAP_MIN))
+        options.simulated.keep_alive.then_some(gap.max(RENEWAL_GAP_MIN))
     }
 
     fn keep_alive(memory: &mut Memory, id: RequestId, open: Option<&Op>) -> Option<Op> {
@@ -273,6 +271,10 @@ impl Core for Designed {
     fn details() -> Details {
         let mut details = Locks::details();
         details.roles.push(STORAGE);
+        // They end the first group, "Sessions and tokens".
+        let own = SimulatedLocks::DESCRIBED;
+        let end = details.options.partition_point(|option| option.group == own[0].group);
+        details.options.splice(end..end, own.iter().copied());
         details
     }
 }
@@ -295,7 +297,6 @@ fn as_raft<'a>(cluster: &Cluster<'a, Designed>) -> Cluster<'a, Locks> {
         members: cluster.options.service(cluster.members),
         nodes: cluster.nodes.iter().map(node).collect(),
         clients: cluster.clients.iter().map(|client| ClientState { ..*client }).collect(),
-        further: cluster.further,
     }
 }
 

@@ -8,7 +8,7 @@ use crate::protocol::machine::Service;
 use serde::Serialize;
 
 queries! {
-    "LockQueries" with super::Rule, super::design::FurtherLocks;
+    "LockQueries" with super::Rule, super::design::SimulatedLocks;
     fn answer(service: &Service<LockTable>, newer: impl Fn(u64) -> Option<LockTable>; query);
     /// The state of the service, for an asker that has the table after entry `applied`. It stands under `machine` in
     /// Raft's answer.

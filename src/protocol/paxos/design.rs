@@ -1,40 +1,14 @@
 //! Simpler designs that lead to single-decree Paxos (Simple, section 2.2). Each one fails.
 
-use super::{Accept, Ballot, Options, Promise, Report, Rule, Value};
-use crate::base::further::FurtherOptions;
-use crate::base::{
-    DescribeChoices, DescribeOptions, InvalidValue, OptionInfo, Schema, Setting, explain,
-};
+use super::{Accept, Ballot, Promise, Report, Rule, Value};
+use crate::base::{DescribeChoices, OptionInfo, Schema, Setting, explain};
 use serde::{Deserialize, Serialize};
 
-/// The options of Paxos that only scenarios have.
-#[derive(Default, Serialize, Deserialize, DescribeOptions, Schema)]
-#[serde(default)]
-pub(super) struct FurtherPaxos {
-    /// Single-decree: run one of the simpler protocols from which the course derives Paxos. Each of
-    /// them fails.
-    #[describe("Simpler design", group = "Rules")]
-    pub design: Simpler,
-    /// Single-decree: a node runs a ballot for each request, even if it knows the chosen value. As
-    /// an acceptor it then reports only its vote.
-    #[describe("Always run a ballot", group = "Ballots")]
-    pub always_prepare: bool,
-}
-
-impl FurtherOptions<Options> for FurtherPaxos {
-    fn join(&self, own: &mut Options) -> Result<(), InvalidValue> {
-        if self.design.0.is_some() && !own.is_single() {
-            return Err(InvalidValue::new("mode", "multi", "single, which `design` needs"));
-        }
-        Ok(())
-    }
-}
-
 /// A simpler design, or null for Paxos.
-#[derive(Default, Serialize, Deserialize, Schema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, Schema)]
 #[schemars(inline)]
 #[serde(from = "Option<Design>")]
-pub(super) struct Simpler(pub Option<Design>);
+pub struct Simpler(pub(super) Option<Design>);
 
 /// A scenario may also name Paxos.
 impl From<Option<Design>> for Simpler {
@@ -53,7 +27,7 @@ impl Setting for Simpler {
 #[derive(Serialize, Deserialize, DescribeChoices, Schema)]
 #[schemars(rename = "PaxosDesign")]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Design {
+pub enum Design {
     /// Acceptors promise in phase 1, and accept in phase 2.
     #[default]
     Paxos,

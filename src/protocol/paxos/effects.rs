@@ -87,7 +87,7 @@ impl Handler<'_, '_> {
 impl Handler<'_, '_> {
     /// Single-decree: the node proposes the first text that it gets, and tells clients the choice.
     fn on_proposal(&mut self, id: RequestId, op: &Op) {
-        if let Some(chosen) = self.node.chosen(1).filter(|_| !self.node.always_prepares) {
+        if let Some(chosen) = self.node.chosen(1).filter(|_| !self.node.options.always_prepares()) {
             explain::applied(Rule::AnswerKnownValue);
             return self.out.reply(id, Reply::Chosen(chosen.clone()));
         }
@@ -125,7 +125,7 @@ impl Handler<'_, '_> {
             return self.out.ignore("a proposer that lacks a large snapshot");
         }
         let node = &mut *self.node;
-        let unknown = node.always_prepares.then(Ledger::default);
+        let unknown = node.options.always_prepares().then(Ledger::default);
         let ledger = unknown.as_ref().unwrap_or(&node.learner.ledger);
         match node.acceptor.prepare(ballot, first, ledger, &node.options) {
             Err(promised) => self.refuse(from, ballot, promised),

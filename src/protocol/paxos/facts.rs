@@ -1,6 +1,5 @@
 //! What is true of the whole cluster, whatever its nodes know: which values are chosen, and which ballots have a quorum.
 
-use super::design::FurtherPaxos;
 use super::{Ballot, Mutant, Paxos, Value, Voters};
 use crate::base::queries::{guarantees, queries};
 use crate::base::{Cluster, NodeId, Schema};
@@ -11,7 +10,7 @@ use serde::Serialize;
 const LATEST_CHOICES: usize = 64;
 
 queries! {
-    "PaxosQueries" with super::Rule, FurtherPaxos;
+    "PaxosQueries" with super::Rule;
     fn answer(cluster: &Cluster<Paxos>; query);
     /// The votes and promises of a ballot such as `"2.1"`. The default slot is 1.
     ballot { ballot: String, slot: Option<u64> } -> Option<BallotFacts> =
@@ -104,7 +103,7 @@ enum Risk {
 
 fn overview(cluster: &Cluster<Paxos>) -> Overview {
     let [promises, votes] = quorums(cluster);
-    let risk = if cluster.further.get::<FurtherPaxos>().design.0.is_some() {
+    let risk = if cluster.options.design.0.is_some() {
         Some(Risk::Design)
     } else if cluster.options.mutant.is_some_and(|mutant| mutant != Mutant::SkipsHoles) {
         // In which order commands are executed does not matter to what is chosen.

@@ -1,9 +1,7 @@
 //! Paxos as a core: what the simulator, the page and the search for counterexamples ask of it.
 
-use super::design::FurtherPaxos;
 use super::view::{self, View};
 use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, RoleName, Timer};
-use crate::base::further::Further;
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, Recovery,
@@ -51,7 +49,6 @@ impl Core for Paxos {
     shown_by!(view);
     set_up_by!(super::setup::setup);
 
-    const FURTHER: Further<Options> = Further::NONE.with_options::<FurtherPaxos>();
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     /// The machine's workloads, for Multi-Paxos, and proposals of a text each.
     const WORKLOADS: &'static [&'static str] =

@@ -1,5 +1,6 @@
 //! The settings of a scenario, and the mutants: Paxos with one rule left out.
 
+use super::design::Simpler;
 use crate::base::{
     DescribeChoices, DescribeOptions, InvalidValue, Micros, Schema, beyond_limits, quorum::majority,
 };
@@ -62,6 +63,10 @@ pub struct Options {
     #[describe("Time between questions", default = Micros::from_ms(300))]
     #[serde(rename = "ask_ms")]
     pub ask: Micros,
+    /// Single-decree: a node runs a ballot for each request, even if it knows the chosen value. As
+    /// an acceptor it then reports only its vote.
+    #[describe("Always run a ballot", default = false)]
+    pub always_prepare: bool,
     /// Multi-Paxos: a node that hears from no leader for a random time from this range tries to
     /// take over.
     #[describe("Election timeout", group = "Leader and log", from = 0.002,
@@ -88,12 +93,21 @@ pub struct Options {
     /// Leave out one rule of the protocol, to see what the rule is for.
     #[describe("Break a rule", group = "Rules")]
     pub mutant: Option<Mutant>,
+    /// Single-decree: run one of the simpler protocols from which the course derives Paxos. Each of
+    /// them fails.
+    #[describe("Simpler design")]
+    pub design: Simpler,
 }
 
 impl Options {
     /// Whether a single value is decided.
     pub fn is_single(&self) -> bool {
         self.mode == Mode::Single
+    }
+
+    /// Whether a node runs a ballot although it knows the chosen value (Simple, 2.2).
+    pub(super) fn always_prepares(&self) -> bool {
+        self.always_prepare && self.is_single()
     }
 
     /// How many of `nodes` are acceptors.
@@ -130,6 +144,12 @@ impl Options {
             .or_else(|| InvalidValue::of_range("back_off_ms", self.back_off_span))
             .or_else(|| invalid_timeout(self.election_timeout, self.heartbeat))
             .or_else(|| self.invalid_quorums(u32::from(n)))
+            .or_else(|| self.invalid_design())
+    }
+
+    fn invalid_design(&self) -> Option<InvalidValue> {
+        let is_invalid = self.design.0.is_some() && !self.is_single();
+        is_invalid.then(|| InvalidValue::new("mode", "multi", "single, which `design` needs"))
     }
 
     /// Flexible, section 3: each quorum of phase 1 must share an acceptor with each quorum of phase 2.

@@ -1,7 +1,6 @@
 //! One node: its three roles, and what a crash leaves of them.
 
 use super::acceptor::{Acceptor, Proposal};
-use super::design::FurtherPaxos;
 use super::learner::Learner;
 use super::lease::Grant;
 use super::ledger::Ledger;
@@ -82,9 +81,6 @@ pub struct Paxos {
     pub(super) prepared_at: Micros,
     /// Single-decree: the node that this one has asked last for the chosen value.
     pub(super) asked: u16,
-    /// Single-decree: the node uses no shortcut through what it has learnt. As proposer it runs a
-    /// ballot for each request, and as acceptor it reports only its vote (Simple, 2.2).
-    pub(super) always_prepares: bool,
     /// Multi-Paxos: whether the node may have to wait for a snapshot that is slower than an election timeout.
     /// Before format version 4, it does not allow for that.
     pub(super) expects_snapshots: bool,
@@ -96,8 +92,7 @@ pub struct Paxos {
 impl Paxos {
     /// A node after a start or a crash.
     pub(super) fn new(options: &Arc<Options>, mut disk: Disk, ctx: &Context) -> Paxos {
-        let FurtherPaxos { design, always_prepare } = ctx.further.get();
-        disk.acceptor.design = design.0.unwrap_or_default();
+        disk.acceptor.design = options.design.0.unwrap_or_default();
         let nodes = ctx.members.len() as u16;
         Paxos {
             id: ctx.id,
@@ -113,7 +108,6 @@ impl Paxos {
             now: ctx.now,
             prepared_at: Micros::ZERO,
             asked: ctx.id.0,
-            always_prepares: always_prepare && options.is_single(),
             expects_snapshots: ctx.version >= 4
                 && options.snapshot_every > 0
                 && !options.is_single(),
@@ -125,7 +119,8 @@ impl Paxos {
     /// Whether a request would make the node begin a ballot of single-decree Paxos.
     #[cfg(feature = "hunt")]
     pub(crate) fn is_ready_to_propose(&self) -> bool {
-        self.proposer.attempt.is_none() && (self.always_prepares || self.chosen(1).is_none())
+        self.proposer.attempt.is_none()
+            && (self.options.always_prepares() || self.chosen(1).is_none())
     }
 
     /// Forgets what decides nothing but the number of the node's next ballot, for a node that begins no further one.

@@ -1,7 +1,6 @@
 //! How a replica starts, at first and after a crash.
 
 use super::lag::Lag;
-use super::options::NO_COMMIT_PHASE;
 use super::outbox::Outbox;
 use super::{Checkpoint, Disk, Options, Pbft, Replicas, Request, RoleName, Rule};
 use crate::base::{Context, Micros, NodeId, explain};
@@ -12,11 +11,10 @@ use std::sync::Arc;
 impl Pbft {
     pub(super) fn start(
         options: &Arc<Options>,
-        mut disk: Disk,
+        disk: Disk,
         ctx: &mut Context,
         out: &mut Outbox,
     ) -> Pbft {
-        disk.skips_commit = ctx.further.is(NO_COMMIT_PHASE);
         let nodes = ctx.members.len().max(1);
         let replicas = options.replicas(nodes);
         let me = options.identity(ctx.id, replicas);

@@ -11,9 +11,9 @@ use super::outbox::Outbox;
 use super::plan::Plan;
 use super::receive::ValidInput;
 use super::{
-    Answer, Authentication, Body, Certificate, Checkpoint, Claim, Digest, Message, Milestone, Note,
-    Party, Pbft, Phase, PrePrepare, Replicas, Reply, Request, Sealed, State, Timer, ViewChange,
-    Vote,
+    Answer, Authentication, Body, Certificate, Checkpoint, Claim, Digest, Message, Milestone,
+    Mutant, Note, Party, Pbft, Phase, PrePrepare, Replicas, Reply, Request, Sealed, State, Timer,
+    ViewChange, Vote,
 };
 use crate::base::{Conduct, Effects, Micros, NodeId, RequestId, Wire, explain};
 use crate::protocol::machine::{KvMachine, KvOp, KvOutput, Replicated, StateMachine};
@@ -258,7 +258,7 @@ impl Faulty<'_> {
     pub fn emit(&mut self, node: NodeId, message: Message) {
         let is_commit =
             matches!(&message, Message::Vote(vote) if vote.body().phase == Phase::Commit);
-        if !self.lies_to(node) || (is_commit && self.replica.disk.skips_commit) {
+        if !self.lies_to(node) || (is_commit && self.replica.options.is(Mutant::NoCommitPhase)) {
             return;
         }
         if self.does(Misbehaviour::Silent)

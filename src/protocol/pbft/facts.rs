@@ -2,7 +2,6 @@
 //! what each replica and client waits for.
 
 use super::client::Replies;
-use super::options::NO_COMMIT_PHASE;
 use super::state::primary_of;
 use super::waiting::{Wait, wait_of};
 use super::{Mutant, Pbft, Replicas};
@@ -160,7 +159,7 @@ fn overview(cluster: &Cluster<Pbft>) -> Overview {
                 | Mutant::NoAuthentication
         )
     );
-    let skips_commit = cluster.further.is(NO_COMMIT_PHASE);
+    let skips_commit = options.is(Mutant::NoCommitPhase);
     let too_many_faults = faulty.len() > tolerated;
     Overview {
         replicas,

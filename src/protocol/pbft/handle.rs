@@ -4,7 +4,7 @@
 use super::client::{self, Memory};
 use super::conduct::SCRIPT_NAMES;
 use super::facts;
-use super::options::{MUTANTS, Options, REPLICAS_MAX};
+use super::options::{Options, REPLICAS_MAX};
 use super::outbox::Outbox;
 use super::refusals;
 use super::view::{self, View};
@@ -13,7 +13,6 @@ use super::{
     Disk, Invariants, KeyRing, Keys, Message, Milestone, Misbehaviour, Pbft, Reply, Request,
     RoleName, Stamp, Timer,
 };
-use crate::base::further::Further;
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, Recovery,
@@ -29,7 +28,6 @@ impl Core for Pbft {
     shown_by!(view);
     set_up_by!(super::setup::setup);
 
-    const FURTHER: Further<Options> = Further::NONE.with_mutants(&MUTANTS);
     const ROLES: &'static [&'static str] = RoleName::NAMES;
     const WORKLOADS: &'static [&'static str] = KvMachine::WORKLOADS;
     const TIMERS: &'static [Timer] = Timer::ALL;

@@ -100,7 +100,3 @@ pub use seal::{Body, Seal, Sealed};
 pub use state::{Disk, Pbft, RoleName, Timer};
 #[doc(hidden)]
 pub use view::{CheckpointView, SessionView, SlotView, View};
-
-/// The former name of [`Misbehaviour`].
-#[deprecated(note = "use `Misbehaviour`")]
-pub type Way = Misbehaviour;

@@ -224,7 +224,7 @@ impl Pbft {
         }
         out.milestone(Milestone::Prepared { view, seq, digest });
         explain::note("prepared", || json!({ "voters": self.voters(seq, Phase::Prepare) }));
-        if !self.disk.skips_commit {
+        if !self.options.is(Mutant::NoCommitPhase) {
             self.vote(Phase::Commit, seq, out);
             self.check_committed(seq, out);
         } else {
@@ -256,7 +256,9 @@ impl Pbft {
     pub(super) fn execute_committed(&mut self, out: &mut Outbox) {
         loop {
             let seq = self.disk.executed + 1;
-            let is_due = |slot: &&Slot| slot.committed || (self.disk.skips_commit && slot.prepared);
+            let is_due = |slot: &&Slot| {
+                slot.committed || (self.options.is(Mutant::NoCommitPhase) && slot.prepared)
+            };
             let slot = self.slot(seq).filter(is_due);
             let Some(sealed) = slot.and_then(|slot| slot.pre_prepare.clone()) else { break };
             debug_assert_eq!(sealed.body().seq, seq, "a replica executes requests in order");

@@ -3,7 +3,7 @@
 use super::{Authentication, KeyRing, Keys};
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
 use crate::base::{
-    DescribeChoices, DescribeOptions, InvalidValue, Micros, Named, NodeId, Schema, beyond_limits,
+    DescribeChoices, DescribeOptions, InvalidValue, Micros, NodeId, Schema, beyond_limits,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -190,22 +190,9 @@ pub enum Mutant {
     /// the next view.
     #[describe("do not join f + 1 others that want a new view", source = "4.5.2")]
     NoJoin,
+    /// A replica executes a request as soon as it has prepared it. The next primary may never hear of
+    /// that, and give the same number to another request.
+    // That is the tentative execution of section 5.1, without the rollback and the 2f + 1 replies that make it safe.
+    #[describe("skip the commit phase", source = "4.2")]
+    NoCommitPhase,
 }
-
-/// A replica executes a request as soon as it is prepared. That is the tentative execution of
-/// section 5.1, without the rollback and the 2f + 1 replies that make it safe.
-pub(super) const NO_COMMIT_PHASE: Named = Named {
-    name: "no_commit_phase",
-    label: "skip the commit phase",
-    help: "A replica executes a request as soon as it has prepared it. The next primary may never \
-           hear of that, and give the same number to another request.",
-    source: Some("4.2"),
-    reply: false,
-};
-
-/// The choices of the option `mutant`.
-pub(super) const MUTANTS: [Named; Mutant::DESCRIBED.len() + 1] = {
-    let mut all = [NO_COMMIT_PHASE; Mutant::DESCRIBED.len() + 1];
-    all.split_at_mut(Mutant::DESCRIBED.len()).0.copy_from_slice(Mutant::DESCRIBED);
-    all
-};

@@ -1,14 +1,16 @@
 //! The clusters in which a hunt tests PBFT: four to seven replicas, of which up to f misbehave,
 //! lose their disk or have a twin.
 
-use super::options::{Mutant, NO_COMMIT_PHASE};
+use super::options::Mutant;
 use crate::base::{Draws, Hardships, Micros, Pace, TestSetup, named};
 
 /// Chooses a random test setup.
 pub(super) fn setup(mutant: Option<&str>, pace: Pace, rng: &mut Draws) -> TestSetup {
-    // Without the commit phase, the same faults matter as with too few commits.
-    let similar = (mutant == Some(NO_COMMIT_PHASE.name)).then_some(Mutant::SmallCommitQuorum);
-    let mutant = named(&Mutant::ALL, mutant).or(similar);
+    let mutant = match named(&Mutant::ALL, mutant) {
+        // Without the commit phase, the same faults matter as with too few commits.
+        Some(Mutant::NoCommitPhase) => Some(Mutant::SmallCommitQuorum),
+        other => other,
+    };
     let replicas: u16 = match (mutant, pace) {
         (None, Pace::Natural) => rng.one(&[4, 4, 4, 5, 6, 7]),
         _ => 4,

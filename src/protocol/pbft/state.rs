@@ -43,8 +43,6 @@ pub struct Disk {
     pub(super) start: Checkpoint,
     /// The replica has misbehaved at some time. No property has to hold for it from then on.
     pub(super) faulty: bool,
-    /// The mutant `no_commit_phase` is switched on.
-    pub(super) skips_commit: bool,
 }
 
 impl Disk {

@@ -68,11 +68,3 @@ use rule_names::Rule;
 pub use state::{Disk, Sequence, Timer};
 #[doc(hidden)]
 pub use view::{Caret, Peer, Run, View};
-
-/// The former name of [`ClientEdit`].
-#[deprecated(note = "use `ClientEdit`")]
-pub type How = ClientEdit;
-
-/// The former name of [`Delivery`].
-#[deprecated(note = "use `Delivery`")]
-pub type Way = Delivery;

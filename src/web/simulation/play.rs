@@ -111,11 +111,7 @@ impl WebSimulation {
     }
 
     /// An independent copy of the run at the same moment.
-    ///
-    /// # Errors
-    /// When the run cannot be copied, which is a defect.
-    pub fn copy(&self) -> Result<WebSimulation, JsValue> {
-        let run = self.run.copy().ok_or("the run cannot be copied")?;
-        Ok(WebSimulation { scenario: self.scenario.clone(), run, numbers: Vec::new() })
+    pub fn copy(&self) -> WebSimulation {
+        WebSimulation { scenario: self.scenario.clone(), run: self.run.copy(), numbers: Vec::new() }
     }
 }

@@ -4,7 +4,7 @@ use crate::brute;
 use crate::random::Made;
 use synod::base::{Chance, Draws, Micros};
 use synod::check::{
-    AppendList, Call, Fenced, FifoLock, KeyValue, Limits, Model, TextStore, Verdict, check,
+    Call, Fenced, FifoLock, GrowOnly, KeyValue, Limits, Model, TextStore, Verdict, check,
 };
 
 const BUDGET: Limits = Limits::steps(1_000_000);
@@ -139,7 +139,7 @@ fn registers_stay_in_order() {
 #[test]
 #[ignore = "slow"]
 fn lists_stay_in_order() {
-    stays_in_order(&AppendList, 6, 600, 0);
+    stays_in_order(&GrowOnly::List, 6, 600, 0);
 }
 
 #[test]

@@ -115,7 +115,7 @@ fn the_logs_of_real_runs_are_possible_and_their_safe_entries_stay() {
             diverged += usize::from(position.logs().iter().any(|log| !longest.starts_with(log)));
             // Without a warning, the answers must hold for the run as it is.
             if capture.warnings.is_empty() {
-                unwarned += assert_stay_safe(&mut *run.copy().expect("a copy"), &position);
+                unwarned += assert_stay_safe(&mut *run.copy(), &position);
             }
             restart_all(&mut *run);
             checks += assert_stay_safe(&mut *run, &position);

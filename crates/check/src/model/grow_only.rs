@@ -17,13 +17,6 @@ pub enum GrowOnly {
     Set,
 }
 
-/// The former name of [`GrowOnly`].
-pub type AppendList = GrowOnly;
-
-/// See [`GrowOnly::List`].
-#[allow(non_upper_case_globals)] // released as a unit struct
-pub const AppendList: GrowOnly = GrowOnly::List;
-
 /// An operation on a list or a set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ListCall {
