@@ -9,16 +9,13 @@ import {
   loadExercise,
 } from "../../www/exercises/grader/exercises.js";
 import { filesBelow } from "../../www/system/files.js";
-import { FREE_RUNS, protocolsWithLessons, readLessons } from "../lessons.js";
+import { protocolsWithLessons, readLessons } from "../lessons.js";
 import { searchIndex } from "../search-entries.js";
 import { pythonFiles } from "./python.js";
 import { serveFiles } from "./respond.js";
 import { checkSyntax } from "./syntax.js";
 
 const CONTENT = "www/content";
-
-/** Further addresses of `points/custom.json`. */
-const CUSTOM_POINTS = [`exercises/${FREE_RUNS}points.json`, "lessons/custom/points.json"];
 
 /** Scripts that are not bundled: they run before the modules, and also in old browsers. */
 const PLAIN_SCRIPTS = { "theme.js": "www/app/theme.js", "old-browser.js": "www/app/old-browser.js" };
@@ -89,8 +86,7 @@ function staticFiles(warn) {
     );
     const points = () =>
       JSON.stringify(Object.fromEntries(read().map(({ name, answer, rules }) => [name, { answer, rules }])));
-    for (const address of [`points/${protocol}.json`, ...(protocol === "custom" ? CUSTOM_POINTS : [])])
-      files.set(address, points);
+    files.set(`points/${protocol}.json`, points);
   }
   return files;
 }
@@ -117,10 +113,6 @@ function sourcesByAddress() {
   add("puzzles", (path) => `learn/puzzles/${path}`);
   // The page fetches a counterexample by the name of its mutant.
   add("counterexamples", (path) => `counterexamples/${path.replace("/mutant-", "/").replaceAll("-", "_")}`);
-  for (const path of exercisePaths(".")) {
-    sources[`exercises/${path}`] = exerciseFile(".", path);
-    if (path.startsWith(FREE_RUNS))
-      sources[`lessons/custom/${path.slice(FREE_RUNS.length)}`] = exerciseFile(".", path);
-  }
+  for (const path of exercisePaths(".")) sources[`exercises/${path}`] = exerciseFile(".", path);
   return sources;
 }

@@ -124,7 +124,7 @@ test("what is chosen is what is shown: the key of another scenario, the node of 
 
 test("the cone of an event is lit by pointing, and by keys", async ({ page }) => {
   await open(page, "what-came-before", 700);
-  await page.evaluate(() => window.synod.page.show("own"));
+  await page.evaluate(() => window.synod.page.togglePanel("tables", true));
   await page.locator(".diagram-tabs").getByRole("button", { name: "Lines" }).click();
   const lines = page.locator(".kv-lines");
   await lines.locator(".point.wrote").last().hover();

@@ -260,9 +260,3 @@ test("a dropped response explains the wait, and the end does not doubt that the 
   watch(run, 200);
   assert.match(run.director.free.log.rows.at(-1).stop.why, /^A node has answered your request/);
 });
-
-test("the deprecated `narrator.toHeadline` still goes to the next step", async () => {
-  const run = await after("raft", [write(0)]);
-  run.director.narrator.toHeadline(1);
-  assert.match(run.story().headline, /has added your x = 42/);
-});

@@ -38,11 +38,6 @@ export class Grader {
     this.loaded = null;
   }
 
-  /** @deprecated Use `checker.examiner`. */
-  get examiner() {
-    return this.checker.examiner;
-  }
-
   /** The sandbox for the current code. */
   get sandbox() {
     return this.sandboxes[this.given?.language ?? "javascript"];

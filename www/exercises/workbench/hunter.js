@@ -25,8 +25,6 @@ export class Hunter {
   checking = Promise.resolve(null);
   /** By check and code. A verdict depends on nothing else. @type {Map<string, Verdict>} */
   kept = new Map();
-  /** @deprecated It has no effect, since each check has fixed seeds. */
-  seed = 0;
 
   /** @param {import("./grader.js").Grader} grader gets the verdicts @param {() => void} onProgress */
   constructor(grader, onProgress) {
@@ -105,39 +103,5 @@ export class Hunter {
     }
     this.turn++;
     this.state = "idle";
-  }
-
-  /** The verdicts of the deep checks that the current code fails. */
-  get #failed() {
-    const { given, verdicts } = this.grader;
-    const deep = given?.exercise.checks.filter((check) => check.deep).map(({ name }) => name);
-    return verdicts.filter(({ name, failure }) => failure && deep?.includes(name));
-  }
-
-  /** @deprecated Use `grader.verdicts`. The first fault that the deep search has found, or null. */
-  get verdict() {
-    return this.#failed.find(({ failure }) => !failure?.unfinished) ?? null;
-  }
-
-  /** @deprecated Use `grader.verdicts`. Why a deep check could not finish, or "". */
-  get trouble() {
-    return this.#failed.find(({ failure }) => failure?.unfinished)?.failure?.text ?? "";
-  }
-
-  /** @deprecated The former name of `onProgress`. */
-  get onNews() {
-    return this.onProgress;
-  }
-
-  set onNews(listener) {
-    this.onProgress = listener;
-  }
-
-  /** @deprecated Use `stop`. This also drops the failing verdicts of the deep checks. */
-  forget() {
-    const failed = this.#failed;
-    this.stop();
-    this.runs = 0;
-    this.grader.verdicts = this.grader.verdicts.filter((verdict) => !failed.includes(verdict));
   }
 }

@@ -437,16 +437,6 @@ export class ExercisesPage {
       this.host.querySelector(`.exercise-help ${shown}`)?.scrollIntoView({ block: "nearest" });
   }
 
-  /** @deprecated For scripts that use `window.synod.exercises`. @param {Exercise} exercise */
-  drawResults(exercise) {
-    return drawResults(exercise, this);
-  }
-
-  /** @deprecated Use `files.drawStorage`. */
-  drawStorage() {
-    return this.files.drawStorage();
-  }
-
   drawHead() {
     const { guide } = this;
     const toggleAll = () => {

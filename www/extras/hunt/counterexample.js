@@ -50,11 +50,6 @@ export class Counterexample {
     await scene.show(this.explanation.scenario, { isSilent: found.breach === "silence" });
     this.scene = scene;
   }
-
-  /** @deprecated The former name of `explanation`, for scripts that use `window.synod.hunt`. */
-  get story() {
-    return this.explanation;
-  }
 }
 
 /**

@@ -170,11 +170,6 @@ export class HuntPage {
     return true;
   }
 
-  /** @deprecated The former name of `counterexamples`, for scripts that use `window.synod.hunt`. */
-  get prizes() {
-    return this.counterexamples;
-  }
-
   get isBusy() {
     return this.state === "running" || this.state === "paused";
   }

@@ -88,11 +88,6 @@ export class Callbacks extends Intents {
     else page.reveal("inspect");
   }
 
-  /** @deprecated Use `items`. @param {string} label @param {Action} action @param {boolean} [danger] */
-  action(label, action, danger = false) {
-    return this.items([{ id: action.do, label, danger, intent: action }])[0];
-  }
-
   /** What can be done to a node, the usual first. @param {Pick<NodeSummary, "id">} node */
   nodeActions({ id }) {
     return this.items(nodeVerbs(id, this.context));
@@ -250,7 +245,7 @@ export class Callbacks extends Intents {
 
   /** Shows the picture's controls, and opens the form of a client. @override @param {number | "new"} client */
   openCard(client) {
-    if (!this.page.canAct) this.page.reveal("act");
+    if (!this.page.canAct) this.page.state.set({ trying: true });
     super.openCard(client);
     if (client !== "new") return;
     // A button gets the focus, because a field would open a phone's keyboard.

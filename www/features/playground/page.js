@@ -181,16 +181,6 @@ export class RunPage {
     return this.current.view;
   }
 
-  /** @deprecated Use `callbacks`. */
-  get hands() {
-    return this.callbacks;
-  }
-
-  /** @deprecated Use `current`. */
-  get seat() {
-    return this.current;
-  }
-
   get player() {
     return this.current.player;
   }
@@ -461,40 +451,27 @@ export class RunPage {
 
   // Selection.
 
-  /**
-   * Switches to another picture, until the user changes the protocol.
-   * @param {string} face its name. The deprecated names "own" and "both" open the tables, and "ring" closes them.
-   */
+  /** Switches to another picture, until the user changes the protocol. @param {string} face its name */
   show(face) {
-    const isOld = ["own", "both", "ring"].includes(face);
-    if (isOld) this.togglePanel("tables", face !== "ring");
-    this.state.set({ face: isOld ? "" : face });
+    this.state.set({ face });
   }
 
-  /** @deprecated Use `togglePanel`. @param {"inspect" | "events" | "scenarios"} tab */
-  showTab(tab) {
-    this.togglePanel(tab === "scenarios" ? "about" : tab, true);
-  }
-
-  /** @param {PanelName | "act"} name the deprecated name "act" stands for "Try it yourself", here and in the next two methods */
+  /** @param {PanelName} name */
   isOpen(name) {
-    if (name === "act") return this.canAct;
     return this.shown.panels.split(" ").includes(name);
   }
 
-  /** Opens or closes a panel, and remembers that. @param {PanelName | "act"} name @param {boolean} [open] the default is the opposite of now */
+  /** Opens or closes a panel, and remembers that. @param {PanelName} name @param {boolean} [open] the default is the opposite of now */
   togglePanel(name, open = !this.isOpen(name)) {
     if (open === this.isOpen(name)) return;
-    if (name === "act") return this.state.set({ trying: open });
     const others = this.shown.panels.split(" ").filter((other) => other !== "" && other !== name);
     this.state.set({ panels: [...others, ...(open ? [name] : [])].join(" ") });
     prefer("panels", this.shown.panels);
     if (open) this.reveal(name);
   }
 
-  /** Opens a panel, and scrolls to it if it is below the picture. @param {PanelName | "act"} name */
+  /** Opens a panel, and scrolls to it if it is below the picture. @param {PanelName} name */
   reveal(name) {
-    if (name === "act") this.togglePanel(name, true);
     if (!this.isOpen(name)) return void this.togglePanel(name);
     this.drawPanelsNow();
     document.querySelector(`[data-panel="${name}"]`)?.scrollIntoView({ block: "nearest" });

@@ -87,11 +87,6 @@ export class Stage {
     this.size = { width: this.host.clientWidth, height: this.host.clientHeight };
   }
 
-  /** @deprecated Use `targets`. */
-  get nodes() {
-    return this.targets;
-  }
-
   /** Whether the user is choosing, aiming or typing, so that time must stand still. */
   isInUse = () => {
     const isCovered = [...this.dialogs].some((dialog) => dialog.open && !dialog.contains(this.host));

@@ -33,8 +33,6 @@ export class Director {
   steps = [];
   /** Set while a playlist shows this run. @type {import("./playlist-trail.js").PlaylistTrail | null} */
   visit = null;
-  /** @deprecated Use `step`. */
-  narrator = { toHeadline: (/** @type {1 | -1} */ way) => this.free.step(way) };
 
   /** @param {Player} player @param {View} view */
   constructor(player, view) {
