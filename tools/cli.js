@@ -53,14 +53,14 @@ const verbs = {
     run: async ([npm]) => (await import("./release.js")).release({ isNpmOnly: Boolean(npm) }),
   },
   test: {
-    help: "the default suite; or: a part in full (a folder of tests, such as raft or editor), all (every part in full), rest (only what all adds), ci (what CI adds), long (every case, which takes hours), lint, or the kinds native js page wasm api packages library postgres nginx (docs/internals/testing.md)",
+    help: "the default suite; or: a part in full (a folder of tests, such as raft or editor), all (every part in full), rest (only what all adds), ci (what CI adds), long (every case, which takes hours), lint, or the kinds native js page wasm packages library postgres nginx (docs/internals/testing.md)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
     help: `every benchmark, or only the kinds named: ${BENCHES.join(" ")} (QUICK=1 repeats the comparison of text libraries less often)`,
     run: bench,
   },
-  lint: { help: "formatting, clippy, docs, types of the page, Python, shell scripts", run: lint },
+  lint: { help: "formatting, clippy, docs, ESLint, types of the page, Python, shell scripts", run: lint },
   fmt: { help: "formats everything", run: format },
   clean: {
     help: "removes what was built here (installed tools stay where they are)",

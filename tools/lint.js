@@ -1,4 +1,4 @@
-// `./build.sh lint`: formatting, clippy, docs, the types of the page, Python, and shell scripts.
+// `./build.sh lint`: formatting, clippy, docs, ESLint, the types of the page, Python, and shell scripts.
 import { join } from "node:path";
 import { PACKAGES } from "./crates.js";
 import { needShellcheck, target } from "./needs.js";
@@ -13,6 +13,14 @@ const PRETTIER_CACHE = [
   "--cache",
   "--cache-strategy=content",
   `--cache-location=${join(target, "prettier")}`,
+];
+/** eslint.config.js explains the suppressions. Mending an old finding must not fail the check. */
+const ESLINT_FLAGS = [
+  "--suppressions-location=tools/eslint-suppressions.json",
+  "--pass-on-unpruned-suppressions",
+  "--cache",
+  "--cache-strategy=content",
+  `--cache-location=${join(target, "eslint")}`,
 ];
 const SHELL_SCRIPTS = [
   "build.sh",
@@ -30,6 +38,7 @@ const OF_RUST = [
 /** @type {Check[]} */
 const OF_PAGE = [
   ["Formatting of the rest", "prettier", ["--log-level", "warn", "--check", ...PRETTIER_CACHE, "."]],
+  ["ESLint", "eslint", [...ESLINT_FLAGS, "."]],
   ["Types of the page", "tsc", ["--project", "www"]],
   ["Python", "node", ["tools/ruff.js"]],
 ];
