@@ -15,13 +15,26 @@ use std::ops::Range;
 
 /// Our operations from `start` up to `end`.
 #[derive(Clone, Copy, Debug)]
-struct Step {
-    start: u32,
-    end: u32,
+pub(super) struct Step {
+    pub start: u32,
+    pub end: u32,
+    /// The same bounds for the edit that the step is, undoes or redoes.
+    edit: [u32; 2],
     /// The step is a revert, or undoes or redoes one.
-    reverts: bool,
+    pub reverts: bool,
     /// The step has no operations. It stands for the journal's choice with this number, which kept the text as it was.
-    choice: Option<u32>,
+    pub choice: Option<u32>,
+}
+
+impl Step {
+    fn new(start: u32, end: u32) -> Step {
+        Step { start, end, edit: [start, end], reverts: false, choice: None }
+    }
+
+    /// The operations of the edit that the step is, undoes or redoes.
+    pub fn edit(&self) -> Range<u32> {
+        self.edit[0]..self.edit[1]
+    }
 }
 
 /// The steps that can be undone and redone.
@@ -42,6 +55,19 @@ pub(super) struct Steps {
 }
 
 impl Steps {
+    /// The steps that can be redone, or else undone. The last one is next.
+    pub fn stack(&self, redoes: bool) -> &[Step] {
+        if redoes { &self.redo } else { &self.undo }
+    }
+
+    /// Drops the steps of a stack from index `from` on, and the others whose edit has one of these operations.
+    pub fn discard(&mut self, redoes: bool, from: usize, ops: &[u32]) {
+        let stack = if redoes { &mut self.redo } else { &mut self.undo };
+        stack.truncate(from);
+        stack.retain(|step| !ops.iter().any(|op| step.edit().contains(op)));
+        self.sealed = true;
+    }
+
     /// Records the operations from `start` on as a new step, or extends the last step if it is not sealed.
     #[inline]
     pub fn record(&mut self, log: &Log, start: u32) {
@@ -57,17 +83,17 @@ impl Steps {
             && last.end == start
             && (joined || (goes_on && !sealed))
         {
-            last.end = agent.next;
+            (last.end, last.edit[1]) = (agent.next, agent.next);
             return;
         }
-        self.undo.push(Step { start, end: agent.next, reverts: false, choice: None });
+        self.undo.push(Step::new(start, agent.next));
     }
 
     /// Records a choice without operations as a step of its own.
     pub fn record_choice(&mut self, log: &Log, number: u32) {
         let next = log.next(ME);
         self.redo.clear();
-        self.undo.push(Step { start: next, end: next, reverts: false, choice: Some(number) });
+        self.undo.push(Step { choice: Some(number), ..Step::new(next, next) });
         (self.sealed, self.joined) = (true, false);
     }
 

@@ -2,7 +2,7 @@
 
 use super::shown;
 use super::text::{JsPatches, WebTextReplica, read_name, show_name, show_patches, wrong};
-use crate::text::merge::{Conflict, ConflictKind, Cut, Journal};
+use crate::text::merge::{Conflict, ConflictKind, Cut, Harm, Journal};
 use crate::text::{Anchor, ElementId, Extent};
 use js_sys::Uint8Array;
 use serde::{Deserialize, Serialize};
@@ -14,6 +14,8 @@ const TYPES: &str = r#"/** A range of the text. */
 export interface TextRange { from: number; to: number }
 /** The operations of a replica that deleted one range. */
 export interface TextCut { replica: string; seq: number; len: number }
+/** Why a step is skipped: its passage has been edited or moved since, or it would join words or tear one. */
+export type TextHarm = "edited" | "moved" | "word";
 /** What one side of a conflict meant. `place` is the index of the place where it would stand. The last wording may keep what all sides have added. */
 export interface TextWording { words: string; writers: string[]; place: number; keepsAll?: boolean }
 /** Edits whose writers had not seen each other's. The first place is the main one; a place may be empty. */
@@ -95,6 +97,19 @@ impl WebTextReplica {
     #[wasm_bindgen(js_name = findVoidEdits)]
     pub fn find_void_edits(&mut self) -> bool {
         self.with_journal(|journal, replica| journal.find_void_edits(replica))
+    }
+
+    /// Drops the next step of `undo`, or of `redo`, if it would spoil another writer's later edit, and returns why. Call it
+    /// after `findVoidEdits`. If it returns nothing, go on with `undo` or `redo`.
+    #[wasm_bindgen(js_name = skipHarmfulStep, unchecked_return_type = "TextHarm | undefined")]
+    pub fn skip_harmful_step(&mut self, redoes: bool) -> Option<String> {
+        let harm = self.with_journal(|journal, replica| journal.skip_harmful_step(replica, redoes));
+        let name = match harm? {
+            Harm::Edited => "edited",
+            Harm::Moved => "moved",
+            Harm::Word => "word",
+        };
+        Some(name.to_owned())
     }
 
     /// Records what this replica had seen when it made its latest edits. Returns the changed pages of its journal, to be

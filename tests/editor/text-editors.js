@@ -13,7 +13,7 @@ export const closeEditor = (text) => opened.delete(text) && text.close(false);
 afterEach(() => Promise.all([...opened].map(closeEditor)));
 
 export function editor(name) {
-  const text = new SharedText("notes", false, { onPatches() {}, onStatus() {} });
+  const text = new SharedText("notes", false, { onPatches() {}, onStatus() {}, onSkip() {} });
   text.identity.users = new Users();
   text.enter = () => {};
   if (name) text.rename(name);

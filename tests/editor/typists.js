@@ -14,6 +14,8 @@ class Typist {
   state = EditorState.create({ extensions: [markdownHighlighting, conflictMarks.field] });
   /** Called after each edit, with its number of operations and the text before it. */
   onEdit = () => {};
+  /** The reason for each step that an undo or a redo has skipped. */
+  skips = [];
 
   constructor() {
     const view = () => ({
@@ -21,6 +23,7 @@ class Typist {
       dispatch: (spec) => (this.state = this.state.update(spec).state),
     });
     this.text.hooks.onPatches = (patches, undoes) => applyPatches(view(), patches, undoes);
+    this.text.hooks.onSkip = (_, harm) => this.skips.push(harm);
   }
 
   get words() {
@@ -77,6 +80,20 @@ class Typist {
 
   paste(words) {
     return this.dispatch({ ...this.state.replaceSelection(words), userEvent: "input.paste" });
+  }
+
+  cut() {
+    return this.dispatch({ ...this.state.replaceSelection(""), userEvent: "delete.cut" });
+  }
+
+  /** Drags the selection to a position outside it. */
+  drag(to) {
+    const { from, to: end } = this.state.selection.main;
+    const changes = [
+      { from, to: end },
+      { from: to, insert: this.words.slice(from, end) },
+    ];
+    return this.dispatch({ changes, userEvent: "move.drop" });
   }
 
   goBack(which = "undo") {

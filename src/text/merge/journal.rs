@@ -9,6 +9,7 @@ use crate::text::id::Id;
 use crate::text::oplog::{Op, Piece, Run};
 use crate::text::{ElementId, ME, Replica, ReplicaId, Version};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The size of a full page. A new entry sends its whole page again.
 const PAGE_BYTES: usize = 240;
@@ -93,6 +94,11 @@ impl View<'_> {
         View { own: u32::MAX, ..self }
     }
 
+    /// The same view, with this many operations of its own writer.
+    pub fn with_edits(self, own: u32) -> Self {
+        View { own, ..self }
+    }
+
     /// The operations of the others.
     pub fn received(&self) -> Version {
         let mut version = self.start.clone();
@@ -173,6 +179,19 @@ impl Journal {
     /// Whether the journal says that the writer of `op` lacked `other` then.
     pub(super) fn missed(&self, op: ElementId, other: ElementId) -> bool {
         self.view_at(op).is_some_and(|view| !view.has(other))
+    }
+
+    /// The first operation of `writer` for which the journal says that it had `other`.
+    pub(super) fn first_to_see(&self, writer: ReplicaId, other: ElementId) -> Option<u32> {
+        let sightings = &self.writers.get(&writer)?.sightings;
+        let is_blind = |&seq: &u32| !self.saw(ElementId { replica: writer, seq }, other);
+        sightings.get(sightings.partition_point(is_blind)).copied()
+    }
+
+    /// The operations of `writer` that its undos made.
+    pub(super) fn undos(&self, writer: ReplicaId) -> impl Iterator<Item = Range<u32>> {
+        let bounds = self.writers.get(&writer).map_or(&[][..], |it| &it.undo_bounds);
+        bounds.chunks(2).map(|pair| pair[0]..pair.get(1).copied().unwrap_or(u32::MAX))
     }
 
     /// Whether the journal says that an undo made `op`.

@@ -16,12 +16,14 @@
 //! ```
 //!
 //! A replacement stays in front of what it deletes. So words that another writer appends at the same time follow both.
-//! Backspace and then typing is a replacement too.
+//! Backspace and then typing is a replacement too. A selected word that is replaced keeps its side of what was deleted earlier:
+//! `the [big ]cup` becomes `the [big ]mug[cup]`.
 
 use crate::text::id::Id;
 use crate::text::oplog::Op;
 use crate::text::tree::Place;
 use crate::text::{Anchor, Bias, ElementId, Error, Extent, ME, Replica};
+use std::ops::Range;
 
 impl Replica {
     /// Gives the same text as [`replace`](Replica::replace). Lines that it adds or deletes merge as whole lines.
@@ -53,6 +55,11 @@ impl Replica {
             && !adds_line
             && let Some(left) = self.side_of_word(index, text)
         {
+            return self.insert_after(self.tree.id(left), text);
+        }
+        if let Some(left) = self.side_of_replacement(index..end, text) {
+            self.delete(index, len)?;
+            self.join_step();
             return self.insert_after(left, text);
         }
         if !adds_line && !adds_last_line && !is_prefix {
@@ -73,7 +80,7 @@ impl Replica {
             deleted.take_while(|&place| !self.has_break_at(place)).last()
         };
         match left {
-            Some(left) => self.insert_after(left, text),
+            Some(left) => self.insert_after(self.tree.id(left), text),
             None => self.insert(index, text),
         }
     }
@@ -141,13 +148,27 @@ impl Replica {
         deleted().take_while(|&it| is_end && !self.has_break_at(it)).last()
     }
 
-    fn insert_after(&mut self, left: Place, text: &str) -> Result<(), Error> {
+    /// The same choice for `text` that replaces a range within one line, if that range starts with a word.
+    fn side_of_replacement(&mut self, mut range: Range<usize>, text: &str) -> Option<Id> {
+        if range.is_empty() || range.end > self.len() || text.starts_with('\n') {
+            return None;
+        }
+        let first = self.tree.visible(range.start as u32);
+        if !self.letter_at(first).starts_with(char::is_alphanumeric) {
+            return None;
+        }
+        let left = self.side_of_word(range.start, text).map(|it| self.tree.id(it))?;
+        (!range.any(|index| self.is_break(index))).then_some(left)
+    }
+
+    fn insert_after(&mut self, left: Id, text: &str) -> Result<(), Error> {
         let (start, len) = (self.log.next(ME), text.chars().count());
         if len >= (u32::MAX - start) as usize {
             return Err(Error::Full);
         }
-        let right = self.tree.after(left).map_or(Id::EDGE, |it| self.tree.id(it));
-        let op = Op::Insert { left: self.tree.id(left), right, text: 0 };
+        let next = self.tree.locate(left).and_then(|place| self.tree.after(place));
+        let right = next.map_or(Id::EDGE, |it| self.tree.id(it));
+        let op = Op::Insert { left, right, text: 0 };
         self.execute(ME, len as u32, op, text, &mut Vec::new());
         self.steps.record(&self.log, start);
         Ok(())

@@ -30,6 +30,7 @@
 //! | `table`, `blocks`, `clashes`, `spot`, `edits` | read each side's wording there, and decide whether they conflict |
 //! | `keys`, `lines`, `mend` | record edits of whole lines in one way, find the lines that a merge has spoiled, and offer a mend |
 //! | `void` | keep undo out of the lines that others have deleted |
+//! | `skip`, `since`, `trial` | skip an undo that would spoil another writer's later edit |
 //! | `paste`, `moves` | recognise moves, and follow letters through them |
 //! | `copies`, `vacated`, `stranded` | find passages that were moved twice, or moved and edited |
 //! | `choose`, `by_hand`, `repair` | settle a conflict, and leave one wording after concurrent choices |
@@ -73,6 +74,8 @@ mod moves;
 mod paste;
 mod ranges;
 mod repair;
+mod since;
+mod skip;
 mod sorting;
 mod spot;
 mod stranded;
@@ -80,6 +83,7 @@ mod strokes;
 mod survey;
 mod table;
 mod touches;
+mod trial;
 mod vacated;
 mod void;
 mod words;
@@ -88,6 +92,7 @@ pub use conflict::{Conflict, ConflictKind, Wording};
 pub use journal::Journal;
 pub use paste::Cut;
 pub(super) use ranges::outside;
+pub use trial::Harm;
 
 use super::{Anchor, Bias, Extent, Replica, Snapshot, Version};
 use contacts::Rivals;

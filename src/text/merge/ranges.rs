@@ -58,3 +58,38 @@ pub fn outside(ranges: &[Range<u32>], range: Range<u32>) -> impl Iterator<Item =
     let ends = holes.iter().map(|hole| hole.start).chain([range.end]);
     starts.zip(ends).map(|(start, end)| start..end).filter(|part| !part.is_empty())
 }
+
+/// The positions of `a` that are not in `b`. Both are sorted and disjoint, here and below.
+pub fn without(a: &[Range<u32>], b: &[Range<u32>]) -> Vec<Range<u32>> {
+    a.iter().flat_map(|range| outside(b, range.clone())).collect()
+}
+
+/// The positions in both.
+pub fn both(a: &[Range<u32>], b: &[Range<u32>]) -> Vec<Range<u32>> {
+    without(a, &without(a, b))
+}
+
+/// Whether they share a position.
+pub fn meet<T: Ord>(a: &[Range<T>], b: &[Range<T>]) -> bool {
+    a.iter().any(|range| range.start < range.end && !overlapping(b, range).is_empty())
+}
+
+/// The first position of `ranges` after `at`, or the last one before it.
+pub fn nearest(ranges: &[Range<u32>], at: u32, forward: bool) -> Option<u32> {
+    match forward {
+        true => overlapping(ranges, &(at + 1..u32::MAX)).first().map(|it| it.start.max(at + 1)),
+        false => overlapping(ranges, &(0..at)).last().map(|it| it.end.min(at) - 1),
+    }
+}
+
+/// Joins the neighbours among `ranges` that have no position of `dividers` between them.
+pub fn bridge(mut ranges: Vec<Range<u32>>, dividers: &[Range<u32>]) -> Vec<Range<u32>> {
+    ranges.dedup_by(|next, last| {
+        let is_joined = nearest(dividers, last.end - 1, true).is_none_or(|at| at >= next.start);
+        if is_joined {
+            last.end = next.end;
+        }
+        is_joined
+    });
+    ranges
+}

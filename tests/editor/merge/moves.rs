@@ -303,7 +303,13 @@ fn an_undone_move_is_no_move_and_brings_edits_back() {
         }
         pair[0].undo(2);
         sync(&mut pair);
-        assert_settles(&pair, [PLAN, &PLAN.replace("400", "650")]);
+        if has_seen_edit {
+            // The undo skips the move.
+            let moved = ending_with(&PAY.replace("400", "650"));
+            assert_eq!((pair[0].text(), pair[0].wordings()), (moved, vec![]));
+        } else {
+            assert_settles(&pair, [PLAN, &PLAN.replace("400", "650")]);
+        }
     }
 }
 

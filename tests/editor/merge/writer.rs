@@ -147,12 +147,18 @@ impl Writer {
 
     pub fn undo(&mut self, steps: usize) {
         self.journal.find_void_edits(&mut self.replica);
-        (0..steps).for_each(|_| drop(self.replica.undo()));
+        for _ in 0..steps {
+            if self.journal.skip_harmful_step(&mut self.replica, false).is_none() {
+                self.replica.undo();
+            }
+        }
         self.record();
     }
 
     pub fn redo(&mut self) {
-        self.replica.redo();
+        if self.journal.skip_harmful_step(&mut self.replica, true).is_none() {
+            self.replica.redo();
+        }
         self.record();
     }
 

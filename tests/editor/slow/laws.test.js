@@ -1,4 +1,4 @@
-// The four laws of the editor, under random edits. Each word is unique, so the words alone show what has happened.
+// The laws of the editor, under random edits. Each word is unique, so the words alone show what has happened.
 // SYNOD_SEED is the first seed. The long tests choose it by chance, and a failure names its seed.
 import assert from "node:assert/strict";
 import { randomInt } from "node:crypto";
@@ -25,6 +25,8 @@ class Play {
 
   constructor(seed) {
     this.seed = seed;
+    // More kinds of edits would turn the rare runs into other ones.
+    this.hasTransfers = !RARE_SEEDS.includes(seed);
     const lines = this.times(2, 5, () => this.line() + this.pick(["", "", "\n"]));
     this.first = lines.join("\n") + this.pick(["", "\n", "\n- "]);
   }
@@ -67,8 +69,23 @@ class Play {
         typist.press(this.pick(["Alt-ArrowUp", "Alt-ArrowDown"]));
       },
     };
-    const name = this.pick(Object.keys(edits));
-    edits[name]();
+    const passage = words.slice(from, to);
+    const transfers = {
+      movesLines: () => {
+        const { doc } = typist.state;
+        noteMoved(words.slice(doc.lineAt(from).from, doc.lineAt(to).to));
+        typist.select(from, to).press(this.pick(["Alt-ArrowUp", "Alt-ArrowDown"]));
+      },
+      cutsAndPastes: () => typist.select(from, to).cut().select(this.place(typist)).paste(passage),
+      drags: () => {
+        const target = this.place(typist);
+        if (target < from || target > to) typist.select(from, to).drag(target);
+      },
+    };
+    const all = this.hasTransfers ? { ...edits, ...transfers } : edits;
+    const name = this.pick(Object.keys(all));
+    if (name in transfers) noteMoved(passage);
+    all[name]();
     this.note(typist, `${name} at ${from}, ${to}`);
   }
 
@@ -144,18 +161,47 @@ law("without concurrency, each edit changes the text as it would a string", [2, 
   });
 });
 
-law("a lone writer's undo gives the text before that step, and nothing is marked", [1], (play, [typist]) => {
+/** Lets one typist act alone. Each undo and redo must give the text before that step. */
+function actAlone(play, typist, check = () => {}) {
   const texts = { undo: [], redo: [] };
   typist.onEdit = (_, before) => Object.assign(texts, { undo: [...texts.undo, before], redo: [] });
+  if (play.clipboard) typist.select(play.place(typist)).paste(play.clipboard);
   play.times(5, 20, () => {
     play.act(typist, (which) => {
       const [now, expected] = [typist.words, texts[which].pop()];
       if (expected !== undefined) texts[which === "undo" ? "redo" : "undo"].push(now);
       assert.equal(typist.goBack(which).words, expected ?? now);
     });
+    check();
+  });
+  while (texts.undo.length > 0) assert.equal(typist.goBack().words, texts.undo.pop());
+  assert.deepEqual(typist.skips, []);
+}
+
+// After a reload, the writer has a new replica, which gets the stored text and its journal.
+law("a lone writer's undo gives the text before that step, and nothing is marked", [1, 2], (play, all) => {
+  const [typist, earlier] = all;
+  if (earlier) {
+    play.times(2, 8, () => play.act(earlier));
+    // The clipboard survives the reload.
+    const from = play.place(earlier);
+    const to = play.place(earlier, from);
+    play.clipboard = earlier.words.slice(from, to);
+    typist.receive(earlier.select(from, to).cut());
+  }
+  actAlone(play, typist, () => {
     const plain = typist.state.sliceDoc();
     typist.receive(typist);
     assert.deepEqual([typist.words, typist.marks], [plain, []]);
+  });
+});
+
+// Such edits force the search for harm, which a lone writer is spared.
+law("no step is skipped for edits that have left no trace", [2], (play, [typist, other]) => {
+  actAlone(play, typist, () => {
+    if (play.below(4) > 0) return;
+    sync([typist, other]);
+    sync([typist, other.select(play.place(other)).type(play.word()).goBack()]);
   });
 });
 
@@ -193,6 +239,8 @@ law("when all undo everything, the first text is back", [2, 3], (play, all) => {
         if (!before.includes(word) || play.moved.has(word)) skipped.add(word);
     play.note(typist, "undoes in sync");
   }
+  // By the rules of skip.rs, a step was dropped, and its edit stays.
+  if (all.some(({ skips }) => skips.length > 0)) return;
   // By the rule of void.rs, an undo passes over a step, or a part of one. Its words then stay: those that the same typist
   // wrote, and that were out of sight or moved at that undo. So do their bullets and line breaks.
   const isKept = (word) => !skipped.has(word) || play.first.includes(word);

@@ -194,3 +194,22 @@ testWithRelay("live edits conflict if they cross on the relay", async ({ device,
   relay.child.kill("SIGCONT");
   for (const page of [ann, bob]) await expect(page.locator(".in-conflict")).toHaveText(/^(120150|150120)$/);
 });
+
+test("an undo that would spoil another's later edit is skipped, and an alert says why", async ({
+  context,
+}) => {
+  const [ann, bob] = await annAndBob(context);
+  await put(bob, 0, "Pay 100.\nGo.\nEnd");
+  await converge([ann, bob], "End");
+  await select(ann, 0, 0);
+  await ann.keyboard.press("Alt+ArrowDown");
+  await converge([ann, bob], "Go.\nPay");
+  await put(bob, 8, "250", 3);
+  await converge([ann, bob], "250");
+  await button(ann, "Undo").click();
+  await expect(ann.getByRole("alert").filter({ hasText: "Undo" })).toHaveText(
+    "Undo has skipped a step, because its passage has been edited since. The text is unchanged.",
+  );
+  await expect(button(ann, "Undo")).toBeDisabled();
+  expect(await textOf(ann)).toBe("Go.\nPay 250.\nEnd");
+});

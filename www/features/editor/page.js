@@ -48,6 +48,7 @@ import { askAboutNamesakes } from "./panels/people/naming.js";
 import { LazyPreview } from "./panels/preview/lazy.js";
 import { drawShareDialog } from "./panels/share/dialog.js";
 import { findLinkedText, refuseAddress } from "./panels/share/opening.js";
+import { reportSkip } from "./panels/skip-notice.js";
 import { isAtRisk } from "./panels/status/safety-words.js";
 import { askForVersionName } from "./panels/texts/actions.js";
 import { localRoute, refreshAddress, takeToken, writeAddress } from "./panels/texts/address.js";
@@ -276,6 +277,7 @@ export class EditorPage {
       onPatches: (patches) => void (this.text === text && this.onPatches(patches)),
       onStatus: () => this.stir(),
       onRevert: (person) => reportRestore(text, person),
+      onSkip: reportSkip,
       onLinksReplaced: () =>
         notice("The links have been replaced. Choose Share to get the new ones.", { stays: true }),
       onFailure: (error) => void (this.text === text ? this.fail(error) : this.background.close(text, false)),

@@ -279,6 +279,12 @@ export class SharedText {
     this.guard(() => this.replica.findVoidEdits());
     this.noteMoment();
     this.steps.end();
+    const harm = this.guard(() => this.replica.skipHarmfulStep(which === "redo"));
+    if (harm) {
+      this.hooks.onSkip(which, harm);
+      this.hooks.onStatus();
+      return [];
+    }
     const patches = this.guard(() => this.restores.goBack(which));
     this.spread();
     return patches;

@@ -8,6 +8,8 @@ export interface Hooks {
   onStatus(): void;
   /** Called when another tab has restored a version. */
   onRevert(person: Person): void;
+  /** Called when an undo or a redo has skipped its step, because it would spoil a later edit. */
+  onSkip(which: "undo" | "redo", harm: import("../../pkg/text.js").TextHarm): void;
   /** Called when an interrupted replacement of the links has finished. */
   onLinksReplaced(): void;
   /** Called when the replica has crashed and cannot be used any more. */
