@@ -1,12 +1,17 @@
-// How often an undo glues two words together or tears one, in random runs of two writers who are always in sync.
-// Yjs plays the same runs. `node benches/undo.mjs [runs]` needs www/pkg, and `npm ci --prefix benches/peers`.
+// How often an undo does harm, in random runs of writers who are always in sync. The first runs edit words, and Yjs plays
+// them too. The others also move, cut, paste and redo (tests/editor/undo-runs.js), and count the skips.
+// `node benches/undo.mjs [runs] [first seed]` needs www/pkg, and `npm ci --prefix benches/peers`.
 import { createRequire } from "node:module";
 
 // The tests' typists have no types. A computed address keeps them out of the type check.
 const { sync, withTypists } = await import(new URL("../tests/editor/typists.js", import.meta.url).href);
+const { HARMS, pressesOf, pressesWithoutSkips } = await import(
+  new URL("../tests/editor/undo-runs.js", import.meta.url).href
+);
 const Y = createRequire(new URL("peers/", import.meta.url))("yjs");
 
 const RUNS = Number(process.argv[2] ?? 1000);
+const SEEDS = Array.from({ length: RUNS }, (_, k) => Number(process.argv[3] ?? 1) + k);
 const ACTS = 12;
 
 /** @typedef {{ text: () => string, edit: (who: number, from: number, to: number, words: string) => void, undo: (who: number) => void }} Pair */
@@ -117,9 +122,27 @@ const LIBRARIES = {
 
 for (const [name, open] of Object.entries(LIBRARIES)) {
   let [glued, torn] = [0, 0];
-  for (let seed = 1; seed <= RUNS; seed++) {
+  for (const seed of SEEDS) {
     const harm = await harmOf(seed, open);
     [glued, torn] = [glued + Number(harm.glued), torn + Number(harm.torn)];
   }
   console.log(`${name}: of ${RUNS} runs, an undo glues words in ${glued}, and tears one in ${torn}`);
 }
+
+/** @typedef {{ harms: string[], skip?: string, isNeedless?: boolean }} Press */
+
+for (const writers of [2, 3])
+  for (const [name, play] of Object.entries({
+    "without skips": pressesWithoutSkips,
+    "with skips": pressesOf,
+  })) {
+    /** @type {Press[]} */
+    const presses = [];
+    for (const seed of SEEDS) presses.push(...(await play(seed, writers)));
+    const count = (/** @type {(press: Press) => unknown} */ counts) => presses.filter(counts).length;
+    const kinds = Object.keys(HARMS).map((kind) => `${kind} ${count(({ harms }) => harms.includes(kind))}`);
+    console.log(
+      `Moves, ${writers} writers, ${name}: of ${presses.length} presses, ${count(({ harms }) => harms.length)} do harm`,
+      `(${kinds.join(", ")}); ${count(({ skip }) => skip)} skips, ${count(({ isNeedless }) => isNeedless)} needless`,
+    );
+  }
