@@ -85,7 +85,7 @@ fn a_refusal_says_what_to_print() {
             format!(r#"{{{state},"log":[]}}"#).replace("leader", "boss"),
             r#""candidate" or "leader""#,
         ),
-        (lines("0 1 L 0 0 [] nodes=3; 0 1 L 0 0 [] nodes=5"), "Leave out `nodes`"),
+        (lines("0 1 L 0 0 [] nodes=3; 0 1 L 0 0 [] nodes=5"), r#"print "nodes":"changing""#),
         ("PASS".to_owned(), "it has no state line"),
         ((0..65).map(|node| lines(&format!("{node} 0 F - 0 []"))).collect(), "more than 64 nodes"),
     ];
@@ -124,7 +124,8 @@ fn two_tests_in_one_file_are_refused() {
         outcome(&check(&lines(&format!("{START}; 7 1 F - 0 []; 8 1 L 8 0 []")))),
         "refused:10"
     );
-    assert_eq!(outcome(&check(&lines(&format!("{START}; 7 1 F - 0 []")))), "ok");
+    assert_eq!(outcome(&check(&lines(&format!("{START}; 7 1 F - 0 []")))), "undecided");
+    assert_eq!(outcome(&check(&lines(&format!("{START}; 7 1 F 0 0 [1]")))), "ok");
     let alone = lines("0 1 L 0 0 [1] nodes=1; 0 1 L 0 2 [1,1]; 0 1 L 0 0 [1] boot=2");
     assert_eq!(outcome(&check(&alone)), "refused:3");
 }

@@ -8,6 +8,8 @@ mod raft_logs;
 mod forms;
 mod rules;
 mod simulated;
+mod slips;
+mod unread;
 
 use crate::common::seeds::seeds;
 use serde_json::{Value, json};

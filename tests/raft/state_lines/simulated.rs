@@ -31,7 +31,8 @@ fn printed(document: &Value) -> Vec<(usize, String)> {
             }
             glances[node] = glance;
             let mut state = state_of(node, &run.node(id).expect("a node").view);
-            state["nodes"] = if changes_members { Value::Null } else { document["nodes"].clone() };
+            state["nodes"] =
+                if changes_members { json!("changing") } else { document["nodes"].clone() };
             // The view of a crashed node shows its disk.
             if row[0] == 1.0 {
                 state["role"] = "down".into();

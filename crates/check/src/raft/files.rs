@@ -1,9 +1,8 @@
 //! Logs as people save them.
 
 use super::line::{Found, lines_of, objects_in};
-use super::read::{Reader, Refusal, refusal, refusal_at};
+use super::read::{Reader, Refusal, refusal};
 use super::run::Run;
-use super::whole::extra_node;
 use crate::read::encoding::{into_text, text_of};
 use crate::read::gzip::unpacked;
 use std::borrow::Cow;
@@ -22,19 +21,15 @@ impl<'a> Logs<'a> {
     /// Reads at least one file. Each comes with its name.
     ///
     /// # Errors
-    /// A file or a line cannot be checked, or the lines are not of one run.
+    /// The lines would mislead the check. Or a file or a line cannot be read, and there is no finding before it.
     pub fn read(files: impl IntoIterator<Item = (String, &'a [u8])>) -> Result<Logs<'a>, Refusal> {
         let (mut reader, mut texts) = (Reader::default(), Vec::new());
         for (name, bytes) in files {
-            let text = decode(&name, bytes)?;
-            reader.read_file(&name, &text)?;
-            texts.push(text);
+            let text = decode(&name, bytes);
+            reader.read_file(&name, text.as_deref())?;
+            texts.push(text.unwrap_or_default());
         }
-        let run = reader.finish()?;
-        match extra_node(&run).filter(|_| !run.check().findings.is_empty()) {
-            Some(wrong) => Err(refusal_at(&run, wrong)),
-            None => Ok(Logs { run, texts }),
-        }
+        Ok(Logs { run: reader.finish()?, texts })
     }
 }
 
@@ -64,8 +59,18 @@ pub fn decode<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Refusal> 
 
 /// Whether a text has state lines, or lines that are meant to be some.
 pub fn is_log(text: &str) -> bool {
+    has_any(text, |it| !matches!(it, Found::Keys(_)))
+}
+
+/// Whether a text has a state with all its fields, in any encoding. Then it is a log, whatever else it is.
+pub fn has_whole_state(text: &str) -> bool {
+    has_any(text, |it| matches!(it, Found::State(_) | Found::Hidden(_)))
+}
+
+fn has_any(text: &str, is_wanted: fn(&Found) -> bool) -> bool {
     let has = |word: &&str| memchr::memmem::find(text.as_bytes(), word.as_bytes()).is_some();
-    ["role", "Role", "ROLE"].iter().any(has) && lines_of(text).any(|it| !objects_in(it).is_empty())
+    ["role", "Role", "ROLE", "r\0o\0l\0e"].iter().any(has)
+        && lines_of(text).any(|line| objects_in(line).iter().any(is_wanted))
 }
 
 /// The nodes that have lines in a text. Several files are one run if their nodes differ.

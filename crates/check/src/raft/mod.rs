@@ -15,12 +15,16 @@
 //! - Several messages may lie between two lines. A node that goes from term 1 to term 3 may have voted in term 2. An entry
 //!   that first shows in term 3 may have been acknowledged in term 1.
 //!
-//! `files` decodes a log, `line` finds its objects, and `read` and `whole` turn them into a `run`. `survey` collects the
-//! facts, and `rules` judges the lines. `report` puts the result into words, and `recording` into the page's format.
+//! **A pass means that every state was read, and every rule has run.** A line that cannot be read leaves only the findings
+//! before it (`unread`). Lines that show a slip in the printing get no verdict at all (`slips`).
+//!
+//! `files` decodes a log, `line` and `fields` find its states, and `read` and `whole` turn them into a `run`. `survey` collects
+//! the facts, and `rules` judges the lines. `report` puts the result into words, and `recording` into the page's format.
 //! docs/reference/raft-log.md is the manual.
 //!
 //! Source: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014.
 
+mod fields;
 mod files;
 mod line;
 mod read;
@@ -28,10 +32,12 @@ mod recording;
 mod report;
 mod rules;
 mod run;
+mod slips;
 mod survey;
+mod unread;
 mod whole;
 
-pub use files::{Logs, decode, is_log, nodes_in};
+pub use files::{Logs, decode, has_whole_state, is_log, nodes_in};
 pub use read::{Reader, Refusal};
 pub use report::{Finding, Report};
 pub use run::Run;

@@ -1,8 +1,15 @@
 //! Reads logs into a [`Run`]. It refuses what would lead to a false accusation, such as two tests in one file.
 
-use super::line::{EXAMPLE, Found, Problem, State, lines_of, objects_in};
+use super::fields::{EXAMPLE, NEEDED, Problem, Size, State};
+use super::line::{Found, lines_of, objects_in};
 use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Vote};
-use super::whole::{SIZE_ADVICE, VOTE_ADVICE, put_in_order, resolve_votes, second_test};
+use super::slips::{self, Sorting};
+use super::unread::Unread;
+use super::whole::{
+    SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_test,
+};
+use crate::read::values::shortened;
+use serde_json::Value;
 use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
 
@@ -36,12 +43,24 @@ pub(super) fn refusal(file: &str, line: u32, (problem, advice): Problem) -> Refu
     Refusal { file: file.to_owned(), line, problem, advice }
 }
 
-pub(super) fn refusal_at(run: &Run, (id, problem): (LineId, Problem)) -> Refusal {
+fn refusal_at(run: &Run, (id, problem): (LineId, Problem)) -> Refusal {
     refusal(run.file(run.line(id)), run.line(id).number, problem)
 }
 
-fn refuse<T>(problem: impl Into<String>, advice: &str) -> Result<T, Problem> {
-    Err((problem.into(), advice.to_owned()))
+/// Why a line is not taken.
+enum Rejection {
+    /// Only this line is lost.
+    Unread(Problem),
+    /// The lines before it may mislead too, so they get no finding either.
+    Doubt(Problem),
+}
+
+fn skip<T>(problem: impl Into<String>, advice: &str) -> Result<T, Rejection> {
+    Err(Rejection::Unread((problem.into(), advice.to_owned())))
+}
+
+fn refuse<T>(problem: impl Into<String>, advice: &str) -> Result<T, Rejection> {
+    Err(Rejection::Doubt((problem.into(), advice.to_owned())))
 }
 
 /// Reads the lines of one run.
@@ -53,6 +72,8 @@ pub struct Reader {
     lives: Vec<Life>,
     /// The `ms` of each line.
     times: Vec<Option<f64>>,
+    size: Option<Size>,
+    sorting: Sorting,
 }
 
 #[derive(Default)]
@@ -63,6 +84,10 @@ struct File {
     tests: [Option<u32>; 2],
     /// A state that ends early. Only the last line may.
     cut: Option<u32>,
+    /// Whether the first line is the end of a state.
+    starts_cut: bool,
+    /// The loose keys since the last state: their first line, the number of their lines, and the keys.
+    keys: Option<(u32, u32, u8)>,
     /// The first object that is almost a state, and a field that it lacks.
     lacking: Option<(u32, &'static str)>,
 }
@@ -74,6 +99,8 @@ struct Life {
     /// Whether its next line is a restart.
     has_stopped: bool,
     is_blank: bool,
+    /// The same field of its last state.
+    misnamed: Vec<(&'static str, String, Value)>,
     /// Its replicas behind the snapshot, as places in the run's.
     log: VecDeque<usize>,
 }
@@ -97,21 +124,32 @@ impl Reader {
         });
     }
 
-    pub(super) fn read_file(&mut self, name: &str, text: &str) -> Result<(), Refusal> {
+    /// Reads the text of a file, or takes note that it has none.
+    pub(super) fn read_file(
+        &mut self,
+        name: &str,
+        text: Result<&str, &Refusal>,
+    ) -> Result<(), Refusal> {
         let file = self.files.len();
         self.files.push(File::default());
         self.run.files.push(name.to_owned());
-        lines_of(text).try_for_each(|line| self.read_line(file, line))?;
-        if self.files[file].has_states { Ok(()) } else { Err(self.without_states(file)) }
+        match text {
+            Ok(text) => lines_of(text).try_for_each(|line| self.read_line(file, line))?,
+            Err(refusal) => self.leave_out(file, refusal.clone()),
+        }
+        if !self.files[file].has_states {
+            self.leave_out(file, self.without_states(file));
+        }
+        Ok(())
     }
 
-    /// Reads the next line of a file.
+    /// Reads the next line of a file. If only this line cannot be read, [`Reader::finish`] decides what follows from that.
     ///
     /// # Errors
-    /// The line cannot be checked.
+    /// The line casts doubt on the earlier ones.
     pub fn read_line(&mut self, file: usize, text: &str) -> Result<(), Refusal> {
-        if let Some(cut) = self.files[file].cut.filter(|_| !text.trim().is_empty()) {
-            return Err(refusal(&self.run.files[file], cut, broken()));
+        if let Some(cut) = self.files[file].cut.take_if(|_| !text.trim().is_empty()) {
+            self.leave_out(file, refusal(&self.run.files[file], cut, broken()));
         }
         self.files[file].lines += 1;
         let number = self.files[file].lines;
@@ -119,19 +157,66 @@ impl Reader {
         if objects.is_empty() && !self.run.is_test && text.contains("=== RUN") {
             self.files[file].tests[0] = Some(number);
         }
-        let result = objects.into_iter().try_for_each(|object| {
-            match object {
-                Found::State(fields) => self.add(file, fields.into_state()?)?,
-                Found::Lacking { field, is_state: true } => return Err(lacks(field)),
-                Found::Lacking { field, .. } => {
-                    self.files[file].lacking.get_or_insert((number, field));
+        self.sorting.is_refuted |= objects.len() > 1;
+        for object in objects {
+            match self.take(file, object, text) {
+                Ok(()) => {}
+                Err(Rejection::Unread(problem)) => {
+                    self.leave_out(file, refusal(&self.run.files[file], number, problem));
                 }
-                Found::Broken { is_cut: true } => self.files[file].cut = Some(number),
-                Found::Broken { is_cut: false } => return Err(broken()),
+                Err(Rejection::Doubt(problem)) => {
+                    let doubt = refusal(&self.run.files[file], number, problem);
+                    return Err(first_unread(&self.run).unwrap_or(doubt));
+                }
             }
-            Ok(())
-        });
-        result.map_err(|problem| refusal(&self.run.files[file], number, problem))
+        }
+        Ok(())
+    }
+
+    fn take(&mut self, file: usize, object: Found, text: &str) -> Result<(), Rejection> {
+        let number = self.files[file].lines;
+        match object {
+            Found::State(fields) => {
+                self.files[file].keys = None;
+                self.add(file, fields.into_state().map_err(Rejection::Unread)?, text)?;
+            }
+            Found::Lacking { field, is_state: true } => {
+                return Err(Rejection::Unread(lacks(field)));
+            }
+            Found::Lacking { field, .. } => {
+                self.files[file].lacking.get_or_insert((number, field));
+            }
+            Found::Broken { is_cut: true } => self.files[file].cut = Some(number),
+            Found::Broken { is_cut: false } => return Err(Rejection::Unread(broken())),
+            Found::Hidden(problem) => return Err(Rejection::Unread(problem)),
+            Found::Keys(keys) => self.take_keys(file, keys),
+        }
+        Ok(())
+    }
+
+    /// Most keys of a state on one or two lines, or all of them between two states, are a state that was not read.
+    fn take_keys(&mut self, file: usize, keys: u8) {
+        let File { lines: number, keys: loose, starts_cut, .. } = &mut self.files[file];
+        let (first, lines, all) = loose.get_or_insert((*number, 0, 0));
+        (*lines, *all) = (*lines + 1, *all | keys);
+        let enough = if *lines <= 2 { NEEDED - 1 } else { NEEDED };
+        let line = match keys.count_ones() as usize >= NEEDED - 1 {
+            // A log may start anywhere, as after `tail -c`.
+            true if *number == 1 && !self.run.is_test => {
+                (*starts_cut, *loose) = (true, None);
+                return;
+            }
+            true => *number,
+            false if all.count_ones() as usize >= enough => *first,
+            false => return,
+        };
+        self.leave_out(file, refusal(&self.run.files[file], line, broken()));
+    }
+
+    fn leave_out(&mut self, file: usize, refusal: Refusal) {
+        if self.run.unread.iter().all(|it| it.file != file) {
+            self.run.unread.push(Unread { refusal, file, next: self.run.lines.len() as LineId });
+        }
     }
 
     /// The number of states so far.
@@ -148,7 +233,7 @@ impl Reader {
         refusal(&self.run.files[file], line, problem)
     }
 
-    fn add(&mut self, file: usize, mut state: State) -> Result<(), Problem> {
+    fn add(&mut self, file: usize, mut state: State, text: &str) -> Result<(), Rejection> {
         self.check_limits(file, &state)?;
         let node = self.node_of(file, &state.node)?;
         let previous = self.run.node(node).lines.last().copied().unwrap_or(NO_LINE);
@@ -163,6 +248,7 @@ impl Reader {
             self.note_boot(node, state.boot.take())?;
             let from = set_bounds(&mut line, &state, &before)?;
             let life = &mut self.lives[usize::from(node)];
+            life.check_names(&line, &before, &mut state)?;
             // The node has started again, and has not read its disk yet.
             if (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0) {
                 (life.has_stopped, life.is_blank) = (true, true);
@@ -176,6 +262,10 @@ impl Reader {
                 Some(name) => Vote::For(self.id_of(name)?),
             };
             self.store_log(&mut line, &before, from, &mut state);
+            self.sorting.see(node.into(), text);
+        }
+        if let Some(key) = state.misnamed_vote {
+            self.run.misnamed_vote.get_or_insert((id, key));
         }
         self.run.nodes[usize::from(node)].lines.push(id);
         self.run.lines.push(line);
@@ -183,7 +273,7 @@ impl Reader {
         Ok(())
     }
 
-    fn check_limits(&mut self, file: usize, state: &State) -> Result<(), Problem> {
+    fn check_limits(&mut self, file: usize, state: &State) -> Result<(), Rejection> {
         let File { tests: [test, earlier], has_states, .. } = &mut self.files[file];
         *has_states = true;
         if let (Some(first), Some(second)) = (std::mem::replace(earlier, *test), *test)
@@ -192,21 +282,23 @@ impl Reader {
             let problem = format!("it has two tests, at line {first} and at line {second}");
             return refuse(problem, "Check one test at a time: go test -run '^TestName$'");
         }
-        if let Some((size, other)) = self.run.size.zip(state.nodes).filter(|(a, b)| a != b) {
+        if state.nodes == Some(Size::Fixed(0)) {
+            return skip("`nodes` is 0", "Print the size of the cluster.");
+        }
+        if let Some((size, other)) = self.size.zip(state.nodes).filter(|(a, b)| a != b) {
             return refuse(format!("`nodes` is {other}, and was {size} before"), SIZE_ADVICE);
         }
-        self.run.size = self.run.size.or(state.nodes);
+        self.size = self.size.or(state.nodes);
         let shorter = "Check a shorter run, or only the start of this one.";
         match (self.run.lines.len(), self.run.replicas.len() + state.log.len()) {
-            _ if state.nodes == Some(0) => refuse("`nodes` is 0", "Print the size of the cluster."),
-            (LINES_MAX.., _) => refuse("it has more than 1,000,000 state lines", shorter),
-            (_, REPLICAS_MAX..) => refuse("its nodes add more than 10,000,000 entries", shorter),
+            (LINES_MAX.., _) => skip("it has more than 1,000,000 state lines", shorter),
+            (_, REPLICAS_MAX..) => skip("its nodes add more than 10,000,000 entries", shorter),
             _ => Ok(()),
         }
     }
 
     /// The node that has printed a line.
-    fn node_of(&mut self, file: usize, name: &str) -> Result<NodeId, Problem> {
+    fn node_of(&mut self, file: usize, name: &str) -> Result<NodeId, Rejection> {
         let id = self.id_of(name)?;
         let Node { lines, file: own, .. } = self.run.node(id);
         if lines.is_empty() {
@@ -225,7 +317,7 @@ impl Reader {
         Ok(id)
     }
 
-    fn id_of(&mut self, name: &str) -> Result<NodeId, Problem> {
+    fn id_of(&mut self, name: &str) -> Result<NodeId, Rejection> {
         let nodes = &mut self.run.nodes;
         let id = nodes.iter().position(|node| node.name == name).unwrap_or(nodes.len());
         if id == 2 * NODES_MAX {
@@ -238,7 +330,7 @@ impl Reader {
         Ok(id as NodeId)
     }
 
-    fn note_boot(&mut self, node: NodeId, boot: Option<String>) -> Result<(), Problem> {
+    fn note_boot(&mut self, node: NodeId, boot: Option<String>) -> Result<(), Rejection> {
         let life = &mut self.lives[usize::from(node)];
         let is_new = |boot: &String| !self.run.is_test && Some(boot) != life.boot.as_ref();
         let Some(boot) = boot.filter(is_new) else { return Ok(()) };
@@ -280,22 +372,26 @@ impl Reader {
     /// Ends the reading.
     ///
     /// # Errors
-    /// The lines do not fit together as one run.
+    /// The lines would mislead the check. Or a line could not be read, and there is no finding before it.
     pub fn finish(mut self) -> Result<Run, Refusal> {
         if self.run.lines.is_empty() {
             let file = self.files.iter().position(|it| it.lacking.is_some());
-            return Err(self.without_states(file.unwrap_or(0)));
+            return Err(first_unread(&self.run).unwrap_or(self.without_states(file.unwrap_or(0))));
         }
         self.run.nodes.iter_mut().for_each(|node| node.replicas.sort_unstable());
-        if self.run.is_test {
-            self.run.size.get_or_insert(self.files.len() as u32);
+        match self.size {
+            Some(Size::Fixed(size)) => self.run.size = Some(size),
+            Some(Size::Changing) => self.run.has_changing_members = true,
+            None => self.run.size = self.run.is_test.then_some(self.files.len() as u32),
         }
         self.note_what_is_left_out();
         put_in_order(&mut self.run, &self.times);
+        let doubt = resolve_votes(&mut self.run).err().or_else(|| self.doubt());
         let mut run = self.run;
-        resolve_votes(&mut run).map_err(|wrong| refusal_at(&run, wrong))?;
-        if let Some(wrong) = second_test(&run).filter(|_| !run.is_test) {
-            return Err(refusal_at(&run, wrong));
+        let has_no_result = doubt.is_some() || !run.unread.is_empty() && !run.has_finding();
+        let refusal = first_unread(&run).or(doubt.map(|it| refusal_at(&run, it)));
+        if let Some(refusal) = refusal.filter(|_| has_no_result) {
+            return Err(refusal);
         }
         for id in if run.is_test { run.members() } else { Vec::new() } {
             let node = &mut run.nodes[usize::from(id)];
@@ -304,8 +400,28 @@ impl Reader {
         Ok(run)
     }
 
+    /// Why the lines as a whole would mislead the check.
+    fn doubt(&self) -> Option<(LineId, Problem)> {
+        let run = &self.run;
+        if let Some(slip) = slips::in_fields(run) {
+            return Some(slip);
+        }
+        if run.is_test {
+            return None;
+        }
+        // Lines in a wrong order can look like a second test.
+        let order = slips::in_order(run, &self.times, &self.sorting);
+        match second_test(run) {
+            Some(second) => order.or(Some(second)),
+            None => order.or_else(|| extra_node(run)).filter(|_| run.has_finding()),
+        }
+    }
+
     fn note_what_is_left_out(&mut self) {
-        for (File { cut, lacking, .. }, name) in self.files.iter().zip(&self.run.files) {
+        self.run.notes.extend(self.run.unread.iter().map(Unread::note));
+        for (File { cut, starts_cut, lacking, .. }, name) in self.files.iter().zip(&self.run.files)
+        {
+            let cut = starts_cut.then_some(1).into_iter().chain(*cut);
             let cut =
                 cut.map(|line| format!("Line {line} of {name} is cut off, so it is left out."));
             let lacking = lacking.map(|(line, field)| {
@@ -313,9 +429,37 @@ impl Reader {
                     "Line {line} of {name} has no `{field}`, so such lines count as other output."
                 )
             });
-            self.run.notes.extend(cut.into_iter().chain(lacking));
+            self.run.notes.extend(cut.chain(lacking));
         }
     }
+}
+
+impl Life {
+    /// Without `snapshot` or `boot`, a compaction or a restart looks like a bug. A similar key that changes gives them away.
+    fn check_names(
+        &mut self,
+        line: &Line,
+        before: &Line,
+        state: &mut State,
+    ) -> Result<(), Rejection> {
+        let earlier = std::mem::replace(&mut self.misnamed, std::mem::take(&mut state.misnamed));
+        let goes_back = |field: &str| match field {
+            "boot" => !self.has_stopped && (line.term < before.term || line.last < before.last),
+            _ => state.from.is_none() && line.last < before.last,
+        };
+        match self.misnamed.iter().find(|it| goes_back(it.0) && !earlier.contains(it)) {
+            Some((field, key, _)) => {
+                let problem = format!("a state has no `{field}`, and `{}` changes", shortened(key));
+                refuse(problem, &format!("Print that value as `{field}`."))
+            }
+            None => Ok(()),
+        }
+    }
+}
+
+/// It comes before any doubt, which may only follow from the skipped line.
+fn first_unread(run: &Run) -> Option<Refusal> {
+    run.unread.first().map(|it| it.refusal.clone())
 }
 
 fn broken() -> Problem {
@@ -328,7 +472,7 @@ fn lacks(field: &str) -> Problem {
 }
 
 /// Sets the numbers of a line, and returns the index of the first item of its `log`.
-fn set_bounds(line: &mut Line, state: &State, before: &Line) -> Result<Index, Problem> {
+fn set_bounds(line: &mut Line, state: &State, before: &Line) -> Result<Index, Rejection> {
     let snapshot = state.snapshot.unwrap_or(if state.from.is_some() { before.snapshot } else { 0 });
     let from = state.from.unwrap_or(snapshot + 1);
     let last = (from + state.log.len() as Index).saturating_sub(1).max(snapshot);
@@ -339,10 +483,11 @@ fn set_bounds(line: &mut Line, state: &State, before: &Line) -> Result<Index, Pr
     }
     if from > known + 1 {
         let problem = format!("`from` is {from}, and no line has shown entry {}", known + 1);
-        return refuse(
-            problem,
-            "Print the whole log after a start, and `snapshot` if there is one.",
-        );
+        return skip(problem, "Print the whole log after a start, and `snapshot` if there is one.");
+    }
+    if state.snapshot.is_none() && snapshot < before.snapshot && state.commit > last {
+        let problem = format!("`snapshot` was {}, and this state has none", before.snapshot);
+        return refuse(problem, "Once a log is compacted, print `snapshot` on each line.");
     }
     // A commit index that stays while the log shrinks is for the rules to judge.
     if state.commit > last.max(before.commit) {

@@ -16,6 +16,8 @@ const STATES_MAX: usize = 120_000;
 /// Rough limits for one recording: the number of ordinary log lines that it keeps, and the size of its text.
 const OTHER_LINES_MAX: usize = 400_000;
 const BYTES_MAX: usize = 48 << 20;
+/// A line with several states is shown for each of them, unless it has more bytes. It can be a list of all states.
+const SHARED_LINE_MAX: usize = 1_000;
 /// A log has no clock, so its states are this many nanoseconds apart.
 const STEP_NS: u64 = 10_000_000;
 
@@ -115,7 +117,8 @@ impl Logs<'_> {
         let mut sources: Vec<[&str; 3]> = Vec::new();
         let file_of = |line: &Line| self.run.node(line.node).file;
         let files = self.run.lines.chunk_by(|a, b| file_of(a) == file_of(b));
-        for (states, text) in files.zip(&self.texts) {
+        for states in files {
+            let text = &self.texts[file_of(&states[0])];
             let (mut lines, mut read) = (lines_of(text), 0);
             let (mut own, mut end) = ("", 0);
             for state in states {
@@ -124,7 +127,9 @@ impl Logs<'_> {
                 own = skipped.and_then(|count| lines.nth(count as usize)).unwrap_or(own);
                 let start = own.as_ptr().addr() - text.as_ptr().addr();
                 let between = text.get(end..start).unwrap_or_default();
-                sources.push([if read == 0 { between } else { "" }, own, ""]);
+                let is_repeated = skipped.is_none() && own.len() > SHARED_LINE_MAX;
+                let shown = if is_repeated { "… (later in the same line)" } else { own };
+                sources.push([if read == 0 { between } else { "" }, shown, ""]);
                 if read > 0 {
                     let before = sources.len() - 2;
                     sources[before][2] = between;

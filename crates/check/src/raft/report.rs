@@ -17,7 +17,7 @@ pub(super) const ONE_RUN: &str = "A file must hold one run.";
 #[derive(Debug, Serialize)]
 #[non_exhaustive]
 pub struct Report {
-    /// Whether the run keeps the rules. It is unknown if a node's lines are missing, or if no node leads.
+    /// Whether the run keeps the rules. It is unknown if no node leads, or if a rule could not be judged.
     pub verdict: Answer,
     /// The verdict as a sentence.
     pub summary: String,
@@ -29,6 +29,9 @@ pub struct Report {
     pub notes: Vec<String>,
     /// The next four fields, as lines.
     pub facts: Vec<String>,
+    /// Whether no node leads or a node has no lines, as is usual in a very short run.
+    #[serde(skip)]
+    pub has_too_few_lines: bool,
     nodes: Vec<State>,
     last_commit: Option<State>,
     higher_terms: usize,
@@ -98,11 +101,11 @@ impl Run {
     /// Judges the run.
     pub fn check(&self) -> Report {
         let survey = Survey::of(self);
-        let mut broken =
-            Vec::from_iter(RULES.iter().filter_map(|it| Some((it, (it.find)(&survey)?))));
+        let mut broken = Vec::from_iter(breaches(&survey));
         broken
             .sort_by_cached_key(|(_, breach)| self.order.iter().position(|id| *id == breach.line));
-        let (verdict, summary) = verdict(&survey, &broken);
+        let guessed = broken.is_empty().then(|| survey.guessed()).flatten();
+        let (verdict, summary) = verdict(&survey, guessed.as_ref(), &broken);
         let has_risen = |line: &&Line| line.commit > self.before(line).commit;
         let last_commit = self.in_order().filter(has_risen).last();
         let base = last_commit.map_or(0, |line| line.term);
@@ -129,13 +132,18 @@ impl Run {
                 .first()
                 .map(|(rule, it)| self.explanation(rule, it))
                 .unwrap_or_default(),
-            notes: notes(&survey),
+            notes: notes(&survey, guessed.as_ref()),
             facts,
+            has_too_few_lines: survey.lacks_nodes || survey.reigns(..).is_empty(),
             nodes: ends.iter().map(|line| self.state(line)).collect(),
             last_commit: last_commit.map(|line| self.state(line)),
             higher_terms: higher.len(),
             higher_terms_with_leader: led,
         }
+    }
+
+    pub(super) fn has_finding(&self) -> bool {
+        breaches(&Survey::of(self)).next().is_some()
     }
 
     fn sentence(&self, breach: &Breach) -> String {
@@ -233,18 +241,55 @@ impl Run {
     }
 }
 
-fn verdict(survey: &Survey, broken: &[(&Rule, Breach)]) -> (Answer, String) {
+/// The first breach of each rule.
+fn breaches(survey: &Survey) -> impl Iterator<Item = (&'static Rule, Breach)> {
+    let rules: &'static [Rule] = &RULES;
+    let all = rules.iter().filter_map(|rule| Some((rule, (rule.find)(survey)?)));
+    all.filter(|(rule, breach)| survey.unread.iter().all(|it| it.leaves(survey, rule, breach)))
+}
+
+/// Why a run without a finding does not pass. A rule that breaks only with a guessed majority accuses nobody.
+fn left_open(survey: &Survey, guessed: Option<&Survey>) -> Option<String> {
+    if survey.lacks_nodes {
+        let advice = match survey.is_test {
+            true => "Each node must print its state.",
+            false => "Check the logs of all nodes together.",
+        };
+        return Some(format!("no rule is broken, but a node's lines are missing. {advice}"));
+    }
+    if survey.reigns(..).is_empty() {
+        return Some("no rule is broken, but no node ever leads.".to_owned());
+    }
+    if let Some((id, key)) = &survey.misnamed_vote {
+        let place = survey.place(survey.line(*id));
+        return Some(format!(
+            "the votes were not checked. At {place}, `{key}` seems to hold the vote. Print it as `vote`."
+        ));
+    }
+    let (guessed, why) = guessed.zip(survey.majority.err())?;
+    let (rule, breach) = breaches(guessed)
+        .min_by_key(|(_, it)| survey.order.iter().position(|id| *id == it.line))?;
+    let (voters, place) = (counted(guessed.size?, "voter"), survey.place(survey.line(breach.line)));
+    Some(format!(
+        "the majority is not known, because {why}. With {voters}, {place} breaks {}: {}. \
+        Print the size of a fixed cluster as `nodes`, or \"nodes\":\"changing\" if the members change.",
+        rule.name,
+        survey.sentence(&breach)
+    ))
+}
+
+fn verdict(
+    survey: &Survey,
+    guessed: Option<&Survey>,
+    broken: &[(&Rule, Breach)],
+) -> (Answer, String) {
     let (nodes, lines) = (survey.members().len(), counted(survey.lines.len(), "state line"));
     let size = format!("{lines} of {}", counted(nodes, "node"));
-    let undecided = |why: &str| (Answer::Unknown, format!("No verdict on {size}: {why}"));
     match broken.len() {
-        0 if survey.lacks_nodes => undecided(
-            "no rule is broken, but a node's lines are missing. Check the logs of all nodes together.",
-        ),
-        0 if survey.reigns(..).is_empty() => {
-            undecided("no rule is broken, but no node ever leads.")
-        }
-        0 => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
+        0 => match left_open(survey, guessed) {
+            Some(why) => (Answer::Unknown, format!("No verdict on {size}: {why}")),
+            None => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
+        },
         count => {
             // Missing lines can hide a broken property.
             let is_broken = broken.iter().any(|(rule, _)| rule.kind == Kind::Property);
@@ -260,14 +305,19 @@ fn verdict(survey: &Survey, broken: &[(&Rule, Breach)]) -> (Answer, String) {
     }
 }
 
-fn notes(survey: &Survey) -> Vec<String> {
+fn notes(survey: &Survey, guessed: Option<&Survey>) -> Vec<String> {
     let unusual = NOTES.iter().filter_map(|find| find(survey));
     let unusual = unusual
         .map(|it| format!("{} ({}).", survey.sentence(&it), survey.place(survey.line(it.line))));
     let counting = listed(RULES.iter().filter(|it| it.kind == Kind::Counting).map(|it| it.name));
-    let skipped = survey
-        .majority
-        .err()
-        .map(|why| format!("{counting} count nodes. They did not run, because {why}."));
+    let skipped = survey.majority.err().map(|why| match guessed.and_then(|it| it.size) {
+        Some(size) => {
+            format!(
+                "{counting} count nodes. They assumed {}, because {why}.",
+                counted(size, "voter")
+            )
+        }
+        None => format!("{counting} count nodes. They did not run, because {why}."),
+    });
     survey.notes.iter().cloned().chain(unusual).chain(skipped).collect()
 }

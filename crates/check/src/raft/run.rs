@@ -4,6 +4,7 @@
 //! it, as a [`Replica`]. The entry at an index is then the node's latest replica there. So a million lines with long logs
 //! take little memory, and each of them can still be looked at.
 
+use super::unread::Unread;
 use crate::read::values::shortened;
 use serde::Serialize;
 
@@ -111,11 +112,17 @@ pub struct Run {
     pub(super) replicas: Vec<Replica>,
     /// The value of `nodes`.
     pub(super) size: Option<u32>,
+    /// Whether `nodes` says that the members change. Then no rule counts nodes.
+    pub(super) has_changing_members: bool,
     pub(super) shows_restarts: bool,
     /// Whether `synod test` ran the nodes. Then each has a file, and their restarts and the order of lines are known.
     pub(super) is_test: bool,
     /// What the reader has left out or guessed.
     pub(super) notes: Vec<String>,
+    /// The first line of each file that could not be read.
+    pub(super) unread: Vec<Unread>,
+    /// The first line that seems to have its vote under another key, and that key.
+    pub(super) misnamed_vote: Option<(LineId, String)>,
     /// The state before a node's first line.
     blank: Line,
 }

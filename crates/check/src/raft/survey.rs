@@ -3,7 +3,7 @@
 //! Each answer counts in the nodes' favour, and none depends on the order of lines between nodes.
 
 use super::run::{Index, Line, NodeId, Replica, Role, Run, Term, Vote};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, RangeBounds};
 
 /// One bit for each node.
@@ -22,7 +22,11 @@ pub struct Survey<'a> {
     snapshots: Vec<Stairs>,
     /// How many nodes are a majority, or why that is not known.
     pub majority: Result<u32, &'static str>,
-    /// Whether the lines show that a node has none.
+    /// The size of the cluster. This hides the run's, which is only what the lines say.
+    pub size: Option<u32>,
+    /// The nodes whose votes and copies count.
+    counted: Nodes,
+    /// Whether the lines show that a node has none, or some lines could not be read.
     pub lacks_nodes: bool,
 }
 
@@ -71,10 +75,39 @@ impl Deref for Survey<'_> {
 impl<'a> Survey<'a> {
     pub fn of(run: &'a Run) -> Survey<'a> {
         let members = run.members().len() as u32;
-        let has_lines = |line: &Line| match line.vote {
-            Vote::For(node) => !run.node(node).lines.is_empty(),
-            _ => true,
+        let majority = match run.size {
+            _ if run.has_changing_members => Err("the members change"),
+            _ if run.lines.iter().any(|it| it.role == Role::Learner) => Err("a node is a learner"),
+            None => Err("no line has `nodes`"),
+            Some(size) if size > members => Err("some nodes have no lines"),
+            Some(size) if size < members => Err("more nodes have lines than `nodes` says"),
+            Some(size) => Ok(size / 2 + 1),
         };
+        Survey::with(run, run.size, majority, Nodes::MAX)
+    }
+
+    /// The survey with a guess for the majority, if the lines do not say it: the nodes that have lines are the cluster.
+    /// A learner that is promoted helps to reach a majority, but does not raise it.
+    pub fn guessed(&self) -> Option<Survey<'a>> {
+        if self.majority.is_ok() || self.lacks_nodes || self.has_changing_members {
+            return None;
+        }
+        let (mut size, mut counted) = (0, 0);
+        for node in self.members() {
+            let roles = self.node(node).lines.iter().map(|id| self.line(*id).role);
+            let last = roles.clone().rfind(|role| *role != Role::Down);
+            size += u32::from(roles.into_iter().all(|role| role != Role::Learner));
+            counted |= Nodes::from(last != Some(Role::Learner)) << node;
+        }
+        Some(Survey::with(self.run, Some(size), Ok(size / 2 + 1), counted))
+    }
+
+    fn with(
+        run: &'a Run,
+        size: Option<u32>,
+        majority: Result<u32, &'static str>,
+        counted: Nodes,
+    ) -> Survey<'a> {
         let mut survey = Survey {
             run,
             reigns: reigns_of(run),
@@ -82,16 +115,10 @@ impl<'a> Survey<'a> {
             first_of_term: BTreeMap::new(),
             commits: Stairs::default(),
             snapshots: vec![Stairs::default(); run.nodes.len()],
-            majority: match run.size {
-                _ if run.lines.iter().any(|it| it.role == Role::Learner) => {
-                    Err("a node is a learner")
-                }
-                None => Err("no line has `nodes`. Print it if the members never change"),
-                Some(size) if size > members => Err("some nodes have no lines"),
-                Some(size) if size < members => Err("more nodes have lines than `nodes` says"),
-                Some(size) => Ok(size / 2 + 1),
-            },
-            lacks_nodes: run.size > Some(members) || !run.lines.iter().all(has_lines),
+            majority,
+            size,
+            counted,
+            lacks_nodes: !run.unread.is_empty() || lacks_nodes(run),
         };
         survey.collect_copies();
         survey.collect_commits();
@@ -153,7 +180,7 @@ impl<'a> Survey<'a> {
             let first = self.reigns.partition_point(|it| it.first.term < self.since(line));
             for at in first..first + self.reigns(self.since(line)..=line.term).len() {
                 let may_have = self.may_vote(line, &self.reigns[at]);
-                self.reigns[at].voters |= Nodes::from(may_have) << line.node;
+                self.reigns[at].voters |= (Nodes::from(may_have) << line.node) & self.counted;
             }
         }
     }
@@ -218,7 +245,7 @@ impl<'a> Survey<'a> {
         let covered =
             (0..).zip(&self.snapshots).filter_map(|(node, it)| Some((node, it.at(index)?)));
         let in_time = shown.chain(covered).filter(|(_, since)| *since <= term);
-        in_time.fold(0, |nodes, (node, _)| nodes | 1 << node)
+        in_time.fold(0, |nodes, (node, _)| nodes | 1 << node) & self.counted
     }
 
     /// Whether these nodes are known to be no majority.
@@ -254,6 +281,24 @@ impl<'a> Survey<'a> {
         };
         is_last_step && self.size.map_or(line.role == Role::Leader, |size| size == 1)
     }
+}
+
+/// Whether the lines show a node that has none: it is counted, it gets a vote, or it has led.
+fn lacks_nodes(run: &Run) -> bool {
+    let members = run.members();
+    let size = run.size.max(run.is_test.then_some(run.files.len() as u32));
+    let is_absent =
+        |line: &Line| matches!(line.vote, Vote::For(it) if run.node(it).lines.is_empty());
+    let has_unknown_leader = || {
+        // The log may lack its start, and with it the elections of the first terms.
+        let start = members.iter().map(|node| run.line(run.node(*node).lines[0]).term).max();
+        let standing = run.lines.iter().filter(|it| !it.role.follows());
+        let terms = BTreeSet::from_iter(standing.map(|line| line.term));
+        run.replicas.iter().any(|it| Some(it.term) > start && !terms.contains(&it.term))
+    };
+    size > Some(members.len() as u32)
+        || run.lines.iter().any(is_absent)
+        || size.is_none() && has_unknown_leader()
 }
 
 fn begins_reign(run: &Run, line: &Line) -> bool {

@@ -1,11 +1,12 @@
 //! What the reader can decide only when it has all lines: their order, the names in votes, and whether they are one run.
 
-use super::line::Problem;
+use super::fields::Problem;
 use super::run::{Line, LineId, Node, Role, Run, Vote};
 use std::collections::BTreeSet;
 
 pub const VOTE_ADVICE: &str = "Print the vote as that node prints `node`, and null for none.";
-pub const SIZE_ADVICE: &str = "Check one test at a time. Leave out `nodes` if the members change.";
+pub const SIZE_ADVICE: &str =
+    "Check one test at a time. If the members change, print \"nodes\":\"changing\".";
 
 /// Orders the lines by `ms`. Several files without it are merged by how far their nodes have come.
 pub fn put_in_order(run: &mut Run, times: &[Option<f64>]) {

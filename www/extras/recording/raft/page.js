@@ -104,7 +104,7 @@ export class RaftLogPage extends RecordingPage {
         The line may follow any prefix, and your other output may stay. <code>log</code> has the term of each
         entry, from entry 1 on. With snapshots, add <code>"snapshot"</code>: the last index in it. If the log
         starts with a placeholder, add <code>"from"</code>: the placeholder’s index. <code>boot</code> is new
-        at each start. Leave out <code>nodes</code> if the members change.
+        at each start. If the members change, print <code>"nodes":"changing"</code>.
       </p>
       <p>
         Print before you send, never in the middle of a change, and without a buffer. Put one test into one
