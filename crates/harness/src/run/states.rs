@@ -6,7 +6,7 @@ use synod_check::raft::{Reader, Refusal, Run};
 pub type Printed = Result<(Run, Vec<Option<usize>>), Refusal>;
 
 pub struct States {
-    /// A refusal ends the check.
+    /// The reader skips a line that it cannot read. It refuses only one that casts doubt on the earlier lines too.
     reader: Result<Reader, Refusal>,
     /// How many lines the nodes have written.
     lines: usize,

@@ -9,11 +9,10 @@ use synod_check::raft::Finding;
 impl Tested {
     /// A broken rule is the likely cause of any wrong answer, so its problems come first.
     pub(super) fn add_raft(&mut self) {
-        let warn = |headline| Failure { headline, ..Failure::default() };
         let report = match &self.run.raft {
             None => return,
             Some(Ok((run, _))) => run.check(),
-            Some(Err(refusal)) => return self.warnings.push(warn(refusal.to_string())),
+            Some(Err(refusal)) => return self.leave_undecided(refusal.to_string()),
         };
         let nodes = &self.run.plan.settings.nodes;
         let problem = |finding: &Finding| {
@@ -21,7 +20,8 @@ impl Tested {
             let failure = Failure {
                 details: vec![format!("The rule: {}", finding.demand)],
                 nodes: Vec::from_iter(node.map(|node| node as ActorId)),
-                ..warn(finding.to_string())
+                headline: finding.to_string(),
+                ..Failure::default()
             };
             Problem { kind: Some(finding.rule.to_owned()), failure, causes: Vec::new() }
         };
@@ -32,12 +32,23 @@ impl Tested {
                 self.problems[0].failure.details.clone_from(&report.explanation);
             }
             // The short runs of a hunt need not have a leader.
-            Answer::Unknown if !self.run.plan.is_hunted => {
-                self.warnings.push(warn(report.summary.clone()))
+            Answer::Unknown if !(self.run.plan.is_hunted && report.has_too_few_lines) => {
+                self.leave_undecided(report.summary.clone());
             }
             _ => {}
         }
         self.figures.extend(report.lines().into_iter().skip_while(|line| *line != report.summary));
+    }
+
+    /// The user has asked for this check, so a run does not pass without it. Beside another failure, it is only a warning.
+    fn leave_undecided(&mut self, headline: String) {
+        let failure = Failure { headline, ..Failure::default() };
+        if self.run.recording.verdict != Verdict::Invalid && self.run.abort.is_none() {
+            self.run.recording.verdict = Verdict::Unknown;
+            self.problems.push(Problem { failure, ..Problem::default() });
+        } else {
+            self.warnings.push(failure);
+        }
     }
 
     /// The field `raft` of the recording's file. Only the runs that are stored need it.

@@ -81,9 +81,24 @@ fn lines_beyond_the_recording_are_checked() {
 }
 
 #[test]
-fn a_refusal_ends_only_this_check() {
-    let folder = Folder::new();
-    let warning = "Warning: n0.log:1: This Raft log cannot be checked: `commit` is -1";
-    test_printing(&folder, "", "state(2, commit=-1); state(2); state(1)").expect(0, &[warning]);
-    test_printing(&folder, "", "pass").expect(0, &["it has no state line"]);
+fn a_later_line_that_cannot_be_read_keeps_the_finding() {
+    let code =
+        "state(2); state(1); print(dict(node='a', term=1, role='leader', log=[]), file=sys.stderr)";
+    let said = ["n0.log:2: term-falls", "n0.log was checked only up to line 3"];
+    test_printing(&Folder::new(), "", code).expect(1, &said);
+}
+
+#[test]
+fn states_that_were_not_checked_leave_the_verdict_unknown() {
+    let cases = [
+        ("state(2, commit=-1); state(2); state(1)", "n0.log:1: This Raft log cannot be checked"),
+        ("state(2); state(1); state(2, commit=5)", "print `snapshot`"),
+        ("pass", "it has no state line"),
+        ("state(1, role='follower')", "no node ever leads"),
+    ];
+    for (code, cause) in cases {
+        let folder = Folder::new();
+        test_printing(&folder, "", code).expect(2, &[cause, "The verdict is unknown."]);
+        assert!(folder.read("results.edn").ends_with(":valid? :unknown}\n"));
+    }
 }
