@@ -60,10 +60,50 @@ fn several_files_are_one_run_if_their_nodes_differ() {
 }
 
 #[test]
-fn a_history_stays_one_unless_the_model_is_raft() {
+fn a_file_that_is_both_gets_the_worse_verdict() {
+    let folder = folder("raft-both");
+    let good = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1\n";
+    let (stale, unreadable) =
+        (good.replace(":read 1", ":read 2"), format!("{good}7 :ok :read 1\n"));
+    let correct = [0, 1, 2].map(lines_of).concat();
+    let cases = [
+        (good, correct.as_str(), 0, "yes", "pass"),
+        (good, EXAMPLE, 1, "no", "failure violated"),
+        (&stale, &correct, 1, "no", "failure violated"),
+        (good, &lines_of(0), 3, "unknown", "error undecided"),
+        (good, &EXAMPLE.repeat(2), 2, "unknown", "error unreadable"),
+        (&unreadable, &correct, 2, "unknown", "error unreadable"),
+        (&unreadable, EXAMPLE, 1, "no", "failure violated"),
+    ];
+    let report = folder.join("report.xml").to_string_lossy().into_owned();
+    for (history, log, exit, verdict, result) in cases {
+        let both = format!("{history}{log}");
+        let (code, said, _) = synod(&["check", "--json", "--junit", &report], &both);
+        let data: Value = serde_json::from_str(&said).expect("one line of JSON");
+        assert_eq!((code, &data["verdict"]), (exit, &json!(verdict)), "{both}");
+        assert_eq!(junit::results(&report), [result]);
+    }
+    let both = format!("{good}{EXAMPLE}");
+    for options in [&["check"][..], &["check", "--model", "register"], &["check", "--html", "-"]] {
+        let (code, said, _) = synod(options, &both);
+        assert!(
+            code == 1 && said.contains("linearizable") && said.contains(":33: commits-old-term")
+        );
+    }
+    // One node's file has the history too.
+    let [a, b] = [0, 1].map(|node| write(&folder, &format!("n{node}.log"), lines_of(node)));
+    for (history, exit) in [(good, 0), (&stale, 1)] {
+        let c = write(&folder, "n2.log", format!("{history}{}", lines_of(2)));
+        for files in [[&*a, &b, &c], [&c, &a, &b]] {
+            let (code, said, _) = synod(&[&["check"], &files[..]].concat(), "");
+            assert_eq!((code, said.matches("in 23 state lines").count()), (exit, 1), "{said}");
+        }
+    }
+}
+
+#[test]
+fn the_model_raft_checks_only_the_states() {
     let both = format!("{}{EXAMPLE}", include_str!("../../examples/stale-read.log"));
-    let (_, said, note) = synod(&["check"], &both);
-    assert!(said.contains("not linearizable") && note.contains("--model raft"), "{said}{note}");
     assert!(synod(&["check", "--model", "raft"], &both).1.contains(":35: commits-old-term"));
     let (code, _, said) = synod(&["check", "-m", "raft", "examples/stale-read.log"], "");
     assert!(code == 2 && said.contains("no state line"), "{said}");

@@ -10,7 +10,7 @@ use super::outcome::{Exit, Outcome};
 use super::text::Text;
 use super::worker::{self, End};
 use clap::ArgMatches;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::path::Path;
 use std::time::Instant;
 use synod::base::InvalidValue;
@@ -51,9 +51,13 @@ pub fn for_each_file(
 
 /// Prints the line of `check --json` for a file without a judgement.
 pub fn print_json_error(file: &Path, invalid: &InvalidValue) -> Result<(), String> {
+    print_json_line(&json_error(file, invalid))
+}
+
+pub fn json_error(file: &Path, invalid: &InvalidValue) -> Value {
     let InvalidValue { path, found, expected } = invalid;
     let error = json!({ "path": path, "found": found, "expected": expected });
-    print_json_line(&json!({ "file": name_of(file), "error": error }))
+    json!({ "file": name_of(file), "error": error })
 }
 
 /// Reports the file at which a worker has ended.

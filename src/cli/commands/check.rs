@@ -4,7 +4,7 @@ use super::files::{self, in_file, name_of};
 use super::folder::{Surroundings, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
-use super::raft_log::{self, Batch};
+use super::raft_log::{self, Batch, Checked, Content};
 use super::text::{self, Text};
 use super::{batch, console, isolation, junit, picture, verdict};
 use clap::builder::PossibleValue;
@@ -149,41 +149,48 @@ fn check_file(
     logs: &Batch,
     is_stdout_taken: bool,
 ) -> Result<Outcome, String> {
-    let name = name_of(file);
-    let is_json = args.get_flag("json");
-    let earlier = inputs.iter().take_while(|other| **other != file).count();
-    let result = match read_history(file, logs) {
-        Ok((bytes, folder)) => {
-            if raft_log::has_states(args, &bytes) {
-                if !raft_log::is_history(args, &bytes) {
-                    return logs.check(
-                        args,
-                        (file, bytes),
-                        &inputs[earlier + 1..],
-                        is_stdout_taken,
-                    );
-                }
-                console::eprint_line(&in_file(
-                    file,
-                    "this is a history. To check its states of Raft, add --model raft.",
-                ));
-            }
-            let mut extras = Extras::default();
-            extras.long_excerpts = args.contains_id("explain");
-            judge(args, bytes.into(), folder.as_ref(), extras)
-        }
-        Err(message) if is_json => {
+    let (bytes, folder) = match read_history(file, logs) {
+        Ok(read) => read,
+        Err(message) if args.get_flag("json") => {
             batch::print_json_error(file, &InvalidValue::new("", &message, "a history"))?;
             return Ok(Outcome::new(Exit::Unreadable, &message, &Text::new().line(&message)));
         }
         Err(message) => return Err(message),
     };
+    let later = &inputs[inputs.iter().take_while(|other| **other != file).count() + 1..];
+    let states = match raft_log::content_of(args, &bytes) {
+        Content::Log => return logs.check(args, (file, bytes), later, is_stdout_taken),
+        Content::Both => Some(logs.check_states(args, (file, bytes.clone()), later)?),
+        Content::History => None,
+    };
+    let mut extras = Extras::default();
+    extras.long_excerpts = args.contains_id("explain");
+    let result = judge(args, bytes.into(), folder.as_ref(), extras);
+    let outcome = report(args, file, inputs, result, states.as_ref(), is_stdout_taken)?;
+    match states {
+        Some(states) => states.join(args, outcome, is_stdout_taken),
+        None => Ok(outcome),
+    }
+}
+
+/// Prints and writes the result for a history. `states` is the result for the states of a Raft in the same file.
+fn report(
+    args: &ArgMatches,
+    file: &Path,
+    inputs: &[&Path],
+    result: Result<Examination, InvalidValue>,
+    states: Option<&Checked>,
+    is_stdout_taken: bool,
+) -> Result<Outcome, String> {
+    let name = name_of(file);
+    let is_json = args.get_flag("json");
+    let earlier = inputs.iter().take_while(|other| **other != file).count();
     let judgement = match result {
         Ok(judgement) => judgement,
         Err(invalid) => {
             let (summary, text) = describe_invalid(&name, &invalid);
             match is_json {
-                true => batch::print_json_error(file, &invalid)?,
+                true => print_json(&batch::json_error(file, &invalid), Exit::Unreadable, states)?,
                 false => console::eprint(&text),
             }
             return Ok(Outcome::new(Exit::Unreadable, &summary, &text));
@@ -193,7 +200,7 @@ fn check_file(
     let exit = verdict::exit_of(judgement.verdict);
     if is_json {
         let elle = judgement.transactions.as_ref().map(|it| &it.elle);
-        console::print_json_line(&JsonLine { file: &name, elle, judgement: &judgement })?;
+        print_json(&JsonLine { file: &name, elle, judgement: &judgement }, exit, states)?;
     } else if !is_stdout_taken {
         console::print(&text)?;
         if exit == Exit::Violated
@@ -202,7 +209,9 @@ fn check_file(
             suggest_open(args, &[&history]);
         }
     }
-    if let Some(to) = path_of(args, "html") {
+    if let Some(to) = path_of(args, "html")
+        && !states.is_some_and(|it| it.is_worse_than(exit))
+    {
         files::write(to, files::Format::Html, inputs, &picture::page(&name, &judgement))?;
     }
     if let Some(to) = path_of(args, "explain") {
@@ -219,6 +228,13 @@ fn check_file(
         std::mem::forget(judgement);
     }
     Ok(outcome)
+}
+
+fn print_json(line: &impl Serialize, exit: Exit, states: Option<&Checked>) -> Result<(), String> {
+    match states {
+        Some(states) => console::print_json_line(&states.add_to(json!(line), exit)),
+        None => console::print_json_line(line),
+    }
 }
 
 fn read_history(input: &Path, logs: &Batch) -> Result<(Vec<u8>, Option<Surroundings>), String> {

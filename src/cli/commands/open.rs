@@ -78,7 +78,11 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if path.ends_with(recording::FILE_NAME) || recording::is_recording(&bytes) {
         return show_recording(args, &path, bytes);
     }
-    if raft_log::is_log(args, &bytes) && !is_scenario(file, &bytes, None) {
+    let content = raft_log::content_of(args, &bytes);
+    if content == raft_log::Content::Both {
+        print(&raft_log::Checked::of(&[(file, bytes.clone())], false).text)?;
+    }
+    if content == raft_log::Content::Log && !is_scenario(file, &bytes, None) {
         return show_logs(args, &[(file, bytes)]);
     }
     let name = name_of(file);
