@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { textOf } from "../../../www/exercises/judge/format.js";
 import { Grader } from "../../../www/exercises/grader/pool.js";
+import { Subprocess } from "../../../www/exercises/grader/subprocess.js";
 import { TICK_MS } from "../../../www/exercises/runtime/time-limit.js";
 import { exerciseOf } from "../handed-in.js";
 
@@ -54,15 +56,17 @@ test("the time in which the grader is suspended does not count", { skip }, async
 
 test("a recorder that is suspended for a minute does not hang", { skip }, async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
-  const suspend = () => {
-    signal("recorder", "SIGSTOP");
-    setImmediate(() => {
-      for (let ms = 0; ms < 60_000; ms += TICK_MS) t.mock.timers.tick(TICK_MS);
-      signal("recorder", "SIGCONT");
-    });
-  };
-  const onProgress = once(suspend);
-  assert.deepEqual(new Set(await resultsOf(SOLUTION, { onProgress })), new Set(["passes"]));
+  const recorder = new Subprocess("recorder");
+  t.after(() => recorder.stop());
+  await recorder.ready;
+  signal("recorder", "SIGSTOP");
+  const options = { language: "javascript", code: "" };
+  const scenario = { protocol: "custom", nodes: 1, options, script: [], until_ms: 1 };
+  const answer = recorder.ask({ task: "record", given: { scenario } });
+  await setImmediate(); // by then the task is sent, and the watchdog has started
+  for (let ms = 0; ms < 60_000; ms += TICK_MS) t.mock.timers.tick(TICK_MS);
+  signal("recorder", "SIGCONT");
+  assert.match(await answer, /"firstError":null/);
 });
 
 for (const role of ["recorder", "examiner"])
