@@ -4,6 +4,7 @@ use super::answer::{Answers, Finding};
 use super::any::{Position, Reading};
 use super::error::PositionError;
 use super::names::ALL_NODES;
+use super::readings::Alternative;
 use serde::Serialize;
 use std::fmt;
 use std::mem::discriminant;
@@ -17,12 +18,17 @@ pub fn analyse(protocol: &str, text: &str) -> Result<Analysis, PositionError> {
 }
 
 /// A position with all its answers. `to_string` gives them in words: how the text was read, the headline, and the findings.
+/// If the text is doubtful, it gives the readings instead.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Analysis {
     /// The position, and how its text was understood.
     #[serde(flatten)]
     pub reading: Reading,
+    /// Whether the answers hold for the text. If not, they are only those of the first of `readings`.
+    pub decided: bool,
+    /// The readings between which the user must choose. Empty if the analysis is decided.
+    pub readings: Vec<Alternative>,
     /// The answers.
     #[serde(flatten)]
     pub answers: Answers,
@@ -30,12 +36,18 @@ pub struct Analysis {
 
 impl From<Reading> for Analysis {
     fn from(reading: Reading) -> Analysis {
-        Analysis { answers: reading.position.analyse(), reading }
+        let readings = reading.alternatives();
+        let first = readings.first().map(|it| it.answers.clone());
+        let answers = first.unwrap_or_else(|| reading.position.analyse());
+        Analysis { reading, decided: readings.is_empty(), readings, answers }
     }
 }
 
 impl fmt::Display for Analysis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.decided {
+            return self.write_readings(f);
+        }
         self.write_position(f)?;
         if let Some(headline) = &self.answers.headline {
             writeln!(f, "\n{}\n{}", headline.text, headline.why)?;
@@ -53,9 +65,22 @@ impl fmt::Display for Analysis {
 }
 
 impl Analysis {
+    fn write_readings(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "Undecided: the answers depend on how the text is read.")?;
+        self.reading.doubts.iter().try_for_each(|doubt| writeln!(f, "{doubt}"))?;
+        for (reading, number) in self.readings.iter().zip(1..) {
+            write!(f, "\nReading {number}: {reading}")?;
+        }
+        let last = self.readings.len();
+        writeln!(
+            f,
+            "\nChoose a reading, as in --reading {last}. Or replace your text with its lines."
+        )
+    }
+
     /// Writes the position as it was read. Nodes without names get the numbers that the sentences use.
     fn write_position(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Reading { position, text, notes } = &self.reading;
+        let Reading { position, text, notes, .. } = &self.reading;
         let (names, lines_above) = match position {
             Position::Raft(position) => (position.names(), 0),
             Position::Paxos(position) => (position.names(), 0),
@@ -94,10 +119,9 @@ impl Analysis {
 /// Writes questions of one kind. Neighbours with the same reason share it.
 fn write_findings(f: &mut fmt::Formatter<'_>, findings: &[&Finding]) -> fmt::Result {
     for alike in findings.chunk_by(|a, b| a.reason.why == b.reason.why) {
-        for Finding { title, answer, id, has_run, .. } in alike {
-            let answer = answer.map_or("Not decided", |yes| if yes { "Yes" } else { "No" });
+        for finding @ Finding { id, has_run, .. } in alike {
             let run = if *has_run { format!("  [run: {id}]") } else { String::new() };
-            writeln!(f, "{title} {answer}.{run}")?;
+            writeln!(f, "{}{run}", finding.in_words())?;
         }
         writeln!(f, "    {}", alike[0].reason.why)?;
     }

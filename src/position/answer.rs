@@ -67,6 +67,12 @@ impl Finding {
         Finding { question, id, title, answer: Some(answer), reason, has_run: false }
     }
 
+    /// Such as `Can S1 win? No.`
+    pub(crate) fn in_words(&self) -> String {
+        let answer = self.answer.map_or("Not decided", |yes| if yes { "Yes" } else { "No" });
+        format!("{} {answer}.", self.title)
+    }
+
     pub(crate) fn with_run(self) -> Finding {
         Finding { has_run: true, ..self }
     }

@@ -4,6 +4,7 @@ use super::answer::Answers;
 use super::error::{NoRun, PositionError};
 use super::limits::quoted;
 use super::question::Question;
+use super::read::Read;
 use super::script::BuiltRun;
 use super::{kv, paxos, raft, read};
 use serde::{Deserialize, Serialize};
@@ -36,6 +37,11 @@ pub struct Reading {
     pub text: String,
     /// What the reader has left out or assumed, in sentences. Show them to the user.
     pub notes: Vec<String>,
+    /// What the user must settle before the answers count, such as data that was not read. In sentences.
+    pub doubts: Vec<String>,
+    /// The positions that the text may mean, each with its choices in words. [`Reading::alternatives`] compares them.
+    #[serde(skip)]
+    pub(super) readings: Vec<(String, Position)>,
 }
 
 impl Reading {
@@ -44,28 +50,29 @@ impl Reading {
     /// # Errors
     /// The text is no position, could mean two positions, or is past a [limit](super::limits).
     pub fn of(protocol: &str, text: &str) -> Result<Reading, PositionError> {
-        let (position, notes) = match protocol {
-            "raft" => read::raft::read(text).map(|(it, notes)| (Position::Raft(it), notes))?,
-            "paxos" => read::paxos::read(text).map(|(it, notes)| (Position::Paxos(it), notes))?,
-            "kv" => read::kv::read(text).map(|(it, notes)| (Position::Kv(it), notes))?,
+        let Read { position, notes, readings, open } = match protocol {
+            "raft" => read::raft::read(text)?.map(Position::Raft),
+            "paxos" => read::paxos::read(text)?.map(Position::Paxos),
+            "kv" => read::kv::read(text)?.map(Position::Kv),
             _ => {
                 let cause =
                     format!("{} has no positions. Use raft, paxos or kv.", quoted(protocol));
                 return Err(PositionError::new(cause));
             }
         };
-        Ok(Reading { notes, ..Reading::from(position) })
+        Ok(Reading { notes, readings, doubts: open, ..Reading::from(position) })
     }
 }
 
 impl From<Position> for Reading {
     fn from(position: Position) -> Reading {
-        Reading { text: position.to_string(), position, notes: Vec::new() }
+        let text = position.to_string();
+        Reading { text, position, notes: Vec::new(), doubts: Vec::new(), readings: Vec::new() }
     }
 }
 
 impl Position {
-    /// Like [`Reading::of`], without the notes.
+    /// Like [`Reading::of`], without the notes and the doubts. A doubtful line gets its usual reading.
     ///
     /// # Errors
     /// As there.

@@ -36,6 +36,7 @@ mod question;
 pub mod quiz;
 pub mod raft;
 mod read;
+mod readings;
 mod script;
 
 pub use analysis::{Analysis, analyse};
@@ -45,4 +46,5 @@ pub use error::{NoRun, PositionError};
 pub use moment::{Capture, of_run};
 pub use names::Names;
 pub use question::Question;
+pub use readings::Alternative;
 pub use script::{BuiltRun, Step};

@@ -44,6 +44,15 @@ pub fn past(source: JsValue) -> Result<JsValue, JsValue> {
     to_js(&reading(source)?.position.past())
 }
 
+/// Returns the readings between which the user must choose, if there are any.
+///
+/// # Errors
+/// See `read`.
+#[wasm_bindgen]
+pub fn readings(source: JsValue) -> Result<JsValue, JsValue> {
+    to_js(&reading(source)?.alternatives())
+}
+
 /// Returns what `synod analyse --json` prints.
 ///
 /// # Errors

@@ -76,3 +76,36 @@ fn the_runs_are_scenarios() {
     let (code, _, wrong) = synod(&["analyse", "raft", &input, "--runs", to], "");
     assert_eq!((code, wrong.contains("not overwritten")), (2, true), "{wrong}");
 }
+
+const TITLED: &str = "Sheet: 4\nS1: 3 A@2\nS2: 3 A@2\nS3: -\n";
+
+#[test]
+fn a_doubtful_line_that_changes_the_answer_gives_both_readings() {
+    let analyse = |more: &[&str]| synod(&[&["analyse", "paxos", "-"], more].concat(), TITLED);
+    let (code, said, _) = analyse(&[]);
+    assert!(
+        code == 3 && said.contains("Nothing is chosen") && said.contains("A is chosen"),
+        "{said}"
+    );
+    let (code, json, _) = analyse(&["--json"]);
+    let json: Value = serde_json::from_str(&json).expect("a line of JSON");
+    let chosen = [&json["readings"][0]["chosen"], &json["readings"][1]["chosen"]];
+    assert_eq!((code, json!([json["decided"], chosen])), (3, json!([false, [[], ["A"]]])));
+    for (number, headline) in [("1", "\nNothing is chosen"), ("2", "\nA is chosen")] {
+        let (code, said, _) = analyse(&["--reading", number]);
+        assert!(code == 0 && said.contains(headline), "{said}");
+    }
+    assert_eq!(analyse(&["--reading", "3"]).0, 2);
+}
+
+#[test]
+fn a_doubtful_text_gets_no_runs() {
+    let runs = folder("analyse-doubtful").join("new");
+    let to = runs.to_str().expect("a plain path");
+    assert_eq!(
+        (synod(&["analyse", "paxos", "-", "--runs", to], TITLED).0, runs.exists()),
+        (3, false)
+    );
+    let (code, said, _) = synod(&["analyse", "paxos", "-", "--run", "possible"], TITLED);
+    assert_eq!((code, said.as_str()), (3, ""));
+}

@@ -10,7 +10,8 @@ import { built } from "./built.js";
 
 /** @import { Finding } from "../wasm/position-types" */
 
-const USAGE = "Usage: synod analyse raft|paxos|kv FILE [--json] [--runs FOLDER | --run ID]";
+const USAGE =
+  "Usage: synod analyse raft|paxos|kv FILE [--json] [--reading NUMBER] [--runs FOLDER | --run ID]";
 /** `TEXT_MAX` of src/position/limits.rs. */
 const TEXT_KB = 64;
 const SCENARIO = jsonFormat(
@@ -19,6 +20,7 @@ const SCENARIO = jsonFormat(
 );
 const OPTIONS = /** @type {const} */ ({
   json: { type: "boolean" },
+  reading: { type: "string" },
   run: { type: "string" },
   runs: { type: "string" },
   help: { type: "boolean", short: "h" },
@@ -37,14 +39,19 @@ export async function analyseCommand(args) {
 /** @param {string[]} args */
 async function analyse(args) {
   const { values, positionals } = parseOptions(args, OPTIONS, USAGE);
-  const { json, run, runs, help } = values;
+  const { json, reading, run, runs, help } = values;
   if (help) {
     console.log(USAGE);
     return 0;
   }
   if (positionals.length !== 2 || (run !== undefined && (json || runs))) throw new Error(USAGE);
   const [protocol, file] = positionals;
-  const { analysis, words, scenarioOf } = await analyseFile(protocol.toLowerCase(), file);
+  const { analysis, words, scenarioOf } = await analyseFile(protocol.toLowerCase(), file, reading);
+  if (!analysis.decided) {
+    const to = run === undefined ? process.stdout : process.stderr;
+    to.write(json ? `${JSON.stringify(analysis)}\n` : words);
+    return 3;
+  }
   const code = analysis.possible === false ? 1 : 0;
   /** @type {Finding[]} */
   const withRuns = analysis.findings.filter((/** @type {Finding} */ finding) => finding.has_run);
@@ -57,8 +64,8 @@ async function analyse(args) {
   return (runs !== undefined && (await writeRuns(runs, file, withRuns, scenarioOf))) || code;
 }
 
-/** @param {string} protocol @param {string} file */
-async function analyseFile(protocol, file) {
+/** @param {string} protocol @param {string} file @param {string} [reading] the number of the chosen one */
+async function analyseFile(protocol, file, reading) {
   const module = readFileSync(new URL("position_bg.wasm", built("../pkg/")));
   const wasm = await import("../pkg/position.js");
   wasm.initSync({ module });
@@ -67,6 +74,7 @@ async function analyseFile(protocol, file) {
   try {
     const text = wasm.decode(await bytesOf(file === "-" ? process.stdin : createReadStream(file)));
     const source = { protocol, text };
+    if (reading !== undefined) source.text = chosenText(text, wasm.readings(source), reading);
     /** Builds a scenario as JSON. If that fails, it prints why. @param {Finding} finding */
     const scenarioOf = ({ id, question }) => {
       try {
@@ -80,6 +88,14 @@ async function analyseFile(protocol, file) {
   } catch (cause) {
     throw new Error(`${name}: ${messageOf(cause)}`, { cause });
   }
+}
+
+/** A text without doubts is its own first reading. @param {string} text @param {{ text: string }[]} readings @param {string} number */
+function chosenText(text, readings, number) {
+  const all = readings.length > 0 ? readings : [{ text }];
+  const chosen = all[Number(number) - 1];
+  if (!chosen) throw new Error(`there is no reading ${number}. This text has ${all.length}.`);
+  return chosen.text;
 }
 
 /** Does not read the rest of an input that is too long. @param {AsyncIterable<Buffer>} input */

@@ -50,6 +50,26 @@ export interface Reading {
   text: string;
   /** What the reader has left out or assumed. */
   notes: string[];
+  /** What the user must settle before the answers count, such as data that was not read. */
+  doubts: string[];
+}
+
+/** One way to read a doubtful text, with its answers. */
+export interface Alternative extends Answers {
+  /** What it takes the doubtful lines for. */
+  choice: string;
+  /** A text that has only this reading. To choose it, analyse this text. */
+  text: string;
+  position: Position;
+  /** The answers that another reading contradicts. */
+  differences: string[];
+}
+
+export interface Analysis extends Reading, Answers {
+  /** Whether the answers hold for the text. If not, they are only those of the first of `readings`. */
+  decided: boolean;
+  /** The readings between which the user must choose. Empty if the analysis is decided. */
+  readings: Alternative[];
 }
 
 export type Question =

@@ -2,13 +2,13 @@
 
 import { once } from "../lib/once.js";
 import { loadAdvice } from "../lib/single-file.js";
-import start, { buildRun, future, judge, ofRun, past, quiz, read } from "../pkg/position.js";
+import start, { buildRun, future, judge, ofRun, past, quiz, read, readings } from "../pkg/position.js";
 
 /** @typedef {keyof typeof METHODS} Method */
 /** @typedef {{ method: Method, args: unknown[] }} Call */
 /** @typedef {{ result: any } | { error: { name: string, message: string } }} Reply */
 
-const METHODS = { read, future, past, run: buildRun, ofRun, quiz, judge };
+const METHODS = { read, readings, future, past, run: buildRun, ofRun, quiz, judge };
 
 const started = once(() =>
   start().catch((cause) => {

@@ -2,7 +2,7 @@
 
 use super::console::{eprint, eprint_line, print, print_document, print_json_line};
 use super::files::{self, Format, in_file};
-use super::options::{self, flag, path_of};
+use super::options::{self, flag, number_of, path_of};
 use super::outcome::Exit;
 use super::play;
 use super::text::{self, Text};
@@ -18,12 +18,14 @@ pub fn command() -> Command {
     let file = "A line for each node, such as `S1: 1 1 2` for Raft, or - for standard input";
     let run = "Prints only the scenario that shows one answer, such as lose-2-2";
     let runs = "Writes the scenario of each answer that has one into this folder";
+    let reading = "Chooses one of the readings that Synod lists for a doubtful text";
     Command::new("analyse")
         .alias("analyze")
         .about("Says what can happen in a position: exit code 1 if no run leads to it")
         .arg(protocol.required(true).ignore_case(true).help("The protocol"))
         .arg(options::input("file", "FILE", file).required(true))
         .arg(flag("json", "Prints the answers and their reasons as one line of JSON"))
+        .arg(options::count("reading", reading).value_name("NUMBER"))
         .arg(options::text("run", "ID", run).conflicts_with_all(["json", "runs"]))
         .arg(options::path("runs", runs).value_name("FOLDER").value_hint(ValueHint::DirPath))
 }
@@ -35,8 +37,19 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let bytes = files::read_at_most(file, 2 * TEXT_MAX + 2)?;
     let bytes = bytes
         .ok_or_else(|| in_file(file, format!("The text is longer than {} KB.", TEXT_MAX / 1024)))?;
-    let analysis = position::analyse(&protocol.to_lowercase(), &play::decode(file, &bytes)?);
-    let analysis = analysis.map_err(|error| in_file(file, error))?;
+    let analyse = |text: &str| {
+        position::analyse(&protocol.to_lowercase(), text).map_err(|error| in_file(file, error))
+    };
+    let mut analysis = analyse(&play::decode(file, &bytes)?)?;
+    if let Some(number) = number_of(args, "reading") {
+        let count = analysis.readings.len().max(1);
+        if number > count as u64 {
+            return Err(format!("there is no reading {number}. This text has {count}."));
+        }
+        if let Some(chosen) = analysis.readings.get(number as usize - 1) {
+            analysis = analyse(&chosen.text)?;
+        }
+    }
     if let Some(id) = args.get_one::<String>("run") {
         return print_run(&analysis, id);
     }
@@ -44,14 +57,18 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
         true => print_json_line(&analysis)?,
         false => print(&describe(&analysis))?,
     }
-    match path_of(args, "runs") {
+    match path_of(args, "runs").filter(|_| analysis.decided) {
         Some(folder) => write_runs(&analysis, folder, file),
         None => Ok(exit_of(&analysis)),
     }
 }
 
 fn exit_of(analysis: &Analysis) -> Exit {
-    if analysis.answers.is_possible() { Exit::Good } else { Exit::Violated }
+    match analysis.answers.is_possible() {
+        _ if !analysis.decided => Exit::Undecided,
+        true => Exit::Good,
+        false => Exit::Violated,
+    }
 }
 
 fn describe(analysis: &Analysis) -> Text {
@@ -76,6 +93,10 @@ fn scenario_of(analysis: &Analysis, finding: &Finding) -> Option<String> {
 }
 
 fn print_run(analysis: &Analysis, id: &str) -> Result<Exit, String> {
+    if !analysis.decided {
+        eprint(&describe(analysis));
+        return Ok(Exit::Undecided);
+    }
     analysis.reading.notes.iter().for_each(|note| eprint_line(&format!("Note: {note}")));
     if !analysis.answers.is_possible() {
         eprint_line(&NoRun::Impossible.to_string());

@@ -38,7 +38,7 @@ pub(super) fn text(shown: &mut Shown) -> Result<String, String> {
     };
     let logs = within_term_limit(shown.views.iter().map(terms).collect(), shown);
     let position = Position::new(logs, shown.down.clone()).map_err(|error| error.cause)?;
-    Ok(position.to_string())
+    Ok(crate::position::Position::Raft(position).settled_text())
 }
 
 fn have_members_changed(views: &[Value]) -> bool {

@@ -1,8 +1,8 @@
 //! Reads what each acceptor of Paxos has done, as in `p3 a3X p5`.
 
+use super::choices::Attempt;
 use super::lines::{Kind, Line};
 use super::name::{Grammar, Row, Style};
-use super::opening::Mode;
 use super::signs;
 use super::table::Table;
 use super::words::{NOTHING, TITLE, Vocabulary, first_word, words};
@@ -39,8 +39,11 @@ pub(super) fn are_in(lines: &[Line]) -> bool {
 }
 
 /// Returns the position, and notes on what was left out or assumed.
-pub(super) fn read(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), PositionError> {
-    let mut table = Table::read(lines, &GRAMMAR, mode)?;
+pub(super) fn read(
+    lines: &[Line],
+    attempt: Attempt<'_>,
+) -> Result<(Position, Table), PositionError> {
+    let mut table = Table::read(lines, &GRAMMAR, attempt)?;
     table.refuse_later_indexes()?;
     let events = table.map(|row| events(&row.body))?;
     let note = "Each “p” is taken as a promise, and each “a” as a vote. Leave out a message that \
@@ -54,7 +57,7 @@ pub(super) fn read(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>)
     }
     table.note_remarks();
     let position = Position::of_events(table.names(), events).map_err(|it| table.locate(it))?;
-    Ok((position, table.notes))
+    Ok((position, table))
 }
 
 /// If a word begins an event, returns whether that is a vote, and the rest of the word.

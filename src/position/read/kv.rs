@@ -1,8 +1,8 @@
 //! Reads the replicas of a key, and R.
 
+use super::choices::{Attempt, Read};
 use super::lines::{Kind, Line, TAB, lines};
 use super::name::Grammar;
-use super::opening::Mode;
 use super::series::read_or_find;
 use super::signs::{self, CLOSING, OPENING, SEPARATORS};
 use super::table::Table;
@@ -23,19 +23,19 @@ const GRAMMAR: Grammar = Grammar {
 };
 
 /// Returns the position, and notes on what was left out or assumed.
-pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), PositionError> {
+pub(in crate::position) fn read(text: &str) -> Result<Read<Position>, PositionError> {
     let mut lines = Vec::from_iter(lines(text, None)?.into_iter().flat_map(equations));
     let sizes: Vec<Size> = lines.iter().filter_map(sizes_in).flatten().collect();
     lines.retain(|line| sizes_in(line).is_none());
-    read_or_find(&lines, &GRAMMAR, |lines, mode| read_lines(lines, mode, &sizes))
+    read_or_find(&lines, &GRAMMAR, |lines, attempt| read_lines(lines, attempt, &sizes))
 }
 
 fn read_lines(
     lines: &[Line],
-    mode: Mode,
+    attempt: Attempt<'_>,
     sizes: &[Size],
-) -> Result<(Position, Vec<String>), PositionError> {
-    let mut table = Table::read(lines, &GRAMMAR, mode)?;
+) -> Result<(Position, Table), PositionError> {
+    let mut table = Table::read(lines, &GRAMMAR, attempt)?;
     table.refuse_later_indexes()?;
     let mut replicas = table.map(|row| versions(&row.body))?;
     let r = check_sizes(sizes, replicas.len())?;
@@ -54,7 +54,7 @@ fn read_lines(
         None => PositionError { line: r.map(|r| r.line), ..error },
     };
     let position = Position::named(table.names(), r.map_or(1, |r| r.number), replicas);
-    Ok((position.map_err(locate)?, table.notes))
+    Ok((position.map_err(locate)?, table))
 }
 
 /// Gives each equation of `V(a) = [1, 0], V(b) = [0, 1]` a line of its own, such as `a = [1, 0]`.
@@ -107,7 +107,7 @@ impl FromStr for Position {
     type Err = PositionError;
 
     fn from_str(text: &str) -> Result<Position, PositionError> {
-        Ok(read(text)?.0)
+        Ok(read(text)?.position)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Reads the promises and votes of Paxos.
 
+use super::choices::{Attempt, Read};
 use super::events;
 use super::lines::{Line, lines};
 use super::name::{Grammar, Row, Style};
@@ -69,17 +70,17 @@ impl Field {
 }
 
 /// Returns the position, and notes on what was left out or assumed.
-pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), PositionError> {
+pub(in crate::position) fn read(text: &str) -> Result<Read<Position>, PositionError> {
     let lines = lines(text, Some(";"))?;
     let grammar = if events::are_in(&lines) { &events::GRAMMAR } else { &GRAMMAR };
     read_or_find(&lines, grammar, read_lines)
 }
 
-fn read_lines(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), PositionError> {
+fn read_lines(lines: &[Line], attempt: Attempt<'_>) -> Result<(Position, Table), PositionError> {
     if events::are_in(lines) {
-        return events::read(lines, mode);
+        return events::read(lines, attempt);
     }
-    let mut table = Table::read(lines, &GRAMMAR, mode)?;
+    let mut table = Table::read(lines, &GRAMMAR, attempt)?;
     table.refuse_later_indexes()?;
     let columns = columns_of(&table)?;
     if let Some(header) = table
@@ -99,14 +100,14 @@ fn read_lines(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), Pos
     open_promises(&mut acceptors, &mut table);
     table.note_remarks();
     let position = Position::named(table.names(), acceptors).map_err(|it| table.locate(it))?;
-    Ok((position, table.notes))
+    Ok((position, table))
 }
 
 impl FromStr for Position {
     type Err = PositionError;
 
     fn from_str(text: &str) -> Result<Position, PositionError> {
-        Ok(read(text)?.0)
+        Ok(read(text)?.position)
     }
 }
 

@@ -1,9 +1,11 @@
 //! Reads the logs of Raft. It compares the lines to decide what their numbers mean.
 
+use super::choices::{Attempt, Read};
+use super::doubts;
 use super::lines::{Line, lines};
 use super::log::{GRAMMAR, Log, has_term_letter, hole, is_variable};
 use super::name::{Row, Style};
-use super::opening::{Mode, has_row_of_numbers};
+use super::opening::Mode;
 use super::series::read_or_find;
 use super::signs::SEPARATORS;
 use super::table::Table;
@@ -16,12 +18,12 @@ use std::collections::BTreeMap;
 use std::str::FromStr;
 
 /// Returns the position, and notes on what was left out or assumed.
-pub(in crate::position) fn read(text: &str) -> Result<(Position, Vec<String>), PositionError> {
+pub(in crate::position) fn read(text: &str) -> Result<Read<Position>, PositionError> {
     read_or_find(&lines(text, Some(";"))?, &GRAMMAR, read_lines)
 }
 
-fn read_lines(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), PositionError> {
-    let mut table = Table::read(lines, &GRAMMAR, mode)?;
+fn read_lines(lines: &[Line], attempt: Attempt<'_>) -> Result<(Position, Table), PositionError> {
+    let mut table = Table::read(lines, &GRAMMAR, attempt)?;
     let mut logs = table.map(|row| Log::read(&row.body))?;
     check_header(&table)
         .and_then(|()| check_label(&logs, &table))
@@ -40,14 +42,14 @@ fn read_lines(lines: &[Line], mode: Mode) -> Result<(Position, Vec<String>), Pos
     terms.iter_mut().for_each(|log| *log = [&vec![1; hidden], &log[..]].concat());
     details.primes.iter_mut().for_each(|log| *log = [&vec![0; hidden], &log[..]].concat());
     let position = Position::named(table.names(), terms, down).and_then(|it| it.with(details));
-    Ok((position.map_err(|it| table.locate(it))?, table.notes))
+    Ok((position.map_err(|it| table.locate(it))?, table))
 }
 
 impl FromStr for Position {
     type Err = PositionError;
 
     fn from_str(text: &str) -> Result<Position, PositionError> {
-        Ok(read(text)?.0)
+        Ok(read(text)?.position)
     }
 }
 
@@ -374,18 +376,17 @@ fn primes_of(logs: &[Log], terms: &[Vec<u32>], table: &mut Table) -> Vec<Vec<usi
 
 /// Numbers that label rows or columns can be terms too. They are read as terms, with a note.
 fn note_likely_labels(logs: &[Vec<u32>], table: &mut Table) {
+    if table.is_declared {
+        return;
+    }
     if logs.iter().all(|log| log.len() == 2) && table.rows.iter().all(|row| row.body.contains('('))
     {
-        let note = "Each pair is taken as a log of two entries, not as a term and an index.";
-        table.notes.push(note.to_owned());
+        table.doubt("Each pair is taken as a log of two entries, not as a term and an index.");
     }
     if table.rows.iter().any(|row| row.style != Style::Unnamed) {
         return;
     }
-    let first = &logs[0];
-    let is_longest = logs.iter().all(|log| log.len() <= first.len());
-    let has_indexes = table.header.as_deref().is_some_and(has_row_of_numbers);
-    if first.len() > 2 && first[0] == 1 && counts_up(first) && is_longest && !has_indexes {
+    if doubts::may_begin_with_indexes(table) {
         let line = table.rows[0].line;
         table
             .notes
@@ -393,8 +394,8 @@ fn note_likely_labels(logs: &[Vec<u32>], table: &mut Table) {
     }
     let is_row_number = |(log, number): (&Vec<u32>, u32)| log.first() == Some(&number);
     if logs.iter().zip(1..).all(is_row_number) && logs.iter().any(|log| !log.is_sorted()) {
-        let note =
-            "The first number of each line is taken as a term. If it is a name, add a colon.";
-        table.notes.push(note.to_owned());
+        table.doubt(
+            "The first number of each line is taken as a term. If it is a name, add a colon.",
+        );
     }
 }

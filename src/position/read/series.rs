@@ -7,13 +7,14 @@
 //! A node must never be left out, because that changes the majority. So words that may be data are not dropped. The reader
 //! gets them if it can read them, as `Leader: 1` beside F1 to F4. Otherwise the text is refused.
 
+use super::choices::{Attempt, Read, read_all};
 use super::lines::{Kind, Line, TAB};
 use super::name::{Grammar, Row, Style};
 use super::opening::{
     Mode, has_node_word, has_row_of_numbers, is_caption, is_prose, title_or_node,
 };
 use super::signs::{CLOSING, OPENING};
-use super::table::LINES_MAX;
+use super::table::{LINES_MAX, Table};
 use super::words::{DOWN, NODE, ROLE, Vocabulary, first_word, has_digit, is_number, words};
 use crate::position::error::PositionError;
 use crate::position::limits::NODES_MIN;
@@ -21,11 +22,12 @@ use std::cmp::Ordering;
 
 /// Reads the lines as they are, or else the nodes that stand among other words, or else the lines leniently. The order must
 /// stay, because a text can pass several attempts with different nodes.
-pub(super) fn read_or_find<T>(
+pub(super) fn read_or_find<P: Clone>(
     lines: &[Line],
     grammar: &Grammar,
-    read: impl Fn(&[Line], Mode) -> Result<T, PositionError>,
-) -> Result<T, PositionError> {
+    read: impl Fn(&[Line], Attempt<'_>) -> Result<(P, Table), PositionError>,
+) -> Result<Read<P>, PositionError> {
+    let read = |lines: &[Line], mode| read_all(mode, |attempt| read(lines, attempt));
     if let Ok(found) = read(lines, Mode::Strict) {
         return Ok(found);
     }

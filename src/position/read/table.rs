@@ -1,5 +1,6 @@
 //! Finds the lines that describe nodes, and their names.
 
+use super::choices::{Attempt, Doubt};
 use super::doubts;
 use super::lines::{Kind, Line, TAB};
 use super::name::{Grammar, Row, Style};
@@ -30,34 +31,49 @@ pub(super) struct Table {
     /// What was left out or assumed, in sentences.
     pub notes: Vec<String>,
     pub mode: Mode,
+    /// Whether the text says that each line is a node.
+    pub is_declared: bool,
+    /// The lines that may be nodes or titles, in their order.
+    pub doubts: Vec<Doubt>,
+    /// The lines that are left out although they have data: each one's number and text.
+    pub unread_data: Vec<(usize, String)>,
+    /// The assumptions that the user must confirm, in sentences.
+    pub open: Vec<String>,
     /// The lines that are left out, and could be nodes.
-    left_out: Vec<Line>,
+    pub left_out: Vec<Line>,
 }
 
 impl Table {
     pub(super) fn read(
         lines: &[Line],
         grammar: &Grammar,
-        mode: Mode,
+        Attempt { mode, flips }: Attempt<'_>,
     ) -> Result<Table, PositionError> {
         let texts: Vec<&Line> = lines.iter().filter(|line| line.kind == Kind::Text).collect();
         if let Some(line) = texts.get(LINES_MAX) {
             let cause = format!("A position has at most {LINES_MAX} lines, one for each node.");
             return Err(PositionError::at_line(line.number, cause));
         }
-        let mut table = Table { mode, ..Table::default() };
-        if let Some(rows) = declared_rows(lines, &texts) {
+        let is_declared = lines.iter().any(|it| it.kind == Kind::AllNodes);
+        let mut table = Table { mode, is_declared, ..Table::default() };
+        if let Some(rows) = declared_rows(&texts).filter(|_| is_declared) {
             table.rows = rows;
             table.number_repeated_names();
             return Ok(table);
         }
         table.find_rows(lines, &texts, grammar)?;
         table.number_repeated_names();
-        table.notes.extend(doubts::outside_series(&table.rows));
-        let notes =
-            table.left_out.iter().filter_map(|it| doubts::with_cells(it, &table.rows, grammar));
-        table.notes.extend(notes);
-        Ok(table)
+        doubts::settle(&mut table, grammar, flips);
+        match table.rows.is_empty() {
+            true => Err(PositionError::new("There is no node.")),
+            false => Ok(table),
+        }
+    }
+
+    /// Notes an assumption that the user must confirm.
+    pub(super) fn doubt(&mut self, note: &str) {
+        self.notes.push(note.to_owned());
+        self.open.push(note.to_owned());
     }
 
     fn find_rows(
@@ -274,14 +290,13 @@ impl Table {
     }
 }
 
-/// The rows, if the text says that each line is a node, and each has a name with a colon.
-fn declared_rows(lines: &[Line], texts: &[&Line]) -> Option<Vec<Row>> {
+/// The rows of a text which says that each line is a node, if each has a name with a colon.
+fn declared_rows(texts: &[&Line]) -> Option<Vec<Row>> {
     let row = |line: &&Line| {
         let (name, body) = line.text.split_once(':')?;
         Some(Row::named(line.number, name, Style::Marked, body))
     };
-    let is_declared = !texts.is_empty() && lines.iter().any(|it| it.kind == Kind::AllNodes);
-    is_declared.then(|| texts.iter().map(row).collect())?
+    (!texts.is_empty()).then(|| texts.iter().map(row).collect())?
 }
 
 /// Quotes the whole text: the words that matter may be its last.

@@ -335,3 +335,15 @@ test("the page finds the notes on doubtful lines, and no ready position has one"
   for (const [protocol, examples] of Object.entries(EXAMPLES))
     for (const { text } of examples) assert.deepEqual((await analysed(protocol, text)).doubts, []);
 });
+
+test("no ready position, and nothing that is typed on the board, has several readings", async () => {
+  for (const [protocol, examples] of Object.entries(EXAMPLES))
+    for (const { text } of examples) assert.deepEqual((await analysed(protocol, text)).readings, []);
+  for (const text of ["1 2 3\n1 2\n1\n1", "N: 3\nA: 1 2\nB: 1 2\nC: 1"]) {
+    const draft = await analysed("raft", text);
+    assert.equal(draft.readings.length, 2);
+    draft.edit(draft.sheet);
+    await draft.settled;
+    assert.deepEqual([draft.readings, draft.sheet.rows.length], [[], 4]);
+  }
+});

@@ -122,3 +122,60 @@ fn a_refusal_names_its_first_cause() {
         assert!(error.line == Some(line) && error.cause.contains(words), "{text:?}: {error}");
     }
 }
+
+const LOGS: &str = "S1: 1 2\nS2: 1 2\nS3: 1";
+const VOTES: &str = "S1: 3 A@2\nS2: 3 A@2\nS3: -";
+const VERSIONS: &str = "x: A {x:1}\ny: B {y:1}\nz: A {x:1}";
+
+#[test]
+fn each_reading_of_a_doubtful_text_can_be_chosen() {
+    for (protocol, text, count) in [
+        ("raft", format!("N = 3\n{LOGS}"), 2),
+        ("raft", format!("{LOGS}\nPeers: 1"), 2),
+        ("raft", "Host: 1 2\nS1: 1 2\nS2: 1\nS3: 1".to_owned(), 2),
+        ("raft", format!("N = 3\n{LOGS}\nObserver: 1"), 4),
+        ("raft", format!("{LOGS}\nAnn: 1\nBob: 1\nCy: 1\nDee: 1"), 2),
+        ("raft", "1 2 3\n1 2\n1\n1".to_owned(), 2),
+        ("raft", "1 3 3\n2 1\n3 1".to_owned(), 1),
+        ("raft", "(1, 2)\n(1, 3)\n(1, 3)".to_owned(), 1),
+        ("raft", format!("State S4 1 1 2\n{LOGS}"), 1),
+        ("paxos", format!("{VOTES}\nQuestion 3 (10 points)"), 2),
+        ("paxos", format!("{VOTES}\nSpare has accepted B@3"), 1),
+        ("paxos", "S1: p3 a3X\nS2: p3 a3X\nS3: p1\nSpare: p1".to_owned(), 2),
+        ("paxos", "Ada & Co,3,2,red\nBo,3,2,red\nCy,3,2,red\nDee,1,,\nEve,1,,".to_owned(), 2),
+        ("kv", format!("Client: C {{x:2}}\n{VERSIONS}"), 2),
+        ("kv", format!("{VERSIONS}\nLater y gets C {{x:2}}"), 1),
+    ] {
+        let analysis = analyse(protocol, &text).expect(&text);
+        assert_eq!((analysis.decided, analysis.readings.len()), (false, count), "{text}");
+        assert_eq!(analysis.readings[0].position, analysis.reading.position, "{text}");
+        for reading in analysis.readings {
+            let chosen = analyse(protocol, &reading.text).expect(&reading.text);
+            assert!(chosen.decided, "{}", reading.text);
+            assert_eq!(
+                (chosen.reading.position, chosen.answers),
+                (reading.position, reading.answers)
+            );
+        }
+    }
+}
+
+#[test]
+fn titles_questions_and_doubts_that_change_no_answer_pass() {
+    for (protocol, text) in [
+        ("raft", format!("Figure 8\n{LOGS}\nWho can win term 3?")),
+        ("raft", format!("Week 3\nGiven:\n{LOGS}")),
+        ("raft", format!("Servers: 3\n{LOGS}\nNext term: 4")),
+        ("raft", format!("Leader: 1 2\n{LOGS}")),
+        ("raft", format!("{LOGS}\nChief: [1]")),
+        ("raft", "1 2 3\n1 2\n1".to_owned()),
+        ("raft", "S1: 1\nS2: 1\nS3: 1\nObserver: 1".to_owned()),
+        ("paxos", format!("Question 3 (10 points)\n{VOTES}\nCan B@4 be chosen?")),
+        ("paxos", "Given A1: 3 A@2, A2: 3 A@2 and A3: 2 -, is a value chosen?".to_owned()),
+        ("kv", format!("Replicas:\n{VERSIONS}\nCan a read return {{x:1}}?")),
+        ("kv", format!("{VERSIONS}\nCache: A {{x:1}}")),
+    ] {
+        let analysis = analyse(protocol, &text).expect(&text);
+        assert!(analysis.decided, "{analysis}");
+    }
+}

@@ -12,6 +12,7 @@ import { analyse, positionRun, run } from "../../../www/package/node.js";
 import { findProgram } from "../../relay/program.js";
 
 const FIGURE_8C = "Figure 8\r\nS1: 1,2,4\r\nS2: 1,2\r\nS3: 1,2\r\nS4: 1\r\nS5: 1,3\r\n";
+const TITLED = "N = 3\nS1: 3 A@2\nS2: 3 A@2\nS3: -";
 const folder = mkdtempSync(join(tmpdir(), "synod-analyse-"));
 after(() => rmSync(folder, { recursive: true }));
 
@@ -31,12 +32,24 @@ test("the package answers, and its runs are scenarios", async () => {
   await assert.rejects(positionRun("raft", FIGURE_8C, { ask: "win", node: 3 }), { name: "NoRun" });
 });
 
+test("the package gives no pass for a doubtful text, or for a run that leaves something out", async () => {
+  const { decided, readings } = await analyse("paxos", TITLED);
+  assert.deepEqual([decided, readings.map(({ chosen }) => chosen)], [false, [[], ["A"]]]);
+  const script = [{ at_ms: 200, do: "crash", node: 0 }];
+  assert.equal((await run({ protocol: "raft", until_ms: 100, script })).verdict, "undecided");
+  const expect = { violated: ["election safety"] };
+  assert.equal((await run({ protocol: "raft", until_ms: 100, expect })).verdict, "unmet");
+});
+
 test("the package's command prints what the native command prints", () => {
   for (const [args, input, code] of [
     [["raft", "-"], Buffer.from(`\ufeff${FIGURE_8C}`, "utf16le"), 0],
     [["paxos", "-", "--json"], "2 B@2\n3 A@1\n3 C@3", 1],
     [["paxos", "-", "--run", "choose-A"], "3 A@1\n2 B@2\n3 A@3", 0],
     [["kv", "-"], "R = 1\nA {x", 2],
+    [["paxos", "-"], TITLED, 3],
+    [["paxos", "-", "--json"], TITLED, 3],
+    [["paxos", "-", "--json", "--reading", "2"], TITLED, 0],
   ]) {
     const [ours, theirs] = [askNpm(args, input), askNative(args, input)];
     const read = ({ stdout }) => (args.length > 2 ? JSON.parse(stdout) : stdout);

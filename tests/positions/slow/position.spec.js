@@ -84,3 +84,22 @@ test.describe("on a phone", () => {
     await expect(cell(page, "S5, entry 3")).toHaveValue("3");
   });
 });
+
+test("a doubtful text asks for its reading, and a link keeps the one that it had", async ({ page }) => {
+  const text = "N = 3\nS1: 3 A@2\nS2: 3 A@2\nS3: -";
+  const readings = page.getByRole("region", { name: "Readings of the text" }).getByRole("button");
+  await page.goto("./#/position?protocol=paxos");
+  await expect(page.locator(".board input").first()).toBeAttached();
+  await paste(page, text);
+  await expect(headline(page)).toHaveText("Which position do you mean?");
+  await expect(readings).toHaveText([/is a node.*Nothing is chosen/s, /is no node.*A is chosen/s]);
+  await readings.last().click();
+  await expect(page).toHaveURL(/text=S1/);
+  await page.reload();
+  await expect(headline(page)).toHaveText("A is chosen");
+  await expect(readings).toHaveCount(0);
+
+  await page.goto(`./#/position?${new URLSearchParams({ protocol: "paxos", text })}`);
+  await expect(headline(page)).toContainText("Nothing is chosen");
+  await expect(readings).toHaveCount(2);
+});

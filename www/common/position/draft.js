@@ -7,6 +7,7 @@ import { explain, findingOf, partOf } from "./marks.js";
 import { gapIn, nameOf, textOf } from "./sheet.js";
 
 /** @import { PositionEngine } from "../../wasm/position-engine.js" */
+/** @import { Alternative } from "../../wasm/position-types" */
 /** @import { Answers, BoardMark, Card, Look, PositionScene, Sheet } from "./types" */
 /** `sheet` is null until Rust has read the text. @typedef {{ text: string, sheet: Sheet | null }} Version */
 /** Why there are no answers. `part` and `line` say where the cause is. @typedef {{ headline: string, why: string, part?: string, line?: number, canRetry?: boolean }} Obstacle */
@@ -32,6 +33,12 @@ export class Draft {
   obstacle = null;
   /** How Rust has read the text, where that is not obvious. @type {string[]} */
   notes = [];
+  /** The readings between which the user should choose. The answers are those of the first. @type {Alternative[]} */
+  readings = [];
+  /** What is unclear in the text, apart from which lines are nodes. @type {string[]} */
+  unclear = [];
+  /** The text of the last link. It keeps its reading, so the headline does not wait for a choice. */
+  linkedText = "";
   isThinking = false;
   /** Identifies the latest question to Rust. */
   turn = 0;
@@ -110,6 +117,7 @@ export class Draft {
     const turn = ++this.turn;
     this.obstacle = this.sheet && gapIn(this.look, this.sheet);
     [this.answers, this.notes, this.isThinking] = [null, [], !this.obstacle];
+    [this.readings, this.unclear] = [[], []];
     const isLatest = () => turn === this.turn;
     const finish = (/** @type {unknown} */ error) => {
       if (!isLatest()) return;
@@ -133,6 +141,9 @@ export class Draft {
       const cause = "The cells do not make one line for each node. “As text” shows them.";
       throw Object.assign(new Error(cause), { name: "PositionError", cause });
     }
+    const readings = await engine.readings(source);
+    if (!readings || !isLatest()) return;
+    [this.readings, this.unclear] = [readings, future.doubts];
     this.now = { text: source.text, sheet };
     const unshown = look.notesOn?.(future.position) ?? [];
     [this.answers, this.position, this.notes] = [future, future.position, [...future.notes, ...unshown]];
@@ -168,6 +179,8 @@ export class Draft {
   get story() {
     const { obstacle, answers } = this;
     if (obstacle) return { headline: obstacle.headline, watch: obstacle.why, broken: false };
+    if (this.readings.length > 0 && this.text !== this.linkedText)
+      return { headline: "Which position do you mean?", watch: "The text leaves that open.", broken: false };
     const { text = "Thinking…", why = "" } = answers?.headline ?? {};
     return { headline: text, watch: why, broken: this.possible?.answer === false };
   }

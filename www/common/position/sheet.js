@@ -14,17 +14,23 @@ export const rowsOf = ({ names = [], down = [] }, cells) =>
 /** @param {string[]} cells */
 const trimmed = (cells) => cells.slice(0, cells.findLastIndex((cell) => cell !== "") + 1);
 
+/** As in src/position/names.rs. */
+const ALL_NODES = "# Each line is a node.";
+
 /** Matches a line whose start could be taken for a name: `x 1` or `1:2`, but not `A {x:1}`. */
 const LIKE_A_NAME = /^(\p{L}[^{([<@]*$|[^{([<@]*[:=])/u;
 
 /**
  * The last lines of a text whose nodes have these names. A name outside a series, such as "Servers", could be taken for a title.
- * So the text then ends in `ALL_NODES` of src/position/names.rs.
+ * So the text then ends in `ALL_NODES`.
  * @param {string[]} names
  */
 export function endingFor(names) {
   const patterns = new Set(names.map((name) => name.replace(/\d+$|(?<!\S)\p{L}$/u, "#")));
-  return patterns.size > 1 ? ["# Each line is a node."] : [];
+  // A letter without a neighbour is outside its series, as N is beside A, B and C.
+  const letters = names.flatMap((name) => /(?<!\S)\p{L}$/u.exec(name)?.[0].codePointAt(0) ?? []);
+  const hasStray = letters.some((code) => !letters.some((other) => Math.abs(other - code) === 1));
+  return patterns.size > 1 || hasStray ? [ALL_NODES] : [];
 }
 
 /** Writes the text that Rust reads. @param {Look} look @param {Sheet} sheet */
@@ -38,7 +44,9 @@ export function textOf(look, { rows, r }) {
     const term = currentTerm === undefined ? "" : ` currentTerm=${currentTerm}`;
     return `${isNamed ? `${nameOf({ rows }, node)}: ` : ""}${look.lineOf(cells)}${term}${isDown ? " down" : ""}`;
   });
-  const ending = endingFor(rows.map((_, node) => nameOf({ rows }, node)));
+  // Above three or more logs without names, `1 2 3` could be a row of indexes.
+  const mayBeIndexes = rows.length > 3 && /^1 2 3\b/.test(lines[0]);
+  const ending = mayBeIndexes ? [ALL_NODES] : endingFor(rows.map((_, node) => nameOf({ rows }, node)));
   return [...(r === undefined ? [] : [`R = ${r}`]), ...lines, ...ending].join("\n");
 }
 

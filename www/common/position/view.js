@@ -29,6 +29,7 @@ import { Board } from "./board.js";
 import { drawCards } from "./cards.js";
 import { Draft } from "./draft.js";
 import { markOfFinding } from "./marks.js";
+import { drawReadings } from "./readings.js";
 import { blankSheet, cleared, nameOf, withNewNode, withRow, withoutNode } from "./sheet.js";
 import { drawText } from "./text.js";
 
@@ -106,7 +107,7 @@ export class PositionView {
 
   /** Shows a system's draft with another text. Undo returns to the one before. @param {Draft} draft @param {{ text: string, point: string }} position */
   open(draft, { text, point }) {
-    [this.current, this.seenText] = [draft, text];
+    [this.current, this.seenText, draft.linkedText] = [draft, text, text];
     if (draft.turn === 0 || text !== draft.text) draft.write(text);
     // Another system's question may have taken the place of this one's.
     else if (draft.possible === undefined) draft.analyse();
@@ -239,7 +240,8 @@ export class PositionView {
           <h1 class=${broken ? "broken" : nothing}>${headline}</h1>
           <p>${watch}</p>
         </div>
-        ${isText ? nothing : draft.doubts.map((note) => html`<p class="analysis-doubt">${note}</p>`)}
+        ${drawReadings(this)}
+        ${isText || draft.readings.length > 0 ? nothing : draft.doubts.map((note) => html`<p class="analysis-doubt">${note}</p>`)}
         <div class="analysis-body" aria-busy=${draft.isThinking}>
           <div class="analysis-position">
             ${board.host}
