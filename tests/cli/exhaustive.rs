@@ -55,6 +55,11 @@ fn wrong_options_are_refused_before_the_search() {
         ("raft --ballots 1,1", "a bound of another protocol"),
         ("raft --mutant old_snapshot", "needs snapshots"),
         ("raft --option batch", "NAME=VALUE"),
+        ("raft --terms 1 --option pre_vote=true", "options.pre_vote"),
+        ("raft --terms 1 --option protect_leader=true", "options.protect_leader"),
+        ("raft --terms 1 --option reads=lease", "options.reads"),
+        ("paxos --ballots 1 --option ballot_timeout_ms=5", "options.ballot_timeout_ms"),
+        ("raft --terms 1 --mutant half_quorum --option mutant=no_log_check", "options.mutant"),
         ("raft --seeds 2", "cannot be used with"),
         ("pbft --nodes 4", "paxos or raft"),
         ("pbft --node-count 4", "paxos or raft"),
@@ -66,16 +71,11 @@ fn wrong_options_are_refused_before_the_search() {
 }
 
 #[test]
-fn a_random_hunt_names_the_options_that_it_ignores() {
-    let words = ["hunt", "raft", "--seeds", "1", "--events", "1", "--nodes", "7", "--json"];
-    let (code, _, wrong) = synod(&words, "");
-    assert_eq!(code, 0, "{wrong}");
-    let warnings = Vec::from_iter(wrong.lines().filter(|line| line.contains("no effect")));
-    assert_eq!(
-        warnings,
-        [
-            "--nodes has no effect without --exhaustive.",
-            "--json has no effect without --exhaustive."
-        ]
-    );
+fn a_random_hunt_refuses_the_options_that_it_cannot_use() {
+    for option in [&["--nodes", "7"][..], &["--json"], &["--option", "pre_vote=true"]] {
+        let words = [&["hunt", "raft", "--seeds", "1", "--events", "1"], option].concat();
+        let (code, said, wrong) = synod(&words, "");
+        assert_eq!((code, said.as_str()), (2, ""), "{wrong}");
+        assert!(wrong.contains(&format!("{} needs --exhaustive", option[0])), "{wrong}");
+    }
 }

@@ -69,10 +69,12 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if args.get_flag("exhaustive") {
         return exhaustive::run(args, &order);
     }
-    // clap does not require an option that conflicts with a given one, such as `--seeds`. A refusal here would break released scripts.
-    for option in exhaustive::given_options(args) {
-        let warning = format!("--{} has no effect without --exhaustive.", option.get_id());
-        eprint(&Text::new().styled(text::WARNING, &warning).line(""));
+    // clap does not require an option that conflicts with a given one, such as `--seeds`.
+    if let Some(option) = exhaustive::given_options(args).next() {
+        return Err(format!(
+            "--{} needs --exhaustive. A random hunt has no use for it.",
+            option.get_id()
+        ));
     }
     let to = output_path(args, &[])?;
     let (part, parts) = args.get_one("shard").copied().unwrap_or((1, 1));

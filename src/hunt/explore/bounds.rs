@@ -14,7 +14,7 @@ pub struct Bounds {
     /// The rule that is left out.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mutant: Option<String>,
-    /// The protocol's options, as in a scenario. The search replaces the timeouts, and switches off what needs a clock.
+    /// The protocol's options, as in a scenario. The search refuses timeouts, and rules that need a clock.
     #[serde(default, skip_serializing_if = "Map::is_empty")]
     pub options: Map<String, Value>,
     /// The number of nodes. The default is 3.

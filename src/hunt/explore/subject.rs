@@ -52,6 +52,7 @@ impl<R: Rules> Draft<R> {
             one_of("mutant", mutant, &R::Core::mutants())?;
             self.options.insert("mutant".to_owned(), mutant.as_str().into());
         }
+        refuse_replaced(&bounds.options, &self.options)?;
         let scenario = self.registry.read(json!({
             "version": FORMAT_VERSION, "protocol": bounds.protocol, "nodes": self.nodes, "options": self.options,
         }))?;
@@ -88,6 +89,23 @@ impl<R: Rules> Draft<R> {
             model,
         ))
     }
+}
+
+/// Refuses an option that the search has replaced or removed. Otherwise "holds" would be about another protocol than the one
+/// that was asked for. A removed option has its default, which is off.
+fn refuse_replaced(
+    given: &Map<String, Value>,
+    used: &Map<String, Value>,
+) -> Result<(), ScenarioError> {
+    let is_off = |value: &Value| [json!(false), json!(0), json!("read_index")].contains(value);
+    for (name, value) in given {
+        if used.get(name).map_or(!is_off(value), |used| used != value) {
+            let expected =
+                "nothing: this search sets the option itself, so it cannot check this value";
+            return Err(ScenarioError::new(format!("options.{name}"), value.to_string(), expected));
+        }
+    }
+    Ok(())
 }
 
 /// Those of `known` that are `given`; all of them by default.

@@ -190,8 +190,7 @@ fn a_counter_of_raft_that_never_ends_is_named() {
 #[test]
 #[ignore = "slow"]
 fn rules_that_need_a_clock_are_off() {
-    let options =
-        json!({ "protect_leader": true, "pre_vote": true, "check_quorum": true, "reads": "lease" });
+    let options = json!({ "protect_leader": false, "pre_vote": false, "reads": "read_index" });
     let search =
         search(json!({ "protocol": "raft", "mutant": "no_log_check", "options": options }));
     assert!(
