@@ -40,8 +40,14 @@ pub trait Monitor<C: Core>: Clone + Default {
         Vec::new()
     }
 
-    /// What it has left unchecked so far, for the report's notes. Each is a sentence without its last full stop.
+    /// The checks that apply, but that it could not make so far. The run is then undecided. Each is a sentence without its
+    /// last full stop.
     fn unchecked(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Where a property has not applied so far, because the protocol does not promise it there. For the report's notes.
+    fn exemptions(&self) -> Vec<String> {
         Vec::new()
     }
 

@@ -38,7 +38,7 @@ const STORM_TIMES: u32 = 8;
 
 /// Checks the liveness of one run.
 #[derive(Debug)]
-pub(super) struct Liveness<'a> {
+pub(super) struct Watcher<'a> {
     registry: &'a Registry,
     scenario: &'a Scenario,
     /// The timeout for the last request.
@@ -50,15 +50,15 @@ pub(super) struct Liveness<'a> {
     violated: Option<&'static str>,
 }
 
-impl<'a> Liveness<'a> {
+impl<'a> Watcher<'a> {
     /// Returns `None` unless the script ends with a request, and the run goes on for `span` after it.
     pub(super) fn of(registry: &'a Registry, scenario: &'a Scenario, span: Micros) -> Option<Self> {
         let last = LastRequest::of(scenario, span)?;
         let rest = scenario.options["mutant"].is_null().then(|| Rest::of(scenario));
-        Some(Liveness { registry, scenario, span, last, rest, violated: None })
+        Some(Watcher { registry, scenario, span, last, rest, violated: None })
     }
 
-    /// The next time after `now` at which to call [`Liveness::observe`].
+    /// The next time after `now` at which to call [`Watcher::observe`].
     pub(super) fn next_sample(&self, now: Micros) -> Option<Micros> {
         let of_rest = self.rest.as_ref().and_then(|rest| rest.next_sample(now));
         of_rest.into_iter().chain(self.last.next_sample(now)).min()
@@ -75,6 +75,13 @@ impl<'a> Liveness<'a> {
     /// Whether the cluster had to recover, and has.
     pub(super) fn is_at_rest(&self) -> bool {
         self.rest.as_ref().is_some_and(Rest::is_at_rest)
+    }
+
+    /// Whether each check has come to its end by `now`. Only then does a run without a violation show liveness.
+    pub(super) fn has_checked_all(&self, now: Micros) -> bool {
+        let deadline = self.rest.as_ref().and_then(Rest::recovered_by);
+        let has_recovered = self.is_at_rest() || deadline.is_none_or(|deadline| now >= deadline);
+        self.last.answered && self.last.sent.1.is_some() && has_recovered
     }
 
     /// The violation, if any, in a run that stopped at the event limit.

@@ -59,4 +59,4 @@ pub use no_return::{Fate, no_return, no_return_in};
 pub use orders::{Bounds, End, Reach};
 pub use session::{Catch, Figures, Hunt, Order, Strategy};
 pub use shrink::{OnProgress, Progress, Shrunk, shrink, shrink_in};
-pub use trial::{Breach, Trial, try_out, try_out_in};
+pub use trial::{Breach, Liveness, Trial, check_liveness, try_out, try_out_in};

@@ -295,8 +295,8 @@ impl Hunt {
 
     fn try_out(&mut self, draft: &Draft) -> Result<Trial, ScenarioError> {
         let (registry, seen) = (&self.target.registry, Some(&mut self.seen));
-        let (trial, has_recovered) = judge(registry, &draft.scenario, draft.answer_within, seen)?;
-        self.recoveries += u64::from(has_recovered);
+        let (trial, recovery) = judge(registry, &draft.scenario, draft.answer_within, seen)?;
+        self.recoveries += u64::from(recovery.is_at_rest);
         Ok(trial)
     }
 

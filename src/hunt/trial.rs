@@ -1,7 +1,7 @@
 //! Running a scenario and judging it, without the cost of a report.
 
 use super::coverage::{SAMPLES, Seen};
-use super::liveness::{self, Liveness};
+use super::liveness::{self, Watcher};
 use crate::base::Micros;
 use crate::scenario::{Registry, Scenario, ScenarioError, builtin, contradicts};
 use crate::sim::Walk;
@@ -77,17 +77,50 @@ pub fn try_out_in(
     Ok(judge(registry, scenario, answer_within, seen)?.0)
 }
 
-/// Like [`try_out_in`]. Also returns whether the cluster had to recover, and has.
+/// Whether the cluster recovers for the last request of a script.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Liveness {
+    /// It responds, and comes to rest.
+    Holds,
+    /// It does not recover.
+    Violated(Breach),
+    /// The script does not end with a request after its faults, or the run ends before all checks have.
+    Undecided,
+}
+
+/// Checks the liveness of a scenario as a hunt does. The last request has time until the run ends.
+///
+/// # Errors
+/// The scenario is invalid.
+pub fn check_liveness(scenario: &Scenario) -> Result<Liveness, ScenarioError> {
+    let last_at = scenario.script.last().map_or(scenario.until, |entry| entry.0.at);
+    let (trial, end) = judge(builtin::registry(), scenario, scenario.until.since(last_at), None)?;
+    Ok(match trial.breach {
+        Some(breach) if breach.is_liveness() => Liveness::Violated(breach),
+        _ if end.has_checked_all => Liveness::Holds,
+        _ => Liveness::Undecided,
+    })
+}
+
+/// How far the checks of liveness have come in a run.
+#[derive(Default)]
+pub(super) struct Recovery {
+    /// The cluster had to recover, and has.
+    pub is_at_rest: bool,
+    has_checked_all: bool,
+}
+
+/// Like [`try_out_in`], and also says how the run has recovered.
 pub(super) fn judge(
     registry: &Registry,
     scenario: &Scenario,
     answer_within: Micros,
     mut seen: Option<&mut Seen>,
-) -> Result<(Trial, bool), ScenarioError> {
+) -> Result<(Trial, Recovery), ScenarioError> {
     let mut run = registry.build_walk(scenario, EVENTS_MAX)?;
     let slice = Micros((scenario.until.0 / SAMPLES).max(1_000));
     let (mut new, mut looked) = (0, 0);
-    let mut liveness = Liveness::of(registry, scenario, answer_within);
+    let mut liveness = Watcher::of(registry, scenario, answer_within);
     let mut is_over = false;
     while run.now() < scenario.until && !is_over {
         let mut to = (run.now() + slice).min(scenario.until);
@@ -97,7 +130,7 @@ pub(super) fn judge(
         let too_long = run.advance(to).is_err();
         if let Some(name) = run.breach() {
             let breach = Breach::Invariant(name.to_owned());
-            return Ok((Trial::of(run.as_ref(), Some(breach), new), false));
+            return Ok((Trial::of(run.as_ref(), Some(breach), new), Recovery::default()));
         }
         if let Some(seen) = seen.as_deref_mut() {
             new += seen.observe(run.as_ref(), looked);
@@ -105,7 +138,8 @@ pub(super) fn judge(
         }
         if too_long {
             let storm = liveness.and_then(|it| it.storm(run.as_ref()));
-            return Ok((Trial::of(run.as_ref(), storm, new), false));
+            let breach = storm.or_else(|| contradicts(run.as_ref()).then_some(Breach::History));
+            return Ok((Trial::of(run.as_ref(), breach, new), Recovery::default()));
         }
         is_over = liveness.as_mut().is_some_and(|it| it.observe(run.as_ref()));
     }
@@ -113,8 +147,11 @@ pub(super) fn judge(
         true => Some(Breach::History),
         false => liveness.as_ref().and_then(|it| it.breach(run.as_ref())),
     };
-    let has_recovered = breach.is_none() && liveness.is_some_and(|it| it.is_at_rest());
-    Ok((Trial::of(run.as_ref(), breach, new), has_recovered))
+    let recovery = liveness.map_or_else(Recovery::default, |it| Recovery {
+        is_at_rest: breach.is_none() && it.is_at_rest(),
+        has_checked_all: it.has_checked_all(run.now()),
+    });
+    Ok((Trial::of(run.as_ref(), breach, new), recovery))
 }
 
 impl Trial {

@@ -89,9 +89,9 @@ impl Opened {
         let first: Vec<String> = version
             .into_iter()
             .chain(advice.or_else(|| earlier_rules(&self.scenario, self.run.as_ref())))
-            .chain(notes::of_scenario(&self.registry, &self.scenario, &report))
             .collect();
         report.notes.splice(..0, first);
+        notes::conclude(&self.registry, &self.scenario, &mut report);
         report
     }
 }

@@ -132,7 +132,7 @@ impl Registry {
     /// The scenario does not fit its protocol, or its run has more than `budget` events and messages.
     pub fn run(&self, scenario: &Scenario, budget: u32) -> Result<Report, ScenarioError> {
         let mut report = finish(self.build(scenario, budget)?, scenario.until)?;
-        report.notes.splice(..0, notes::of_scenario(self, scenario, &report));
+        notes::conclude(self, scenario, &mut report);
         Ok(report)
     }
 

@@ -4,7 +4,7 @@ use super::history::judge;
 use super::notes;
 use crate::base::{Micros, NodeId};
 use crate::sim::{
-    Counts, MilestoneRecord, NodeDetail, Operation, Simulation, Tally, ViolationRecord,
+    Counts, IdleEntry, MilestoneRecord, NodeDetail, Operation, Simulation, Tally, ViolationRecord,
 };
 use serde::Serialize;
 
@@ -23,7 +23,7 @@ pub struct Report {
     pub milestones: Vec<MilestoneRecord>,
     /// The clients' requests and responses, in order of the calls.
     pub history: Vec<Operation>,
-    /// Whether anything was found violated, the clients' history included.
+    /// The result. Only `ok` means that the whole script was played, and that each check has run and holds.
     pub verdict: Verdict,
     /// The violations, in order.
     pub violations: Vec<ViolationRecord>,
@@ -42,6 +42,10 @@ pub struct Report {
     pub availability: Availability,
     /// What the run has skipped, assumed or could not check, such as script entries without an effect.
     pub notes: Vec<String>,
+    /// The entries of the script that were skipped, and the checks that could not be made. With any, the verdict is not `ok`.
+    pub left_out: Vec<String>,
+    /// The scenario's expectations that the run does not meet.
+    pub unmet: Vec<String>,
     /// Every node in the end.
     #[serde(rename = "final")]
     pub final_nodes: Vec<NodeDetail>,
@@ -60,10 +64,14 @@ pub(super) struct HistoryVerdict {
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// Nothing was found violated.
+    /// Everything was checked, and nothing is violated.
     Ok,
-    /// Something was.
+    /// A property is violated, or the clients' history is not linearizable.
     Violated,
+    /// No violation was found, but an expectation is not met: see `unmet`.
+    Unmet,
+    /// No violation was found, but something was left out: see `left_out`.
+    Undecided,
 }
 
 /// How well the clients were served.
@@ -107,15 +115,16 @@ pub struct HistoryCheck {
     pub blamed: Option<usize>,
     /// The history, if an operation is blamed; otherwise empty.
     pub history: Vec<Operation>,
-    /// What could not be checked.
+    /// What could not be checked, here or by the protocol's monitor.
     pub notes: Vec<String>,
 }
 
 impl HistoryCheck {
-    fn of(model: Option<&str>, history: &[Operation]) -> HistoryCheck {
-        let judged = model.and_then(|model| judge(model, history));
+    fn of(run: &dyn Simulation, history: &[Operation]) -> HistoryCheck {
+        let judged = run.model().map(|model| judge(model, history).unwrap_or_default());
         let is_undecided = judged.as_ref().is_some_and(|judged| judged.linearizable.is_none());
-        let notes = is_undecided.then(|| notes::UNDECIDED.to_owned()).into_iter().collect();
+        let undecided = is_undecided.then(|| notes::UNDECIDED.to_owned());
+        let notes = undecided.into_iter().chain(run.unchecked()).collect();
         let HistoryVerdict { linearizable, blame, blamed } = judged.unwrap_or_default();
         HistoryCheck { linearizable, blame, blamed, history: Vec::new(), notes }
     }
@@ -124,7 +133,7 @@ impl HistoryCheck {
 /// Checks the clients' history up to the moment that `run` shows.
 pub fn check_history(run: &dyn Simulation) -> HistoryCheck {
     let history = run.model().map_or_else(Vec::new, |_| run.history());
-    let check = HistoryCheck::of(run.model(), &history);
+    let check = HistoryCheck::of(run, &history);
     if check.blamed.is_some() { HistoryCheck { history, ..check } } else { check }
 }
 
@@ -140,13 +149,11 @@ impl Report {
         let violations: Vec<_> =
             run.violations().into_iter().filter(|v| v.event < position).collect();
         let history = run.history();
-        let HistoryCheck { linearizable, blame, blamed, mut notes, .. } =
-            HistoryCheck::of(run.model(), &history);
-        notes.extend(run.unchecked());
-        notes.extend(script_notes(run));
+        let HistoryCheck { linearizable, blame, blamed, notes: unchecked, .. } =
+            HistoryCheck::of(run, &history);
         let broken = !violations.is_empty() || linearizable == Some(false);
         let ids = NodeId::first(run.nodes());
-        Report {
+        let mut report = Report {
             trace_hash: format!("{:016x}", run.trace_hash()),
             end: run.now(),
             counts: run.counts(),
@@ -160,16 +167,40 @@ impl Report {
             blamed,
             availability: Availability::of(&history),
             history,
-            notes,
+            notes: run.exemptions(),
+            left_out: Vec::new(),
+            unmet: Vec::new(),
             final_nodes: ids.filter_map(|id| run.node(id)).collect(),
-        }
+        };
+        unchecked.into_iter().for_each(|note| report.leave_out(note));
+        report.note_idle(run.idle_entries());
+        report
     }
 
     /// Reports on a run that will not go on. The rest of its script has had no effect.
     pub(super) fn at_end(run: &dyn Simulation, lists: &dyn Fn(&str) -> bool) -> Report {
         let mut report = Report::of(run, lists);
-        report.notes.extend(run.later_entries().into_iter().map(notes::no_effect));
+        report.note_idle(run.later_entries());
         report
+    }
+
+    fn note_idle(&mut self, entries: Vec<IdleEntry>) {
+        for entry in entries {
+            match entry.is_skipped {
+                true => self.leave_out(notes::no_effect(entry)),
+                false => self.notes.push(notes::no_effect(entry)),
+            }
+        }
+    }
+
+    /// Notes something that was skipped or not checked. The run can then no longer pass.
+    #[doc(hidden)]
+    pub fn leave_out(&mut self, note: String) {
+        self.notes.push(note.clone());
+        self.left_out.push(note);
+        if self.verdict == Verdict::Ok {
+            self.verdict = Verdict::Undecided;
+        }
     }
 }
 

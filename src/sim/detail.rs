@@ -279,6 +279,10 @@ impl<C: Core> Simulation for Run<C> {
         self.world.monitor.unchecked()
     }
 
+    fn exemptions(&self) -> Vec<String> {
+        self.world.monitor.exemptions()
+    }
+
     fn tallies(&self) -> Vec<Tally> {
         let names = C::Invariants::TALLIES.iter().copied();
         let counts = match self.world.setup.watch {

@@ -1,5 +1,6 @@
 //! Finds the entries of a script that have had no effect.
 
+use super::Action;
 use super::run::Run;
 use super::simulation::IdleEntry;
 use super::trace::EventKind;
@@ -11,7 +12,11 @@ impl<C: Core> Run<C> {
     pub(super) fn played_without_effect(&self) -> Vec<IdleEntry> {
         let trace = &self.trace;
         let recorded = trace.no_effect.iter().filter(|(entry, _)| *entry < self.world.mark.actions);
-        let mut reasons: BTreeMap<u32, String> = recorded.cloned().collect();
+        let idle = |(entry, reason): &(u32, String)| {
+            let is_skipped = !sets_state(&self.script.entries()[*entry as usize].action);
+            (*entry, self.idle_entry(*entry, reason.clone(), is_skipped))
+        };
+        let mut entries: BTreeMap<u32, IdleEntry> = recorded.map(idle).collect();
         // For each request, the entry that sent it.
         let mut senders = Vec::new();
         for event in &trace.events[..self.position() as usize] {
@@ -25,24 +30,37 @@ impl<C: Core> Run<C> {
                 EventKind::Refused(reply) => {
                     let reply = &trace.replies[reply as usize];
                     if let Some(entry) = senders[reply.request as usize] {
-                        reasons.insert(entry, format!("the response was “{}”", reply.reply));
+                        let reason = format!("the response was “{}”", reply.reply);
+                        entries.insert(entry, self.idle_entry(entry, reason, false));
                     }
                 }
                 _ => {}
             }
         }
-        reasons.into_iter().map(|(entry, reason)| self.idle_entry(entry, reason)).collect()
+        entries.into_values().collect()
     }
 
     /// The entries after this moment.
     pub(super) fn not_played(&self) -> Vec<IdleEntry> {
         let reason = format!("the run ends at {} ms", self.world.now.as_ms());
         let later = self.world.script_done..self.script.entries().len();
-        later.map(|entry| self.idle_entry(entry as u32, reason.clone())).collect()
+        later.map(|entry| self.idle_entry(entry as u32, reason.clone(), true)).collect()
     }
 
-    fn idle_entry(&self, entry: u32, reason: String) -> IdleEntry {
+    fn idle_entry(&self, entry: u32, reason: String, is_skipped: bool) -> IdleEntry {
         let at = self.script.entries()[entry as usize].at;
-        IdleEntry { at, text: self.entry_words(entry), reason }
+        IdleEntry { at, text: self.entry_words(entry), reason, is_skipped }
+    }
+}
+
+/// Whether an action has no effect only if the state that it asks for holds already.
+fn sets_state(action: &Action) -> bool {
+    use Action::*;
+    match action {
+        Cut { from, to, .. } => from != to,
+        Crash { .. } | Restart { .. } | Pause { .. } | Resume { .. } | ResumeClient { .. } => true,
+        Mend { .. } | Isolate { .. } | Partition { .. } | Heal {} | Manual { .. } => true,
+        CutClient { .. } | MendClient { .. } => true,
+        _ => false,
     }
 }

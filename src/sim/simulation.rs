@@ -107,6 +107,9 @@ pub trait Simulation {
     /// What the protocol's monitor has left unchecked up to this moment.
     #[doc(hidden)]
     fn unchecked(&self) -> Vec<String>;
+    /// Where a property has not applied up to this moment.
+    #[doc(hidden)]
+    fn exemptions(&self) -> Vec<String>;
     /// The milestones up to this moment.
     fn milestones(&self) -> Vec<MilestoneRecord>;
     /// The milestones of the kinds that `is_wanted` accepts. A record takes far more memory than its fact in the trace.
@@ -187,6 +190,8 @@ pub struct IdleEntry {
     pub text: String,
     /// Why it has had no effect.
     pub reason: String,
+    /// Whether the run lacks what the entry asks for. A crash of a node that is down is not skipped: the node is down.
+    pub is_skipped: bool,
 }
 
 /// One end of a message.

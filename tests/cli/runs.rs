@@ -55,11 +55,83 @@ fn entries_without_an_effect_are_listed() {
     let late: Vec<Value> = (0..23).map(|n| json!({ "at_ms": 200 + n, "do": "heal" })).collect();
     let document = json!({ "protocol": "raft", "until_ms": 100, "script": late });
     let (code, said, _) = with(&["run"], &document);
-    assert_eq!((code, said.matches("had no effect").count()), (0, 20), "{said}");
+    assert_eq!((code, said.matches("had no effect").count()), (3, 20), "{said}");
     assert!(said.ends_with("--json lists 3 more notes.\n"), "{said}");
     assert!(with(&["run", "--trace", "-"], &document).2.contains("had no effect"));
     let report: Value = serde_json::from_str(&with(&["run", "--json"], &document).1).expect("JSON");
     assert_eq!(report["notes"].as_array().map(Vec::len), Some(23));
+}
+
+/// The exit code, the verdict in JSON, and whether the report says what is left out. `fields` are added to a small Raft.
+fn judged(more: &[&str], fields: &Value) -> (i32, String, bool) {
+    let mut document = json!({ "version": 4, "protocol": "raft", "nodes": 3, "until_ms": 600 });
+    for (name, value) in fields.as_object().expect("an object") {
+        document[name] = value.clone();
+    }
+    let (code, json, _) = with(&[&["run", "--json"], more].concat(), &document);
+    let report: Value = serde_json::from_str(&json).expect("JSON");
+    let (same_code, xml, _) = with(&[&["run", "--junit", "-"], more].concat(), &document);
+    assert_eq!((same_code, xml.contains("type=\"undecided\"")), (code, code == 3), "{xml}");
+    (code, report["verdict"].as_str().expect("a word").to_owned(), report["left_out"] != json!([]))
+}
+
+#[test]
+fn a_run_that_leaves_something_out_is_undecided() {
+    let get = json!({ "at_ms": 5, "do": "request", "client": 0, "op": { "get": "x" } });
+    for fields in [
+        json!({ "script": [{ "at_ms": 601, "do": "crash", "node": 0 }] }),
+        json!({ "script": [{ "at_ms": 5, "do": "drop", "kind": "RequestVote" }] }),
+        json!({ "script": [{ "at_ms": 5, "do": "timeout", "node": 1, "timer": "heartbeat" }] }),
+        json!({ "script": [{ "at_ms": 5, "do": "cut", "from": 1, "to": 1 }] }),
+        json!({ "script": [get, get] }),
+        json!({ "invariants": false }),
+        json!({ "invariants": false, "expect": { "violated": [] } }),
+        json!({ "invariants": false, "expect": { "violated": ["election safety"] } }),
+        json!({ "expect": { "linearizable": true } }),
+        json!({ "expect": { "answered": 1 } }),
+        json!({ "expect": { "milestones": [{ "kind": "electd", "at_most": 0 }] } }),
+    ] {
+        assert_eq!(judged(&[], &fields), (3, "undecided".to_owned(), true), "{fields}");
+    }
+}
+
+#[test]
+fn an_entry_whose_state_holds_already_does_not_prevent_a_pass() {
+    let crash = json!({ "at_ms": 5, "do": "crash", "node": 1 });
+    for fields in [
+        json!({ "script": [crash, crash, { "at_ms": 6, "do": "heal" }] }),
+        json!({ "invariants": false, "expect": { "facts": [{ "kind": "elected" }] } }),
+    ] {
+        assert_eq!(judged(&[], &fields), (0, "ok".to_owned(), false), "{fields}");
+    }
+}
+
+#[test]
+fn the_json_of_a_failed_run_does_not_say_ok() {
+    let unmet = json!({ "expect": { "violated": ["election safety"] } });
+    assert_eq!(judged(&[], &unmet), (1, "unmet".to_owned(), false));
+    let stuck = "www/content/counterexamples/raft/mutant-no-random-timeout.json";
+    let stuck = std::fs::read_to_string(stuck).expect("it is there");
+    let (code, json, _) = synod(&["run", "--liveness", "--json", "-"], &stuck);
+    assert_eq!((code, json.contains("\"verdict\": \"violated\"")), (1, true));
+}
+
+#[test]
+fn a_violation_counts_although_a_part_is_left_out() {
+    let mut document = stale_read("x");
+    let script = document["script"].as_array_mut().expect("a list");
+    script.push(json!({ "at_ms": 9_000, "do": "heal" }));
+    assert_eq!(with(&["run"], &document).0, 1);
+    document["expect"] = json!({ "linearizable": false });
+    assert_eq!(with(&["run"], &document).0, 3);
+}
+
+#[test]
+fn liveness_is_undecided_until_its_checks_have_ended() {
+    let script = json!([{ "at_ms": 1_000, "do": "request", "op": { "get": "x" } }]);
+    let until = |ms: u32| judged(&["--liveness"], &json!({ "script": script, "until_ms": ms }));
+    assert_eq!(until(1_200), (3, "undecided".to_owned(), true));
+    assert_eq!(until(3_000), (0, "ok".to_owned(), false));
 }
 
 #[test]

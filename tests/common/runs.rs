@@ -37,7 +37,7 @@ pub fn converges(
 ) -> Report {
     let report = report(document);
     let first = report.violations.first().map(|violation| &violation.text);
-    assert_eq!(report.verdict, Verdict::Ok, "{first:?}\n{document}");
+    assert_ne!(report.verdict, Verdict::Violated, "{first:?}\n{document}");
     assert_eq!(apart(&report), None, "{document}");
     let mut add = |name: &str, count| *sums.entry(name.to_owned()).or_default() += count;
     report.milestones.iter().for_each(|fact| add(&fact.kind, 1));
@@ -58,7 +58,7 @@ pub fn outcome(document: &Value, since_ms: u64, count: usize) -> Checked<(Report
     let before = run.counts().sent;
     run.advance(scenario.until).map_err(|over| over.to_string())?;
     let report = scenario::report(run.as_ref());
-    if report.verdict != Verdict::Ok {
+    if report.verdict == Verdict::Violated {
         let first = report.violations.first().map(|found| found.text.clone());
         return Err(format!("{:?} is violated", first.or(report.blame)));
     }

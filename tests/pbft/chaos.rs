@@ -215,7 +215,7 @@ pub fn play(document: &Value) -> Result<Outcome, String> {
         few_messages(run)?;
     }
     let report = report(run);
-    if report.verdict != Verdict::Ok {
+    if report.verdict == Verdict::Violated {
         let first = report.violations.first().map(|violation| &violation.text);
         return Err(format!("{first:?} {:?}", report.blame));
     }

@@ -5,11 +5,11 @@ use super::files::{in_file, is_stream};
 use super::hunt::{output_path, save, size};
 use super::options::{self, flag};
 use super::outcome::Exit;
-use super::play::{self, LIVENESS_ADVICE, Liveness, describe_breach};
+use super::play::{self, LIVENESS_ADVICE, describe_breach};
 use super::text::{self, Text};
 use clap::{ArgMatches, Command};
 use std::path::Path;
-use synod::hunt::Breach;
+use synod::hunt::{Breach, Liveness, check_liveness};
 use synod::scenario::{Opened, Report, Scenario, report};
 
 pub fn command() -> Command {
@@ -69,12 +69,12 @@ fn first_breach(scenario: &Scenario, report: &Report, is_complete: bool) -> Resu
     if report.linearizable == Some(false) {
         return Ok(Breach::History);
     }
-    let undecided = match play::liveness(scenario, report).map_err(|error| error.to_string())? {
+    let undecided = match check_liveness(scenario).map_err(|error| error.to_string())? {
         Liveness::Violated(breach) => return Ok(breach),
-        _ if !is_complete => play::ended_early(),
-        _ if play::is_history_undecided(report) => "linearizability is undecided".to_owned(),
+        _ if !is_complete => format!("a part is left out. {}", play::ended_early()),
+        _ if !report.left_out.is_empty() => format!("a part is left out. {}", report.left_out[0]),
         Liveness::Undecided => format!("liveness is undecided. {LIVENESS_ADVICE}"),
         Liveness::Holds => return Err("this run violates nothing".to_owned()),
     };
-    Err(format!("no violation was found, but {undecided}"))
+    Err(format!("no violation was found, but {undecided}."))
 }

@@ -6,13 +6,12 @@ use std::borrow::Cow;
 use std::path::Path;
 use synod::base::NodeId;
 use synod::check::text_of;
-use synod::hunt::{Breach, lone_view_changers, try_out};
-use synod::scenario::{BUDGET, Opened, Report, Scenario, ScenarioError};
-use synod::sim::Action;
+use synod::hunt::{Breach, lone_view_changers};
+use synod::scenario::{BUDGET, Opened, Scenario};
 
 /// What to do if a run cannot decide liveness.
 pub const LIVENESS_ADVICE: &str = "End the script with a request after the last fault has ended, \
-    and give the cluster time to respond.";
+    and let the run go on for a few seconds";
 
 /// Reads a scenario: a file, standard input for `-`, or a ready scenario.
 pub fn load(file: &Path) -> Result<Opened, String> {
@@ -45,38 +44,9 @@ pub fn parse(file: &Path, json: &str) -> Result<Opened, String> {
     })
 }
 
-/// Whether the search for a linearization has reached its limit.
-pub fn is_history_undecided(report: &Report) -> bool {
-    report.model.is_some() && report.linearizable.is_none()
-}
-
 /// The message for a run that has reached the limit on events.
 pub fn ended_early() -> String {
-    format!("the run ended early: it has more than {BUDGET} events and messages")
-}
-
-/// Whether the cluster recovers for the last request of the script.
-pub enum Liveness {
-    Holds,
-    Violated(Breach),
-    Undecided,
-}
-
-/// Checks liveness as a hunt does. The last request must get a response before the run ends, and the cluster must
-/// come to rest.
-pub fn liveness(scenario: &Scenario, report: &Report) -> Result<Liveness, ScenarioError> {
-    let last = scenario.script.last().map(|entry| &entry.0);
-    let last_at = last.map_or(scenario.until, |entry| entry.at);
-    let breach = try_out(scenario, scenario.until.since(last_at), None)?.breach;
-    let has_response = last.is_some_and(|entry| {
-        matches!(entry.action, Action::Request { .. })
-            && report.history.iter().any(|op| op.call == entry.at && op.returned.is_some())
-    });
-    Ok(match breach {
-        Some(breach) if breach.is_liveness() => Liveness::Violated(breach),
-        _ if has_response => Liveness::Holds,
-        _ => Liveness::Undecided,
-    })
+    format!("The run ended early: it has more than {BUDGET} events and messages")
 }
 
 /// Notes on the nodes that have not recovered, although liveness holds.

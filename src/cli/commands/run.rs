@@ -4,14 +4,16 @@ use super::console::{eprint, eprint_line, print, print_document};
 use super::files::{self, Format, in_file, name_of};
 use super::options::{self, flag, path_of};
 use super::outcome::{Exit, Outcome};
-use super::play::{self, LIVENESS_ADVICE, Liveness};
+use super::play::{self, LIVENESS_ADVICE};
 use super::text::{self, Text};
 use super::{batch, junit};
 use anstyle::Style;
 use clap::{ArgMatches, Command};
+use std::collections::BTreeSet;
 use std::iter;
 use std::path::Path;
 use synod::base::counted;
+use synod::hunt::{Liveness, check_liveness};
 use synod::scenario::{Opened, Report, Scenario, TraceExport, Verdict};
 
 /// The maximum number of notes in the text output.
@@ -63,12 +65,32 @@ fn run_file(
         files::write(to, Format::Trace, &[file], &lines)?;
     }
     let mut report = if args.get_flag("json") { opened.report() } else { opened.brief_report() };
-    let liveness = args.get_flag("liveness").then(|| play::liveness(scenario, &report));
-    let liveness = liveness.transpose().map_err(|error| in_file(file, error))?;
-    if matches!(liveness, Some(Liveness::Holds)) {
-        report.notes.splice(..0, play::liveness_exceptions(scenario));
+    if !is_complete {
+        // The rest of the run might have met them.
+        report.unmet.clear();
+        if report.verdict == Verdict::Unmet {
+            report.verdict = Verdict::Undecided;
+        }
+        report.leave_out(play::ended_early());
     }
-    let Assessment { exit, verdict, problems } = assess(scenario, &report, is_complete, liveness);
+    let mut problems =
+        Vec::from_iter(report.unmet.iter().map(|it| format!("not as expected: {it}.")));
+    let mut is_expected = expects_violation(scenario);
+    if args.get_flag("liveness") {
+        match check_liveness(scenario).map_err(|error| in_file(file, error))? {
+            Liveness::Holds => drop(report.notes.splice(..0, play::liveness_exceptions(scenario))),
+            Liveness::Undecided => {
+                report.leave_out(format!("Liveness is undecided. {LIVENESS_ADVICE}"))
+            }
+            Liveness::Violated(breach) => {
+                let problem = format!("liveness: {}", play::describe_breach(&breach));
+                problems.insert(0, format!("{problem}."));
+                report.unmet.push(problem);
+                (report.verdict, is_expected) = (Verdict::Violated, false);
+            }
+        }
+    }
+    let (exit, verdict) = assess(&report, is_expected);
     let mut text = describe(&name_of(file), exit.style(), verdict, &report);
     if args.get_flag("json") {
         let json = serde_json::to_string_pretty(&report).map_err(|error| error.to_string())?;
@@ -78,64 +100,36 @@ fn run_file(
     } else {
         print(&text)?;
     }
-    for (style, problem) in &problems {
-        eprint(&Text::new().plain(prefix).styled(*style, problem).line(""));
+    for problem in &problems {
+        eprint(&Text::new().plain(prefix).styled(text::BAD, problem).line(""));
         text = text.line(problem);
     }
     // The summary of a failure names its first cause.
-    let cause = problems.iter().find(|(style, _)| *style == exit.style());
-    let summary = cause.map_or(verdict, |(_, problem)| problem);
-    Ok(Outcome::new(exit, summary, &text))
+    let cause = if exit == Exit::Undecided { report.left_out.first() } else { problems.first() };
+    Ok(Outcome::new(exit, cause.map_or(verdict, String::as_str), &text))
 }
 
-/// The result of a run, compared with the scenario's expectations.
-struct Assessment {
-    exit: Exit,
-    verdict: &'static str,
-    /// The messages for standard error.
-    problems: Vec<(Style, String)>,
-}
-
-fn assess(
-    scenario: &Scenario,
-    report: &Report,
-    is_complete: bool,
-    liveness: Option<Liveness>,
-) -> Assessment {
-    let expect = scenario.expect.as_ref();
-    let unmet = expect.map_or(Vec::new(), |it| it.unmet(report, scenario.clients.count));
-    let expects_violation = expect.is_some_and(|expect| {
+fn expects_violation(scenario: &Scenario) -> bool {
+    scenario.expect.as_ref().is_some_and(|expect| {
         let invariants = expect.violated.as_ref();
         invariants.is_some_and(|names| !names.is_empty()) || expect.linearizable == Some(false)
-    });
-    let is_violated = report.verdict == Verdict::Violated;
-    let mut problems: Vec<(Style, String)> =
-        unmet.iter().map(|unmet| (text::BAD, format!("not as expected: {unmet}."))).collect();
-    let exit = match &liveness {
-        Some(Liveness::Violated(breach)) => {
-            problems.push((text::BAD, format!("liveness: {}.", play::describe_breach(breach))));
-            return Assessment { exit: Exit::Violated, verdict: "violated", problems };
+    })
+}
+
+/// The exit code and the verdict in words. `is_expected` says that the scenario expects a violation.
+fn assess(report: &Report, is_expected: bool) -> (Exit, &'static str) {
+    match report.verdict {
+        Verdict::Ok => (Exit::Good, "nothing is violated"),
+        Verdict::Undecided => (Exit::Undecided, "undecided, with no violation found"),
+        Verdict::Unmet => (Exit::Violated, "not as expected, with no violation found"),
+        Verdict::Violated if !is_expected || !report.unmet.is_empty() => {
+            (Exit::Violated, "violated")
         }
-        _ if !is_complete => {
-            problems.push((text::WARNING, play::ended_early()));
-            if is_violated && !expects_violation { Exit::Violated } else { Exit::Undecided }
+        Verdict::Violated if report.left_out.is_empty() => {
+            (Exit::Good, "violated, as the scenario expects,")
         }
-        _ if is_violated && !expects_violation || !unmet.is_empty() => Exit::Violated,
-        Some(Liveness::Undecided) => {
-            problems.push((text::WARNING, format!("liveness is undecided. {LIVENESS_ADVICE}")));
-            Exit::Undecided
-        }
-        _ if !is_violated && play::is_history_undecided(report) => Exit::Undecided,
-        _ => Exit::Good,
-    };
-    let is_undecided = exit == Exit::Undecided || play::is_history_undecided(report);
-    let verdict = match is_violated {
-        false if is_undecided => "undecided, with no violation found",
-        false => "nothing is violated",
-        true if expects_violation && unmet.is_empty() => "violated, as the scenario expects,",
-        true => "violated",
-    };
-    Assessment { exit, verdict, problems }
+        Verdict::Violated => (Exit::Undecided, "undecided, with a violation found"),
+    }
 }
 
 /// The report as text.
@@ -150,9 +144,12 @@ fn describe(name: &str, style: Style, verdict: &str, report: &Report) -> Text {
     lines.chain(notes(report)).fold(headline, |text, line| text.plain("  ").line(&line))
 }
 
-/// The first notes of a report, and the number of the others.
+/// The first notes of a report, and the number of the others. What is left out comes first, because it decides the verdict.
 fn notes(report: &Report) -> Vec<String> {
-    let shown = report.notes.iter().take(NOTES_MAX).map(|note| format!("{note}."));
+    let left_out = BTreeSet::from_iter(&report.left_out);
+    let others = report.notes.iter().filter(|note| !left_out.contains(note));
+    let first = report.left_out.iter().map(|note| format!("Left out: {note}."));
+    let shown = first.chain(others.map(|note| format!("{note}."))).take(NOTES_MAX);
     let more = report.notes.len().saturating_sub(NOTES_MAX);
     let rest = (more > 0).then(|| format!("--json lists {}.", counted(more, "more note")));
     shown.chain(rest).collect()

@@ -120,7 +120,7 @@ impl Monitor<Kv> for Invariants {
         self.counts.to_vec()
     }
 
-    fn unchecked(&self) -> Vec<String> {
+    fn exemptions(&self) -> Vec<String> {
         let mut notes = Vec::new();
         if self.unchecked_reads > 0 {
             notes.push(format!(
@@ -129,14 +129,17 @@ impl Monitor<Kv> for Invariants {
                 self.unchecked_reads
             ));
         }
+        notes
+    }
+
+    fn unchecked(&self) -> Vec<String> {
         let forged = self.keys.iter().filter(|(_, record)| record.forged);
-        notes.extend(forged.map(|(key, _)| {
+        Vec::from_iter(forged.map(|(key, _)| {
             format!(
                 "The checks of the key {key} ended early: the script gave a context with writes \
                  that did not exist"
             )
-        }));
-        notes
+        }))
     }
 
     fn weight(&self) -> usize {

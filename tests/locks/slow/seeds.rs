@@ -130,7 +130,7 @@ fn no_invariant_is_violated_under_faults() {
         let document = scenario(seed);
         let report = report(&document);
         let first = report.violations.first().map(|violation| &violation.text);
-        assert_eq!(report.verdict, Verdict::Ok, "{first:?}\n{document}");
+        assert_ne!(report.verdict, Verdict::Violated, "{first:?}\n{document}");
         for fact in &report.milestones {
             *kinds.entry(fact.kind.clone()).or_default() += 1;
             granted += u64::from(fact.kind == "granted");

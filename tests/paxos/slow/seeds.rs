@@ -15,7 +15,7 @@ fn sound(document: &Value) -> Report {
     let scenario = Scenario::read(document.clone()).unwrap_or_else(|error| panic!("{error}"));
     let report = run(&scenario, BUDGET).unwrap_or_else(|error| panic!("{error}\n{document}"));
     let first = report.violations.first().map(|violation| &violation.text);
-    assert_eq!(report.verdict, Verdict::Ok, "{first:?} {:?}\n{document}", report.blame);
+    assert_ne!(report.verdict, Verdict::Violated, "{first:?} {:?}\n{document}", report.blame);
     report
 }
 

@@ -34,7 +34,7 @@ export class Findings {
   waiting = [];
   /** Notes from the last check about anything that the run skipped or could not check. @type {string[]} */
   notes = [];
-  /** Those of them that are about the clients' history. @type {string[]} */
+  /** Those of them that name a check which could not be made. @type {string[]} */
   checkNotes = [];
   /** The linearizability violation, if the check found one. @type {Violation | null} */
   historyViolation = null;

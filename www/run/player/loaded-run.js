@@ -100,6 +100,9 @@ export class LoadedRun {
   get waiting() {
     return this.findings.waiting;
   }
+  get unchecked() {
+    return this.findings.checkNotes;
+  }
   get notes() {
     return this.findings.notes;
   }

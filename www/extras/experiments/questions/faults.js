@@ -104,20 +104,22 @@ export const faults = {
   },
   figures(run) {
     /** @type {import("../../../types.js").Report} */
-    const { violations, linearizable, history } = run.report();
+    const { violations, model, linearizable, history } = run.report();
     const stopped = !history.some(({ return_ms, error }) => !error && (return_ms ?? 0) > LATE_MS);
     // More than f faulty replicas weaken PBFT's certificates even if they tell no lie. That alone contradicts no decision.
     const weak = violations.filter(({ invariant }) => invariant === "certificate validity");
     return {
       violated: Number(violations.length > weak.length || linearizable === false),
       weakened: Number(weak.length > 0),
+      undecided: Number(model !== null && linearizable === null),
       stopped: Number(stopped),
       ...decisionCosts(run, history, 0),
     };
   },
-  verdict({ violated, weakened, stopped }, settings, protocol, count) {
+  verdict({ violated, weakened, undecided, stopped }, settings, protocol, count) {
     if (violated) return { mark: "✗", words: "unsafe", tone: "bad" };
     if (weakened || !isSafetyGuaranteed(settings, protocol, count)) return UNPROVEN;
+    if (undecided) return { mark: "?", words: "undecided", tone: "warn" };
     if (stopped) return { mark: "–", words: "safe, no progress", tone: "warn" };
     return { mark: "✓", words: "safe, with progress", tone: "good" };
   },

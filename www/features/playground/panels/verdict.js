@@ -33,7 +33,8 @@ export function drawVerdict(run) {
   const watched = scenario.invariants !== false;
   const names = watched ? (view.claims?.(info.invariants, scenario.options ?? {}) ?? info.invariants) : [];
   const promise = watched ? view.play?.story?.promise?.(scenario.options ?? {}) : undefined;
-  return html`${heldWords(player.linear ? [...names, "linearizability"] : names, promise)}
+  const held = heldWords(player.linear ? [...names, "linearizability"] : names, promise);
+  return html`${player.unchecked.length > 0 ? undecidedWords(player.unchecked) : held}
   ${
     waits.ms >= LONG_WAIT_MS
       ? html`<b>${unansweredWords(player, waits)}</b> ${run.doom.isSilent ? drawFate(run) : nothing}`
@@ -76,6 +77,13 @@ const heldWords = (held, promise) =>
         <summary>● ${promise ?? `${guaranteeWords(held)} so far`}</summary>
         ${capital(held.join(", "))}
       </details>`;
+
+/** @param {string[]} unchecked the checks that could not be made */
+const undecidedWords = (unchecked) =>
+  html`<details class="undecided">
+    <summary>? Undecided, with no violation found</summary>
+    ${unchecked.slice(0, NOTES_SHOWN).join(". ")}.
+  </details>`;
 
 /** When the violation became unavoidable, where that was asked for. @param {RunPage} run */
 function drawFate(run) {
