@@ -118,9 +118,12 @@ fn a_folder_is_judged_with_the_settings_of_its_test() {
 #[test]
 fn a_final_poll_is_found_at_the_end_of_a_long_log() {
     let edn = "{:process 0, :type :invoke, :f :poll, :value [[:poll]]}\n";
-    let edn = edn.to_owned() + &edn.replace(":invoke", ":ok");
+    let sent = "{:process 0, :type :invoke, :f :send, :value [[:send \"k\" 7]]}\n\
+        {:process 0, :type :ok, :f :send, :value [[:send \"k\" [0 7]]]}\n";
+    let edn = sent.to_owned() + edn + &edn.replace(":invoke", ":ok");
     let log = "a line of a long log\n".repeat(60_000)
-        + "0 :invoke :poll [[:poll]]\n0 :ok :poll [[:poll {}]]\n";
+        + "0 :invoke :send [[:send \"k\" 7]]\n0 :ok :send [[:send \"k\" [0 7]]]\n"
+        + "0 :invoke :poll [[:poll]]\n0 :ok :poll [[:poll {\"k\" [[0 7]]}]]\n";
     assert_eq!(check(&[("t/history.edn", &edn), ("t/jepsen.log", &log)], "t", &[]).0, 0);
     assert_eq!(check(&[("t/history.edn", &edn)], "t", &[]).0, 3);
 }

@@ -30,6 +30,7 @@ pub fn verdict(judgement: &Judgement) -> &str {
     }
     let is_tested = judgement.sessions.iter().flatten().all(|each| each.held > 0);
     match (judgement.verdict, &*judgement.model) {
+        (Answer::No, "workload") => "not valid",
         _ if judgement.operations.is_empty() => "not judged: it has no operations of clients",
         (_, "nothing_promised") => "not judged: this system promises no single copy",
         (Answer::Unknown, _) if is_not_judged(judgement) => "not judged",
@@ -39,7 +40,6 @@ pub fn verdict(judgement: &Judgement) -> &str {
         (Answer::Yes, "eventual_counter" | "eventual_set") => "eventually consistent",
         (Answer::No, "eventual_counter" | "eventual_set") => "not eventually consistent",
         (Answer::Yes, "workload") => "valid",
-        (Answer::No, "workload") => "not valid",
         (Answer::Yes, "echo") => "every echo is right",
         (Answer::No, "echo") => "an echo is wrong",
         (Answer::Yes, "siblings") if is_tested => "all session guarantees held",

@@ -102,6 +102,7 @@ const STALE = edn(["txn", "[[:w 1 2]]"], ["txn", "[[:r 1 nil]]"]);
 const SEND = ["send", '[[:send "k" 7]]', '[[:send "k" [0 7]]]'];
 const POLL = ["poll", "[[:poll]]", '[[:poll {"k" [[0 7]]}]]'];
 const G_SET = log("-w g-set --bin a.rb");
+const stored = (valid) => `{:synod {:valid? ${valid}, :reason "Two leaders."},\n :valid? ${valid}}`;
 const SET_RESULTS = "{:net {:all {:msg-count 4}}, :workload {:stable-count 1}}";
 
 for (const [what, name, files, verdict] of [
@@ -175,6 +176,18 @@ for (const [what, name, files, verdict] of [
     { "history.edn": STALE, "jepsen.log": log("--consistency-models read-atomic") },
     "refused",
   ],
+  [
+    "its run of `synod test` broke a rule of Raft",
+    "t",
+    { "history.edn": edn(SEND, POLL), "results.edn": stored("false") },
+    "no workload",
+  ],
+  [
+    "its run of `synod test` had no verdict",
+    "t",
+    { "history.edn": edn(SEND, POLL), "results.edn": stored(":unknown") },
+    "unknown workload",
+  ],
   ["it has no history", "t", { "results.edn": "{}" }, "refused"],
 ])
   test(`a folder gets one verdict if ${what}`, async () =>
@@ -220,6 +233,8 @@ test("the page names a workload, and the failure of its test", async () => {
   const unavailable = await byPage(write("t", files));
   assert.equal(headline(unavailable), "Not valid");
   assert.match(summary(unavailable), /succeed/);
+  const failed = await byPage(write("t", { "history.edn": "", "results.edn": stored("false") }));
+  assert.deepEqual([headline(failed), summary(failed)], ["Not valid", "The test failed: Two leaders."]);
 });
 
 test("the package refuses files that are neither bytes nor text", () => {

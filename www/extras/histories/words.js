@@ -92,7 +92,7 @@ function whyNotJudged({ notes }) {
 /** @param {Judgement} judgement */
 export function headline(judgement) {
   const { verdict, linearizable, sessions, operations, model } = judgement;
-  if (operations.length === 0 && !judgement.transactions) return "No operations";
+  if (operations.length === 0 && !judgement.transactions && verdict !== "no") return "No operations";
   if (model === NOTHING_PROMISED) return "No single copy is promised";
   if (verdict === "unknown" && !sessions) return whyNotJudged(judgement) ? "Not judged" : "Undecided";
   const promise = OTHER_GUARANTEES[model];

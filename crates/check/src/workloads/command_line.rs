@@ -32,7 +32,6 @@ impl Test {
         let share = |share: &str| if share == "total" { Some(1.0) } else { share.parse().ok() };
         let has_transactions = workload.functions() == ["txn"];
         Some(Test {
-            workload,
             nodes,
             concurrency: factor.saturating_mul(number.parse().unwrap_or(0)),
             availability: flags.last(&["--availability"]).and_then(share),
@@ -40,8 +39,10 @@ impl Test {
                 .ok()
                 .filter(|_| has_transactions)
                 .unwrap_or_default(),
+            latency_ms: flags.last(&["--latency"]).and_then(|ms| ms.parse().ok()).unwrap_or(0),
             strict: flags.0.contains(&"--strict"),
             is_by_synod: flags.0.starts_with(&["synod", "test"]),
+            ..Test::new(workload)
         })
     }
 }

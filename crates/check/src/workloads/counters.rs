@@ -2,6 +2,7 @@
 
 use super::history::{History, Operation};
 use super::problem::{Findings, Problem};
+use super::settling::if_settled;
 use super::stats::failed_final_read;
 use super::test::Workload;
 use super::values::{brief, edn, list, list_or_nil, vector};
@@ -38,9 +39,8 @@ pub(super) fn check(history: &History<'_>, options: &CheckOptions<'_>) -> Findin
             history.node(read),
             brief(&read.reply)
         );
-        Problem::failure("wrong-sum", PROMISE, text)
-            .shown_by([read])
-            .one_of(wrong.len(), "wrong final reads")
+        let problem = Problem::failure("wrong-sum", PROMISE, text).shown_by([read]);
+        if_settled(history, read, problem.one_of(wrong.len(), "wrong final reads"))
     });
     let at_the_end = wrong_sum.or_else(|| disagreement(history, &reads));
     let on_the_way = impossible_read(history, &adds).or_else(|| decrease(history));
@@ -68,14 +68,9 @@ fn disagreement(history: &History<'_>, final_reads: &[&Operation]) -> Option<Pro
     let pair = final_reads.windows(2).find(|pair| pair[0].reply != pair[1].reply)?;
     let [one, other] = [pair[0], pair[1]].map(|it| format!("{} on {}", it.reply, history.node(it)));
     let text = format!("The final reads returned {one}, but {other}.");
-    Some(
-        Problem::warning(
-            "final-reads-differ",
-            "In the end, all nodes must return the same sum.",
-            text,
-        )
-        .shown_by(pair.iter().copied()),
-    )
+    let promise = "In the end, all nodes must return the same sum.";
+    let problem = Problem::unnoticed("final-reads-differ", promise, text);
+    Some(if_settled(history, pair[0], problem.shown_by(pair.iter().copied())))
 }
 
 /// A read may be stale, but it can count only additions that have begun.
@@ -98,7 +93,7 @@ fn impossible_read(history: &History<'_>, adds: &[&Operation]) -> Option<Problem
         brief(&read.reply)
     );
     Some(
-        Problem::warning(
+        Problem::unnoticed(
             "impossible-read",
             "Every read must return the sum of some of the additions so far.",
             text,
@@ -125,7 +120,7 @@ fn decrease(history: &History<'_>) -> Option<Problem> {
         earlier.end
     );
     Some(
-        Problem::warning("counter-decreased", "A grow-only counter must never go down.", text)
+        Problem::unnoticed("counter-decreased", "A grow-only counter must never go down.", text)
             .shown_by([earlier, read]),
     )
 }

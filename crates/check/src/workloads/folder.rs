@@ -1,9 +1,10 @@
 //! Judges the folder of a Jepsen or Maelstrom test. The caller only fetches the files.
 
 use super::command_line::consistency_in_log;
+use super::ending::Ending;
 use super::file::leaves_choice;
 use super::kafka::recorded;
-use super::stored::{examine_test, judge_kafka};
+use super::stored::{examine_test, judge_kafka, with_ending};
 use super::test::{Test, Workload};
 use crate::model::kind::Kind;
 use crate::read::encoding::text_at_start;
@@ -14,6 +15,7 @@ use crate::read::overrides::Overrides;
 use crate::report::examination::Examination;
 use crate::report::judge::{CheckOptions, Extras, judge_history};
 use crate::report::judgement::Judgement;
+use crate::transactions::Consistency;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use synod_types::InvalidValue;
@@ -25,7 +27,7 @@ const HISTORIES: &[&str] = match cfg!(feature = "gzip") {
     false => &["history.edn", "history.txt", LOG],
 };
 const LOG: &str = "jepsen.log";
-const RESULTS: &str = "results.edn";
+pub(super) const RESULTS: &str = "results.edn";
 
 /// Where the files may be: in the folder itself, or in its link to the newest test.
 const PLACES: [&str; 2] = ["", "latest/"];
@@ -131,7 +133,8 @@ impl<'a> Folder<'a> {
 }
 
 /// Judges the history in the folder of a test, with the workload and the settings that the folder's name and files show.
-/// A model, an initial value or an isolation level in the options replaces those.
+/// A model, an initial value or an isolation level in the options replaces those. A run of `synod test` that has not passed
+/// does not pass here either.
 ///
 /// ```
 /// use synod_check::workloads::{Folder, judge_folder};
@@ -190,23 +193,34 @@ pub fn examine_folder(
     let needs_levels = !extras.consistency.names_levels();
     let tested = logged.as_ref().map_or(levels.clone().unwrap_or_default(), |it| it.consistency);
     extras.consistency = extras.consistency.or_levels_of(tested);
-    let test = logged.or(workload.map(Test::new));
+    let mut test = logged.or(workload.map(Test::new));
     extras.workload = extras.workload.or(test.as_ref().and_then(|it| model_of(it.workload)));
     // Maelstrom's registers start empty.
     extras.may_have_initial |= test.is_none() && !is_maelstrom && !is_bare && !has_initial;
 
-    let mut examination = match test.filter(|_| takes_test) {
+    // Transactions that failed at the level of their test may pass at the level that the caller asks for.
+    let has_other_level = extras.consistency != Consistency::default().or_levels_of(tested)
+        && results.contains(":anomaly-types")
+        && !log.contains(" --raft ");
+    let ending = Ending::read(&results, test.as_ref().is_some_and(|it| it.is_by_synod));
+    test.iter_mut().for_each(|test| test.learn_from(ending.as_ref()));
+    let ending = ending.filter(|_| !has_other_level).map(|ending| (ending, bytes.clone()));
+
+    let mut examination = match test.as_ref().filter(|_| takes_test) {
         Some(test) if test.workload == Workload::Kafka => {
             let others =
                 HISTORIES.iter().filter_map(|name| folder.files.get(&format!("{place}{name}")));
             let others: Vec<&[u8]> = others.map(|bytes| &**bytes).collect();
-            judge_kafka(bytes, &others, &test, options, extras, on_progress)
+            judge_kafka(bytes, &others, test, options, extras, on_progress)
         }
-        Some(test) => examine_test(bytes, &test, options, extras, on_progress),
+        Some(test) => examine_test(bytes, test, options, extras, on_progress),
         None => judge_history(bytes, options, extras, on_progress),
     }?;
+    if let Some((ending, bytes)) = ending {
+        examination = with_ending(examination, ending, &bytes, test);
+    }
     let judgement = &mut examination.judgement;
-    judgement.notes.extend(inferred.map(note_inferred).into_iter().chain(note_ending(&results)));
+    judgement.notes.extend(inferred.map(note_inferred));
     judgement.notes.sort_by_key(|note| note.kind);
     match levels {
         Err(invalid) if needs_levels && judgement.transactions.is_some() => {
@@ -234,24 +248,6 @@ fn infer_workload(bytes: &[u8]) -> Option<Workload> {
         }
         _ => None,
     }
-}
-
-/// What `synod test` has written into `results.edn` about a failure that no history shows.
-fn note_ending(results: &str) -> Option<Note> {
-    let entry = |name| results.lines().find_map(|line| line.strip_prefix(name)?.strip_suffix(','));
-    let Some(error) = entry(" :error ") else {
-        return entry(" :challenge ").filter(|it| it.ends_with(":valid? false}")).map(|_| {
-            Note::unchecked(
-                "The test failed on a limit of its challenge. This verdict ignores that.",
-            )
-        });
-    };
-    let error: String = serde_json::from_str(error).ok()?;
-    let verb =
-        if results.trim_end().ends_with(":valid? false}") { "failed" } else { "ended early" };
-    Some(Note::unchecked(format!(
-        "The test {verb}: {error} This verdict covers only the history until then."
-    )))
 }
 
 fn note_inferred(workload: Workload) -> Note {

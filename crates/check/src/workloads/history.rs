@@ -29,7 +29,7 @@ pub(super) struct Point {
     pub line: usize,
     pub time_ns: u64,
     /// Without a time, the line names the event.
-    has_time: bool,
+    pub has_time: bool,
 }
 
 impl Point {
@@ -65,7 +65,7 @@ pub(super) struct Operation {
     pub offsets: Value,
     pub is_final: bool,
     /// Since when there had been no fault at the call. `None` during a fault.
-    healthy_since_ns: Option<u64>,
+    pub healthy_since_ns: Option<u64>,
     /// How much of the test had passed without a fault, at the call and at the end.
     pub fault_free_ns: Range<u64>,
 }
@@ -188,13 +188,18 @@ struct Builder {
 
 impl Builder {
     fn add_all(&mut self, text: &str, test: &Test) -> Result<(), InvalidValue> {
-        // The other workloads have a general model for the forms without times.
-        if test.workload == Workload::Kafka
-            && !has_edn_maps(text)
+        if !has_edn_maps(text)
             && let (events, error) = unpaired::events(text)
             && (error.is_some() || !events.is_empty())
         {
-            events.into_iter().try_for_each(|(line, event)| self.add(event, line, test))?;
+            for (line, mut event) in events {
+                // A line of text has its error as unread EDN.
+                let unread = event[":error"].as_str().filter(|it| it.starts_with(['[', '"']));
+                if let Some(error) = unread.and_then(|it| Reader::new(it, line).value(0).ok()) {
+                    event[":error"] = error;
+                }
+                self.add(event, line, test)?;
+            }
             return error.map_or(Ok(()), |bad| Err(bad.into()));
         }
         let mut reader = Reader::new(text, 1);

@@ -27,7 +27,13 @@ enum Refusals {
 
 pub(super) fn check(history: &History<'_>, options: &CheckOptions<'_>) -> Findings {
     let mut found = Findings::default();
-    let search = Search::run(history, Refusals::Ignored, options);
+    let mut search = Search::run(history, Refusals::Ignored, options);
+    let mut problem = search.violation(Problem::failure, "not-linearizable");
+    if problem.is_none() {
+        search = Search::run(history, Refusals::Checked, options);
+        problem =
+            search.violation(Problem::unnoticed, "wrong-refusal").or_else(|| search.undecided());
+    }
     let key = |part: &PartVerdict<_>| edn(&search.operations[part.places[0]].request[0]);
     let result = |part: &PartVerdict<_>| match part.finding {
         Finding::Ordered(_) => "{:valid? true}",
@@ -37,12 +43,7 @@ pub(super) fn check(history: &History<'_>, options: &CheckOptions<'_>) -> Findin
     let broken = search.parts.iter().filter(|part| matches!(part.finding, Finding::Broken(_)));
     found.figure("results", map(search.parts.iter().map(|part| (key(part), result(part)))));
     found.figure("failures", vector(broken.map(key)));
-    let problem =
-        search.violation(Problem::failure, "not-linearizable").or_else(|| search.undecided());
-    found.problems.extend(problem.or_else(|| {
-        Search::run(history, Refusals::Checked, options)
-            .violation(Problem::warning, "wrong-refusal")
-    }));
+    found.problems.extend(problem);
     found
 }
 

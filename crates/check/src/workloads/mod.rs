@@ -1,7 +1,7 @@
 //! Judges the history of a test with one of Maelstrom's workloads.
 //!
-//! The verdict and the figures are Maelstrom's. A fault that Maelstrom does not notice gives a warning, or a failure if the
-//! test is [strict](Test::strict).
+//! The figures are Maelstrom's. The verdict is stricter: each answer that the workload's description forbids fails the test,
+//! also if Maelstrom does not look for it. Other faults give a warning, or a failure if the test is [strict](Test::strict).
 //!
 //! ```
 //! use synod_check::workloads::{Test, Workload, analyse};
@@ -19,6 +19,7 @@
 mod command_line;
 mod counters;
 mod echo;
+mod ending;
 pub(crate) mod file;
 mod folder;
 mod history;
@@ -26,6 +27,7 @@ mod kafka;
 mod lin_kv;
 mod problem;
 mod sets;
+mod settling;
 mod stalls;
 mod stats;
 mod stored;
@@ -54,6 +56,8 @@ use synod_types::words::joined;
 pub struct Analysis {
     /// The verdict.
     pub valid: Answer,
+    /// The verdict by Maelstrom's rules.
+    pub maelstrom: Answer,
     /// One problem of each kind, the most important first.
     pub problems: Vec<Problem>,
     /// The number of operations that began.
@@ -89,9 +93,12 @@ fn analyse_history(
         Workload::TxnListAppend | Workload::TxnRwRegister => txn::check(history, options)?,
         Workload::Kafka => kafka::check(history),
     };
-    workload.problems.extend(stats::nothing_tested(history));
+    if let Some(nothing) = stats::nothing_tested(history) {
+        workload.problems.insert(0, nothing);
+    }
+    workload.problems.extend(stats::malformed_reply(history));
     workload.problems.extend(stalls::check(history));
-    // Maelstrom's own failures stay first in a strict test.
+    // Wrong answers stay before the warnings in a strict test.
     workload.problems.sort_by_key(|problem| problem.severity);
     for problem in &mut workload.problems {
         if history.test.strict && problem.severity == Severity::Warning {
@@ -104,9 +111,11 @@ fn analyse_history(
         ",\n ",
     );
     let mut problems = [workload.problems, stats.problems, availability.problems].concat();
+    problems.retain(|problem| history.test.expects_progress || !problem.is_about_progress());
     problems.sort_by_key(|problem| problem.severity);
     Ok(Analysis {
-        valid: problem::verdict(&problems),
+        valid: Problem::verdict_of(&problems),
+        maelstrom: problem::verdict_of_maelstrom(&problems),
         problems,
         operations: history.operations.len(),
         stable_latencies: workload.stable_latencies,

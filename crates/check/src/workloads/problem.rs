@@ -13,7 +13,7 @@ pub enum Severity {
     Failure,
     /// The test has no verdict.
     Unknown,
-    /// Maelstrom does not notice this fault. It does not change the verdict.
+    /// The workload does not forbid this. It does not change the verdict.
     Warning,
 }
 
@@ -25,6 +25,8 @@ pub struct Problem {
     pub kind: String,
     /// What it means for the verdict.
     pub severity: Severity,
+    /// Maelstrom's verdict on a run that has only this problem.
+    pub maelstrom: Answer,
     /// What was promised, in one sentence.
     pub promise: String,
     /// What happened, and where.
@@ -43,7 +45,33 @@ pub struct Problem {
     pub cycle: Vec<(usize, String, String)>,
 }
 
+impl Severity {
+    fn verdict(self) -> Answer {
+        match self {
+            Severity::Failure => Answer::No,
+            Severity::Unknown => Answer::Unknown,
+            Severity::Warning => Answer::Yes,
+        }
+    }
+}
+
 impl Problem {
+    /// Whether it says only that the run gave the checker nothing to judge.
+    pub fn is_vacuous(&self) -> bool {
+        ["no-requests", "nothing-stable", "nothing-tested"].contains(&&*self.kind)
+    }
+
+    /// Whether it says only that too few requests succeeded.
+    pub fn is_about_progress(&self) -> bool {
+        const KINDS: [&str; 4] = ["availability", "no-echo", "not-replicated", "stalled"];
+        self.kind.starts_with("never-ok-") || KINDS.contains(&&*self.kind)
+    }
+
+    /// The verdict on a run with these problems.
+    pub fn verdict_of(problems: &[Problem]) -> Answer {
+        problems.iter().map(|it| it.severity).min().map_or(Answer::Yes, Severity::verdict)
+    }
+
     pub(super) fn new(severity: Severity, kind: &str, promise: &str, text: String) -> Problem {
         // The name of a node keeps its case.
         let text = text.strip_prefix("the ").map_or(text.clone(), |rest| format!("The {rest}"));
@@ -51,6 +79,7 @@ impl Problem {
         Problem {
             kind,
             severity,
+            maelstrom: severity.verdict(),
             promise,
             text,
             details: Vec::new(),
@@ -64,6 +93,15 @@ impl Problem {
 
     pub(super) fn failure(kind: &str, promise: &str, text: String) -> Problem {
         Problem::new(Severity::Failure, kind, promise, text)
+    }
+
+    /// A failure that Maelstrom does not look for.
+    pub(super) fn unnoticed(kind: &str, promise: &str, text: String) -> Problem {
+        Problem::failure(kind, promise, text).passed_by_maelstrom()
+    }
+
+    pub(super) fn passed_by_maelstrom(self) -> Problem {
+        Problem { maelstrom: Answer::Yes, ..self }
     }
 
     pub(super) fn warning(kind: &str, promise: &str, text: String) -> Problem {
@@ -106,12 +144,9 @@ impl Problem {
     }
 }
 
-pub(super) fn verdict(problems: &[Problem]) -> Answer {
-    match problems.iter().map(|problem| problem.severity).min() {
-        Some(Severity::Failure) => Answer::No,
-        Some(Severity::Unknown) => Answer::Unknown,
-        Some(Severity::Warning) | None => Answer::Yes,
-    }
+pub(super) fn verdict_of_maelstrom(problems: &[Problem]) -> Answer {
+    let has = |answer: &Answer| problems.iter().any(|it| it.maelstrom == *answer);
+    [Answer::No, Answer::Unknown].into_iter().find(has).unwrap_or(Answer::Yes)
 }
 
 /// The result of one checker.
@@ -130,7 +165,7 @@ impl Findings {
 
     /// This checker's entry in `results.edn`.
     pub(super) fn edn(&self, name: &str) -> String {
-        let valid = match verdict(&self.problems) {
+        let valid = match Problem::verdict_of(&self.problems) {
             Answer::Yes => ":valid? true",
             Answer::No => ":valid? false",
             Answer::Unknown => ":valid? :unknown",

@@ -2,6 +2,7 @@
 
 use super::history::{History, MILLISECOND, Operation};
 use super::problem::{Findings, Problem};
+use super::settling::if_settled;
 use super::stats::failed_final_read;
 use super::values::{Item, brief, elements, list, map};
 use crate::read::record::Status;
@@ -54,7 +55,11 @@ impl<'a> Checker<'a> {
             if operation.function != "read" {
                 let since = if operation.is_ok() { returned } else { Micros::NEVER };
                 additions.push((Item::of(&operation.request), Known { since, place }));
-                adds.entry(Item::of(&operation.request)).or_insert(operation);
+                let add = adds.entry(Item::of(&operation.request)).or_insert(operation);
+                // A client may try a refused value again.
+                if add.status == Status::Fail {
+                    *add = operation;
+                }
             } else if operation.is_ok() {
                 reads.push(SetRead { place, called, returned, elements: &replies[place] });
             }
@@ -132,10 +137,9 @@ impl<'a> Checker<'a> {
         let lost = self.set.with_fate(Fate::Lost);
         let (value, _) = lost.first()?;
         let lacking = self.lacking(value, &self.last_reads());
-        Some(
-            self.explain(Problem::failure, "lost", value, &lacking)
-                .one_of(lost.len(), "lost values"),
-        )
+        let problem = self.explain(Problem::failure, "lost", value, &lacking);
+        let last = self.operation(self.set.reads.last()?);
+        Some(if_settled(self.history, last, problem.one_of(lost.len(), "lost values")))
     }
 
     /// Maelstrom looks only at the very last read.
@@ -146,10 +150,10 @@ impl<'a> Checker<'a> {
         let all = self.set.added.keys().map(|value| (value, self.lacking(value, &reads)));
         let mut missing = all.filter(|(_, lacking)| !lacking.is_empty());
         let (value, lacking) = missing.next()?;
-        Some(
-            self.explain(Problem::warning, "missing-on-node", value, &lacking)
-                .one_of(1 + missing.count(), "values that some node lacks"),
-        )
+        let problem = self
+            .explain(Problem::unnoticed, "missing-on-node", value, &lacking)
+            .one_of(1 + missing.count(), "values that some node lacks");
+        Some(if_settled(self.history, lacking[0], problem))
     }
 
     /// The last read of each node.
@@ -221,7 +225,7 @@ impl<'a> Checker<'a> {
             };
             let text =
                 format!("{} returned {}, but {reason}.", self.history.name(read), brief(value));
-            let problem = Problem::warning(
+            let problem = Problem::unnoticed(
                 "invented-value",
                 "A read must return only values that clients have added.",
                 text,

@@ -2,6 +2,7 @@
 
 use super::history::{History, Operation};
 use super::problem::{Findings, Problem};
+use super::test::Workload;
 use crate::read::record::Status;
 use synod_types::words::{counted, joined};
 
@@ -86,10 +87,38 @@ pub(super) fn failed_final_read(history: &History<'_>) -> Option<Problem> {
     Some(problem.shown_by([first]).one_of(failed.len(), "such reads"))
 }
 
+/// A run in which no program could have given a wrong answer has no verdict.
 pub(super) fn nothing_tested(history: &History<'_>) -> Option<Problem> {
-    let text = "No client sent a request, so nothing was tested.".to_owned();
-    history
-        .operations
-        .is_empty()
-        .then(|| Problem::warning("no-requests", "A test needs at least one request.", text))
+    let successes = |function| history.ok(function).count();
+    let has_success = history.operations.iter().any(Operation::is_ok);
+    let (kind, reason) = match history.test.workload {
+        _ if history.operations.is_empty() => ("no-requests", "No client sent a request"),
+        _ if !has_success => ("nothing-tested", "No request succeeded"),
+        Workload::UniqueIds if successes("generate") < 2 => {
+            ("nothing-tested", "The clients got only one id")
+        }
+        Workload::GCounter | Workload::PnCounter if successes("add") == 0 => {
+            ("nothing-tested", "No addition was acknowledged")
+        }
+        Workload::LinKv if successes("read") + successes("cas") == 0 => {
+            ("nothing-tested", "No read or cas succeeded")
+        }
+        Workload::Kafka if successes("send") == 0 => ("nothing-tested", "No send was acknowledged"),
+        _ => return None,
+    };
+    let text = format!("{reason}, so there is nothing to judge.");
+    let promise = "A test needs enough requests to show a wrong answer.";
+    Some(Problem::unknown(kind, promise, text).passed_by_maelstrom())
+}
+
+/// The client of `synod test` cannot use a reply of the wrong form. It records an unknown outcome, with this error.
+pub(super) fn malformed_reply(history: &History<'_>) -> Option<Problem> {
+    const ERROR: &str = "indeterminate: The reply to ";
+    let is_malformed = |it: &&Operation| it.error.as_str().is_some_and(|it| it.starts_with(ERROR));
+    let mut all = history.operations.iter().filter(is_malformed);
+    let first = all.next()?;
+    let text = format!("{} {}.", history.name(first), first.failure());
+    let promise = "A reply must have the type and the keys that its workload names.";
+    let problem = Problem::unnoticed("malformed-reply", promise, text).shown_by([first]);
+    Some(problem.one_of(1 + all.count(), "such replies"))
 }

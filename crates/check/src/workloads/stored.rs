@@ -1,8 +1,10 @@
 //! Judges the history in the folder of a finished test, for `synod check`.
 
+use super::ending::Ending;
 use super::history::{History, Operation};
 use super::kafka::recorded::{fill_polls, lacks_messages};
 use super::problem::{Problem, Severity};
+use super::settling::UNSETTLED;
 use super::test::{Test, Workload};
 use super::values::{brief, edn};
 use super::{Analysis, analyse_history};
@@ -17,13 +19,9 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use synod_types::InvalidValue;
 
-/// The problems of a larger history are not worth a second reading if they can only become notes.
-const BYTES_MAX_FOR_NOTES: usize = 32 << 20;
-
-/// Like [`judge_file_with_progress`](crate::judge_file_with_progress), and adds the problems that [`analyse`](super::analyse) finds as notes.
+/// Like [`judge_file_with_progress`](crate::judge_file_with_progress), and also applies the rules of [`analyse`](super::analyse).
 ///
-/// The test's own verdict applies if the history has no general model, or if a run of `synod test` failed for another reason
-/// than its model. The judgement then has the model `workload`.
+/// If those find more than the history's model, the judgement has the model `workload`. Their warnings become notes.
 ///
 /// # Errors
 /// The file is not a valid history.
@@ -48,23 +46,56 @@ pub(super) fn examine_test(
     if test.workload == Workload::Kafka {
         return judge_kafka(bytes, &[], test, options, extras, on_progress);
     }
-    if bytes.len() > BYTES_MAX_FOR_NOTES && !test.is_by_synod {
-        return judge_history(bytes, options, extras, on_progress);
-    }
     let general = judge_history(Cow::Borrowed(&bytes), options, extras, on_progress);
     let Ok(text) = text_of(&bytes) else { return general };
     let test = Test { consistency: extras.consistency, ..test.clone() };
+    let text = cleaned(text);
     let analysed = History::read(&text, &test)
         .and_then(|history| Ok((analyse_history(&history, options)?, history)));
-    let Ok((analysis, history)) = analysed else { return general };
-    let has_failed = analysis.valid == Answer::No;
-    match general {
-        Ok(general) if general.verdict == Answer::No || !(has_failed && test.is_by_synod) => {
-            Ok(with_notes(general, &analysis))
-        }
-        Err(invalid) if !has_failed => Err(invalid),
-        _ => Ok(own_judgement(&history, &analysis).into()),
+    let Ok((mut analysis, history)) = analysed else { return general };
+    if !test.is_by_synod {
+        excuse_bad_luck(&mut analysis);
     }
+    let is_unsettled = analysis.problems.iter().any(|it| it.kind == UNSETTLED);
+    let is_own = match general.as_ref().map(|it| it.verdict) {
+        _ if analysis.operations == 0 => false,
+        // The model knows nothing of faults and latency.
+        Ok(Answer::No) => is_unsettled,
+        Ok(Answer::Yes) => analysis.valid != Answer::Yes,
+        Ok(Answer::Unknown) | Err(_) => analysis.valid == Answer::No,
+    };
+    match is_own {
+        true => Ok(own_judgement(&history, &analysis).into()),
+        false => general.map(|general| with_notes(general, &analysis)),
+    }
+}
+
+/// A correct node may refuse every `cas` of a short run. Only `synod test` then adds one that must succeed.
+fn excuse_bad_luck(analysis: &mut Analysis) {
+    let unlucky = analysis.problems.iter_mut().filter(|it| it.kind.starts_with("never-ok-"));
+    unlucky.for_each(|problem| problem.severity = Severity::Unknown);
+    analysis.problems.sort_by_key(|problem| problem.severity);
+    analysis.valid = Problem::verdict_of(&analysis.problems);
+}
+
+/// Applies the verdict of a test that has not passed, unless its history shows a violation.
+pub(super) fn with_ending(
+    mut examination: Examination,
+    Ending { verdict, text }: Ending,
+    bytes: &[u8],
+    test: Option<Test>,
+) -> Examination {
+    if examination.verdict == Answer::No {
+        return examination;
+    }
+    // Without a log, the workload is the one that has most of these operations.
+    let tests = test.map_or(Vec::from(Workload::ALL.map(Test::new)), |test| vec![test]);
+    let history_text = cleaned(text_at_start(bytes, TEXT_MAX));
+    let histories = tests.iter().map(|test| History::read_start(&history_text, test).0);
+    let Some(history) = histories.max_by_key(|it| it.operations.len()) else { return examination };
+    let note = if verdict == Answer::No { Note::unchecked(text) } else { Note::not_judged(text) };
+    examination.judgement = judgement(&history, verdict, None, vec![note]);
+    examination
 }
 
 /// Judges a kafka test. `others` are further files with its history, which may have the results that `bytes` lacks.
@@ -103,29 +134,35 @@ fn with_notes(mut examination: Examination, analysis: &Analysis) -> Examination 
 }
 
 fn note(Problem { severity, promise, text, .. }: &Problem) -> Option<Note> {
-    let effect = match severity {
-        Severity::Failure => {
-            "`synod test` counts that as a failure, but this verdict is only about the history."
-        }
-        Severity::Warning => "Maelstrom does not notice that.",
-        Severity::Unknown => return None,
-    };
-    Some(Note::unchecked(format!("{promise} {text} {effect}")))
+    (*severity != Severity::Unknown).then(|| Note::unchecked(format!("{promise} {text}")))
 }
 
-/// A judgement with all operations under one key, and the first failure as its blame.
+/// A judgement with the first failure as its blame.
 fn own_judgement(history: &History<'_>, analysis: &Analysis) -> Judgement {
-    let key = history.test.workload.name();
-    let processes =
-        Vec::from_iter(BTreeSet::from_iter(history.operations.iter().map(|it| it.process)));
     let failure = analysis.problems.first().filter(|it| it.severity == Severity::Failure);
     let blame = failure.and_then(|problem| blame(history, problem));
-    let linearizable = blame.as_ref().map(|_| Answer::No);
     let gaps = analysis.problems.iter().filter(|it| it.severity == Severity::Unknown);
     let gaps = gaps.map(|it| match analysis.valid {
         Answer::Unknown => Note::not_judged(&it.text),
         _ => Note::unchecked(&it.text),
     });
+    let others = analysis.problems.iter().skip(blame.iter().len()).filter_map(note);
+    let is_passed = analysis.valid == Answer::No && analysis.maelstrom == Answer::Yes;
+    let passed = is_passed.then(|| Note::unchecked("Maelstrom would pass this history."));
+    judgement(history, analysis.valid, blame, gaps.chain(others).chain(passed).collect())
+}
+
+/// A judgement with all operations under one key.
+fn judgement(
+    history: &History<'_>,
+    verdict: Answer,
+    blame: Option<BlameRecord>,
+    notes: Vec<Note>,
+) -> Judgement {
+    let key = history.test.workload.name();
+    let processes =
+        Vec::from_iter(BTreeSet::from_iter(history.operations.iter().map(|it| it.process)));
+    let linearizable = blame.as_ref().map(|_| Answer::No);
     Judgement {
         version: 1,
         form: Form::Operations,
@@ -135,14 +172,12 @@ fn own_judgement(history: &History<'_>, analysis: &Analysis) -> Judgement {
         unit: "line".to_owned(),
         processes: processes.iter().map(usize::to_string).collect(),
         operations: history.operations.iter().map(|it| shown(it, key, &processes)).collect(),
-        verdict: analysis.valid,
-        notes: gaps
-            .chain(analysis.problems.iter().skip(blame.iter().len()).filter_map(note))
-            .collect(),
+        verdict,
+        notes,
         linearizable,
         keys: vec![KeyJudgement {
             key: key.to_owned(),
-            operations: (0..analysis.operations).collect(),
+            operations: (0..history.operations.len()).collect(),
             linearizable,
             order: None,
             blame,

@@ -101,10 +101,16 @@ pub struct Test {
     pub availability: Option<f64>,
     /// What transactions must satisfy.
     pub consistency: Consistency,
-    /// Whether the faults that Maelstrom does not notice are failures too.
+    /// The mean delay of a message between nodes.
+    pub latency_ms: u64,
+    /// Whether warnings are failures too.
     pub strict: bool,
-    /// Whether the log shows that `synod test` ran it.
-    pub(super) is_by_synod: bool,
+    /// Whether `synod test` ran it.
+    pub is_by_synod: bool,
+    /// Whether requests must succeed. The runs of a hunt are too short and too harsh for that.
+    pub expects_progress: bool,
+    /// Whether the run may have ended before its final phase.
+    pub(super) may_be_cut_short: bool,
 }
 
 impl Test {
@@ -116,8 +122,11 @@ impl Test {
             concurrency: 0,
             availability: None,
             consistency: Consistency::default(),
+            latency_ms: 0,
             strict: false,
             is_by_synod: false,
+            expects_progress: true,
+            may_be_cut_short: false,
         }
     }
 

@@ -43,15 +43,18 @@ fn run(test: &Test, script: &str) -> Analysis {
     analyse(&history(script), test, &CheckOptions::default()).expect(script)
 }
 
-/// Checks the kinds of the problems: `failure`, `unknown?` and `(warning)`. A strict test must fail on each warning.
+/// Checks the kinds of the problems: `failure`, `unknown?` and `(warning)`. Maelstrom passes a `failure!`. A strict test must
+/// fail on each warning.
 #[track_caller]
 fn check(workload: Workload, script: &str, expected: &str) -> Analysis {
     let analysis = run(&two_nodes(workload), script);
-    let kinds = analysis.problems.iter().map(|Problem { kind, severity, .. }| match severity {
-        Severity::Failure => kind.clone(),
-        Severity::Unknown => format!("{kind}?"),
-        Severity::Warning => format!("({kind})"),
-    });
+    let kinds =
+        analysis.problems.iter().map(|Problem { kind, severity, maelstrom, .. }| match severity {
+            Severity::Failure if *maelstrom == Answer::Yes => format!("{kind}!"),
+            Severity::Failure => kind.clone(),
+            Severity::Unknown => format!("{kind}?"),
+            Severity::Warning => format!("({kind})"),
+        });
     assert_eq!(joined(kinds, " "), expected, "{script}");
     assert_eq!(analysis.valid == Answer::Yes, expected.is_empty() || expected.starts_with('('));
     let strict = run(&Test { strict: true, ..two_nodes(workload) }, script);
@@ -74,7 +77,7 @@ fn an_echo_must_come_back() {
     check(Echo, "0 echo 1 -> ok {:echo 1}", "");
     check(Echo, "0 echo 1 -> ok {:echo 2}", "wrong-echo");
     check(Echo, "0 echo 1 -> ok {:echo 1}; 0 echo 1 -> info", "no-echo");
-    check(Echo, "", "(no-requests)");
+    check(Echo, "", "no-requests?");
 }
 
 #[test]
@@ -91,20 +94,20 @@ fn ids_are_compared_by_value() {
 
 #[test]
 fn enough_operations_must_succeed() {
-    check(UniqueIds, "0 generate nil -> fail", "never-ok-generate");
-    let script = "0 generate nil -> ok 1; :start-partition; 1 generate nil -> info";
+    check(UniqueIds, "0 generate nil -> fail", "never-ok-generate nothing-tested?");
+    let script = "0 generate nil -> ok 1; 0 generate nil -> ok 2; 3 generate nil -> fail; :start-partition; 1 generate nil -> info";
     for (least, valid) in [(0.5, Answer::Yes), (0.51, Answer::No), (1.0, Answer::No)] {
         let found = run(&Test { availability: Some(least), ..two_nodes(UniqueIds) }, script);
         assert_eq!(found.valid, valid);
         assert_figures(
             &found,
-            &[":ok-fraction 0.5", ":count 2, :ok-count 1, :fail-count 0, :info-count 1"],
+            &[":ok-fraction 0.5", ":count 4, :ok-count 2, :fail-count 1, :info-count 1"],
         );
     }
 }
 
 #[test]
-fn only_the_last_read_makes_a_value_lost() {
+fn each_final_read_has_the_added_values() {
     for (workload, add, mark) in [(Broadcast, "broadcast", ":final? true"), (GSet, "add", "")] {
         let ends = |first, last, kinds| {
             check(
@@ -116,11 +119,11 @@ fn only_the_last_read_makes_a_value_lost() {
             )
         };
         ends("ok [7]", "ok [7]", "");
-        ends("ok nil", "ok [7]", "(missing-on-node)");
+        ends("ok nil", "ok [7]", "missing-on-node!");
         ends("ok [7 7]", "ok [7]", "(repeated-value)");
-        ends("ok [7 8]", "ok [7]", "(invented-value)");
+        ends("ok [7 8]", "ok [7]", "invented-value!");
         ends("ok [7]", "fail", "(final-read-failed)");
-        ends("ok [7.0]", "ok [7.0]", "lost (invented-value)");
+        ends("ok [7.0]", "ok [7.0]", "lost invented-value!");
         let lost = &ends("ok [7]", "ok []", "lost").problems[0];
         assert_eq!(
             lost.text,
@@ -132,12 +135,69 @@ fn only_the_last_read_makes_a_value_lost() {
         );
     }
     check(GSet, "0 add 1 -> ok; 0 add 2 -> info; 1 read nil -> ok [1]", "");
+    check(GSet, "0 add 1 -> fail; 0 add 1 -> ok; 1 read nil -> ok [1]", "");
     check(
         GSet,
         "0 add 1 -> ok; 0 add 2 -> info; 2 read nil -> ok [2]; 1 read nil -> ok [1]",
         "lost",
     );
     check(GSet, "1 read nil -> ok []; 0 add 1 -> ok", "nothing-stable?");
+}
+
+#[test]
+fn a_missing_value_is_a_failure_only_after_enough_quiet_time() {
+    let kinds = |latency_ms, is_by_synod, before: &str, reads: [&str; 2]| {
+        let [first, last] = reads.map(|read| format!("read nil :final? true -> ok {read}"));
+        let script = format!("0 broadcast 7 -> ok; {before}; 0 {first}; 1 {last}");
+        let found = run(&Test { latency_ms, is_by_synod, ..two_nodes(Broadcast) }, &script);
+        (found.problems[0].kind.clone(), found.valid, found.maelstrom)
+    };
+    let (missing, lost) = (["[]", "[7]"], ["[7]", "[]"]);
+    let healed = ":start-partition; :stop-partition; :kill; :start; wait";
+    assert_eq!(
+        kinds(100, false, healed, missing),
+        ("missing-on-node".into(), Answer::No, Answer::Yes)
+    );
+    for (latency_ms, before) in [
+        (0, ""),
+        (0, ":start-partition; wait"),
+        (0, ":pause; wait; :resume"),
+        (0, "wait; 0 broadcast 8 -> info"),
+        (3000, "wait"),
+    ] {
+        let unsettled = |maelstrom| ("unsettled".into(), Answer::Unknown, maelstrom);
+        assert_eq!(kinds(latency_ms, false, before, missing), unsettled(Answer::Yes), "{before}");
+        assert_eq!(kinds(latency_ms, true, before, lost), unsettled(Answer::No), "{before}");
+    }
+    assert_eq!(kinds(3000, true, "wait; wait", lost).1, Answer::No);
+    let sum = "0 add 2 -> ok; wait; 1 read nil :final? true -> ok 0";
+    assert_eq!(run(&Test { latency_ms: 3000, ..two_nodes(GCounter) }, sum).valid, Answer::Unknown);
+}
+
+#[test]
+fn a_run_that_can_show_no_wrong_answer_has_no_verdict() {
+    check(UniqueIds, "0 generate nil -> ok 1", "nothing-tested?");
+    check(GCounter, "0 read nil :final? true -> ok 0", "nothing-tested?");
+    check(LinKv, "0 write [9 1] -> ok", "nothing-tested?");
+    check(Kafka, &poll(0, ""), "nothing-tested?");
+    let starved = Test { expects_progress: false, ..two_nodes(Echo) };
+    assert_eq!(run(&starved, "0 echo 1 -> info").valid, Answer::Unknown);
+}
+
+#[test]
+fn a_search_of_the_refusals_that_reaches_its_limit_gives_no_verdict() {
+    let refusal = "1 cas [9 [2 3]] -> fail [9 [2 3]] :error [:precondition-failed nil];";
+    let script = "0 write [9 1] -> ok; 0 cas [9 [1 1]] -> ok;".to_owned() + &refusal.repeat(200);
+    let mut options = CheckOptions::default();
+    options.budget.linear = crate::Limits::steps(20);
+    let found = analyse(&history(&script), &two_nodes(LinKv), &options).expect("a history");
+    assert_eq!(found.valid, Answer::Unknown);
+}
+
+#[test]
+fn a_malformed_reply_fails() {
+    let malformed = r#"1 add 2 -> info 2 :error "indeterminate: The reply to add lacks a key.""#;
+    check(PnCounter, &format!("0 add 1 -> ok; {malformed}"), "malformed-reply!");
 }
 
 #[test]
@@ -161,7 +221,7 @@ fn a_stable_latency_ends_at_the_last_read_that_lacks_the_value() {
 fn a_counter_ends_with_a_possible_sum() {
     let reads = |early, first, last, kinds| {
         let script = format!(
-            "0 add 2 -> ok; 1 add 3 -> info; 0 read nil -> ok {early};
+            "0 add 2 -> ok; 1 add 3 -> info; 0 read nil -> ok {early}; wait;
             0 read nil :final? true -> {first}; 3 read nil :final? true -> {last}"
         );
         check(GCounter, &script, kinds)
@@ -171,10 +231,10 @@ fn a_counter_ends_with_a_possible_sum() {
         &[":final-reads (5 5)", ":acceptable ([2 2] [5 5])", ":errors nil"],
     );
     reads(0, "ok 2", "ok 3", "wrong-sum");
-    reads(0, "ok 2", "ok 5", "(final-reads-differ)");
+    reads(0, "ok 2", "ok 5", "final-reads-differ!");
     reads(0, "ok 2", "info", "(final-read-failed)");
-    reads(6, "ok 5", "ok 5", "(impossible-read)");
-    reads(5, "ok 2", "ok 2", "(counter-decreased)");
+    reads(6, "ok 5", "ok 5", "impossible-read!");
+    reads(5, "ok 2", "ok 2", "counter-decreased!");
     check(
         PnCounter,
         "0 add 2 -> ok; 1 add -3 -> ok; 1 read nil -> ok -3; 1 read nil :final? true -> ok -1",
@@ -196,9 +256,9 @@ fn each_key_is_a_linearizable_register() {
     then("0 write [9 3] -> info; 1 read [9 nil] -> ok [9 2]; 1 read [9 nil] -> ok [9 3]", "");
     then("1 read [8 nil] -> fail [8 nil] :error [:key-does-not-exist nil]", "");
     then("1 cas [9 [2 3]] -> fail [9 [2 3]] :error [:temporarily-unavailable nil]", "");
-    then("1 cas [9 [2 3]] -> fail [9 [2 3]] :error [:precondition-failed nil]", "(wrong-refusal)");
-    then("1 read [9 nil] -> fail [9 nil] :error [:key-does-not-exist nil]", "(wrong-refusal)");
-    then("1 read [9 nil] -> ok", "(wrong-refusal)");
+    then("1 cas [9 [2 3]] -> fail [9 [2 3]] :error [:precondition-failed nil]", "wrong-refusal!");
+    then("1 read [9 nil] -> fail [9 nil] :error [:key-does-not-exist nil]", "wrong-refusal!");
+    then("1 read [9 nil] -> ok", "wrong-refusal!");
     then("0 write [9 3] -> fail; 1 read [9 nil] -> ok [9 3]", "not-linearizable");
     assert_figures(&then("1 read [9 nil] -> ok [9 1]", "not-linearizable"), &[":failures [9]"]);
 }
@@ -222,8 +282,12 @@ fn a_reply_must_repeat_its_transaction() {
     assert!(zero.problems[0].details.concat().contains("null, not 0"));
     let aborted = "0 txn [[:append 1 2]] -> fail; 1 txn [[:r 1 nil]] -> ok [[:r 1 [2]]]";
     assert_figures(&check(TxnListAppend, aborted, "G1a"), &[":anomaly-types (:G1a)"]);
-    check(TxnListAppend, "0 txn [[:append 1 2]] -> fail", "never-ok-txn undecided?");
-    check(TxnListAppend, "", "undecided? (no-requests)");
+    check(
+        TxnListAppend,
+        "0 txn [[:append 1 2]] -> fail",
+        "never-ok-txn nothing-tested? nothing-tested?",
+    );
+    check(TxnListAppend, "", "no-requests? nothing-tested?");
 }
 
 #[test]
@@ -260,7 +324,7 @@ fn each_message_has_one_offset_and_is_polled() {
     check_kafka(&[all, "0 crash nil -> info"], "");
     check_kafka(&[all, &send(1, 30, 4), &poll(1, "[30 4]")], "inconsistent-offsets");
     check_kafka(&[all, &poll(1, "[40 3]")], "duplicate");
-    check_kafka(&[all, &poll(1, "[40 4]")], "(invented-message)");
+    check_kafka(&[all, &poll(1, "[40 4]")], "invented-message!");
     check_kafka(&[all, r#"0 send [[:send "k" 4]] -> fail;"#, &poll(1, "[40 4]")], "G1a");
     check_kafka(&[all, r#"0 send [[:send "k" 4]] -> info;"#, &poll(1, "[40 4]")], "");
     check_kafka(&[&poll(1, "[10 1] [20 2]")], "unseen");
@@ -272,9 +336,11 @@ fn a_client_moves_forward_between_assigns() {
     let [all, first, last] =
         &[poll(0, "[10 1] [20 2] [30 3]"), poll(1, "[10 1]"), poll(1, "[30 3]")];
     check_kafka(&[all, first, last], "poll-skip");
+    let uncommitted = r#"1 poll [[:poll]] -> fail [[:poll]] :committing {"k" 20};"#;
+    check_kafka(&[all, first, uncommitted, last], "");
     check_kafka(&[all, first, r#"1 assign ["k"] -> ok;"#, first], "nonmonotonic-poll");
     check_kafka(&[all, first, r#"1 assign ["other"] -> ok;"#, first], "");
-    check_kafka(&[all, first, &poll(1, ""), last], "(jump-after-empty-poll)");
+    check_kafka(&[all, first, &poll(1, ""), last], "jump-after-empty-poll!");
     check_kafka(&[all, &poll(1, "[10 1] [30 3]")], "int-poll-skip");
     check_kafka(&[all, &poll(1, "[20 2] [10 1]")], "int-nonmonotonic-poll");
     check_kafka(&[all, &send(0, 5, 4), &poll(1, "[5 4]")], "nonmonotonic-send");
@@ -288,7 +354,12 @@ fn a_node_lists_the_highest_or_the_latest_commit() {
     check_kafka(&[first, all, &lists("10")], "");
     check_kafka(&[first, all, "wait;", &lists("10")], "(lost-commit)");
     check_kafka(&[all, first, &lists("nil")], "(lost-commit)");
-    check_kafka(&[all, &lists("20")], "(invented-commit)");
+    check_kafka(&[all, &lists("20")], "(inexact-commit)");
+    check_kafka(&[all, &lists("31")], "(inexact-commit)");
+    check_kafka(&[all, &lists("32")], "invented-commit!");
+    check_kafka(&[&lists("10"), all], "(inexact-commit)");
+    check_kafka(&[first, &lists("20"), all], "(inexact-commit)");
+    check_kafka(&[first, &lists("30"), all], "invented-commit!");
     check_kafka(
         &[r#"3 poll [[:poll]] -> info [[:poll]] :committing {"k" 20};"#, all, &lists("20")],
         "",
@@ -354,5 +425,5 @@ fn a_stored_test_has_its_own_verdict_where_no_model_shows_the_failure() {
     let total = |is_by_synod| Test { availability: Some(1.0), is_by_synod, ..two_nodes(UniqueIds) };
     let script = "0 generate nil -> ok 1; 1 generate nil -> info";
     assert_eq!(judge(total(true), script), "workload No");
-    assert_eq!(judge(total(false), script), "unique_ids Yes, noted");
+    assert_eq!(judge(total(false), script), "workload No");
 }

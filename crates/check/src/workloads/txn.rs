@@ -40,7 +40,10 @@ pub(super) fn check(
     if judgement.verdict == Answer::Unknown {
         let note = judgement.notes.into_iter().find(|note| note.kind == NoteKind::NotJudged);
         let text = note.map_or("The check reached its limit.".to_owned(), |note| note.text);
-        found.problems.push(Problem::unknown("undecided", &promise, text));
+        let mut steps = history.ok("txn").flat_map(|it| elements(&it.reply));
+        let has_seen_write = steps.any(|step| is_read(step) && !step[2].is_null());
+        let kind = if has_seen_write { "undecided" } else { "nothing-tested" };
+        found.problems.push(Problem::unknown(kind, &promise, text));
     }
     found.problems.extend(not_replicated(history));
     Ok(found)

@@ -45,14 +45,26 @@ pub struct Remark {
     pub fault: String,
     pub example: String,
     pub count: usize,
+    /// Whether a limit of Synod has left a part of the run unchecked. Such a run cannot pass.
+    pub is_gap: bool,
 }
 
 impl Log {
     pub fn remark(&mut self, fault: &str, example: impl FnOnce() -> String) {
+        self.add_remark(fault, false, example);
+    }
+
+    /// Like `remark`, for something that Synod could not run or read.
+    pub fn gap(&mut self, fault: &str, example: impl FnOnce() -> String) {
+        self.add_remark(fault, true, example);
+    }
+
+    fn add_remark(&mut self, fault: &str, is_gap: bool, example: impl FnOnce() -> String) {
         if let Some(remark) = self.remarks.iter_mut().find(|remark| remark.fault == fault) {
             remark.count += 1;
-        } else if self.remarks.len() < REMARKS_MAX {
-            self.remarks.push(Remark { fault: fault.to_owned(), example: example(), count: 1 });
+        } else if self.remarks.iter().filter(|it| it.is_gap == is_gap).count() < REMARKS_MAX {
+            let fault = fault.to_owned();
+            self.remarks.push(Remark { fault, example: example(), count: 1, is_gap });
         }
     }
 }

@@ -87,7 +87,7 @@ impl Worker {
                 && let Some(why) = wire::why_unreadable(body)
             {
                 let fault = format!("A client ignored a message {why}.");
-                context.log.remark(&fault, || format!("{node} sent {}", excerpt(body)));
+                context.log.gap(&fault, || format!("{node} sent {}", excerpt(body)));
             } else if reply["in_reply_to"].as_u64().is_none_or(|id| id == 0 || id > self.msg_id) {
                 let fault = "A client ignored a message whose \"in_reply_to\" is not the \"msg_id\" of its request.";
                 context

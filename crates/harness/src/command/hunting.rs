@@ -2,7 +2,7 @@
 
 use super::interrupt::is_interrupted;
 use super::progress::{INTERVAL, reporting};
-use super::summary::{Line, plain};
+use super::summary::{Line, gap, plain};
 use super::{Exit, Test, Tone, exit_for, stopwatch, timer};
 use crate::Workload;
 use crate::hunt::{Find, Hunt, Search, Tally};
@@ -31,7 +31,7 @@ impl Test<'_> {
     /// a failing schedule.
     pub(super) fn hunt(
         &mut self,
-        ordinary: Tested,
+        mut ordinary: Tested,
         spent: Duration,
         stop: Stop,
     ) -> Result<(Tested, Option<Simplify>), String> {
@@ -79,6 +79,12 @@ impl Test<'_> {
         self.say(last_lines(&tally));
         if tally.runs == 0 && !is_interrupted() {
             self.say(why_no_run(&ordinary.run, spent, limit).into_iter().map(plain));
+        }
+        if let Some(unchecked) = tally.unchecked {
+            return Ok((unchecked, None));
+        }
+        if self.hunted_runs == Some(0) && !is_interrupted() {
+            ordinary.add_gap(gap("No run of the hunt got a verdict, so the verdict is unknown."));
         }
         let warned = tally.warned.filter(|_| ordinary.warnings.is_empty());
         self.warnings += warned.as_ref().map_or(0, |it| it.warnings.len());
@@ -147,10 +153,11 @@ fn last_lines(tally: &Tally) -> Vec<Line> {
     }
     let mut lines = vec![plain(format!("The hunt found no failure: {}.", figures(tally)))];
     if tally.undecided > 0 {
-        lines.push(plain(format!(
-            "The checker could not decide {}.",
-            counted(tally.undecided, "run")
-        )));
+        let runs = counted(tally.undecided, "run");
+        lines.push(plain(match tally.unchecked {
+            Some(_) => format!("The checker could not decide {runs}."),
+            None => format!("In {runs}, too few requests succeeded to judge anything."),
+        }));
     }
     lines
 }

@@ -123,16 +123,15 @@ impl Test<'_> {
         if let Some(stop) = is_hunt_over {
             (tested, simplify) = self.hunt(tested, waited(), &stop)?;
         }
+        if is_interrupted() && exit_for(&tested) == Exit::Valid {
+            tested.add_gap(summary::gap("The test was interrupted after this run had passed."));
+        }
         let will_shrink = self.wants_shrinking(&tested) && tested.why_not_shrinkable().is_none();
         self.say(summary::result(&tested, will_shrink));
         let facts = self.conclude(&mut tested, simplify).map_err(cannot_store)?;
         if is_interrupted() && !tested.has_failed() {
             self.say([plain(""), summary::interrupted(self.valid_runs, self.hunted_runs)]);
             return Ok((Exit::Broke, facts));
-        }
-        if self.hunted_runs == Some(0) {
-            self.say([plain(""), summary::vain_hunt()]);
-            return Ok((Exit::Unknown, facts));
         }
         self.say(summary::ending(&tested, self.warnings));
         Ok((exit_for(&tested), facts))
@@ -148,10 +147,6 @@ impl Test<'_> {
         self.say(
             self.options.idle_flags().iter().map(|it| (Tone::Warning, format!("Warning: {it}"))),
         );
-        let words = self.options.launch.arguments.iter().map(|word| word.to_string_lossy());
-        for word in words.filter(|word| word.starts_with(['–', '—'])) {
-            self.say([(Tone::Warning, format!("Warning: {word} starts with a long dash, so it is no flag and goes to the program."))]);
-        }
         self.say(
             self.options
                 .plans()
@@ -226,7 +221,8 @@ impl Test<'_> {
     }
 
     fn test(&self, plan: &Plan, watch: Watch) -> Result<Tested, String> {
-        let run = run::run(plan, &self.options.launch, watch)?;
+        let respite = |plan: &Plan, history: &[_]| verdict::respite(plan, history, watch.stop);
+        let run = run::run(plan, &self.options.launch, Watch { respite: &respite, ..watch })?;
         let is_late = timer(CHECK_LIMIT);
         Ok(verdict::judge(run, &|| is_late() || (watch.stop)()))
     }
@@ -240,7 +236,7 @@ impl Test<'_> {
         let whole = Stored(&tested.run.recording, states.as_ref());
         report::write_stored(&folder, whole, None, self.player)?;
         if let Err(error) = store::link(&folder) {
-            let warning = format!("Warning: Synod cannot link store/latest to this run: {error}");
+            let warning = format!("Warning: Synod cannot link to this run: {error}");
             self.say([(Tone::Warning, warning)]);
         }
         let mut facts = json::run(tested, &folder);
@@ -250,6 +246,7 @@ impl Test<'_> {
         let mut commands = vec![plain("")];
         if let Some(mut small) = self.shrink(tested, simplify) {
             let small_folder = folder.join("shrunk");
+            small.run.plan.is_shrunk = true;
             small.run.recording.command = self.options.replay_command(&small_folder);
             self.write(&small_folder, &small)?;
             let states = small.states();
@@ -325,8 +322,8 @@ impl Test<'_> {
     fn write(&self, folder: &Path, tested: &Tested) -> io::Result<()> {
         let command = self.options.command_with(tested.run.plan.settings.clone().into());
         let history = tested.run.history.iter().map(|entry| plain(entry.text()));
-        let end = tested
-            .results
+        let results = tested.results();
+        let end = results
             .lines()
             .map(plain)
             .chain(summary::result(tested, false))

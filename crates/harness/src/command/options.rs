@@ -158,6 +158,50 @@ impl<'a> Options<'a> {
         idle.collect()
     }
 
+    /// Refuses flags that ask for a check or for faults which the test would not have. Its pass would seem to cover them.
+    /// A default asks for nothing: the command in `jepsen.log` spells out each.
+    fn refuse_lost_flags(&self) -> Result<(), String> {
+        let flags = command();
+        let asks = |name: &str| {
+            let flag = flags.get_arguments().find(|flag| flag.get_id() == name);
+            let default = flag.and_then(|flag| flag.get_default_values().first());
+            let given = self.arguments.get_raw(name).and_then(|mut values| values.next_back());
+            given != default.map(|value| value.as_os_str())
+        };
+        let all = |holds: fn(&Settings) -> bool| self.first.iter().all(|it| holds(&it.settings));
+        let has_latency = self.arguments.value_source("latency") == Some(ValueSource::CommandLine);
+        let rules = [
+            (
+                "consistency-models",
+                all(|it| !it.workload.name().starts_with("txn")),
+                "a workload of transactions",
+            ),
+            ("nemesis-interval", all(|it| it.nemesis.is_empty()), "--nemesis"),
+            ("latency-dist", !has_latency && all(|it| it.latency_ms == 0), "--latency"),
+        ];
+        if let Some((name, _, need)) =
+            rules.iter().find(|(name, is_lost, _)| *is_lost && asks(name))
+        {
+            return Err(format!(
+                "--{name} has no effect without {need}; add that, or leave it out"
+            ));
+        }
+        // A word processor turns -- into a long dash, and such a word goes to the program.
+        for word in self.launch.arguments.iter().map(|word| word.to_string_lossy()) {
+            let name = word.trim_start_matches(['-', '–', '—', '−']);
+            let has_long_dash = !word[..word.len() - name.len()].is_ascii();
+            let name = name.split('=').next().unwrap_or_default();
+            let is_named = |flag: &&Arg| {
+                flag.get_long_and_visible_aliases().is_some_and(|names| names.contains(&name))
+                    || flag.get_short().is_some_and(|letter| name == letter.to_string())
+            };
+            if let Some(flag) = flags.get_arguments().find(is_named).filter(|_| has_long_dash) {
+                return Err(format!("{word} has a long dash; write --{}", flag.get_id()));
+            }
+        }
+        Ok(())
+    }
+
     pub fn read(arguments: &'a ArgMatches) -> Result<Options<'a>, String> {
         let mut test_count: u64 = arguments.get_one("test-count").copied().unwrap_or(1);
         let shard @ (part, parts) = arguments.get_one("shard").copied().unwrap_or((1, 1));
@@ -191,7 +235,9 @@ impl<'a> Options<'a> {
         let cores = thread::available_parallelism().map_or(1, usize::from);
         let jobs = arguments.get_one::<u16>("jobs").map_or(cores, |&jobs| jobs.into());
         let shrink_limit = arguments.get_one("shrink-limit").copied().unwrap_or_default();
-        Ok(Options { arguments, launch, jobs, shrink_limit, hunt_limit, first, test_count, shard })
+        let options =
+            Options { arguments, launch, jobs, shrink_limit, hunt_limit, first, test_count, shard };
+        options.refuse_lost_flags().map(|()| options)
     }
 
     /// The plans that this shard tries, in order. There is at least one.

@@ -27,15 +27,21 @@ pub fn create_folder(workload: &str) -> io::Result<PathBuf> {
     }
 }
 
-/// Lets `store/latest`, `store/current` and `store/WORKLOAD/latest` lead to the folder.
+/// Lets `store/latest`, `store/current` and `store/WORKLOAD/latest` lead to the folder. It replaces only links.
 pub fn link(folder: &Path) -> io::Result<()> {
-    let root = Path::new(ROOT);
+    let (root, mut refusal) = (Path::new(ROOT), Ok(()));
     for (parent, name) in
         [(root, "latest"), (root, "current"), (folder.parent().unwrap_or(root), "latest")]
     {
-        replace_link(&parent.join(name), folder.strip_prefix(parent).unwrap_or(folder))?;
+        let link = parent.join(name);
+        if link.exists() && !link.is_symlink() {
+            let message = format!("{} is not a link, so it is not replaced", link.display());
+            refusal = Err(io::Error::other(message));
+            continue;
+        }
+        replace_link(&link, folder.strip_prefix(parent).unwrap_or(folder))?;
     }
-    Ok(())
+    refusal
 }
 
 #[cfg(unix)]
@@ -60,7 +66,7 @@ pub fn write(folder: &Path, tested: &Tested, log: impl Iterator<Item = String>) 
     let run = &tested.run;
     fs::create_dir_all(folder.join("node-logs"))?;
     fs::write(folder.join("history.edn"), &*printable_lines(&tested.history))?;
-    fs::write(folder.join("results.edn"), &*printable_lines(&tested.results))?;
+    fs::write(folder.join("results.edn"), &*printable_lines(&tested.results()))?;
     write_lines(&folder.join(PLAN_FILE), [serde_json::to_string(&run.plan)?])?;
     let escape = |line: String| printable(&line).into_owned();
     write_lines(&folder.join("history.txt"), run.history.iter().map(|it| escape(it.text())))?;

@@ -4,7 +4,7 @@ use super::interrupt::is_interrupted;
 use super::{Exit, Tone, exit_for};
 use crate::plan::Plan;
 use crate::recording::leaders::Habits;
-use crate::recording::{Failure, Operation, Outcome};
+use crate::recording::{Failure, Operation, Outcome, Verdict};
 use crate::run::{AbortKind, Launch};
 use crate::shrink::Shrunk;
 use crate::text::shortened;
@@ -135,13 +135,26 @@ pub fn ending(tested: &Tested, warnings: usize) -> Vec<Line> {
         lines.push((Tone::Bad, problem.failure.headline.clone()));
         lines.extend(problem.causes.first().map(plain));
     }
+    lines.extend(maelstrom_line(tested));
     lines.push(last_line(tested, warnings));
     lines
 }
 
-/// The last line of a test whose hunt has seen nothing.
-pub fn vain_hunt() -> Line {
-    (Tone::Warning, "No run of the hunt got a verdict, so the verdict is unknown.".to_owned())
+/// A reason for which a test has no verdict.
+pub fn gap(headline: &str) -> Failure {
+    Failure { headline: headline.to_owned(), ..Failure::default() }
+}
+
+/// Gives Maelstrom's verdict where it differs. It has no hunt.
+fn maelstrom_line(tested: &Tested) -> Option<Line> {
+    let text = match (tested.maelstrom?, tested.run.recording.verdict) {
+        _ if tested.run.plan.is_hunted || is_interrupted() => return None,
+        (Verdict::Valid, Verdict::Invalid | Verdict::Unknown) => "Maelstrom would pass this run.",
+        (Verdict::Invalid, Verdict::Valid | Verdict::Unknown) => "Maelstrom would fail this run.",
+        (Verdict::Unknown, Verdict::Invalid) => "Maelstrom would give this run no verdict.",
+        _ => return None,
+    };
+    Some(plain(text))
 }
 
 /// The last line of a test that the user has stopped before it found a failure.
@@ -168,10 +181,8 @@ fn last_line(tested: &Tested, warnings: usize) -> Line {
     match exit_for(tested) {
         _ if is_cut_short(tested) => interrupted(0, None),
         Exit::Valid if warnings > 0 => {
-            let but =
-                if tested.had_last_chance() { "But" } else { "That is Maelstrom's verdict, but" };
             let warnings = counted(warnings, "warning");
-            (Tone::Warning, format!("Everything looks good! {but} Synod has {warnings}."))
+            (Tone::Warning, format!("Everything looks good! But Synod has {warnings}."))
         }
         Exit::Valid => (Tone::Good, "Everything looks good!".to_owned()),
         Exit::Invalid => (Tone::Bad, "Analysis invalid!".to_owned()),

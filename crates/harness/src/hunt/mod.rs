@@ -68,8 +68,10 @@ pub struct Tally {
     pub requests: usize,
     /// The number of different orders of message types.
     pub orders: usize,
-    /// The runs that the checkers could not decide.
+    /// The runs without a verdict. In most of them, too few requests succeeded.
     pub undecided: u64,
+    /// The first run that had something to judge, but got no verdict.
+    pub unchecked: Option<Tested>,
     /// The first run with a warning.
     pub warned: Option<Tested>,
 }
@@ -236,6 +238,8 @@ impl Tally {
         self.undecided += u64::from(verdict == Verdict::Unknown);
         if self.warned.is_none() && verdict == Verdict::Valid && !tested.warnings.is_empty() {
             self.warned = Some(tested);
+        } else if verdict == Verdict::Unknown && !tested.is_vacuous() {
+            self.unchecked.get_or_insert(tested);
         }
     }
 }

@@ -69,7 +69,7 @@ fn test_flags() -> Vec<Arg> {
             .value_parser(challenges::NAMES),
         flag("seed", "N", "The same seed gives the same run [default: a random one]")
             .value_parser(value_parser!(u64)),
-        switch("strict", "Also fails for mistakes that Maelstrom does not notice"),
+        switch("strict", "Also fails for the workload's warnings, such as a stall"),
         switch("raft", "Also checks the states that a Raft prints to standard error"),
         flag("availability", "SHARE", "How many operations must succeed: 0 to 1, or total")
             .value_parser(parse_availability),

@@ -14,8 +14,8 @@ use self::script::Script;
 use crate::random::Random;
 use serde::{Deserialize, Serialize};
 
-/// The latest version of the format of `plan.json`. Only the plans of a hunt need it.
-const VERSION: u64 = 2;
+/// The latest version of `plan.json`. Version 2 added hunts, and 3 the second final reads.
+const VERSION: u64 = 3;
 
 /// A plan without a version has the first one.
 fn first_version() -> u64 {
@@ -38,6 +38,9 @@ pub struct Plan {
     /// In a run of a hunt, a partition also drops the messages in flight, and only wrong answers count.
     #[serde(rename = "hunted", default, skip_serializing_if = "std::ops::Not::not")]
     pub is_hunted: bool,
+    /// A shrunk run asks only whether one failure returns, so it may pass with very few requests.
+    #[serde(rename = "shrunk", default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_shrunk: bool,
     /// Adds faults and requests during the run. The plan of the finished run has those instead.
     #[serde(skip)]
     pub script: Option<Script>,
@@ -107,11 +110,12 @@ impl Plan {
     pub fn new(settings: Settings) -> Plan {
         let random = Random::new(settings.seed);
         Plan {
-            version: first_version(),
+            version: VERSION,
             faults: faults::generate(&settings, random.of("faults")),
             last_worker: random.of("last worker").index(settings.concurrency),
             requests: None,
             is_hunted: false,
+            is_shrunk: false,
             script: None,
             settings,
         }
@@ -125,6 +129,7 @@ impl Plan {
             last_worker: Random::new(settings.seed).of("last worker").index(settings.concurrency),
             requests: script.is_none().then(Vec::new),
             is_hunted: true,
+            is_shrunk: false,
             script,
             settings,
         }
@@ -159,6 +164,11 @@ impl Plan {
         Ok(plan)
     }
 
+    /// Whether the run may repeat its final reads. An older plan must give the history that was stored with it.
+    pub fn may_read_again(&self) -> bool {
+        self.version >= 3
+    }
+
     pub fn requests(&self) -> &[Request] {
         self.requests.as_deref().unwrap_or_default()
     }
@@ -186,9 +196,9 @@ mod tests {
     fn a_plan_without_a_version_keeps_its_meaning_and_a_newer_one_is_refused() {
         let plan = Plan::new(Settings::of("--node-count 3 --nemesis partition"));
         let json = serde_json::to_string(&plan).unwrap();
-        let fields = json.strip_prefix(r#"{"synod_plan":1,"#).expect("the version comes first");
-        assert_eq!(Plan::parse(&format!("{{{fields}")), Ok(plan));
-        let error = Plan::parse(r#"{"new_field":[],"synod_plan":3}"#).unwrap_err();
-        assert!(error.contains("has version 3") && error.ends_with("Update Synod."), "{error}");
+        let fields = json.strip_prefix(r#"{"synod_plan":3,"#).expect("the version comes first");
+        assert_eq!(Plan::parse(&format!("{{{fields}")), Ok(Plan { version: 1, ..plan }));
+        let error = Plan::parse(r#"{"new_field":[],"synod_plan":4}"#).unwrap_err();
+        assert!(error.contains("has version 4") && error.ends_with("Update Synod."), "{error}");
     }
 }

@@ -20,6 +20,7 @@ use crate::plan::Plan;
 use crate::recording::Recording;
 use std::ffi::OsString;
 use std::path::PathBuf;
+use synod_check::Answer;
 use synod_supervisor::{Cluster, Limits, Program, Time};
 
 /// Says whether to give up.
@@ -33,6 +34,14 @@ pub struct Launch {
     pub is_virtual: bool,
 }
 
+/// Why and how long the nodes get more time after their final reads.
+#[derive(Clone, Copy)]
+pub struct Respite {
+    pub duration_ns: u64,
+    /// Maelstrom's verdict on the run until then.
+    pub maelstrom: Answer,
+}
+
 /// Who follows a run while it goes on.
 #[derive(Clone, Copy)]
 pub struct Watch<'a> {
@@ -43,6 +52,8 @@ pub struct Watch<'a> {
     pub progress: &'a (dyn Fn(&Plan, Option<u64>) + Sync),
     /// Says whether the history of the main phase calls for some requests that must succeed.
     pub is_unlucky: &'a (dyn Fn(&Plan, &[Entry]) -> bool + Sync),
+    /// Says whether the final reads may only have come too early.
+    pub respite: &'a (dyn Fn(&Plan, &[Entry]) -> Option<Respite> + Sync),
     pub logs_stderr: bool,
     pub logs_sends: bool,
     pub logs_receives: bool,
@@ -55,6 +66,7 @@ impl<'a> Watch<'a> {
             print: &|_, _| {},
             progress: &|_, _| {},
             is_unlucky: &|_, _| false,
+            respite: &|_, _| None,
             logs_stderr: false,
             logs_sends: false,
             logs_receives: false,
@@ -83,6 +95,8 @@ pub struct Run {
     pub has_polled: bool,
     /// When the main phase began. The times of the plan count from then.
     pub main_start: u64,
+    /// The pause before the second final reads, if there were any.
+    pub respite: Option<Respite>,
     /// Why the run ended early.
     pub abort: Option<Abort>,
     /// What the nodes have printed for `--raft`.

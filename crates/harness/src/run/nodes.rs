@@ -289,7 +289,7 @@ impl World<'_> {
         if !self.has_begun {
             return Err(abort);
         }
-        self.log.remark(&abort.headline, String::new);
+        self.log.gap(&abort.headline, String::new);
         self.nodes[node].has_spun = true;
         self.kill_node(node);
         Ok(())

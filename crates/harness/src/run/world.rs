@@ -5,7 +5,7 @@ use super::nemesis::Nemesis;
 use super::nodes::{Greeting, Node};
 use super::states::States;
 use super::traffic::Traffic;
-use super::{Abort, AbortKind, Run, Watch};
+use super::{Abort, AbortKind, Respite, Run, Watch};
 use crate::Workload;
 use crate::clients::{Clients, Context, Log};
 use crate::net::Network;
@@ -39,6 +39,7 @@ pub struct World<'a> {
     /// Whether the main phase has begun.
     pub has_begun: bool,
     is_virtual: bool,
+    respite: Option<Respite>,
     adversary: Option<Adversary<'a>>,
     clients: Clients<'a>,
     services: Services,
@@ -63,6 +64,7 @@ impl<'a> World<'a> {
             log: Log::default(),
             has_begun: false,
             is_virtual,
+            respite: None,
             adversary: None,
             clients: Clients::default(),
             services: Services::default(),
@@ -97,15 +99,29 @@ impl<'a> World<'a> {
         if plan.settings.has_final_phase() {
             self.end_all_faults()?;
             self.run_for(RECOVERY, are_greeted)?;
-            self.with_clients(|clients, context| {
-                context.network.reduce_jitter();
-                clients.start_final_phase(plan.last_worker, context)
-            });
-            self.run_for(0, are_free)?;
+            self.network.reduce_jitter();
+            self.read_finally()?;
+            self.give_respite()?;
         } else if (self.watch.is_unlucky)(plan, &self.log.history) {
             self.give_last_chance()?;
         }
         Ok(())
+    }
+
+    fn read_finally(&mut self) -> Result<(), Abort> {
+        let last_worker = self.plan.last_worker;
+        self.with_clients(|clients, context| clients.start_final_phase(last_worker, context));
+        self.run_for(0, are_free)
+    }
+
+    /// A correct node may be slow: after a long partition, its next retry can be many seconds away. So if the final reads may
+    /// only have come too early, they become ordinary reads, and the clients read again later.
+    fn give_respite(&mut self) -> Result<(), Abort> {
+        self.respite = (self.watch.respite)(self.plan, &self.log.history);
+        let Some(Respite { duration_ns, .. }) = self.respite else { return Ok(()) };
+        self.log.history.iter_mut().for_each(|entry| entry.mark = None);
+        self.run_for(duration_ns, are_greeted)?;
+        self.read_finally()
     }
 
     /// Asks one node after the other to write, read and swap a new key, until one has done all three.
@@ -178,6 +194,7 @@ impl<'a> World<'a> {
             round_times: self.adversary.map(|it| it.round_times).unwrap_or_default(),
             has_spun,
             has_polled: self.cluster.has_polled(),
+            respite: self.respite,
             main_start: self.nemesis.start,
             abort,
         }

@@ -4,15 +4,16 @@
 //! A `cas` of `lin-kv` guesses one of five values, and a `read` needs an earlier write. So in a short run, a correct node
 //! may have to refuse them all. And a fault can last the whole run: in a one-way ring of three nodes, no Raft elects a leader.
 
-use super::analyse;
+use super::{analyse, test_of};
 use crate::Workload;
-use crate::clients::history::{Entry, TIMEOUT};
+use crate::clients::history::{Entry, TIMEOUT, to_edn};
 use crate::plan::{Fault, FaultKind, Plan};
 use crate::recording::Failure;
-use crate::run::{Run, Stop};
+use crate::run::{Respite, Run, Stop};
 use crate::time::{SECOND, seconds};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use synod_check::workloads::Problem;
 use synod_types::words::{counted, listed};
 
 /// The kind of such a problem starts with this, and ends with the function.
@@ -24,6 +25,10 @@ const REFUSALS: [&str; 2] = ["key-does-not-exist", "precondition-failed"];
 
 /// A correct program may need this long without a fault to elect a leader and to serve.
 const CALM_MIN: u64 = 5 * SECOND;
+
+/// The least time between the first final reads and the second. A partition lasts up to 20 s by default, and a node that
+/// doubles its pauses between retries may then wait as long again.
+const RESPITE_MIN: u64 = 30 * SECOND;
 
 /// A random partition may separate no nodes.
 fn real_faults(plan: &Plan) -> impl Iterator<Item = &Fault> {
@@ -67,10 +72,31 @@ pub fn is_unlucky(plan: &Plan, history: &[Entry], stop: Stop) -> bool {
     plan.settings.workload == Workload::LinKv
         && !plan.is_hunted
         && starved.values().max().is_some_and(|it| is_chance(it) || short_calm(plan).is_some())
-        && analyse(plan, &crate::clients::history::to_edn(history), stop).is_ok_and(|analysis| {
-            let mut kinds = analysis.problems.iter().map(|problem| &problem.kind);
+        && analyse(plan, &to_edn(history), stop).is_ok_and(|analysis| {
+            let told = analysis.problems.iter().filter(|problem| !problem.is_vacuous());
+            let mut kinds = told.map(|problem| &problem.kind);
             kinds.all(|kind| kind.starts_with(NEVER_OK) || kind == "availability")
         })
+}
+
+/// More time for the nodes of a set or a counter, if their final reads may only have come too early.
+pub fn respite(plan: &Plan, history: &[Entry], stop: Stop) -> Option<Respite> {
+    if !plan.may_read_again() || plan.settings.workload == Workload::Kafka {
+        return None;
+    }
+    let analysis = analyse(plan, &to_edn(history), stop).ok()?;
+    analysis.problems.iter().any(Problem::may_settle).then(|| Respite {
+        duration_ns: RESPITE_MIN.max(test_of(&plan.settings).crossing_ns()),
+        maelstrom: analysis.maelstrom,
+    })
+}
+
+/// Says why a run has its final reads twice.
+pub fn respite_sentence(run: &Run) -> Option<String> {
+    let duration = seconds(run.respite?.duration_ns);
+    Some(format!(
+        "The nodes had not converged at the final reads, so Synod waited {duration} more and read again."
+    ))
 }
 
 /// Says why a run of `lin-kv` has requests after its time limit.

@@ -2,7 +2,7 @@
 
 use crate::edn::string;
 use crate::plan::Limits;
-use crate::recording::{Failure, Fate, FaultKind, Message, Outcome, Role, Verdict};
+use crate::recording::{Failure, Fate, FaultKind, Message, Outcome, Role};
 use crate::run::Run;
 use synod_check::workloads::Analysis;
 use synod_types::words::{counted, joined};
@@ -130,8 +130,8 @@ impl Figures {
         missed.collect()
     }
 
-    /// The content of `results.edn`.
-    pub fn results(&self, run: &Run, analysis: Option<&Analysis>) -> String {
+    /// The entries of `results.edn`, without the verdict.
+    pub fn entries(&self, run: &Run, analysis: Option<&Analysis>) -> String {
         let remarks = run.remarks.iter().map(|it| {
             format!(
                 "{{:count {}, :message {}, :example {}}}",
@@ -157,12 +157,7 @@ impl Figures {
                 self.beyond(limits).is_empty()
             ));
         }
-        let valid = match run.recording.verdict {
-            Verdict::Valid => "true",
-            Verdict::Invalid => "false",
-            Verdict::Unknown => ":unknown",
-        };
-        format!("{{{},\n :valid? {valid}}}\n", entries.join(",\n "))
+        entries.join(",\n ")
     }
 
     /// Each figure has a line of its own, as in Maelstrom, because scripts search the file by line.

@@ -7,13 +7,14 @@ mod overwrite;
 mod raft;
 mod trail;
 
-pub use chances::is_unlucky;
+pub use chances::{is_unlucky, respite};
 
 use self::chances::NEVER_OK;
 use self::figures::Figures;
 use crate::clients::{Remark, history};
+use crate::edn;
 use crate::net::wire;
-use crate::plan::Plan;
+use crate::plan::{Plan, Settings};
 use crate::recording::{ActorId, Failure, Story, Subject, Verdict};
 use crate::run::{Abort, AbortKind, Run, Stop};
 use crate::text::{excerpt, times};
@@ -31,9 +32,14 @@ pub struct Tested {
     pub warnings: Vec<Failure>,
     /// Sentences with the numbers of operations and messages.
     pub figures: Vec<String>,
-    /// The contents of `history.edn` and `results.edn`.
+    /// The content of `history.edn`.
     pub history: String,
-    pub results: String,
+    /// Maelstrom's verdict, if the history has been judged.
+    pub maelstrom: Option<Verdict>,
+    /// The entries of `results.edn` that do not hold the verdict.
+    entries: String,
+    /// How many of the problems say only that there was nothing to judge.
+    vacuous_problems: usize,
 }
 
 #[derive(Default)]
@@ -48,14 +54,16 @@ pub struct Problem {
 /// If `stop` ends the search for an order of the operations, the verdict is unknown.
 pub fn judge(run: Run, stop: Stop) -> Tested {
     let history = history::to_edn(&run.history);
-    let warnings = run.remarks.iter().map(warning).collect();
+    let warnings = run.remarks.iter().filter(|it| !it.is_gap).map(explain_remark).collect();
     let mut tested = Tested {
         run,
         problems: Vec::new(),
         warnings,
         figures: Vec::new(),
         history,
-        results: String::new(),
+        maelstrom: None,
+        entries: String::new(),
+        vacuous_problems: 0,
     };
     let analysis = match &tested.run.abort {
         Some(abort) => Err(abort.clone()),
@@ -67,7 +75,11 @@ pub fn judge(run: Run, stop: Stop) -> Tested {
         Err(abort) => tested.add_abort(abort, &figures),
     };
     tested.add_raft();
-    tested.results = figures.results(&tested.run, analysis.as_ref().ok());
+    for gap in Vec::from_iter(tested.run.remarks.iter().filter(|it| it.is_gap).map(explain_remark))
+    {
+        tested.add_gap(gap);
+    }
+    tested.entries = figures.entries(&tested.run, analysis.as_ref().ok());
     tested.run.recording.warnings =
         tested.warnings.iter().map(|warning| warning.headline.clone()).collect();
     tested.record_first_problem();
@@ -81,9 +93,30 @@ impl Tested {
             || self.abort_kind().is_some_and(AbortKind::blames_program)
     }
 
-    /// Whether Synod added requests, because some kind had not succeeded by the time limit.
-    pub fn had_last_chance(&self) -> bool {
-        chances::last_chance_sentence(&self.run).is_some()
+    /// Whether the run has no verdict only because there was nothing to judge.
+    pub fn is_vacuous(&self) -> bool {
+        self.vacuous_problems > 0 && self.vacuous_problems == self.problems.len()
+    }
+
+    /// Adds something that the test has not checked. A valid run then has no verdict.
+    pub fn add_gap(&mut self, failure: Failure) {
+        if self.run.recording.verdict == Verdict::Valid {
+            self.run.recording.verdict = Verdict::Unknown;
+        }
+        self.problems.push(Problem { failure, ..Problem::default() });
+        self.record_first_problem();
+    }
+
+    /// The content of `results.edn`. Scripts look for the verdict at its end. `synod check` reads only its start.
+    pub fn results(&self) -> String {
+        let valid = match self.run.recording.verdict {
+            Verdict::Valid => "true",
+            Verdict::Invalid => "false",
+            Verdict::Unknown => ":unknown",
+        };
+        let reason = self.problems.first().map(|it| edn::string(&it.failure.headline));
+        let reason = reason.map(|it| format!(", :reason {it}")).unwrap_or_default();
+        format!("{{:synod {{:valid? {valid}{reason}}},\n {},\n :valid? {valid}}}\n", self.entries)
     }
 
     pub fn abort_kind(&self) -> Option<AbortKind> {
@@ -131,12 +164,16 @@ impl Tested {
     }
 
     fn add_analysis(&mut self, analysis: &Analysis, figures: &Figures) -> Verdict {
-        for found in &analysis.problems {
+        let maelstrom = self.run.respite.map_or(analysis.maelstrom, |it| it.maelstrom);
+        self.maelstrom = Some(verdict_of(maelstrom));
+        // Beside a failure, it is no news that there was little to judge.
+        let is_told =
+            |found: &&workloads::Problem| analysis.valid != Answer::No || !found.is_vacuous();
+        for found in analysis.problems.iter().filter(is_told) {
+            self.vacuous_problems += usize::from(found.is_vacuous());
             let mut problem = self.explain(found);
             if found.severity == Severity::Warning {
-                problem.failure.details.push(
-                    "Maelstrom does not notice this. With --strict, it fails the test.".to_owned(),
-                );
+                problem.failure.details.push("With --strict, this fails the test.".to_owned());
                 self.warnings.push(problem.failure);
             } else {
                 self.problems.push(problem);
@@ -150,14 +187,10 @@ impl Tested {
         self.figures = figures.sentences(&self.run);
         self.figures.extend(chances::fault_sentence(&self.run));
         self.figures.extend(chances::last_chance_sentence(&self.run));
+        self.figures.extend(chances::respite_sentence(&self.run));
         let missed =
             self.run.plan.settings.limits.map(|limits| figures.beyond(limits)).unwrap_or_default();
-        let verdict = match analysis.valid {
-            _ if !missed.is_empty() => Verdict::Invalid,
-            Answer::Yes => Verdict::Valid,
-            Answer::No => Verdict::Invalid,
-            Answer::Unknown => Verdict::Unknown,
-        };
+        let verdict = if missed.is_empty() { verdict_of(analysis.valid) } else { Verdict::Invalid };
         self.problems
             .extend(missed.into_iter().map(|failure| Problem { failure, ..Problem::default() }));
         verdict
@@ -195,7 +228,7 @@ impl Tested {
             causes::add_stale_read(&mut failure, run)
         };
         let is_explained = is_about_value || !failure.messages.is_empty();
-        let story = match is_explained || is_about_progress(&found.kind) {
+        let story = match is_explained || found.is_about_progress() || found.is_vacuous() {
             true => Vec::new(),
             false => causes::story(&mut failure, &run.recording),
         };
@@ -263,43 +296,44 @@ impl Tested {
     }
 }
 
-fn analyse(plan: &Plan, history: &str, stop: Stop) -> Result<Analysis, Abort> {
-    let broke = |error| {
-        Abort::new(AbortKind::Other, None, format!("Synod cannot judge the history: {error}"))
-    };
-    let settings = &plan.settings;
+fn verdict_of(answer: Answer) -> Verdict {
+    match answer {
+        Answer::Yes => Verdict::Valid,
+        Answer::No => Verdict::Invalid,
+        Answer::Unknown => Verdict::Unknown,
+    }
+}
+
+/// The settings for the checker, except for the isolation levels.
+fn test_of(settings: &Settings) -> Test {
     let mut test = Test::new(settings.workload);
     test.nodes = settings.nodes.clone();
     test.concurrency = settings.concurrency;
     test.availability = settings.availability;
-    test.consistency = settings.consistency_models.parse().map_err(broke)?;
+    test.latency_ms = settings.latency_ms;
     test.strict = settings.is_strict;
+    test.is_by_synod = true;
+    test
+}
+
+fn analyse(plan: &Plan, history: &str, stop: Stop) -> Result<Analysis, Abort> {
+    let broke = |error| {
+        Abort::new(AbortKind::Other, None, format!("Synod cannot judge the history: {error}"))
+    };
+    let mut test = test_of(&plan.settings);
+    test.consistency = plan.settings.consistency_models.parse().map_err(broke)?;
+    test.expects_progress = !plan.is_hunted;
     let options = CheckOptions { go_on: &|_| !stop(), ..CheckOptions::default() };
     let mut analysis = workloads::analyse(history, &test, &options).map_err(broke)?;
-    if plan.is_hunted {
-        keep_wrong_answers(&mut analysis);
+    // One reply, or the states of a Raft, can show that the failure of a shrunk run is gone.
+    if plan.is_shrunk && (plan.settings.checks_raft || history.contains(":type :ok")) {
+        analysis.problems.retain(|problem| !problem.is_vacuous());
     }
+    analysis.valid = workloads::Problem::verdict_of(&analysis.problems);
     Ok(analysis)
 }
 
-/// Whether a kind of problem says only that too few requests succeeded.
-fn is_about_progress(kind: &str) -> bool {
-    const KINDS: [&str; 6] =
-        ["availability", "no-echo", "no-requests", "not-replicated", "nothing-stable", "stalled"];
-    kind.starts_with(NEVER_OK) || KINDS.contains(&kind)
-}
-
-/// The runs of a hunt are too short and too harsh to expect progress.
-fn keep_wrong_answers(analysis: &mut Analysis) {
-    analysis.problems.retain(|problem| !is_about_progress(&problem.kind));
-    analysis.valid = match analysis.problems.iter().map(|problem| problem.severity).min() {
-        Some(Severity::Failure) => Answer::No,
-        Some(Severity::Unknown) => Answer::Unknown,
-        Some(Severity::Warning) | None => Answer::Yes,
-    };
-}
-
-fn warning(remark: &Remark) -> Failure {
+fn explain_remark(remark: &Remark) -> Failure {
     let example = (!remark.example.is_empty())
         .then(|| format!("This happened {}. First, {}", times(remark.count), remark.example));
     Failure {

@@ -44,8 +44,7 @@ impl Tested {
     fn leave_undecided(&mut self, headline: String) {
         let failure = Failure { headline, ..Failure::default() };
         if self.run.recording.verdict != Verdict::Invalid && self.run.abort.is_none() {
-            self.run.recording.verdict = Verdict::Unknown;
-            self.problems.push(Problem { failure, ..Problem::default() });
+            self.add_gap(failure);
         } else {
             self.warnings.push(failure);
         }

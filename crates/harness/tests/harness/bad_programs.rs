@@ -41,6 +41,22 @@ fn a_program_that_never_rests_is_stopped() {
 }
 
 #[test]
+fn one_reply_that_cannot_be_used_keeps_a_test_from_passing() {
+    let test = |mode| Folder::new().test_node(mode, "-w unique-ids");
+    test("once-extra").expect(1, &["has the extra key", "Maelstrom would pass"]);
+    test("once-nested").expect(2, &["nested more than 127 levels deep"]);
+}
+
+#[test]
+fn the_command_in_the_log_is_accepted() {
+    let folder = Folder::new();
+    folder.test_node("good", "-w echo").expect(0, &[]);
+    let log = folder.read("jepsen.log");
+    let (flags, _) = log.split_once("synod test").unwrap().1.split_once("--bin").unwrap();
+    folder.test_node("good", flags).expect(0, &[]);
+}
+
+#[test]
 fn wrong_arguments_give_254() {
     for (flags, part) in [
         ("-w queue", "g-counter"),
@@ -52,6 +68,11 @@ fn wrong_arguments_give_254() {
         ("--nodes a,seq-kv", "already the name"),
         ("--consistency-models nice", "serializable"),
         ("--challenge 3d -w echo", "another workload"),
+        ("-w lin-kv --consistency serializable", "without a workload of transactions"),
+        ("--nemesis-interval 3", "without --nemesis"),
+        ("--latency-dist uniform", "without --latency"),
+        ("–-nemesis partition", "long dash; write --nemesis"),
+        ("—w echo", "long dash; write --workload"),
         ("--shard 2/2", "nothing to do"),
         ("--replay nowhere", "cannot replay nowhere"),
         ("--replay store/latest/shrunk", "each replay moves `latest`"),

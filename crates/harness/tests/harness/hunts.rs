@@ -66,7 +66,10 @@ fn the_messages_of_one_link_pass_each_other() {
 
 #[test]
 fn a_hunt_without_a_run_has_no_verdict() {
-    let ended = Folder::new().test_node("good", "--hunt 0");
+    let folder = Folder::new();
+    let ended = folder.test_node("good", "--hunt 0");
+    assert!(folder.read("results.edn").ends_with(":valid? :unknown}\n"));
+    assert_eq!(recording(&folder)["whole"]["verdict"], "unknown");
     ended.expect(2, &["The ordinary run took", "so the verdict is unknown"]);
     assert!(!ended.output.contains("looks good"), "{}", ended.output);
 }

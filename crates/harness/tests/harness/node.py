@@ -16,7 +16,7 @@ disk = os.path.join(os.environ["SYNOD_NODE_DIR"], "values")
 
 def send(dest: str, **body: Any) -> None:
     line = json.dumps({"src": name, "dest": dest, "body": body})
-    if mode == "nested":
+    if mode.endswith("nested"):
         line = line.replace('"nest"', "[" * 200_000 + "]" * 200_000)
     os.write(1, (line + ("" if mode == "no-newline" else "\n")).encode())
 
@@ -85,6 +85,9 @@ def answer(body: Json) -> Json:
         return count(body)
     if mode == "gives-up":
         return {"id": body["msg_id"]} if body["msg_id"] < 10 else {"type": "error", "code": 11}
+    if mode.startswith("once-"):
+        wrong = {"id": "nest"} if mode == "once-nested" else {"id": 0, "more": 1}
+        return wrong if body["msg_id"] == 3 else {"id": body["msg_id"]}
     if mode.startswith("asks:"):
         return {"echo": ask_server(body["echo"])}
     if body["type"] == "broadcast":

@@ -39,20 +39,25 @@ fn a_run_in_real_time_fills_the_store() {
     let flags =
         "-w echo --real-time --time-limit=0.3 --no-ssh --username me --log-net-send --log-net-recv";
     let init = r#"{"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}"#;
-    folder.test_node("–-nemesis", flags).expect(
+    folder.test_node("good", flags).expect(
         0,
-        &[
-            "real time",
-            "long dash",
-            "--no-ssh has no effect",
-            &format!("send {init}"),
-            &format!("recv {init}"),
-        ],
+        &["real time", "--no-ssh has no effect", &format!("send {init}"), &format!("recv {init}")],
     );
     assert!(folder.read("results.edn").ends_with(":valid? true}\n"));
     assert!(folder.read("history.txt").starts_with("0\t:invoke\t:echo\t\"Please echo "));
     assert!(folder.read("jepsen.log").ends_with("Everything looks good!\n"));
     assert!(folder.0.join("store/current/node-logs/n0.log").exists());
+}
+
+#[test]
+fn the_store_replaces_only_its_own_links() {
+    let folder = Folder::new();
+    let own = folder.0.join("store/current");
+    std::fs::create_dir(folder.0.join("store")).unwrap();
+    std::fs::write(&own, "my stock").unwrap();
+    folder.test_node("good", "-w echo").expect(0, &["store/current is not a link"]);
+    assert_eq!(std::fs::read_to_string(own).unwrap(), "my stock");
+    assert!(folder.read("results.edn").starts_with("{:synod {:valid? true},"));
 }
 
 #[test]

@@ -24,7 +24,12 @@ impl Node {
         self.run(bug, "").expect(1, &[words]);
     }
 
-    /// Maelstrom passes this bug.
+    #[track_caller]
+    fn fails_only_here(&self, bug: &str, words: &str) {
+        self.run(bug, "").expect(1, &[words, "Maelstrom would pass this run.\nAnalysis invalid!"]);
+    }
+
+    /// The workload does not forbid this bug.
     #[track_caller]
     fn warns(&self, bug: &str, words: &str) {
         self.run(bug, "").expect(0, &["Warning", words]);
@@ -62,11 +67,40 @@ fn broadcast() {
     node.run("no-retry", "--test-count 10").expect(1, &["during a partition"]);
     // The seed decides which node is read last.
     let mut runs = (1..20).map(|seed| node.run("skips-a-node", &format!("--seed {seed}")));
-    let passed = runs.find(|ended| ended.code == 0).expect("some run ends with another node");
-    passed.expect(0, &["Warning", "is missing from the last read on n1,"]);
+    let unnoticed = runs.find(|ended| ended.output.contains("Maelstrom would pass"));
+    let said = ["is missing from the last read on n1,", "waited 30 s more"];
+    unnoticed.expect("some run ends with another node").expect(1, &said);
     node.warns("repeats", "2 copies of value");
-    node.warns("invents", "returned -1, but no client sent that value");
-    node.run("invents", "--strict").expect(1, &["returned -1"]);
+    node.fails_only_here("invents", "returned -1, but no client sent that value");
+}
+
+#[test]
+fn a_value_that_arrives_late_is_not_missing() {
+    let node = Node("broadcast", "-w broadcast --node-count 3 --strict");
+    let mut runs = (1..20).map(|seed| node.run("late-for-a-node", &format!("--seed {seed}")));
+    runs.find(|ended| ended.code == 0).expect("a pass").expect(0, &["waited 30 s more"]);
+}
+
+#[test]
+fn the_nodes_get_the_time_that_the_latency_needs() {
+    let flags = "-w broadcast --node-count 5 --topology line --latency 4000 --seed 2";
+    let said = ["waited 60 s more", "Maelstrom would fail this run."];
+    Node("../../../../examples/broadcast", flags).run("", "--strict").expect(0, &said);
+}
+
+#[test]
+fn a_test_with_nothing_to_judge_has_no_verdict() {
+    let said = ["No client sent a request", "Maelstrom would pass this run."];
+    Node("echo", "-w echo").run("", "--rate 0").expect(2, &said);
+    Node("counter", "-w g-counter").run("", "--rate 0").expect(2, &["No addition"]);
+}
+
+#[test]
+fn a_wrong_answer_is_shrunk_and_its_fix_passes_the_replay() {
+    let folder = Folder::new();
+    let flags = "-w broadcast --node-count 1 --time-limit 1 --seed 1 --shrink-limit 600 --bin";
+    folder.test(flags, &[&path("broadcast"), "invents"]).expect(1, &["Shrunk to 0 requests"]);
+    folder.test("--replay store/latest/shrunk --bin", &[&path("broadcast")]).expect(0, &[]);
 }
 
 #[test]
@@ -80,7 +114,7 @@ fn g_set() {
 fn g_counter() {
     let node = Node("counter", "-w g-counter");
     node.passes();
-    node.warns("wrong-at-first", "returned 1000000");
+    node.fails_only_here("wrong-at-first", "returned 1000000");
     node.warns("fails-later", "its state was not checked");
     node.run("stale-read", "--test-count 10")
         .expect(1, &["but the additions sum to", "stale read"]);
@@ -102,7 +136,7 @@ fn lin_kv() {
     node.passes();
     node.fails("seq-kv", "must behave as a single copy");
     node.fails("lww-kv", "must behave as a single copy");
-    node.warns("denies-keys", "got the error key-does-not-exist");
+    node.fails_only_here("denies-keys", "got the error key-does-not-exist");
 }
 
 #[test]
@@ -134,7 +168,7 @@ fn kafka() {
     node.fails("no-cas", "must hold only one message");
     node.fails("off-by-one", "No poll returned it");
     node.fails("from-start", "when its client had reached offset");
-    let skipped = node.run("only-newest", "--strict").output;
+    let skipped = node.run("only-newest", "").output;
     assert_eq!(skipped.matches("It skipped message").count(), 1, "{skipped}");
     node.warns("forgets-commits", "listed no offset as committed");
 }

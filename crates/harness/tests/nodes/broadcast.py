@@ -28,8 +28,10 @@ def gossip(body: dict) -> dict:
             return {}
         latest[node.message["src"]] = body["msg_id"]
     if node.name == node.names[0]:
-        dests = node.peers()[1:] if node.BUG == "skips-a-node" else node.peers()
-        outbox.add(dests, sorted(set(body["values"]) - values))
+        new = sorted(set(body["values"]) - values)
+        outbox.add(node.peers()[1:] if node.BUG.endswith("-a-node") else node.peers(), new)
+        if node.BUG == "late-for-a-node":
+            node.after(20, lambda: outbox.add(node.peers()[:1], new))
     values.update(body["values"])
     return {}
 
@@ -40,4 +42,4 @@ def read(_: dict) -> dict:
     return {"messages": sorted(values) + extra}
 
 
-node.run("no-retry", "skips-a-node", "repeats", "invents", "in-order")
+node.run("no-retry", "skips-a-node", "late-for-a-node", "repeats", "invents", "in-order")

@@ -5,7 +5,8 @@ use crate::workloads::problem::{Findings, Problem, Severity};
 use crate::workloads::values::{edn, keywords};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Causes stand before their effects: two messages at one offset also make one of them look lost.
+/// Causes stand before their effects: two messages at one offset also make one of them look lost. Maelstrom knows those up to
+/// `Unseen`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Anomaly {
     InconsistentOffsets,
@@ -20,8 +21,9 @@ pub(super) enum Anomaly {
     Unseen,
     JumpAfterEmptyPoll,
     InventedMessage,
-    LostCommit,
     InventedCommit,
+    LostCommit,
+    InexactCommit,
 }
 
 impl Anomaly {
@@ -59,14 +61,15 @@ impl Anomaly {
                 (Failure, "nonmonotonic-send", "A client’s later send must get a higher offset.")
             }
             Anomaly::Unseen => (Failure, "unseen", DELIVERED),
-            Anomaly::JumpAfterEmptyPoll => (Warning, "jump-after-empty-poll", IN_ORDER),
+            Anomaly::JumpAfterEmptyPoll => (Failure, "jump-after-empty-poll", IN_ORDER),
             Anomaly::InventedMessage => (
-                Warning,
+                Failure,
                 "invented-message",
                 "A poll must return only messages that clients have sent.",
             ),
             Anomaly::LostCommit => (Warning, "lost-commit", COMMITTED),
-            Anomaly::InventedCommit => (Warning, "invented-commit", COMMITTED),
+            Anomaly::InventedCommit => (Failure, "invented-commit", COMMITTED),
+            Anomaly::InexactCommit => (Warning, "inexact-commit", COMMITTED),
         }
     }
 }
@@ -85,9 +88,10 @@ impl Cases {
     ) {
         let (severity, kind, promise) = anomaly.definition();
         let problem = || {
-            Problem::new(severity, kind, promise, text())
+            let problem = Problem::new(severity, kind, promise, text())
                 .with_key(key)
-                .shown_by(shown.iter().copied())
+                .shown_by(shown.iter().copied());
+            if anomaly > Anomaly::Unseen { problem.passed_by_maelstrom() } else { problem }
         };
         let (count, example) = self.0.entry(anomaly).or_insert_with(|| (0, problem()));
         *count += 1;

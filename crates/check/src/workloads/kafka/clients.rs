@@ -22,9 +22,16 @@ type Positions<'a> = BTreeMap<String, Position<'a>>;
 pub(super) fn check<'a>(history: &'a History<'a>, logs: &'a Logs<'a>, cases: &'a mut Cases) {
     let mut checker = Checker { history, logs, cases };
     let mut clients: BTreeMap<usize, Positions<'_>> = BTreeMap::new();
-    for operation in history.operations.iter().filter(|it| it.status != Status::Fail) {
+    for operation in &history.operations {
         let positions = clients.entry(operation.process).or_default();
         match operation.function {
+            // If only its commit has failed, the client has still moved past the messages of a poll.
+            _ if operation.status == Status::Fail => {
+                let has_moved =
+                    |key: &str| operation.function == "poll" && operation.offsets[key].is_i64();
+                let moved = positions.iter_mut().filter(|(key, _)| has_moved(key));
+                moved.for_each(|(_, position)| position.polled = None);
+            }
             "assign" => {
                 let keys: BTreeSet<_> = elements(&operation.request).iter().map(key_name).collect();
                 positions.retain(|key, _| keys.contains(key));

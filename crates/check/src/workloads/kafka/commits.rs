@@ -4,7 +4,7 @@
 //! did not succeed.
 
 use super::cases::{Anomaly, Cases};
-use super::logs::polled;
+use super::logs::{Log, Logs, polled};
 use crate::workloads::history::{History, Operation};
 use crate::workloads::values::{elements, key_name};
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ struct Commit<'a> {
     poll: &'a Operation,
 }
 
-pub(super) fn check(history: &History<'_>, cases: &mut Cases) {
+pub(super) fn check(history: &History<'_>, logs: &Logs<'_>, cases: &mut Cases) {
     let mut commits: BTreeMap<&str, Vec<Commit<'_>>> = BTreeMap::new();
     for poll in history.all("poll") {
         let done =
@@ -32,9 +32,21 @@ pub(super) fn check(history: &History<'_>, cases: &mut Cases) {
     }
     for assign in history.ok("assign").filter(|it| it.offsets.is_object()) {
         for key in elements(&assign.request).iter().map(key_name) {
-            check_key(history, assign, &key, commits.get(&*key).map_or(&[], Vec::as_slice), cases);
+            let commits = commits.get(&*key).map_or(&[][..], Vec::as_slice);
+            check_key(history, assign, &key, commits, logs.get(&key), cases);
         }
     }
+}
+
+/// The workload lets a consumer start at the first message that nobody has committed, or before it. So a node may list the
+/// offset after a commit, as Kafka does. Only a higher one makes the consumer miss a message.
+fn harmless_max(assign: &Operation, commits: &[Commit<'_>], log: Option<&Log<'_>>) -> i64 {
+    let begun = commits.iter().filter(|it| it.poll.call < assign.end);
+    let highest = begun.map(|it| it.offset).max();
+    let next = log.and_then(|log| log.after(highest.unwrap_or(i64::MIN)));
+    // Without any message, it is unknown where the offsets of the log start.
+    let after_commit = highest.map_or(i64::MAX, |offset| offset.saturating_add(1));
+    next.map_or(after_commit, |record| record.offset)
 }
 
 fn check_key(
@@ -42,6 +54,7 @@ fn check_key(
     assign: &Operation,
     key: &str,
     commits: &[Commit<'_>],
+    log: Option<&Log<'_>>,
     cases: &mut Cases,
 ) {
     let listed = assign.offsets[key].as_i64();
@@ -59,7 +72,11 @@ fn check_key(
         .collect();
     // Many programs list 0 or -1 for a key without a commit.
     if sources.is_empty() && listed > Some(0) {
-        return cases.add(Anomaly::InventedCommit, key, &[assign], || {
+        let anomaly = match listed > Some(harmless_max(assign, commits, log)) {
+            true => Anomaly::InventedCommit,
+            false => Anomaly::InexactCommit,
+        };
+        return cases.add(anomaly, key, &[assign], || {
             format!("{}, but no client had committed that.", reply())
         });
     }

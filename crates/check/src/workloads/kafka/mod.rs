@@ -14,7 +14,7 @@ use cases::Cases;
 pub(super) fn check(history: &History<'_>) -> Findings {
     let logs = logs::of(history);
     let mut cases = Cases::default();
-    let is_unfinished = recorded::is_unfinished(history);
+    let is_unfinished = history.test.may_be_cut_short || recorded::is_unfinished(history);
     let last_unknown =
         history.all("poll").filter(|it| recorded::lacks_messages(it)).map(|it| it.end).max();
     for (key, log) in &logs {
@@ -25,7 +25,7 @@ pub(super) fn check(history: &History<'_>) -> Findings {
         }
     }
     clients::check(history, &logs, &mut cases);
-    commits::check(history, &mut cases);
+    commits::check(history, &logs, &mut cases);
     let mut found = cases.into_findings();
     if let Some(unseen) = found.problems.iter_mut().find(|problem| problem.kind == "unseen")
         && let Some(poll) = history.all("poll").rfind(|poll| !poll.is_ok())
