@@ -73,7 +73,7 @@ fn real_files_are_read_or_refused_with_advice() {
 
 #[test]
 fn the_evidence_is_in_the_text_the_page_and_the_excerpt() {
-    let history = "0 :invoke :write 1\n0 :ok :write 1\n:nemesis :info :kill \"<n4>\"\nnoise :invoke\n\
+    let history = "0 :invoke :write 1\n0 :ok :write 1\n:nemesis :info :kill \"<n4>\"\nother output\n\
         2 :invoke :read nil\n2 :ok :read 1\n0 :invoke :write 2\n0 :ok :write 2\n1 :invoke :read nil\n1 :ok :read 1";
     let output = |args| check(&[("h", history)], "h", args).1;
     let text = output(&[]);
@@ -82,8 +82,9 @@ fn the_evidence_is_in_the_text_the_page_and_the_excerpt() {
         "{text}"
     );
     let page = output(&["--html", "-"]);
-    let parts = ["These 3", "class=\"fault\"", ">replaced the value<", "<code>:invoke</code>"];
+    let parts = ["These 3", "class=\"fault\"", ">replaced the value<", "<h2>Notes"];
     let places = parts.map(|part| page.find(part).expect(part));
+    assert!(page.contains("<code>kill"), "{page}");
     assert!(places.is_sorted() && !page.contains('`') && !page.contains("<n4>"), "{page}");
     let excerpt = output(&["--explain", "-"]);
     let (code, again) = check(&[("h", history), ("small", &excerpt)], "h", &["--explain", "small"]);

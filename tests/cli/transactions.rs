@@ -40,9 +40,57 @@ fn the_options_choose_the_verdict() {
             "{options}: {code} {out}{err}"
         );
     }
-    assert!(
-        synod(&["check", "-c", "serializable"], GOOD).1.contains("No isolation level was checked")
-    );
+    for option in [["-c", "serializable"], ["-a", "G1"]] {
+        let (code, out, _) = synod(&[&["check"], &option[..]].concat(), GOOD);
+        assert!(code == 3 && out.contains("No isolation level was checked"), "{code} {out}");
+    }
+}
+
+#[test]
+fn a_level_that_the_history_cannot_test_is_undecided() {
+    let ends = "{:process 0, :type :ok, :value [[:append :x 1]]}\n{:process 1, :type :ok, :value [[:r :x []]]}\n";
+    let unnamed = ends.replace(":process 0, ", "").replace(":process 1, ", "");
+    // The second client's log comes first. By the lines its read is stale, and by the times it is not.
+    let joined = "{:process 0, :type :invoke, :value [[:append :x 1]], :time 50}
+        {:process 0, :type :ok, :value [[:append :x 1]], :time 60}
+        {:process 1, :type :invoke, :value [[:r :x nil]], :time 10}
+        {:process 1, :type :ok, :value [[:r :x []]], :time 20}";
+    for (history, options, expected) in [
+        (ends, "", 3),
+        (ends, "-c strong-read-committed", 3),
+        (ends, "-c serializable -a G-single-realtime", 3),
+        (ends, "-c strong-session-serializable", 0),
+        (&unnamed, "-c strong-session-serializable", 3),
+        (&unnamed, "-c serializable", 0),
+        (joined, "", 3),
+        (joined, "-c serializable", 0),
+    ] {
+        let args =
+            Vec::from_iter(["check", "--json"].into_iter().chain(options.split_whitespace()));
+        let (code, out, _) = synod(&args, history);
+        let line: Value = serde_json::from_str(&out).expect("JSON");
+        let valid = if expected == 0 { json!(true) } else { json!("unknown") };
+        assert_eq!((code, &line["valid?"]), (expected, &valid), "{options}\n{history}");
+        let found = &line["judgement"]["transactions"];
+        assert!(!found["strongest"].to_string().contains("strict"), "{found}");
+        assert_eq!(found["levels"][12]["holds"], false);
+    }
+    assert!(synod(&["check"], ends).1.contains("`--consistency serializable`"));
+}
+
+#[test]
+fn the_reports_of_an_earlier_pass_do_not_outlive_a_refusal() {
+    let at = folder("stale-reports");
+    let (html, out) = (write(&at, "report.html", ""), write(&at, "explanation.txt", ""));
+    let directory = out.trim_end_matches("explanation.txt");
+    for (history, expected) in [(GOOD, 0), ("no history\n", 2), (GOOD, 0)] {
+        let (code, _, err) = synod(&["check", "--html", &html, "-d", directory], history);
+        assert_eq!(code, expected, "{err}");
+        for report in [&html, &out] {
+            let text = read_to_string(report).expect("a report").to_lowercase();
+            assert_eq!(text.contains("linearizable"), expected == 0, "{text}");
+        }
+    }
 }
 
 #[test]

@@ -117,8 +117,11 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     isolation::protect_directory(args, &inputs)?;
     let logs = Batch::default();
     batch::for_each_file(args, "check", &inputs, |file| {
-        logs.outcome_of(file)
-            .map_or_else(|| check_file(args, file, &inputs, &logs, is_stdout_taken), Ok)
+        let check = || {
+            isolation::withdraw_reports(args, file, &inputs)?;
+            check_file(args, file, &inputs, &logs, is_stdout_taken)
+        };
+        logs.outcome_of(file).map_or_else(check, Ok)
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::files::Format;
 use super::text::Text;
-use super::{console, files, options};
+use super::{console, files, options, picture};
 use clap::{Arg, ArgAction, ArgMatches};
 use std::fs;
 use std::path::Path;
@@ -101,6 +101,24 @@ pub fn write_excerpt(to: &Path, judgement: &Examination) -> Result<(), String> {
         None => "--explain wrote nothing: Synod found no small history that shows the violation.",
     });
     Ok(())
+}
+
+/// Replaces what an earlier check has written for `--html` and `--directory`. Otherwise its pass would stay if this check
+/// refuses the file, or is killed.
+pub fn withdraw_reports(args: &ArgMatches, file: &Path, inputs: &[&Path]) -> Result<(), String> {
+    let name = files::name_of(file);
+    let replace = |to: &Path, format, document: &str| match to.is_file() && !files::is_stream(to) {
+        true => files::write(to, format, inputs, document),
+        false => Ok(()),
+    };
+    if let Some(to) = options::path_of(args, "html") {
+        replace(to, Format::Html, &picture::without_verdict(&name))?;
+    }
+    let Some(folder) = options::path_of(args, "directory") else { return Ok(()) };
+    let number = 1 + inputs.iter().take_while(|other| **other != file).count();
+    let folder = if inputs.len() > 1 { &folder.join(number.to_string()) } else { folder };
+    let text = Text::new().line(&format!("{name}: not judged: it was not checked to its end"));
+    replace(&folder.join(EXPLANATION), Format::Explanation, &text.without_colour())
 }
 
 /// Writes the explanation into a folder. As with Elle, an anomaly has files such as `G1c.txt` and `G1c/0.svg`.

@@ -36,11 +36,13 @@ const STYLE: &str = include_str!("picture/style.css");
 pub fn page(name: &str, judgement: &Examination) -> String {
     if let Some(found) = &judgement.transactions {
         let size = [counted(found.count, "transaction"), counted(found.keys, "key")];
-        let body = transactions::body(found, judgement.verdict != Answer::Unknown);
+        let body = transactions::body(found, found.committed > 0);
         return document(name, judgement, size, &body);
     }
     let mut violated = judgement.keys.iter().filter(|key| key.blame.is_some());
-    let undecided = judgement.keys.iter().find(|key| key.linearizable == Some(Answer::Unknown));
+    let is_open =
+        |key: &&KeyJudgement| key.linearizable == Some(Answer::Unknown) && key.order.is_none();
+    let undecided = judgement.keys.iter().find(is_open);
     let key = violated.next().or(undecided).or(judgement.keys.first());
     let first = key.map_or(String::new(), |key| section(judgement, key));
     let others: Vec<&KeyJudgement> = violated.collect();
@@ -70,18 +72,31 @@ fn document(
     let notes: String = notes.map(|text| format!("<li>{}</li>\n", with_code(text))).collect();
     let notes =
         if notes.is_empty() { notes } else { format!("<h2>Notes</h2>\n<ul>\n{notes}</ul>\n") };
-    let (name, verdict) = (escaped(name), capitalised(verdict(judgement)));
+    let (name, model) = (escaped(name), judgement.model.replace('_', " "));
+    let body = format!("<p>{name}: {operations} on {keys}, judged as: {model}.</p>\n{body}{notes}");
+    frame(&name, &capitalised(verdict(judgement)), &body)
+}
+
+/// Returns the HTML for a file that has no verdict yet, or never gets one.
+pub fn without_verdict(name: &str) -> String {
+    let name = escaped(name);
+    let body =
+        format!("<p>{name} was not checked to its end. The output of the command says why.</p>\n");
+    frame(&name, "No verdict", &body)
+}
+
+/// All arguments are HTML.
+fn frame(name: &str, verdict: &str, body: &str) -> String {
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{verdict}: {name}</title>\n\
-         <style>\n{STYLE}</style>\n<h1>{verdict}</h1>\n<p>{name}: {operations} on {keys}, judged as: {}.</p>\n{body}{notes}</html>\n",
-        judgement.model.replace('_', " "),
+         <style>\n{STYLE}</style>\n<h1>{verdict}</h1>\n{body}</html>\n"
     )
 }
 
 /// The explanation of a key's violation, with its evidence.
 fn explanation(judgement: &Examination, key: &KeyJudgement) -> String {
-    if key.linearizable == Some(Answer::Unknown) {
+    if key.linearizable == Some(Answer::Unknown) && key.order.is_none() {
         return "<p>The search reached a limit on this key.</p>\n".to_owned();
     }
     let Some(blame) = &key.blame else { return String::new() };

@@ -139,7 +139,8 @@ fn details(judgement: &Examination) -> Vec<String> {
     let guarantees = judgement.sessions.iter().flatten();
     lines.extend(guarantees.filter_map(|each| Some(each.breaches.first()?.text.clone())));
     for note in &judgement.notes {
-        let label = if note.kind == NoteKind::NotJudged { "" } else { "Note: " };
+        let is_reason = note.kind == NoteKind::NotJudged && judgement.verdict != Answer::No;
+        let label = if is_reason { "" } else { "Note: " };
         lines.push(format!("{label}{}", note.text));
     }
     lines

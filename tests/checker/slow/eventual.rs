@@ -65,8 +65,18 @@ fn a_set_may_lag_but_loses_nothing() {
             Yes,
             "No read began after the addition of 1 element",
         ),
-        ("0 add 1 1 | 1 read nil [1 7]", Yes, "7, which nobody added"),
+        ("0 add 1 1 | 1 read nil [1 7]", No, "7, which nobody added"),
         ("0 add 1 1 | 1 read nil [1 1]", Yes, "more than once"),
+        (
+            "0 add 1 1 | 1 read nil [] :final? true | 2 read nil [1] :final? true",
+            Unknown,
+            "1 final read lacked",
+        ),
+        (
+            "0 add [1,1] [1,1] | 0 add [2,1] [2,1] | 1 read [1,nil] [1,[1]]",
+            Unknown,
+            "On 1 key no read",
+        ),
         ("1 read nil [] | 0 add 1 1", Unknown, "nothing to judge"),
         ("1 read nil []", Unknown, "nothing to judge"),
     ] {

@@ -87,7 +87,9 @@ fn capitals_and_further_columns_are_read() {
     let joined = "process,op,call,return,result\n0,read,1,2,\n".repeat(2).replace("2,\n", "1,\n");
     assert_eq!(judged(&joined).operations.len(), 2);
     says(&judged("process,op,call,return,result\n0,read,1,2"), Yes, "1 row (line 2) ended early");
-    says(&judged("process,op,value,call,return,result\n0,read,5,1,2,"), Yes, "had a `value`");
+    let misplaced = "process,op,value,call,return,result\n0,write,1,0,0,\n0,read,5,1,2,\n";
+    says(&judged(misplaced), Unknown, "belongs in `result`");
+    says(&judged(&format!("{misplaced}0,read,0,3,4,1")), No, "counts as a read of nothing");
 }
 
 #[test]
@@ -145,10 +147,22 @@ fn an_acquire_may_return_one_or_zero() {
 }
 
 #[test]
-fn a_result_that_may_report_a_failed_write_has_a_note() {
+fn a_result_that_may_report_a_failed_write_is_no_pass() {
     for text in forms("process,op,value,call,return,result\n0,write,2,3,4,timeout\n1,read,,5,6,2") {
-        says(&judged(&text), Yes, "Ignored the result `timeout` of `write`");
+        says(&judged(&text), Unknown, "An update returned `timeout`");
     }
+    for (result, read, verdict) in
+        [("false", "", Unknown), ("false", "7", No), ("stored", "2", Yes)]
+    {
+        let table = format!(
+            "process,op,value,call,return,result\n0,write,2,3,4,{result}\n1,read,,5,6,{read}"
+        );
+        assert_eq!(judged(&table).verdict, verdict, "{table}");
+    }
+    assert!(
+        refused("process,op,value,call,return,outcome\n0,write,1,1,2,FAILED")
+            .contains("a `status`")
+    );
 }
 
 #[test]

@@ -27,3 +27,4 @@ mod repeats;
 mod runs;
 mod small;
 mod tokens;
+mod unread;

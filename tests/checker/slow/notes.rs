@@ -36,7 +36,8 @@ fn a_history_that_shows_nothing_is_no_pass() {
         for form in FORMS {
             let judged = judged(&form(events));
             says(&judged, Unknown, words);
-            assert_eq!(judged.linearizable, Some(Yes), "an order exists: {events}");
+            assert_eq!(judged.linearizable, Some(Unknown), "{events}");
+            assert!(!json!(judged).to_string().contains("\"yes\""), "{events}");
         }
     }
     let crashed =
@@ -197,7 +198,6 @@ fn other_skips_and_assumptions_are_named() {
     for (text, words) in [
         (edn(&read).replace(":value", ":vaule"), "`vaule`"),
         (edn(&read).replace(":value nil", ""), "1 read (line 2) succeeded without a :value"),
-        (txt(&read) + "INFO x - ada :invoke :write 1", "Skipped 1 line (line 3) with `:invoke`"),
         (txt(&read) + "a\n\nb", "Skipped 2 lines (the first in line 3)"),
         (
             txt(&format!("0 invoke write 1 | 0 fail write 1 :timeout | {read}")),
@@ -205,7 +205,7 @@ fn other_skips_and_assumptions_are_named() {
         ),
         (txt(&done("0 dequeue nil nil")), "taken to be unordered"),
         (
-            "process,op,value,call,return,result\n0,write,1,1,2,false".to_owned(),
+            "process,op,value,call,return,result,status\n0,write,1,1,2,false,ok".to_owned(),
             "the result `false`",
         ),
     ] {
@@ -215,9 +215,12 @@ fn other_skips_and_assumptions_are_named() {
     let report =
         json!([reported(1, json!({ "get": "x" })), reported(2, json!({ "put": ["x", "text"] }))])
             .to_string();
-    says(&judged(&report), Yes, "does not cover 1 operation: `put`");
+    says(&judged(&report), Unknown, "Not all operations on `x` were checked");
+    let report =
+        json!([reported(1, json!({ "get": "x" })), reported(2, json!({ "add": 3 }))]).to_string();
+    says(&judged(&report), Yes, "does not cover 1 operation: `add`");
     let terms = CheckOptions { initial: &json!(1), ..CheckOptions::default() };
-    says(&judge_file(report.as_bytes(), &terms).expect("a report"), Yes, "Ignored the chosen");
+    says(&judge_file(report.as_bytes(), &terms).expect("a report"), Unknown, "The chosen model");
 }
 
 #[test]

@@ -273,11 +273,7 @@ pub fn assert_verdict(name: &str, text: &str, expected: &str) {
 
 fn verdict(bytes: &[u8]) -> String {
     match judge(bytes, &CheckOptions::default()) {
-        Ok(judged) => match judged.transactions.map(|_| judged.verdict).or(judged.linearizable) {
-            Some(Answer::Yes) => "yes".to_owned(),
-            Some(Answer::No) => "no".to_owned(),
-            other => format!("{other:?}"),
-        },
+        Ok(judged) => format!("{:?}", judged.verdict).to_lowercase(),
         Err(invalid) => format!("refused: {}", invalid.found),
     }
 }
@@ -324,7 +320,7 @@ fn tables_from_spreadsheets_and_amounts_as_strings_are_read() {
 #[test]
 fn input_that_could_be_misread_is_refused() {
     for (text, error) in [
-        ("0 :invoke :read nil\n0 :ok", "line 2: found `0 :ok`"),
+        ("0 :invoke :read nil\n0 :ok\n", "line 2: found `0 :ok`"),
         (
             "0 :invoke :read [1 nil]\n0 :ok :read 5",
             "line 2: found 5, expected a result with its key",
@@ -464,11 +460,11 @@ fn a_drain_of_a_fifo_queue_keeps_the_order() {
 }
 
 #[test]
-fn a_log_that_was_cut_off_before_a_result_is_refused() {
-    let message = refused("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read");
+fn a_whole_line_without_its_result_is_refused() {
+    let message = refused("0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read\n");
     assert!(message.starts_with("line 4") && message.contains("a result"), "{message}");
     for end in ["0 :ok :drain", "0 :ok :"] {
-        assert!(refused(&format!("0 :invoke :drain nil\n{end}")).contains("a result"), "{end}");
+        assert!(refused(&format!("0 :invoke :drain nil\n{end}\n")).contains("a result"), "{end}");
     }
 }
 

@@ -53,6 +53,7 @@ fn check_judgement(judgement: &Judgement) {
         assert_eq!(BTreeSet::from_iter(order).len(), order.len(), "an operation occurs twice");
     }
     if judgement.linearizable == Some(Answer::Yes) {
+        assert_eq!(judgement.verdict, Answer::Yes, "`linearizable` claims more than the verdict");
         let is_violated = keys.iter().any(|key| key.linearizable == Some(Answer::No));
         assert!(!is_violated, "a linearizable history has a key that is not linearizable");
     }

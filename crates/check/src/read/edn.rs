@@ -14,6 +14,10 @@ use std::ops::Range;
 /// The maximum nesting depth of lists and maps.
 const DEPTH_MAX: u32 = 100;
 
+/// What an error has found if the text stops too early.
+pub(crate) const END_OF_TEXT: &str = "the end of the text";
+pub(crate) const UNTERMINATED: &str = "an unterminated string";
+
 const NOT_DEEPER: Expected = "at most 100 levels of nesting";
 
 /// A cursor in the input.
@@ -221,7 +225,7 @@ impl<'a> Reader<'a> {
     pub(crate) fn wrong(&mut self, expected: Expected) -> BadLine {
         let next = self.peek();
         let found = match next {
-            None => "the end of the text".to_owned(),
+            None => END_OF_TEXT.to_owned(),
             Some(_) => {
                 let line = self.rest().lines().next().unwrap_or_default();
                 format!("`{}`", line.chars().take(60).collect::<String>().trim_end())
@@ -398,7 +402,7 @@ impl<'a> Reader<'a> {
             let Some(plain) = rest.find(['"', '\\']) else {
                 return Err(BadLine {
                     line: begun,
-                    found: "an unterminated string".to_owned(),
+                    found: UNTERMINATED.to_owned(),
                     expected: "a closing quote",
                 });
             };

@@ -11,6 +11,7 @@ use super::notes::Note;
 use super::overrides::Overrides;
 use super::record::{Form, Record};
 use super::table;
+use super::unread::Unread;
 use super::values::shortened;
 use std::borrow::Cow;
 use synod_types::InvalidValue;
@@ -53,12 +54,7 @@ fn read_with_stray_bytes(
     {
         Ok(Parsed::Operations(Record { form: Form::Report, .. })) => return Err(undecoded),
         Ok(parsed) => parsed,
-        Err(mut invalid) if invalid.expected != FORMS => {
-            remove_marks(&mut invalid.path);
-            remove_marks(&mut invalid.expected);
-            refuse_stray_byte(&invalid.path, &invalid.found)?;
-            return Err(invalid);
-        }
+        Err(invalid) if invalid.expected != FORMS => return Err(without_marks(invalid)),
         _ => return Err(undecoded),
     };
     match &mut parsed {
@@ -77,6 +73,9 @@ fn read_with_stray_bytes(
             history.title.iter_mut().chain(&mut history.about).for_each(remove_marks);
         }
     }
+    if let Some(Unread { error, .. }) = parsed.unread() {
+        *error = without_marks(error.clone());
+    }
     parsed.notes().iter_mut().for_each(|note| remove_marks(&mut note.text));
     let first = if undecoded.path.is_empty() {
         String::new()
@@ -87,6 +86,13 @@ fn read_with_stray_bytes(
         "Ignored bytes that are not UTF-8{first}. None stands in a process, a key or a value."
     )));
     Ok(parsed)
+}
+
+/// An error that quotes a stray byte becomes the error for that byte.
+fn without_marks(mut invalid: InvalidValue) -> InvalidValue {
+    remove_marks(&mut invalid.path);
+    remove_marks(&mut invalid.expected);
+    refuse_stray_byte(&invalid.path, &invalid.found).err().unwrap_or(invalid)
 }
 
 fn read_text(text: Cow<'_, str>, overrides: Overrides<'_>) -> Result<Parsed, InvalidValue> {
@@ -102,9 +108,10 @@ fn read_text(text: Cow<'_, str>, overrides: Overrides<'_>) -> Result<Parsed, Inv
         |invalid: InvalidValue| InvalidValue { found: shortened(&invalid.found), ..invalid };
     match detect_and_read(text, overrides).map_err(short) {
         Ok(Content::History(parsed)) => Ok(*parsed),
-        Ok(Content::Log(log, written)) => {
+        Ok(Content::Log(mut log, written)) => {
             drop(whole);
-            from_log::history(*log, written, overrides).map_err(short)
+            let unread = log.unread.take().map(|it| Unread { error: short(it.error), ..it });
+            Parsed::up_to(from_log::history(*log, written, overrides).map_err(short), unread)
         }
         Err(invalid) if invalid.path == "initial" && !overrides.initial.is_null() => Err(invalid),
         Err(invalid) => Err(with_line(text, invalid)),
@@ -197,7 +204,7 @@ impl Content {
 fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Content, InvalidValue> {
     let on_progress = |done| (overrides.on_progress)(done, text.len());
     let read_log =
-        |written| Log::read(text, written, overrides.builder(), &on_progress).map(Box::new);
+        |written| Log::read_start(text, written, overrides.builder(), &on_progress).map(Box::new);
     let mut start = Reader::new(text, 1);
     let Some(first) = start.peek() else {
         return Ok(Content::Log(read_log(Written::Maps)?, Written::Maps));

@@ -25,6 +25,8 @@ pub(crate) fn history(
     written: Written,
     overrides: Overrides<'_>,
 ) -> Result<Parsed, InvalidValue> {
+    log.keep_clients(overrides.model);
+    log.refuse_faults_of_clients()?;
     let Some(builder) = log.transactions.take().filter(|builder| builder.is_chosen()) else {
         return record(log, written, overrides).map(Parsed::Operations);
     };
@@ -35,6 +37,7 @@ pub(crate) fn history(
         log.remarks.skip_field("node");
     }
     let warning = log.clock.warning().filter(|_| history.has_calls);
+    history.has_calls &= warning.is_none();
     history.notes.extend(log.remarks.notes().into_iter().chain(warning));
     Ok(Parsed::Transactions(history))
 }
@@ -45,7 +48,6 @@ fn record(
     written: Written,
     overrides: Overrides<'_>,
 ) -> Result<Record, InvalidValue> {
-    parsed.keep_clients(overrides.model);
     let mut notes = Vec::new();
     let times = std::mem::take(&mut parsed.clock).decide(&mut notes);
     // If a line has several events, event numbers serve as times instead of line numbers.

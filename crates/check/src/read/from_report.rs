@@ -5,12 +5,15 @@ use super::notes::{Names, Note};
 use super::overrides::Overrides;
 use super::record::{Calls, Context, Form, Moment, Ranks, Record, Shown, Status};
 use super::reported::{ReportedCall, access, fenced, key_value, key_value_op, proposal};
-use crate::model::register::KeyValue;
+use crate::model::register::{KeyValue, KvCall};
 use serde::Deserialize;
 use serde_json::{Number, Value};
 use std::collections::BTreeSet;
 use synod_types::words::{counted, plain_words as words};
 use synod_types::{ClientId, InvalidValue};
+
+/// The key of an operation that names none, such as a change of the members.
+const CLUSTER: &str = "the cluster";
 
 /// Reads a whole report.
 pub(crate) fn read_run(text: &str, overrides: Overrides<'_>) -> Result<Record, InvalidValue> {
@@ -25,9 +28,9 @@ pub(crate) fn read_list(history: Value, overrides: Overrides<'_>) -> Result<Reco
 
 /// Notes the options and the operations that the report's model does not use.
 fn with_notes(mut record: Record, overrides: Overrides<'_>) -> Record {
-    if overrides.model.is_some() || !overrides.initial.is_null() {
-        let text = "Ignored the chosen model and initial value: a run’s report has its own.";
-        record.notes.push(Note::skipped(text));
+    if overrides.model.is_some_and(|it| it.name() != record.model) || !overrides.initial.is_null() {
+        let text = "The chosen model or initial value was not checked: a run’s report has its own. Leave the option out.";
+        record.notes.push(Note::not_judged(text));
     }
     let (mut count, mut verbs) = (0, Names::default());
     for (place, shown) in record.operations.iter().enumerate() {
@@ -202,9 +205,11 @@ fn reported(
         kind: None,
         finals: None,
         notes: Vec::new(),
+        unread: None,
         initial: Value::Null,
         context: Context::default(),
     };
+    let unknown = unknown_keys(history, kind, &mut record.notes);
     for (n, each) in history.iter().enumerate() {
         let end = each.return_ms.as_ref().map(Moment::of);
         let call = Moment::of(&each.call_ms);
@@ -218,6 +223,7 @@ fn reported(
             refused: end.is_some() && was_refused(each),
         };
         let counts = match &mut record.calls {
+            _ if unknown.contains(&key_of(kind, &each.op)) => false,
             Calls::Registers(_, calls) => push(calls, key_value(&entry)),
             Calls::Proposals(calls) => push(calls, proposal(&entry)),
             Calls::Fenced(calls) => push(calls, fenced(&entry)),
@@ -251,6 +257,40 @@ fn reported(
     Ok(record)
 }
 
+/// The keys of a map that have an operation which the model lacks. That may explain any response, so such a key is not checked.
+/// Notes them, and the reads whose result the model cannot hold.
+fn unknown_keys(
+    history: &[Reported],
+    kind: ReportModel,
+    notes: &mut Vec<Note>,
+) -> BTreeSet<String> {
+    if !matches!(kind, ReportModel::Registers) {
+        return BTreeSet::new();
+    }
+    let (mut unknown, mut names) = (BTreeSet::new(), Names::default());
+    for each in history.iter().filter(|each| !was_refused(each)) {
+        let key = key_of(kind, &each.op);
+        match key_value_op(&each.op) {
+            None if key != CLUSTER => {
+                names.add(&key);
+                unknown.insert(key);
+            }
+            Some(KvCall::Get(_))
+                if each.error.is_none() && !each.result.is_null() && !each.result.is_i64() =>
+            {
+                names.add(&key);
+            }
+            _ => {}
+        }
+    }
+    notes.extend(names.words().map(|keys| {
+        Note::not_judged(format!(
+            "Not all operations on {keys} were checked: a report’s map has only get, put, cas and delete, with whole numbers."
+        ))
+    }));
+    unknown
+}
+
 /// Whether an operation was refused, so that it had no effect. After any other error, such as a client
 /// timeout, it may have taken effect all the same.
 fn was_refused(each: &Reported) -> bool {
@@ -267,7 +307,7 @@ fn push<T>(list: &mut Vec<T>, item: Option<T>) -> bool {
 /// The key of an operation.
 fn key_of(kind: ReportModel, op: &Value) -> String {
     let Some((verb, of)) = op.as_object().and_then(|fields| fields.iter().next()) else {
-        return "the cluster".to_owned();
+        return CLUSTER.to_owned();
     };
     let name = of.as_str().or_else(|| of.get(0)?.as_str());
     match (kind, verb.as_str(), name) {
@@ -275,7 +315,7 @@ fn key_of(kind: ReportModel, op: &Value) -> String {
         (ReportModel::Fenced, "write" | "read", Some(name)) => format!("resource {name}"),
         (ReportModel::Fenced, _, Some(name)) => format!("lock {name}"),
         (_, _, Some(name)) => name.to_owned(),
-        _ => "the cluster".to_owned(),
+        _ => CLUSTER.to_owned(),
     }
 }
 

@@ -7,12 +7,13 @@ mod event;
 mod lines;
 mod maps;
 mod remarks;
+mod rest;
 #[cfg(test)]
 mod tests;
 pub(crate) mod unpaired;
 
 use self::clock::Clock;
-use self::completion::{matches_value, repeats, status};
+use self::completion::{has_stray_result, matches_value, repeats, status};
 use self::event::{Batch, Event, OnBatch, Stage, may_be_client};
 use self::remarks::Remarks;
 use super::bad_line::{BadLine, Expected, ONLY_TRANSACTIONS, TRANSACTIONS};
@@ -22,11 +23,13 @@ use super::numbering::Numbering;
 use super::recognise::share_a_model;
 use super::record::Status;
 use super::transactions::{Builder, edn_text, has_steps};
+use super::unread::Unread;
 use super::values::{Shape, shortened};
 use crate::model::kind::Kind;
 use std::collections::BTreeSet;
 
 pub(crate) use self::clock::Times;
+pub(crate) use self::lines::has_event;
 
 /// How a log is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +73,8 @@ pub(crate) struct Log {
     pub lines: Vec<u32>,
     pub clock: Clock,
     pub remarks: Remarks,
+    /// The line at which [`Log::read_start`] has stopped.
+    pub unread: Option<Unread>,
     /// The events that are not of clients.
     pub disturbances: Vec<Disturbance>,
     /// The node of each event of an operation, as a number in `node_names`. The list may end early.
@@ -82,40 +87,66 @@ pub(crate) struct Log {
     open: Vec<Option<u32>>,
     /// The error for the first end without a call. It applies if the log has a call after all.
     first_lone_end: Option<BadLine>,
+    /// The line of the latest event.
+    last_line: usize,
 }
 
 /// The error for a completion that does not match its invocation.
 pub(crate) const AS_CALLED: Expected = "the same operation and argument as in the client’s :invoke";
 
 impl Log {
-    /// Reads a log. `on_progress` gets the number of bytes that are done.
-    pub(crate) fn read(
+    /// Reads a whole log without transactions.
+    pub(crate) fn read(text: &str, written: Written) -> Result<Log, BadLine> {
+        match Log::default().fill(text, written, blocks::BLOCK_BYTES, &|_| {})? {
+            (log, None) => Ok(log),
+            (_, Some(bad)) => Err(bad),
+        }
+    }
+
+    /// Reads a log up to its first syntax error. An event that contradicts earlier ones is refused, because one of those may be
+    /// the wrong one. `on_progress` gets the number of bytes that are done.
+    pub(crate) fn read_start(
         text: &str,
         written: Written,
         transactions: Option<Builder>,
         on_progress: &dyn Fn(usize),
     ) -> Result<Log, BadLine> {
-        Log { transactions, ..Log::default() }.fill(text, written, blocks::BLOCK_BYTES, on_progress)
+        let empty = Log { transactions, ..Log::default() };
+        match empty.fill(text, written, blocks::BLOCK_BYTES, on_progress)? {
+            (log, None) => Ok(log),
+            (log, Some(bad)) if log.is_empty() => Err(bad),
+            (log, Some(bad)) => {
+                let unread = rest::unread(text, written, bad, (log.last_line, &log.clock));
+                Ok(Log { unread: Some(unread), ..log })
+            }
+        }
     }
 
+    /// Takes the events up to the first syntax error, and returns that error too.
     fn fill(
         mut self,
         text: &str,
         written: Written,
         block_bytes: usize,
         on_progress: &dyn Fn(usize),
-    ) -> Result<Log, BadLine> {
+    ) -> Result<(Log, Option<BadLine>), BadLine> {
+        let mut is_consistent = true;
         let take = &mut |batch: Batch<'_>, done| {
-            batch.events.iter().try_for_each(|event| self.take(event, &batch.store))?;
+            let taken = batch.events.iter().try_for_each(|event| self.take(event, &batch.store));
+            is_consistent = taken.is_ok();
+            taken?;
             self.remarks.skipped.append(batch.skipped);
             on_progress(done);
             batch.error.map_or(Ok(()), Err)
         };
-        parse(text, written, block_bytes, take)?;
+        let syntax_error = match parse(text, written, block_bytes, take) {
+            Err(bad) if !is_consistent => return Err(bad),
+            parsed => parsed.err(),
+        };
         if let Some(builder) = self.transactions.as_mut().filter(|_| self.remarks.has_no_calls) {
             builder.forget_calls(!self.remarks.has_no_processes);
         }
-        Ok(self)
+        Ok((self, syntax_error))
     }
 
     /// Whether no client did anything.
@@ -141,7 +172,8 @@ impl Log {
         self.lines[event as usize] as usize
     }
 
-    /// Removes the operations of keyword processes that do not belong to the model of the other clients.
+    /// Removes the operations of keyword processes that do not belong to the model of the other clients. A fault may be
+    /// called `join` or `add`, but one that reads or writes is a client's operation, and stays to be refused.
     pub(crate) fn keep_clients(&mut self, model: Option<Kind>) {
         let is_keyword: Vec<bool> =
             self.processes.names.iter().map(|name| name.starts_with(':')).collect();
@@ -153,12 +185,17 @@ impl Log {
         let verbs: BTreeSet<&str> =
             of_clients.map(|logged| &*self.verbs.names[logged.verb as usize]).collect();
         let belongs = |verb: &String| match model {
+            _ if matches!(&**verb, "read" | "write" | "get" | "put" | "cas") => true,
             Some(model) => model.has_verb(verb),
             None => share_a_model(verbs.iter().copied().chain([&**verb])),
         };
         let belongs: Vec<bool> = self.verbs.names.iter().map(belongs).collect();
+        let mut is_client = Vec::from_iter(is_keyword.iter().map(|is| !is));
+        for logged in &self.operations {
+            is_client[logged.process as usize] |= belongs[logged.verb as usize];
+        }
         self.operations.retain(|logged| {
-            let stays = !is_keyword[logged.process as usize] || belongs[logged.verb as usize];
+            let stays = is_client[logged.process as usize];
             if !stays {
                 let (process, verb) = (
                     &self.processes.names[logged.process as usize],
@@ -170,7 +207,26 @@ impl Log {
         });
     }
 
+    /// Refuses an event that was taken for a fault although its process is a client. It may explain the other responses.
+    pub(crate) fn refuse_faults_of_clients(&self) -> Result<(), BadLine> {
+        let is_transactions = self.transactions.as_ref().is_some_and(Builder::is_chosen);
+        let is_client = |process: u32| {
+            is_transactions || self.operations.iter().any(|logged| logged.process == process)
+        };
+        let mut seen = BTreeSet::new();
+        let mut firsts = self.disturbances.iter().filter(|it| seen.insert(&it.process));
+        match firsts.find(|it| self.processes.find(&it.process).is_some_and(is_client)) {
+            None => Ok(()),
+            Some(Disturbance { process, verb, line, .. }) => Err(BadLine {
+                line: *line,
+                found: format!("`:{verb}` of the client {process}"),
+                expected: "an operation of the model, with its :invoke. A fault needs a process of its own, such as :nemesis",
+            }),
+        }
+    }
+
     fn take(&mut self, event: &Event<'_>, store: &Store) -> Result<(), BadLine> {
+        self.last_line = event.line;
         let Some(process) = self.client(event, store)? else {
             return Ok(());
         };
@@ -336,9 +392,13 @@ impl Log {
         if !(same_verb && (end.stage == Stage::Info || same_key && same_value)) {
             return Err(end.wrong(AS_CALLED));
         }
-        let status = status(argument, end, store);
+        let mut status = status(argument, end, store);
         let is_read = matches!(verb, "read" | "get");
         match (end.stage, status) {
+            (Stage::Ok, _) if has_stray_result(verb, end, store) => {
+                self.remarks.stray_results.add(end.line);
+                status = Status::Unknown;
+            }
             (Stage::Fail, Status::Unknown) if !is_read => self.remarks.timed_out.add(end.line),
             (Stage::Info, _) if !same_value => self.remarks.placeholders.add(end.line),
             (Stage::Ok, _) if is_read && !end.has_value => self.remarks.without_value.add(end.line),

@@ -29,4 +29,5 @@ pub(crate) mod record;
 pub(crate) mod reported;
 pub(crate) mod table;
 pub(crate) mod transactions;
+pub(crate) mod unread;
 pub(crate) mod values;

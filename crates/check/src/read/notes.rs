@@ -21,7 +21,7 @@ pub struct Note {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum NoteKind {
-    /// Why the history has no verdict, although no search reached a limit.
+    /// Why the history cannot pass, although no search reached a limit.
     NotJudged,
     /// The verdict depends on something that the history does not say.
     Assumed,

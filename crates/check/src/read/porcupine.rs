@@ -20,7 +20,7 @@ const REGISTER: &str = "the register";
 /// # Errors
 /// The first invalid line.
 pub fn read_register_log(text: &str) -> Result<Vec<Call<KvCall, KvResult>>, BadLine> {
-    let log = Log::read(text, Written::Lines, None, &|_| {})?;
+    let log = Log::read(text, Written::Lines)?;
     if let Some(first) = text.lines().next().filter(|_| log.operations.is_empty())
         && !text.trim().is_empty()
     {
@@ -70,7 +70,7 @@ fn number(value: &Value) -> Result<i64, Expected> {
 /// # Errors
 /// The first invalid line.
 pub fn read_text_store(text: &str) -> Result<Vec<Call<TextCall, Option<String>>>, BadLine> {
-    let log = Log::read(text, Written::Maps, None, &|_| {})?;
+    let log = Log::read(text, Written::Maps)?;
     calls(&log, |logged, verb| {
         let [argument, answer] = log.values(logged).map(Compact::to_value);
         let key = match log.key(logged).map(Compact::to_value) {

@@ -18,7 +18,7 @@ use super::notes::{Names, Note};
 use super::numbering::{ByInteger, Numbering};
 use super::overrides::Overrides;
 use super::record::{Calls, Context, Form, Moment, Ranks, Record, Shown, Status};
-use super::values::{kind_of, long_integer, named, whole};
+use super::values::{kind_of, long_integer, named, reports_failure, whole};
 use crate::model::grow_only::GrowOnly;
 use crate::model::kind::Kind;
 use crate::model::mutex::Permits;
@@ -60,6 +60,8 @@ pub(crate) struct Reading {
     denied: Names,
     /// Their results.
     denials: Names,
+    /// The results of updates without a status that clearly report a failure.
+    failures: Names,
     notes: Vec<Note>,
 }
 
@@ -107,6 +109,7 @@ impl Reading {
             grants: [0; 3],
             denied: Names::default(),
             denials: Names::default(),
+            failures: Names::default(),
             notes: Vec::new(),
         };
         if has_stray_bytes {
@@ -232,7 +235,11 @@ impl Reading {
             let found = format!("the id of operations[{known}]");
             return Err(InvalidValue::new("id", found, "one that no other operation has"));
         }
-        let status = entry.outcome()?;
+        let mut status = entry.outcome()?;
+        if let Some(failure) = unstated_failure(entry).filter(|_| status == Status::Ok) {
+            self.failures.add(failure);
+            status = Status::Unknown;
+        }
         let (call, end) = (Moment::of(&entry.call), entry.end.as_ref().map(Moment::of));
         let key = match (&entry.key, self.model.only_key()) {
             (Some(key), _) => named("key", key)?,
@@ -298,6 +305,11 @@ impl Reading {
 
     /// Notes the results that no model has checked.
     fn note_results(&mut self) {
+        self.notes.extend(self.failures.words().map(|results| {
+            Note::not_judged(format!(
+                "An update returned {results}, so it is unclear whether it took effect. Give it a `status`: ok, fail or unknown."
+            ))
+        }));
         self.notes.extend(self.denied.words().zip(self.denials.words()).map(|(verbs, results)| {
             Note::assumed(format!(
                 "Ignored the result {results} of {verbs}. An operation that had no effect needs the status `fail`, \
@@ -344,6 +356,7 @@ impl Reading {
             kind: Some(self.model),
             finals: None,
             notes: self.notes,
+            unread: None,
             title: None,
             about: None,
             unit,
@@ -410,6 +423,21 @@ fn shown(value: &Value) -> String {
 fn is_lookalike(value: &Value) -> bool {
     let text = value.as_str();
     text.is_some_and(|text| text == "nothing" || text.parse::<Value>().is_ok())
+}
+
+/// The result of an update without a status, if it reports a failure. Such an update counts as one without a response, so that a
+/// violation holds whatever it did.
+fn unstated_failure(entry: &Entry) -> Option<&str> {
+    let result =
+        entry.result.as_ref().filter(|_| entry.status.is_none() && entry.result != entry.value);
+    let text = possible_failure(result?)?;
+    let is_failure = match &*entry.op {
+        "write" | "append" | "enqueue" => text == "false" || reports_failure(text),
+        // These may return whether the key or the element was there, and a `put` the old value.
+        "put" | "delete" | "add" => text != "false" && reports_failure(text),
+        _ => false,
+    };
+    is_failure.then_some(text)
 }
 
 /// The result of an update as text, if it may report a failure.

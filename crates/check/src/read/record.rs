@@ -1,6 +1,7 @@
 //! The internal representation of a history, the same for all input formats.
 
 use super::notes::Note;
+use super::unread::Unread;
 use crate::model::bank::{Balances, BankCall};
 use crate::model::consensus::Consensus;
 use crate::model::counter::{Counter, CounterCall};
@@ -186,6 +187,7 @@ pub(crate) struct Record {
     pub finals: Option<Vec<usize>>,
     /// What the reader skipped or assumed.
     pub notes: Vec<Note>,
+    pub unread: Option<Unread>,
     /// The initial value that the file or the user has given, or null.
     pub initial: Value,
     pub context: Context,

@@ -5,11 +5,13 @@ mod fields;
 use self::fields::{Fields, is_null_word, refuse_misspelt};
 use super::document::{self, HISTORY_VERSION, PackedDocument, Subject};
 use super::edn::Reader;
-use super::entry::PackedEntry;
+use super::entry::{Ending, PackedEntry};
+use super::log::has_event;
 use super::notes::Note;
 use super::overrides::Overrides;
 use super::parsed::Parsed;
-use super::recognise::{Features, Sample, first_mismatch, recognise};
+use super::recognise::{Features, Sample, first_mismatch, is_known, recognise};
+use super::unread::{Unread, open_last_line};
 use super::values::Shape;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
@@ -53,7 +55,10 @@ pub(crate) fn read_json(
     let mut head = None;
     let mut entries = Vec::new();
     let mut lines = Vec::new();
-    let mut is_plain = true;
+    let (mut is_plain, mut unread) = (true, None);
+    let is_eof = |line| serde_json::from_str::<Value>(line).is_err_and(|error| error.is_eof());
+    let cut =
+        open_last_line(text).filter(|(_, line)| is_eof(line)).map(|(number, _)| number as u64);
     for (number, line) in (1..).zip(text.lines()) {
         let at = |invalid| in_line(number, invalid);
         // Files that were joined may each have a byte-order mark.
@@ -70,12 +75,38 @@ pub(crate) fn read_json(
         let plain = plain.filter(needs_no_conversion);
         is_plain = plain.is_some();
         let converted = || fields.entry(InvalidValue::read_text::<Pairs>(line)?.0);
-        entries.push(plain.map_or_else(converted, Ok).map_err(at)?);
+        match plain.map_or_else(converted, Ok).map_err(at) {
+            Err(error) if cut == Some(number) && !entries.is_empty() => {
+                unread = Some(Unread { error, is_cut: true, may_explain: true });
+                break;
+            }
+            entry => entries.push(entry?),
+        }
         lines.push(number);
     }
-    judged(head.unwrap_or_default(), entries, &|| lines.clone(), fields, overrides)
-        .map_err(|invalid| by_line(invalid, &lines))
-        .map(|parsed| parsed.with_lines(lines))
+    Rows { entries, lines, unread }.history(head.unwrap_or_default(), fields, overrides)
+}
+
+/// The operations of a file that has one in each line.
+#[derive(Default)]
+struct Rows {
+    entries: Vec<PackedEntry>,
+    lines: Vec<u64>,
+    unread: Option<Unread>,
+}
+
+impl Rows {
+    fn history(
+        self,
+        head: Head,
+        fields: Fields,
+        overrides: Overrides<'_>,
+    ) -> Result<Parsed, InvalidValue> {
+        let Rows { entries, lines, unread } = self;
+        let read = judged(head, entries, &|| lines.clone(), fields, overrides)
+            .map_err(|invalid| by_line(invalid, &lines));
+        Parsed::up_to(read.map(|parsed| parsed.with_lines(lines)), unread)
+    }
 }
 
 fn needs_no_conversion(PackedEntry { entry, .. }: &PackedEntry) -> bool {
@@ -156,6 +187,9 @@ pub(crate) fn read_rows(
     let mut headers = lines.take(HEADER_WITHIN).enumerate();
     headers.find_map(|(above, (number, line))| {
         let (delimiter, names) = header(line)?;
+        if let Some(invalid) = row_above(text, delimiter, (&names, number)) {
+            return Some(Err(invalid));
+        }
         // The rows start after the header.
         let names_end = line.as_ptr().addr() - text.as_ptr().addr() + line.len();
         let text = text.get(names_end + 1..).unwrap_or_default();
@@ -166,6 +200,18 @@ pub(crate) fn read_rows(
             record.notes().extend((above > 0).then(note));
             record
         }))
+    })
+}
+
+/// The error for an operation above the header. `sort` moves the header into the middle of a table.
+fn row_above(text: &str, delimiter: u8, (names, header): (&[String], u64)) -> Option<InvalidValue> {
+    let column = names.iter().position(|name| name == "op")?;
+    (1..header).zip(text.lines()).find_map(|(number, line)| {
+        let row = reader(line, delimiter).into_records().next()?.ok()?;
+        let op = row.get(column).unwrap_or_default().to_lowercase();
+        let expected = format!("the header of line {header} above all operations");
+        (op == "txn" || is_known(&op) || has_event(line))
+            .then(|| InvalidValue::new(format!("line {number}"), "an operation", expected))
     })
 }
 
@@ -202,10 +248,8 @@ fn read_below(
         return Err(in_line(header, InvalidValue::new("", found, format!("a column `{missing}`"))));
     }
     let mut fields = Fields::default();
-    let (entries, lines) = entries(reader(text, delimiter), text, (names, header), &mut fields)?;
-    judged(Head::default(), entries, &|| lines.clone(), fields, overrides)
-        .map_err(|invalid| by_line(invalid, &lines))
-        .map(|parsed| parsed.with_lines(lines))
+    let rows = entries(reader(text, delimiter), text, (names, header), &mut fields)?;
+    rows.history(Head::default(), fields, overrides)
 }
 
 fn entries(
@@ -213,15 +257,16 @@ fn entries(
     text: &str,
     (names, header): (&[String], u64),
     fields: &mut Fields,
-) -> Result<(Vec<PackedEntry>, Vec<u64>), InvalidValue> {
+) -> Result<Rows, InvalidValue> {
     // The CSV reader's position is the end of the previous row, so add the empty lines after it.
     let empty = |at: &csv::Position| {
         let rest = text.get(at.byte() as usize..).unwrap_or_default();
         (rest.len() - rest.trim_start_matches('\n').len()) as u64
     };
     let line_of = |at: Option<&csv::Position>| header + at.map_or(0, |at| at.line() + empty(at));
-    let (mut entries, mut lines) = (Vec::new(), Vec::new());
-    let mut last = None;
+    let (mut all, mut with_value) = (Rows::default(), Vec::new());
+    let (mut last, mut are_whole) = (None, true);
+    let open_line = open_last_line(text).map(|(number, _)| header + number as u64);
     for row in rows.records() {
         let row = row.map_err(|error| {
             let line = line_of(error.position());
@@ -230,14 +275,11 @@ fn entries(
         let line = line_of(row.position());
         last = row.position().map(|at| (line, at.byte() as usize));
         if row.iter().skip(names.len()).any(|cell| !cell.is_empty()) {
-            let expected = format!(
-                "{}, as in the header: quote a value that contains the separator",
-                names.len()
-            );
-            return Err(InvalidValue::new(
-                format!("line {line}"),
-                format!("{} cells", row.len()),
-                expected,
+            return Err(wrong_length(
+                names,
+                &row,
+                line,
+                "quote a value that contains the separator",
             ));
         }
         // Tables that were joined may each have the header.
@@ -255,19 +297,84 @@ fn entries(
             fields.decorations.add(line as usize);
             continue;
         }
+        if open_line == Some(line) && are_whole && !all.entries.is_empty() {
+            all.unread = cut_row(names, &row, line);
+            if all.unread.is_some() {
+                break;
+            }
+        }
+        are_whole &= row.len() >= names.len();
+        if has_value_for_result(names, &row, line, fields) {
+            with_value.push(all.entries.len());
+        }
         let entry = entry(names, &row, line as usize, fields);
-        entries.push(entry.map_err(|invalid| in_line(line, invalid))?);
-        lines.push(line);
+        all.entries.push(entry.map_err(|invalid| in_line(line, invalid))?);
+        all.lines.push(line);
     }
-    // The CSV reader takes the rest of the file as one cell if a quote stays open.
-    if let Some((line, start)) = last
-        && let Some(row) = text.get(start..).map(str::trim)
-        && row.contains('\n')
-        && row.matches('"').count() % 2 == 1
-    {
-        return Err(InvalidValue::new(format!("line {line}"), "an open quote", "a closing quote"));
+    last.map_or(Ok(()), |(line, start)| refuse_open_quote(text.get(start..), line))?;
+    for place in with_value.into_iter().filter(|_| !fields.has_read_with_both) {
+        all.entries[place].entry.status = Some(Ending::Unknown);
     }
-    Ok((entries, lines))
+    Ok(all)
+}
+
+/// The CSV reader takes the rest of the file as one cell if a quote stays open.
+fn refuse_open_quote(last_row: Option<&str>, line: u64) -> Result<(), InvalidValue> {
+    let row = last_row.unwrap_or_default().trim();
+    match row.contains('\n') && row.matches('"').count() % 2 == 1 {
+        true => Err(InvalidValue::new(format!("line {line}"), "an open quote", "a closing quote")),
+        false => Ok(()),
+    }
+}
+
+fn wrong_length(
+    names: &[String],
+    row: &csv::StringRecord,
+    line: u64,
+    advice: &str,
+) -> InvalidValue {
+    let expected = format!("{}, as in the header: {advice}", names.len());
+    InvalidValue::new(format!("line {line}"), counted(row.len(), "cell"), expected)
+}
+
+/// The cell of a column, unless it is empty.
+fn cell<'a>(names: &[String], row: &'a csv::StringRecord, name: &str) -> Option<&'a str> {
+    row.get(names.iter().position(|known| known == name)?).filter(|it| !it.is_empty())
+}
+
+fn is_read(names: &[String], row: &csv::StringRecord) -> bool {
+    let op = cell(names, row, "op").unwrap_or_default();
+    ["read", "get", "dequeue", "drain"].iter().any(|read| op.eq_ignore_ascii_case(read))
+}
+
+/// Leaves out a last row that stops before its `call`, or before the result of a read. That would look like a read of nothing.
+fn cut_row(names: &[String], row: &csv::StringRecord, line: u64) -> Option<Unread> {
+    let lacks = |name: &str| names.iter().skip(row.len()).any(|it| it == name);
+    let is_cut = row.len() < names.len() && cell(names, row, "call").is_none()
+        || is_read(names, row) && lacks("result") && cell(names, row, "return").is_some();
+    let op = cell(names, row, "op").unwrap_or_default().to_lowercase();
+    let error = wrong_length(names, row, line, "the file ends within this row");
+    is_cut.then(|| Unread { error, is_cut, may_explain: op != "read" && op != "get" })
+}
+
+/// Whether a row is a read that returned, with a `value` but no `result`. Tells `fields` about it.
+fn has_value_for_result(
+    names: &[String],
+    row: &csv::StringRecord,
+    line: u64,
+    fields: &mut Fields,
+) -> bool {
+    let has = |name| cell(names, row, name).is_some_and(|it| !is_null_word(it));
+    let is_ok = cell(names, row, "status").is_none_or(|it| it.eq_ignore_ascii_case("ok"));
+    if !(is_read(names, row) && has("value") && has("return") && is_ok) {
+        return false;
+    }
+    let has_result = cell(names, row, "result").is_some();
+    fields.has_read_with_both |= has_result;
+    if !has_result {
+        fields.unread_values.add(line as usize);
+    }
+    !has_result
 }
 
 /// Whether a row is a rule such as `----+----`, or a footer such as `(2 rows)`.
@@ -284,20 +391,14 @@ fn entry(
     line: usize,
     fields: &mut Fields,
 ) -> Result<PackedEntry, InvalidValue> {
-    let cell = |name: &str| {
-        row.get(names.iter().position(|known| known == name)?).filter(|it| !it.is_empty())
-    };
-    let op = cell("op").unwrap_or_default().to_lowercase();
-    let is_read = matches!(&*op, "read" | "get" | "dequeue" | "drain");
+    let op = cell(names, row, "op").unwrap_or_default().to_lowercase();
+    let is_read = is_read(names, row);
     if names
         .iter()
         .skip(row.len())
         .any(|name| matches!(&**name, "return" | "status" | "key") || is_read && name == "result")
     {
         fields.short_rows.add(line);
-    }
-    if is_read && cell("result").is_none() && cell("value").is_some_and(|it| !is_null_word(it)) {
-        fields.unread_values.add(line);
     }
     let adds_element = matches!(&*op, "append" | "add" | "enqueue" | "echo");
     let mut cells = Vec::with_capacity(names.len());

@@ -59,6 +59,27 @@ pub(crate) fn is_token_name(name: &str) -> bool {
     ["fence", "token", "fencingtoken", "fencetoken"].iter().any(|known| letters().eq(known.bytes()))
 }
 
+/// Whether a text is a word for a failure or a timeout, or starts with one, as in `error: no leader`.
+pub(crate) fn reports_failure(text: &str) -> bool {
+    const WORDS: [&str; 13] = [
+        "fail",
+        "failed",
+        "failure",
+        "err",
+        "error",
+        "timeout",
+        "timed",
+        "refused",
+        "rejected",
+        "aborted",
+        "unavailable",
+        "unknown",
+        "info",
+    ];
+    let mut words = text.split(|sign: char| !sign.is_alphanumeric()).filter(|it| !it.is_empty());
+    words.next().is_some_and(|first| WORDS.iter().any(|word| first.eq_ignore_ascii_case(word)))
+}
+
 /// The token in the result of an acquire, if it has one that is a whole number.
 pub(crate) fn token_in(result: &Value) -> Option<i128> {
     let (name, token) = result.as_object()?.iter().find(|(name, _)| is_token_name(name))?;

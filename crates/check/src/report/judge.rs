@@ -3,11 +3,11 @@
 use self::evidence::{KEYS_MAX, Proof};
 pub use self::excerpt_file::EXCERPT_TITLE;
 use super::examination::Examination;
-use super::isolation;
 use super::judgement::{
     Answer, BlameRecord, GuaranteeJudgement, Judgement, KeyJudgement, SequentialJudgement,
     WorkRecord,
 };
+use super::{incomplete, isolation};
 use crate::model::bank::Bank;
 use crate::model::echo::Echo;
 use crate::model::fenced_mutex::{Granted, TokenState, Tokens};
@@ -119,7 +119,12 @@ pub(crate) fn judge_history(
         on_progress: &on_read,
         ..Overrides::default()
     };
-    let judgement = match formats::read_any(bytes, overrides)? {
+    let mut parsed = formats::read_any(bytes, overrides)?;
+    let unread = match parsed.unread().take() {
+        Some(unread) if unread.may_explain && !unread.is_cut => return Err(unread.error),
+        unread => unread,
+    };
+    let mut examination = match parsed {
         Parsed::Operations(record) => judge_operations(record, options, extras),
         Parsed::Transactions(history) => {
             let on_checked = |done| on_progress(READING + (1.0 - READING) * done);
@@ -127,13 +132,20 @@ pub(crate) fn judge_history(
                 .into()
         }
     };
+    if let Some(unread) = unread {
+        incomplete::account_for(&mut examination.judgement, unread, model, consistency)?;
+    }
     on_progress(1.0);
-    Ok(judgement)
+    Ok(examination)
 }
 
 fn judge_operations(mut record: Record, options: &CheckOptions<'_>, extras: Extras) -> Examination {
-    if extras.consistency != Consistency::default() {
-        let text = "No isolation level was checked: the history has no transactions.";
+    let text = "No isolation level was checked: the history has no transactions.";
+    if extras.consistency.is_demanded() {
+        record
+            .notes
+            .push(Note::not_judged(format!("{text} Leave out the level and the anomalies.")));
+    } else if extras.consistency != Consistency::default() {
         record.notes.push(Note::unchecked(text));
     }
     let checker = Checker { record: &record, options, extras };
@@ -144,8 +156,7 @@ fn judge_operations(mut record: Record, options: &CheckOptions<'_>, extras: Extr
     let Found { linearizable, keys, sequential, sessions, work, mut notes, .. } = found;
     notes.append(&mut record.notes);
     notes.retain(|note| note.kind != NoteKind::Assumed || !record.operations.is_empty());
-    notes.sort_by_key(|note| note.kind);
-    let judgement = Judgement {
+    let mut judgement = Judgement {
         version: 1,
         form: record.form,
         model: record.model.to_owned(),
@@ -163,6 +174,7 @@ fn judge_operations(mut record: Record, options: &CheckOptions<'_>, extras: Extr
         work,
         transactions: None,
     };
+    judgement.withdraw_passes();
     Examination { judgement, evidence, faults: record.context.faults }
 }
 

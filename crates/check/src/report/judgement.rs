@@ -31,11 +31,13 @@ pub struct Judgement {
     pub verdict: Answer,
     /// What the checker skipped, assumed or could not check, the most important first.
     pub notes: Vec<Note>,
-    /// Whether the history is linearizable. Null if the system does not claim that, unless a violation disproves it.
+    /// Whether the history is linearizable: `yes` only if the verdict is. Null if the system does not claim that, unless a
+    /// violation disproves it.
     pub linearizable: Option<Answer>,
     /// Each key, in order of name.
     pub keys: Vec<KeyJudgement>,
-    /// Whether the history is sequentially consistent. Null if `linearizable` is null, or if this check was skipped.
+    /// Whether the history is sequentially consistent. Null if `linearizable` is null, if this check was skipped, or
+    /// if a note has the kind `not_judged`.
     pub sequential: Option<SequentialJudgement>,
     /// The four session guarantees, for a store that returns causal contexts.
     pub sessions: Option<Vec<GuaranteeJudgement>>,
@@ -56,7 +58,7 @@ pub enum Answer {
     Yes,
     /// The property is violated.
     No,
-    /// The search reached a limit. As a `verdict`, also: the history shows too little.
+    /// The search reached a limit. As a `verdict`, also: the history shows too little, or a part of it was not checked.
     Unknown,
 }
 

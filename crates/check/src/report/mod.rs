@@ -2,6 +2,7 @@
 
 pub(crate) mod convergence;
 pub(crate) mod examination;
+mod incomplete;
 mod isolation;
 pub(crate) mod judge;
 pub(crate) mod judgement;

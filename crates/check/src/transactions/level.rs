@@ -156,6 +156,8 @@ pub struct Consistency {
     anomalies: u64,
     /// A bit for each anomaly that is allowed in spite of the levels.
     allowed: u64,
+    /// Whether the levels come from the command line of a stored test, and not from the caller.
+    is_of_test: bool,
 }
 
 impl Consistency {
@@ -196,7 +198,16 @@ impl Consistency {
 
     /// Takes the levels of `other`, unless this names its own.
     pub(crate) fn or_levels_of(self, other: Consistency) -> Consistency {
-        if self.names_levels() { self } else { Consistency { levels: other.levels, ..self } }
+        if self.names_levels() {
+            self
+        } else {
+            Consistency { levels: other.levels, is_of_test: other.names_levels(), ..self }
+        }
+    }
+
+    /// Whether the caller asks for a check of transactions. A test may name a level that its workload does not use.
+    pub(crate) fn is_demanded(self) -> bool {
+        self.names_levels() && !self.is_of_test || self.names_anomalies()
     }
 
     pub(super) fn names_anomalies(self) -> bool {

@@ -22,7 +22,7 @@ pub struct TransactionJudgement {
     pub keys: usize,
     /// Every level. Each stands after the levels that it implies.
     pub levels: Vec<LevelJudgement>,
-    /// The strongest levels that no anomaly rules out.
+    /// The strongest levels that hold.
     pub strongest: Vec<Level>,
     /// The weakest levels that an anomaly rules out.
     pub weakest_violated: Vec<Level>,
@@ -45,9 +45,9 @@ pub struct LevelJudgement {
     pub order: Option<Dependency>,
     /// Whether the verdict on the history depends on this level.
     pub asked: bool,
-    /// Whether no anomaly rules the level out.
+    /// Whether the level was checked, and no anomaly rules it out. If this is false and `anomalies` is empty, the level is undecided.
     pub holds: bool,
-    /// False if the level holds only in the sense of "no anomaly found".
+    /// False if the level is undecided, or holds only in the sense of "no anomaly found".
     pub proven: bool,
     /// The anomalies that rule it out, the worst first.
     pub anomalies: Vec<Anomaly>,

@@ -29,10 +29,12 @@ pub(crate) fn judge(
     };
     let anomalies: Vec<AnomalyRecord> = kinds.iter().map(record).collect();
     let committed = (0..history.all.len() as TxnId).filter(|txn| index.is_committed(*txn)).count();
-    let judge_level = |level: &Level| judge_level(index, &findings, *level, consistency);
+    let judge_level =
+        |level: &Level| judge_level(index, &findings, *level, (consistency, committed));
     let levels: Vec<LevelJudgement> = Level::ALL.iter().map(judge_level).collect();
-    let (holding, violated): (Vec<Level>, Vec<Level>) =
-        Level::ALL.iter().partition(|level| levels[**level as usize].holds);
+    let holding = Vec::from_iter(levels.iter().filter(|it| it.holds).map(|it| it.level));
+    let violated = levels.iter().filter(|it| !it.anomalies.is_empty());
+    let violated = Vec::from_iter(violated.map(|it| it.level));
     let weakest_violated = extremes(&violated, |level, other| level.implies(other));
     let (summary, elle) = if anomalies.iter().any(|it| it.forbidden) {
         notes.extend(initial_note(history, &anomalies));
@@ -43,6 +45,7 @@ pub(crate) fn judge(
     } else {
         let doubt = doubt(&findings, committed, consistency);
         notes.extend(doubt.map(|(_, text)| Note::not_judged(text)));
+        notes.extend(missing_order(history, consistency).filter(|_| committed > 0));
         notes.extend(
             doubtful_failure(index, |anomaly| consistency.forbids(anomaly, Source::Observed))
                 .map(|txn| failure_note(index, txn)),
@@ -58,7 +61,7 @@ pub(crate) fn judge(
         committed,
         keys: history.key_count(),
         levels,
-        strongest: extremes(&holding, |level, other| committed == 0 || other.implies(level)),
+        strongest: extremes(&holding, |level, other| other.implies(level)),
         weakest_violated,
         anomalies,
         elle,
@@ -101,29 +104,67 @@ fn judge_level(
     index: &Index<'_>,
     findings: &Findings,
     level: Level,
-    consistency: Consistency,
+    (consistency, committed): (Consistency, usize),
 ) -> LevelJudgement {
     let forbidden =
         findings.cases.keys().filter(|(anomaly, source)| level.forbids(*anomaly, *source));
     let mut anomalies: Vec<Anomaly> = forbidden.map(|(anomaly, _)| *anomaly).collect();
     anomalies.dedup();
     let (plain, order) = level.parts();
-    let lacks_order = match order {
-        Order::Any => false,
-        Order::Process => !index.history.has_sessions,
-        Order::Realtime => !index.history.has_calls,
-    };
-    let may_hide_anomaly = lacks_order
-        || lacks_versions(index, findings, plain)
-        || doubtful_failure(index, |anomaly| level.forbids(anomaly, Source::Observed)).is_some();
+    let is_checked = committed > 0
+        && shows(index.history, order)
+        && doubtful_failure(index, |anomaly| level.forbids(anomaly, Source::Observed)).is_none();
     LevelJudgement {
         level,
         plain,
         order: order.dependency(),
         asked: consistency.levels().any(|asked| asked == level),
-        holds: anomalies.is_empty(),
-        proven: !(anomalies.is_empty() && may_hide_anomaly),
+        holds: is_checked && anomalies.is_empty(),
+        proven: !anomalies.is_empty() || is_checked && !lacks_versions(index, findings, plain),
         anomalies,
+    }
+}
+
+/// Whether the history records an order of its transactions.
+fn shows(history: &Transactions, order: Order) -> bool {
+    match order {
+        Order::Any => true,
+        Order::Process => history.has_sessions,
+        Order::Realtime => history.has_calls,
+    }
+}
+
+/// The note for a level or a forbidden anomaly that needs an order which the history does not record.
+fn missing_order(history: &Transactions, consistency: Consistency) -> Option<Note> {
+    let forbidden = Anomaly::all().filter(|it| consistency.forbids(*it, Source::Observed));
+    let order = match forbidden.map(|it| it.order).filter(|it| !shows(history, *it)).max()? {
+        Order::Realtime => "the order in real time",
+        _ => "the order within each process",
+    };
+    let mut untested = consistency.levels().filter(|level| !shows(history, level.parts().1));
+    Some(Note::not_judged(match untested.next() {
+        Some(level) => format!(
+            "The history cannot test {level}, which needs {order}. `--consistency {}` checks the rest.",
+            level.parts().0
+        ),
+        None => format!("The history cannot show the chosen anomalies, which need {order}."),
+    }))
+}
+
+impl TransactionJudgement {
+    /// Whether the violation stays one, whichever transactions follow and however the open ones end. A later transaction may write the
+    /// value of a garbage read. If an open one fails, its edges vanish, and only the dirty read is left.
+    pub(crate) fn is_final(&self, consistency: Consistency) -> bool {
+        consistency.forbids(Class::G1a.into(), Source::Observed)
+            && self.anomalies.iter().all(|it| it.name.class != Class::GarbageRead)
+    }
+
+    /// Makes each level undecided that no anomaly rules out, because a part of the history was not read.
+    pub(crate) fn withdraw_passes(&mut self) {
+        self.strongest.clear();
+        for level in self.levels.iter_mut().filter(|it| it.holds) {
+            (level.holds, level.proven) = (false, false);
+        }
     }
 }
 
@@ -180,8 +221,11 @@ fn doubt(
 }
 
 fn violation_summary(levels: &[LevelJudgement], anomalies: &[AnomalyRecord]) -> String {
-    let violated: Vec<Level> =
-        levels.iter().filter(|it| it.asked && !it.holds).map(|it| it.level).collect();
+    let violated: Vec<Level> = levels
+        .iter()
+        .filter(|it| it.asked && !it.anomalies.is_empty())
+        .map(|it| it.level)
+        .collect();
     match violated.is_empty() {
         true => {
             format!("has {}", listed(anomalies.iter().filter(|it| it.forbidden).map(|it| it.name)))

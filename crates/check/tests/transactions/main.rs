@@ -26,7 +26,7 @@ fn judge(edn: &str, levels: &str) -> TransactionJudgement {
     let found = judgement.transactions.expect("a history of transactions");
     assert_eq!(
         judgement.verdict == Answer::No,
-        found.levels.iter().any(|it| it.asked && !it.holds),
+        found.levels.iter().any(|it| it.asked && !it.anomalies.is_empty()),
         "{edn}"
     );
     found

@@ -17,7 +17,7 @@ fn an_anomaly_means_invalid_and_a_proof_means_valid() {
         for it in found.levels {
             let (level, is_valid) = (it.level, is_valid(&history, it.level.name()));
             assert!(
-                it.holds || !is_valid,
+                it.anomalies.is_empty() || !is_valid,
                 "seed {seed}: false {:?} at {level}\n{edn}",
                 it.anomalies
             );
@@ -28,7 +28,10 @@ fn an_anomaly_means_invalid_and_a_proof_means_valid() {
                 continue;
             }
             let is_exact = it.proven || history.has_lists && it.plain == Level::Serializable;
-            assert!(it.holds == is_valid || !is_exact, "seed {seed}: missed at {level}\n{edn}");
+            assert!(
+                it.anomalies.is_empty() == is_valid || !is_exact,
+                "seed {seed}: missed at {level}\n{edn}"
+            );
             invalid += usize::from(!is_valid);
             missed += usize::from(!is_valid && it.holds);
         }

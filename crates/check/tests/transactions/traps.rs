@@ -190,11 +190,13 @@ fn repeatable_read_forbids_write_skew() {
 }
 
 #[test]
-fn real_time_is_the_order_of_lines() {
+fn real_time_is_the_order_of_lines_unless_logs_were_joined() {
     let edn = history("x+1; x?[]");
-    let timed = edn
-        .lines()
-        .zip([30, 40, 10, 20])
-        .map(|(line, time)| line.replace('}', &format!(", :time {time}}}\n")));
-    assert_eq!(forbidden(&judge(&timed.collect::<String>(), STRICT)), ["G-single-item-realtime"]);
+    let with_times = |times: [u32; 4]| {
+        let timed = edn.lines().zip(times);
+        let timed = timed.map(|(line, time)| line.replace('}', &format!(", :time {time}}}\n")));
+        judge(&timed.collect::<String>(), STRICT)
+    };
+    assert_eq!(forbidden(&with_times([100, 200, 199, 300])), ["G-single-item-realtime"]);
+    assert_eq!(with_times([30, 40, 10, 20]).summary, "not judged");
 }

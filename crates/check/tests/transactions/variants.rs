@@ -11,7 +11,7 @@ use synod_check::{Answer, CheckOptions, Extras, Judgement, judge_file_with};
 const STRICT: &str = "strict-serializable";
 
 fn holding(found: &TransactionJudgement) -> Vec<bool> {
-    found.levels.iter().map(|it| it.holds).collect()
+    found.levels.iter().map(|it| it.anomalies.is_empty()).collect()
 }
 
 fn has_note(judgement: &Judgement, words: &str) -> bool {
@@ -35,9 +35,10 @@ fn without_calls_or_processes_a_level_demands_no_such_order() {
                 let known = (it.plain, it.order.and(order));
                 let same = whole.levels.iter().find(|other| (other.plain, other.order) == known);
                 let same = same.expect("a level");
-                assert_eq!(it.holds, same.holds, "{}\n{edn}", it.level);
-                assert!(it.holds || !is_valid(&history, same.level.name()), "{}\n{edn}", it.level);
-                assert!(!(it.holds && it.proven) || it.level == same.level, "{}\n{edn}", it.level);
+                let is_clean = it.anomalies.is_empty();
+                assert_eq!(is_clean, same.anomalies.is_empty(), "{}\n{edn}", it.level);
+                assert!(is_clean || !is_valid(&history, same.level.name()), "{}\n{edn}", it.level);
+                assert!(!it.holds || it.level == same.level, "{}\n{edn}", it.level);
             }
             assert_excerpts(&edn, &found, STRICT);
         }
@@ -45,11 +46,11 @@ fn without_calls_or_processes_a_level_demands_no_such_order() {
 }
 
 #[test]
-fn a_pass_without_calls_says_what_it_leaves_out() {
-    let judged =
-        judgement(&without_calls(&history("x?[1]; x+1")), Level::StrictSerializable.into());
-    assert!(judged.verdict == Answer::Yes && has_note(&judged, "real time was not checked"));
-    assert_eq!(judged.notes.len(), 1);
+fn a_level_that_needs_calls_is_undecided_without_them() {
+    let ends = without_calls(&history("x?[1]; x+1"));
+    let judged = judgement(&ends, Level::StrictSerializable.into());
+    assert!(judged.verdict == Answer::Unknown && has_note(&judged, "`--consistency serializable`"));
+    assert_eq!(judgement(&ends, Level::StrongSessionSerializable.into()).verdict, Answer::Yes);
 }
 
 /// Lets two processes run the transactions of both histories. Returns them as one history with independent keys.
@@ -86,9 +87,14 @@ fn each_independent_key_is_a_history_of_its_own() {
         let found = judge(&edn, STRICT);
         let alone = parts.each_ref().map(|part| holding(&judge(&part.edn(), STRICT)));
         for (rank, it) in found.levels.iter().enumerate() {
-            assert_eq!(it.holds, alone[0][rank] && alone[1][rank], "{}\n{edn}", it.level);
+            assert_eq!(
+                it.anomalies.is_empty(),
+                alone[0][rank] && alone[1][rank],
+                "{}\n{edn}",
+                it.level
+            );
             let is_valid = || parts.iter().all(|part| is_valid(part, it.level.name()));
-            assert!(it.holds || !is_valid(), "{}\n{edn}", it.level);
+            assert!(it.anomalies.is_empty() || !is_valid(), "{}\n{edn}", it.level);
         }
         assert_excerpts(&edn, &found, STRICT);
     }

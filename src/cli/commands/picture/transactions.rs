@@ -70,7 +70,7 @@ fn ladder(levels: &[LevelJudgement]) -> String {
     let heads = ORDERS.map(|(_, name)| format!("<th scope=\"col\">{name}</th>")).concat();
     format!(
         "<section>\n<h2>Isolation levels</h2>\n<table>\n<tr><td></td>{heads}</tr>\n{rows}</table>\n\
-         <p><small>✓ holds, (✓) no anomaly found, ✕ violated. The chosen level has a frame. \
+         <p><small>✓ holds, (✓) no anomaly found, ✕ violated, ? undecided. The chosen level has a frame. \
          “Strong session” also keeps the order of each process, and “strong” keeps real time.</small></p>\n</section>\n"
     )
 }
@@ -79,6 +79,7 @@ fn cell(it: &LevelJudgement) -> String {
     let (class, sign, words) = match (it.holds, it.proven) {
         (true, true) => ("holds", "✓", "holds"),
         (true, false) => ("holds", "(✓)", "no anomaly found"),
+        (false, _) if it.anomalies.is_empty() => ("undecided", "?", "undecided"),
         (false, _) => ("violated", "✕", "violated"),
     };
     let asked = if it.asked { " asked" } else { "" };

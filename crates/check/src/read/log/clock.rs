@@ -136,11 +136,23 @@ impl Clock {
         Some(Times { times: self.times, unit })
     }
 
-    /// A warning for a history whose lines always decide, if its times suggest another order.
+    /// Whether the file may join several logs, if these times follow the events so far.
+    pub(super) fn may_be_joined(&self, later: impl Iterator<Item = Stamp>) -> bool {
+        let Some([earliest, latest]) = self.span else { return false };
+        let lags = later.filter_map(|stamp| match stamp {
+            Stamp::Number(number) if self.dates == [0, 0] => Some(number),
+            Stamp::Date(date) if self.dates != [0, 0] => Some(date.nanos.into()),
+            _ => None,
+        });
+        let lag = lags.map(|time| latest.since(Moment::of(&time))).fold(self.lag, f64::max);
+        lag > latest.since(earliest) * LAG_SHARE_MAX
+    }
+
+    /// A note for a history of transactions whose lines are not in the order of its times.
     pub(crate) fn warning(&self) -> Option<Note> {
         let late = self.late.words("event").filter(|_| self.reason_for_lines().is_none())?;
-        Some(Note::assumed(format!(
-            "Times and lines disagree: the time goes back at {late}. For transactions the lines decide. If logs were joined, sort the lines by time."
+        Some(Note::unchecked(format!(
+            "Times and lines disagree: the time goes back at {late}. So the order in real time was not checked. If logs were joined, sort the lines by time."
         )))
     }
 

@@ -3,6 +3,7 @@
 use super::event::{Event, Stage};
 use crate::read::compact::{Compact, Store};
 use crate::read::record::Status;
+use crate::read::values::Shape;
 use serde_json::Value;
 
 /// Whether the completion of this operation only repeats the argument.
@@ -18,6 +19,21 @@ pub(super) fn matches_value(argument: Compact<'_>, value: Compact<'_>, stage: St
         stage != Stage::Ok && (is_keyword || value.is_text() && !argument.is_text())
     };
     argument == value || argument.is_null() || value.is_null() || is_reason()
+}
+
+/// Whether the outcome of an `:ok` seems to be in a field such as `:result`: what a read without a value has read, or the `false` of an
+/// update. Next to an explicit `nil`, a word or a map there only describes the response.
+pub(super) fn has_stray_result(verb: &str, end: &Event<'_>, store: &Store) -> bool {
+    let result = store.get(end.result);
+    match verb {
+        _ if result.is_null() => false,
+        "read" | "get" | "dequeue" | "drain" => {
+            let is_data = result.shape() == Shape::Number || result.is_list();
+            store.get(end.value).is_null() && (is_data || !end.has_value)
+        }
+        "write" | "cas" | "acquire" | "release" => result.to_value() == false,
+        _ => false,
+    }
 }
 
 /// The outcome of an operation. One that timed out may still take effect.

@@ -21,10 +21,10 @@ pub(super) enum Stage {
 impl Stage {
     pub(super) const EXPECTED: Expected = ":invoke, :ok, :fail or :info";
 
+    pub(super) const ALL: [Stage; 4] = [Stage::Invoke, Stage::Ok, Stage::Fail, Stage::Info];
+
     pub(super) fn named(name: &str) -> Option<Stage> {
-        [Stage::Invoke, Stage::Ok, Stage::Fail, Stage::Info]
-            .into_iter()
-            .find(|it| it.name() == name)
+        Stage::ALL.into_iter().find(|it| it.name() == name)
     }
 
     pub(super) fn name(self) -> &'static str {
@@ -48,6 +48,8 @@ pub(super) struct Event<'a> {
     pub value: Slot,
     /// Whether the event has a value, which may be nil.
     pub has_value: bool,
+    /// Null, or a field that looks like another name for the value.
+    pub result: Slot,
     pub error: Slot,
     /// The node that the client talked to, or null.
     pub node: Slot,

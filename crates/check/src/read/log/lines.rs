@@ -7,11 +7,19 @@ use crate::read::bad_line::{BadLine, Expected};
 use crate::read::compact::{Slot, Store};
 use crate::read::dates::Date;
 use crate::read::edn::Reader;
+use crate::read::recognise::is_known;
 use crate::search::parallel::in_order;
 use std::borrow::Cow;
 
-/// The operations whose `:ok` has a result. A lone colon remains if the log is cut off within a name.
-const WITH_RESULT: [&str; 6] = [":read", ":get", ":dequeue", ":drain", ":generate", ":"];
+/// The operations whose `:ok` has a result.
+const WITH_RESULT: [&str; 7] =
+    [":read", ":get", ":dequeue", ":drain", ":generate", ":echo", ":txn"];
+
+pub(super) const LACKS_RESULT: Expected =
+    "an operation with its argument or a result, which may be nil";
+
+const EVENT: Expected =
+    "one event in a line, such as `3 :invoke :write 1`, whose process is a number or a keyword";
 
 /// Adds a line with its number to a batch.
 type AddLine = for<'a> fn(&'a str, usize, &mut Batch<'a>) -> Result<(), BadLine>;
@@ -41,7 +49,7 @@ pub(super) fn add_line<'a>(
     let line = line.trim_start_matches('\u{feff}');
     match event(line, number, &mut batch.store)? {
         Some(event) => batch.events.push(event),
-        None => skip(line, number, batch),
+        None => skip(line, number, batch)?,
     }
     Ok(())
 }
@@ -49,14 +57,12 @@ pub(super) fn add_line<'a>(
 /// Adds a JSON object whose `message` is a line of the log.
 pub(super) fn add_message(line: &str, number: usize, batch: &mut Batch<'_>) -> Result<(), BadLine> {
     if !line.trim_start().starts_with('{') {
-        skip(line, number, batch);
-        return Ok(());
+        return skip(line, number, batch);
     }
     let fields = Reader::new(line, number).value(0)?;
     let message = fields["message"].as_str().and_then(|it| it.lines().next()).unwrap_or_default();
     let Some(event) = event(message, number, &mut batch.store)? else {
-        skip(message, number, batch);
-        return Ok(());
+        return skip(message, number, batch);
     };
     let time = match (event.time, fields.get("timestamp").or(fields.get("@timestamp"))) {
         (Stamp::Missing, Some(time)) => Stamp::of(time.clone()),
@@ -72,11 +78,7 @@ fn event<'a>(
     number: usize,
     store: &mut Store,
 ) -> Result<Option<Event<'a>>, BadLine> {
-    let wrong = |expected| BadLine {
-        line: number,
-        found: format!("`{}`", line.trim().chars().take(200).collect::<String>()),
-        expected,
-    };
+    let wrong = |expected| bad_line(line, number, expected);
     // Each word with the offset of its end.
     let words = line.split_whitespace();
     let mut words =
@@ -116,8 +118,13 @@ fn event<'a>(
     event.value = match rest.peek() {
         // Jepsen always writes the result, so this log was cut off. Reading `nil` could change the verdict.
         None if stage == Stage::Ok && WITH_RESULT.contains(&verb) => {
-            return Err(wrong("a result, which may be nil"));
+            return Err(wrong(LACKS_RESULT));
         }
+        None if stage == Stage::Invoke && matches!(verb, ":cas" | ":add") => {
+            return Err(wrong(LACKS_RESULT));
+        }
+        // It was cut off within the name.
+        None if !is_operation(verb) => return Err(wrong(LACKS_RESULT)),
         None => Slot::default(),
         Some(_) => match rest.value_into(store, 0) {
             Ok(value) => value,
@@ -125,15 +132,71 @@ fn event<'a>(
             Err(bad) => return Err(bad),
         },
     };
+    // Two threads have printed into one line. The reason of a failure may quote an event.
+    if matches!(stage, Stage::Invoke | Stage::Ok) && has_event(rest.rest()) {
+        return Err(wrong(EVENT));
+    }
     event.error = store.add_text(rest.rest().trim());
     Ok(Some(event))
 }
 
-/// Counts a line that is no event.
-fn skip(line: &str, number: usize, batch: &mut Batch<'_>) {
-    // The maps that Jepsen's analysis prints are no calls.
-    let looks_like_call = line.contains(":invoke") && !line.contains(":type :invoke");
-    batch.skipped.skip_line(line, number, looks_like_call);
+fn bad_line(line: &str, number: usize, expected: Expected) -> BadLine {
+    let found = format!("`{}`", line.trim().chars().take(200).collect::<String>());
+    BadLine { line: number, found, expected }
+}
+
+/// Counts a line of other output. Refuses one that has an event in another form.
+fn skip(line: &str, number: usize, batch: &mut Batch<'_>) -> Result<(), BadLine> {
+    if is_map_of_event(line) {
+        return Err(bad_line(line, number, "a file that has only such maps, or none"));
+    }
+    if has_event(line) {
+        return Err(bad_line(line, number, EVENT));
+    }
+    batch.skipped.skip_line(line, number);
+    Ok(())
+}
+
+fn is_operation(word: &str) -> bool {
+    let verb = word.trim_start_matches(':').to_ascii_lowercase();
+    verb == "txn" || is_known(&verb)
+}
+
+/// Whether a text has the words of an event, as in `ada :invoke :write 1`, `3 :okk :read 5` or `3 invoke read`. Words within
+/// brackets do not count, because Jepsen's analysis prints maps.
+pub(crate) fn has_event(text: &str) -> bool {
+    let (mut before, mut word, mut depth) = ("", "", 0);
+    let words = text.split(|sign: char| sign == ',' || sign.is_whitespace());
+    words.filter(|word| !word.is_empty()).chain([""]).any(|next| {
+        let is_near = |stage: &str| strsim::osa_distance(&word.to_ascii_lowercase(), stage) <= 1;
+        let has_number = || before.parse::<u64>().is_ok();
+        let is_event = match word {
+            _ if depth > 0 || before == ":type" => false,
+            ":invoke" | ":ok" if next.is_empty() => has_number(),
+            ":invoke" => next.starts_with(':') || is_operation(next),
+            ":ok" | ":fail" => is_operation(next) && (next.starts_with(':') || has_number()),
+            // Without any colon, `3 ok read` may be other output.
+            _ if !has_number() || !is_operation(next) => false,
+            _ if word.starts_with(':') || next.starts_with(':') => {
+                [":invoke", ":ok", ":fail"].into_iter().any(is_near)
+            }
+            _ => word.eq_ignore_ascii_case("invoke"),
+        };
+        depth += next.matches(['{', '[']).count() as isize;
+        depth -= next.matches(['}', ']']).count() as isize;
+        (before, word) = (word, next);
+        is_event
+    })
+}
+
+/// Whether a line is an event of `history.edn`, or an operation of JSON Lines. Jepsen's analysis indents the events that it quotes.
+fn is_map_of_event(line: &str) -> bool {
+    if !line.starts_with(['{', '#']) {
+        return false;
+    }
+    let names = Reader::new(line, 1).first_names();
+    let has_all = |all: [&str; 3]| all.iter().all(|name| names.iter().any(|it| it == name));
+    has_all(["process", "type", "value"]) || has_all(["process", "op", "call"])
 }
 
 /// The keyword that names a process, if a word ends with one. `prefix` is the line up to the end of the word. Within a

@@ -86,6 +86,11 @@ fn begun_in(start: usize, mut bad: BadLine) -> BadLine {
     bad
 }
 
+fn may_mean_value(name: &str) -> bool {
+    matches!(name, "result" | "output" | "return" | "ret" | "val" | "v")
+        || name.starts_with('v') && strsim::osa_distance(name, "value") == 1
+}
+
 fn add_event<'a>(reader: &mut Reader<'a>, batch: &mut Batch<'a>) -> Result<(), BadLine> {
     let mut event = Event { line: reader.line(), ..Event::default() };
     let mut stage = Cow::Borrowed("");
@@ -95,6 +100,8 @@ fn add_event<'a>(reader: &mut Reader<'a>, batch: &mut Batch<'a>) -> Result<(), B
         let name = reader.lower_case_name()?;
         match &*name {
             "process" => event.process = reader.value_into(store, 1)?,
+            // Two events have lost the brackets between them.
+            "type" if !stage.is_empty() => return Err(reader.wrong("one :type in each operation")),
             "type" => stage = reader.lower_case_keyword()?,
             "f" => event.verb = reader.lower_case_keyword()?,
             "key" => event.key = Some(reader.value_into(store, 1)?),
@@ -116,7 +123,10 @@ fn add_event<'a>(reader: &mut Reader<'a>, batch: &mut Batch<'a>) -> Result<(), B
                 event.token = store.add(&json!({ name: reader.value(1)? }));
             }
             _ => {
-                reader.value_into(store, 1)?;
+                let value = reader.value_into(store, 1)?;
+                if may_mean_value(&name) {
+                    event.result = value;
+                }
                 batch.skipped.fields.add(&name);
             }
         }

@@ -20,6 +20,8 @@ pub(crate) struct Remarks {
     pub(super) placeholders: Cases,
     /// The successful reads without a `:value`.
     pub(super) without_value: Cases,
+    /// The successful operations whose result seems to be in another field.
+    pub(super) stray_results: Cases,
 }
 
 impl Remarks {
@@ -35,14 +37,14 @@ impl Remarks {
 
     /// Whether the text is the log of a test, even if it has no operations.
     pub(crate) fn is_of_test(&self, has_nemesis: bool) -> bool {
-        (self.skipped.has_logger || has_nemesis) && self.skipped.odd_lines.words("").is_none()
+        self.skipped.has_logger || has_nemesis
     }
 
     pub(crate) fn notes(&self) -> Vec<Note> {
         let events = self.events.words("event").zip(self.processes.words().zip(self.verbs.words()));
         let notes = [
-            self.skipped.odd_lines.words("line").map(|lines| {
-                Note::skipped(format!("Skipped {lines} with `:invoke` in a form that Synod cannot read."))
+            self.stray_results.words("operation").map(|operations| {
+                Note::not_judged(format!("The result of {operations} was not checked: it must be in :value, or be a :fail, and not in another field."))
             }),
             events.map(|(events, (processes, verbs))| {
                 Note::skipped(format!("Skipped {events} of {processes}, taken for faults and not for a client’s operations: {verbs}."))
@@ -74,9 +76,8 @@ impl Remarks {
 /// What the parser skipped.
 #[derive(Debug, Default)]
 pub(super) struct Skipped {
-    /// The lines without an event, and those of them that look like calls.
+    /// The lines without an event.
     lines: Cases,
-    odd_lines: Cases,
     /// Whether Jepsen's logger or `synod test` wrote one of them.
     has_logger: bool,
     /// The fields of maps that the checker does not use.
@@ -84,10 +85,8 @@ pub(super) struct Skipped {
 }
 
 impl Skipped {
-    pub(super) fn skip_line(&mut self, line: &str, number: usize, looks_like_call: bool) {
-        if looks_like_call {
-            self.odd_lines.add(number);
-        } else if !line.trim().is_empty() {
+    pub(super) fn skip_line(&mut self, line: &str, number: usize) {
+        if !line.trim().is_empty() {
             self.lines.add(number);
             self.has_logger = self.has_logger
                 || line.starts_with("Command line:")
@@ -98,7 +97,6 @@ impl Skipped {
     /// Adds what was skipped in a later part of the file.
     pub(super) fn append(&mut self, later: Skipped) {
         self.lines.append(later.lines);
-        self.odd_lines.append(later.odd_lines);
         self.has_logger |= later.has_logger;
         self.fields.append(&later.fields);
     }

@@ -66,7 +66,8 @@ fn read(text: &str, written: Written, block_bytes: usize) -> Result<String, BadL
         transactions: Some(Builder::new(None, &serde_json::Value::Null, false)),
         ..Log::default()
     };
-    log.fill(text, written, block_bytes, &|_| {}).map(|log| format!("{log:?}"))
+    log.fill(text, written, block_bytes, &|_| {})
+        .and_then(|(log, bad)| bad.map_or_else(|| Ok(format!("{log:?}")), Err))
 }
 
 #[test]

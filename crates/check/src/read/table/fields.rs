@@ -5,12 +5,12 @@
 //! - `t`, `f`, `1` and `0` are true and false as the result of a `cas` or a lock's operation.
 //! - Times may be ISO 8601, or have a decimal comma. Dates must not mix with numbers, and all or none have an offset.
 //! - A further column is ignored with a note, but `token` or `fence` gives the token of an `acquire`.
-//! - A row with a `return` and no `status` is refused if its `error` or `success` reports a failure.
+//! - A row with a `return` and no `status` is refused if its `error`, `success` or `outcome` reports a failure.
 
 use crate::read::dates::{Date, count_from_start};
 use crate::read::entry::PackedEntry;
 use crate::read::notes::{Cases, Names, Note};
-use crate::read::values::is_token_name;
+use crate::read::values::{is_token_name, reports_failure};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
 use synod_types::InvalidValue;
@@ -38,6 +38,8 @@ pub(super) struct Fields {
     pub short_rows: Cases,
     /// The reads that have a value, but no result.
     pub unread_values: Cases,
+    /// Whether some read has both. Then a read's `value` is not its result.
+    pub has_read_with_both: bool,
     /// The lines that a database's client prints around the rows.
     pub decorations: Cases,
 }
@@ -98,7 +100,8 @@ impl Fields {
         // Without a status, an operation that returned counts as a success.
         let says_failure = match &*name.to_lowercase() {
             "error" | "err" | "exception" | "failed" => is_set && value != false && value != 0,
-            "ok" | "success" => value == false || value == 0,
+            "ok" | "success" => truth(&value) == Some(false),
+            "type" | "outcome" => value.as_str().is_some_and(reports_failure),
             _ => false,
         };
         if says_failure && has("return") && !has("status") {
@@ -154,10 +157,13 @@ impl Fields {
             self.short_rows.words("row").map(|rows| {
                 Note::assumed(format!("{rows} ended early. The missing cells count as empty."))
             }),
-            self.unread_values.words("read").map(|reads| {
-                Note::assumed(format!(
+            self.unread_values.words("read").map(|reads| match self.has_read_with_both {
+                true => Note::assumed(format!(
                     "{reads} had a `value` but no `result`. That counts as a read of nothing."
-                ))
+                )),
+                false => Note::not_judged(format!(
+                    "{reads} had a `value` but no `result`, and went unchecked. What a read returns belongs in `result`."
+                )),
             }),
         ];
         notes.extend(all.into_iter().flatten());

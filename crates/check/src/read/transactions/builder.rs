@@ -66,6 +66,7 @@ impl Builder {
                 title: None,
                 about: None,
                 notes: Vec::new(),
+                unread: None,
                 steps: Vec::new(),
                 keys: Vec::new(),
                 values: Vec::new(),

@@ -3,6 +3,7 @@
 use super::atoms::{Atom, Atoms, edn_text};
 use crate::read::notes::Note;
 use crate::read::record::{Form, Status};
+use crate::read::unread::Unread;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::ops::Range;
@@ -123,7 +124,7 @@ pub(crate) struct Transactions {
     pub all: Vec<Transaction>,
     pub processes: Vec<String>,
     pub session_count: usize,
-    /// False if the file has only the ends of transactions. The order in real time is then unknown.
+    /// False if the order in real time is unknown: the file has only the ends of transactions, or it joins several logs.
     pub has_calls: bool,
     /// False if the file has only ends, and names no process. Each transaction then has a session of its own.
     pub has_sessions: bool,
@@ -133,6 +134,7 @@ pub(crate) struct Transactions {
     pub about: Option<String>,
     /// What the reader skipped or assumed.
     pub notes: Vec<Note>,
+    pub unread: Option<Unread>,
     pub(super) steps: Vec<Step>,
     pub(super) keys: Vec<Key>,
     pub(super) values: Vec<KeyedValue>,

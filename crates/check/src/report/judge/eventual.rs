@@ -8,7 +8,7 @@ use crate::read::record::Calls;
 use crate::report::convergence::{Fate, Known, SetHistory, SetRead, Sums};
 use crate::report::judgement::{Answer, BlameRecord, KeyJudgement};
 use crate::search::history::Call;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use synod_types::Micros;
 use synod_types::words::counted;
 
@@ -32,12 +32,13 @@ enum Outcome {
 #[derive(Default)]
 struct Oddities {
     stale_reads: usize,
-    /// The stale reads that are the last of their client.
+    /// The stale reads that are the last of their client, and not marked as final.
     stale_last_reads: usize,
     reads_with_repeats: usize,
-    /// The elements that no read could show, and those that nobody added.
+    /// Those that are marked.
+    stale_final_reads: usize,
+    /// The elements that no read could show.
     unread: usize,
-    unknown: BTreeSet<i64>,
 }
 
 impl Checker<'_> {
@@ -110,7 +111,7 @@ impl Checker<'_> {
             found.linearizable.or(Some(if is_undecided { Answer::Unknown } else { Answer::Yes }));
         found.notes.extend(untested.first().map(|reason| match untested.len() == by_key.len() {
             true => Note::not_judged(format!("There is nothing to judge: {reason}.")),
-            false => Note::unchecked(format!("On {} {reason}.", counted(untested.len(), "key"))),
+            false => Note::not_judged(format!("On {} {reason}.", counted(untested.len(), "key"))),
         }));
         found.notes.extend(self.note_oddities(&odd, found.linearizable.is_some()));
         found
@@ -201,11 +202,15 @@ impl Checker<'_> {
     /// An element is lost if the read that began last lacks it, although it was acknowledged or read before.
     fn lost_elements(&self, calls: &SetCalls, places: &[usize], odd: &mut Oddities) -> Outcome {
         let set = set_history(calls, places);
-        odd.unknown.extend(set.invented.iter().copied());
+        if let Some(outcome) = self.invented_element(&set) {
+            return outcome;
+        }
         let Some(last) = set.reads.last() else {
             return Outcome::Untested("no read succeeded");
         };
-        count_stale(calls, &set, odd);
+        let finals = self.record.finals.as_deref().unwrap_or_default();
+        let is_final = |call: usize| finals.binary_search(&self.record.places[call]).is_ok();
+        count_stale(calls, &set, is_final, odd);
         let unread = set.with_fate(Fate::NeverRead);
         odd.unread += unread.iter().filter(|(_, known)| known.since < Micros::NEVER).count();
         let lost = set.with_fate(Fate::Lost);
@@ -223,19 +228,29 @@ impl Checker<'_> {
         Outcome::Violated { read: last.place, against, text }
     }
 
+    /// The first read of an element that nobody added. No delay explains that.
+    fn invented_element(&self, set: &SetHistory<'_, i64>) -> Option<Outcome> {
+        let element = set.invented.first()?;
+        let read = set.reads.iter().find(|read| read.has(element))?.place;
+        let (value, who) = (self.record.value(**element), self.who(self.record.places[read]));
+        let text = format!("The read by {who} has {value}, which nobody added.");
+        Some(Outcome::Violated { read, against: Vec::new(), text })
+    }
+
     fn note_oddities(&self, odd: &Oddities, is_violated: bool) -> Vec<Note> {
         let some = |count: usize, noun: &str| (count > 0).then(|| counted(count, noun));
-        let unknown = self.name_values(odd.unknown.iter().copied());
         let texts = [
             some(odd.stale_reads, "read").map(|reads| format!("{reads} lacked an element that was already in the set. The model allows that.")),
             some(odd.stale_last_reads, "client").filter(|_| !is_violated).map(|clients| format!(
                 "The last read of {clients} lacked an element. As in Maelstrom, an element is lost only if the very last read lacks it."
             )),
             some(odd.unread, "element").map(|elements| format!("No read began after the addition of {elements}.")),
-            unknown.map(|(names, _)| format!("Reads returned {names}, which nobody added. Like Maelstrom, this model does not count that as a violation.")),
             some(odd.reads_with_repeats, "read").map(|reads| format!("{reads} had an element more than once. The model allows that.")),
         ];
-        texts.into_iter().flatten().map(Note::unchecked).collect()
+        let behind = some(odd.stale_final_reads, "final read").filter(|_| !is_violated).map(|reads| Note::not_judged(format!(
+            "{reads} lacked an element that was already in the set. The history does not show that it ever arrives there."
+        )));
+        texts.into_iter().flatten().map(Note::unchecked).chain(behind).collect()
     }
 }
 
@@ -255,10 +270,15 @@ fn last_reads(calls: &CounterCalls, places: &[usize]) -> Vec<usize> {
 }
 
 /// Counts the reads that lack an element which was known before they began, and those with an element twice.
-fn count_stale(calls: &SetCalls, set: &SetHistory<'_, i64>, odd: &mut Oddities) {
+fn count_stale(
+    calls: &SetCalls,
+    set: &SetHistory<'_, i64>,
+    is_final: impl Fn(usize) -> bool,
+    odd: &mut Oddities,
+) {
     let mut times: Vec<Micros> = set.added.values().map(|known| known.since).collect();
     times.sort_unstable();
-    let mut last: BTreeMap<u32, (Micros, bool)> = BTreeMap::new();
+    let mut last: BTreeMap<u32, (Micros, bool, bool)> = BTreeMap::new();
     for read in &set.reads {
         let different = read.elements.chunk_by(|one, next| one == next);
         odd.reads_with_repeats += usize::from(different.clone().count() < read.elements.len());
@@ -266,10 +286,14 @@ fn count_stale(calls: &SetCalls, set: &SetHistory<'_, i64>, odd: &mut Oddities) 
             .filter(|same| set.added.get(&same[0]).is_some_and(|known| known.since < read.called));
         let is_stale = old.count() < times.partition_point(|since| *since < read.called);
         odd.stale_reads += usize::from(is_stale);
-        let latest = last.entry(calls[read.place].client).or_insert((read.called, is_stale));
-        *latest = (read.called, is_stale).max(*latest);
+        let this = (read.called, is_stale, is_final(read.place));
+        let latest = last.entry(calls[read.place].client).or_insert(this);
+        *latest = this.max(*latest);
     }
-    odd.stale_last_reads += last.values().filter(|(_, is_stale)| *is_stale).count();
+    for (_, _, is_final) in last.into_values().filter(|(_, is_stale, _)| *is_stale) {
+        odd.stale_last_reads += usize::from(!is_final);
+        odd.stale_final_reads += usize::from(is_final);
+    }
 }
 
 fn set_history<'a>(calls: &'a SetCalls, places: &[usize]) -> SetHistory<'a, i64> {

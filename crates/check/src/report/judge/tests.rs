@@ -145,7 +145,7 @@ fn long_moments_are_exact_or_refused() {
 
 #[test]
 fn what_cannot_be_read_is_refused_with_its_line() {
-    let cut = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :wri";
+    let cut = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :wri 2";
     let rows = "process,op,value,result,call,return\n0,write,1,,0,1\n\n0,wriet,2,,2,3\n";
     let late = "process,op,value,result,call,return\n0,write,1,,0,1\n0,write,2,,5,3\n";
     let line = |n: u32, id: u32| {

@@ -15,7 +15,7 @@ impl TransactionJudgement {
         if self.committed == 0 {
             return Vec::new();
         }
-        let mut lines = vec![self.strongest_line()];
+        let mut lines = Vec::from_iter(self.strongest_line());
         for level in self.levels.iter().filter(|it| self.weakest_violated.contains(&it.level)) {
             let causes = self.anomalies.iter().filter(|it| level.anomalies.contains(&it.name));
             lines.push(format!("Not {}: {}.", level.level, joined(causes.map(title), "; ")));
@@ -31,15 +31,16 @@ impl TransactionJudgement {
         lines
     }
 
-    fn strongest_line(&self) -> String {
+    fn strongest_line(&self) -> Option<String> {
         let strongest = self.levels.iter().filter(|it| self.strongest.contains(&it.level));
         let names = strongest.map(|it| {
             format!("{}{}", it.level, if it.proven { "" } else { " (no anomaly found)" })
         });
         match self.strongest.len() {
-            0 => "It satisfies no level.".to_owned(),
-            1 => format!("Strongest level: {}.", listed(names)),
-            _ => format!("Strongest levels: {}.", listed(names)),
+            0 if self.levels.iter().any(|it| it.anomalies.is_empty()) => None,
+            0 => Some("It satisfies no level.".to_owned()),
+            1 => Some(format!("Strongest level: {}.", listed(names))),
+            _ => Some(format!("Strongest levels: {}.", listed(names))),
         }
     }
 }
