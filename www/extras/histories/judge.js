@@ -18,7 +18,6 @@ export const NOT_LOADED = {
 };
 
 export class Judge {
-  busy = false;
   /** The part of the running check that is done, from 0 to 1. */
   done = 0;
 
@@ -38,12 +37,10 @@ export class Judge {
   ask(question) {
     this.stop();
     const worker = new Worker(new URL("./check-worker.js", import.meta.url), { type: "module" });
-    this.busy = true;
     this.done = 0;
     return new Promise((resolve) => {
       const end = (/** @type {Parameters<typeof resolve>[0]} */ answer) => {
         worker.terminate();
-        this.busy = false;
         resolve(answer);
       };
       this.stop = () => end(null);

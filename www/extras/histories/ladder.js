@@ -44,7 +44,7 @@ function drawRung(page, { levels, anomalies }, plain) {
 /** @param {HistoriesPage} page @param {LevelJudgement} level */
 function drawLevel(page, level) {
   const { sign, words, kind } = outcomeOf(level);
-  const label = `${levelName(level.level)}: ${words}${level.holds ? "" : ` by ${level.anomalies.join(", ")}`}`;
+  const label = `${levelName(level.level)}: ${words}${level.anomalies.length > 0 ? ` by ${level.anomalies.join(", ")}` : ""}`;
   return html`<button
     class=${kind}
     title=${label}

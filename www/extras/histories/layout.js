@@ -18,13 +18,15 @@ import { headline, summary } from "./words.js";
 /** @param {{ name: string }} example */
 const addressOf = ({ name }) => routeHash("histories", { lesson: name });
 
-/** The result for transactions, unless the history was not judged. @param {HistoriesPage} page */
-const transactionsOf = ({ judgement, wrong }) =>
-  wrong || judgement?.verdict === "unknown" ? null : judgement?.transactions;
+/** The result for transactions, unless there is nothing to show. @param {HistoriesPage} page */
+function transactionsOf({ judgement, wrong, opening }) {
+  const found = wrong || opening ? null : judgement?.transactions;
+  return found && (found.committed > 0 || found.anomalies.length > 0) ? found : null;
+}
 
 /** @param {HistoriesPage} page */
 export function drawPage(page) {
-  const { judgement, wrong } = page;
+  const { judgement, wrong, opening } = page;
   const found = transactionsOf(page);
   const [title, sentence, tone = ""] = headlineOf(page);
   return html`<main class="histories">
@@ -35,8 +37,8 @@ export function drawPage(page) {
     </header>
     ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
     <section
-      class=${`history-view ${page.judge.busy ? "old" : ""}`}
-      ?hidden=${!judgement || wrong !== null || Boolean(judgement.transactions)}
+      class=${`history-view ${page.busy ? "old" : ""}`}
+      ?hidden=${!judgement || wrong !== null || opening || Boolean(judgement.transactions)}
     >
       <div
         class="history-drawing"
@@ -47,14 +49,14 @@ export function drawPage(page) {
       ></div>
       ${drawTools(page)} ${drawEvidence(page)}
     </section>
-    ${found ? drawTransactions(page, found) : nothing} ${wrong ? nothing : drawVerdicts(page)}
+    ${found ? drawTransactions(page, found) : nothing} ${wrong || opening ? nothing : drawVerdicts(page)}
     ${drawForm(page)}
   </main>`;
 }
 
 /** @param {HistoriesPage} page @returns {[headline: string, sentence: string, tone?: string]} */
-function headlineOf({ judge, judgement, wrong, stopped, file }) {
-  if (judge.busy)
+function headlineOf({ busy, judgement, wrong, stopped, file }) {
+  if (busy)
     return [
       "Checking …",
       "The checker searches for an order that explains every response. By default, a search for linearizability gives up after half a minute.",
@@ -93,7 +95,8 @@ function drawMenus(page) {
     return menuButton(examples.includes(all[at]) ? all[at].title : title, items, { id, title });
   };
   const found = transactionsOf(page);
-  const { busy, done } = page.judge;
+  const { busy } = page;
+  const { done } = page.judge;
   const own = () => [
     { label: "Open a file", run: () => partOf(page, "input[type=file]").click() },
     { label: "Open the folder of a test", run: () => chooseFolder((folder) => page.openFolder(folder)) },

@@ -40,6 +40,10 @@ export class HistoriesPage {
   /** @type {import("./judge.js").CheckError | null} */
   wrong = null;
   stopped = false;
+  /** Whether a verdict is on its way. That starts before the checker's worker does, and ends after it. */
+  busy = false;
+  /** Whether that verdict is for a new history of the user. The result for the previous one is hidden meanwhile. */
+  opening = false;
   /** Counts the checks that were requested: only the last one is shown. */
   requests = 0;
   /** The title and the description of the history. */
@@ -78,6 +82,7 @@ export class HistoriesPage {
       this.redraw();
     });
     onFileDrop(host, ({ files }, event) => {
+      if (files.length > 1) return this.refuseSeveral(files.length);
       const folder = droppedFolder(event);
       void (folder ? this.openFolder(folder) : this.openFile(files[0]));
     });
@@ -92,22 +97,26 @@ export class HistoriesPage {
     }
     const linked = new URLSearchParams(route.query).get("history");
     if (linked !== null) {
+      this.beginOpening();
       this.hold(linked);
       return this.ask({ text: linked }, { title: "The history in the link", about: "" });
     }
     if (route.file !== null) return openServedHistory(this, route.file);
     if (route.run !== null) {
+      const request = this.beginOpening();
       try {
         const { scenario, now_ms } = await unpackRun(route.run);
+        if (request !== this.requests) return;
         const title = scenario.title ? `The clients of “${scenario.title}”` : "The clients of a run";
         if (scenario.protocol === "custom") {
           const text = await customHistory(scenario, now_ms);
+          if (request !== this.requests) return;
           this.hold(text);
           return await this.ask({ text }, { title, about: "" });
         }
         await this.ask({ scenario, until_ms: now_ms }, { title, about: "" });
       } catch (error) {
-        this.fail(/** @type {Error} */ (error));
+        if (request === this.requests) this.fail(/** @type {Error} */ (error));
       }
       return;
     }
@@ -116,7 +125,7 @@ export class HistoriesPage {
       notice(`There is no example “${route.lesson}” here.`, { bad: true, stays: true });
       writeRoute(routeHash("histories", this.example ? { lesson: this.example } : {}));
     }
-    if (example || (!this.judgement && !this.wrong)) await this.show(example ?? EXAMPLES[1]);
+    if (example || (!this.judgement && !this.wrong && !this.busy)) await this.show(example ?? EXAMPLES[1]);
   }
 
   /** @param {typeof EXAMPLES[number]} example */
@@ -131,16 +140,40 @@ export class HistoriesPage {
 
   /** @param {import("./folder.js").Folder} chosen */
   async openFolder(chosen) {
+    const request = this.beginOpening();
     try {
       const { file, folder } = await readFolder(chosen);
+      if (request !== this.requests) return;
       await this.openFile(file, () => {
         this.folder = folder;
         return this.judgeInput();
       });
     } catch (error) {
-      this.judge.stop();
-      this.fail(/** @type {Error} */ (error));
+      if (request === this.requests) this.fail(/** @type {Error} */ (error));
     }
+  }
+
+  /** A verdict on one of several files would pass for a verdict on all. @param {number} count */
+  refuseSeveral(count) {
+    this.beginOpening();
+    this.leaveExample();
+    this.fail({
+      message: `You dropped ${count} files, and none was checked. Drop one file, or the folder of one test. If the files are parts of one history, join them first.`,
+    });
+  }
+
+  /** Cancels the running check, and hides the previous result. Returns the number of this request. */
+  beginOpening() {
+    this.judge.stop();
+    this.busy = this.opening = true;
+    this.redraw();
+    return ++this.requests;
+  }
+
+  /** Ends the wait for a verdict. */
+  settle() {
+    this.busy = this.opening = false;
+    this.redraw();
   }
 
   /** Judges the history that is shown at another isolation level. @param {string} level */
@@ -163,7 +196,11 @@ export class HistoriesPage {
   /** @param {File | undefined} file @param {() => Promise<void>} [check] gets the verdict and shows it */
   async openFile(file, check = () => this.judgeInput()) {
     if (!file) return;
-    const bytes = new Uint8Array(await file.arrayBuffer());
+    const request = this.beginOpening();
+    const content = await file.arrayBuffer().catch(() => null);
+    if (request !== this.requests) return;
+    if (!content) return this.fail({ message: `${printable(file.name)} could not be read.` });
+    const bytes = new Uint8Array(content);
     // Only the checker unpacks a file.
     const text = isGzip(bytes) ? "" : decodeText(bytes);
     this.hold(text);
@@ -208,8 +245,7 @@ export class HistoriesPage {
     const heading = { title: name, about: "" };
     const scenario = customScenarioIn(text);
     if (!scenario) return this.ask({ text, bytes, folder: this.folder, options }, heading);
-    const request = ++this.requests;
-    this.judge.stop();
+    const request = this.beginOpening();
     try {
       const text = await customHistory(scenario);
       if (request === this.requests) await this.ask({ text, options }, heading);
@@ -228,15 +264,17 @@ export class HistoriesPage {
    * @param {import("./judge.js").Question} question
    * @param {{ title: string, about: string, example?: string }} of
    * @param {ReturnType<Judge["ask"]>} [asking] the result, if the check runs elsewhere
+   * @returns {Promise<void>}
    */
   async ask(question, { title, about, example }, asking = this.judge.ask(question)) {
     const request = ++this.requests;
     withdrawOffer();
+    this.busy = true;
     this.stopped = false;
     this.wrong = null;
     this.redraw();
     const answer = await asking;
-    if (!answer) return;
+    if (!answer || request !== this.requests) return;
     // The worker has run the scenario and returned its history.
     if ("scenario" in question) this.hold(answer.text ?? "");
     const { judgement, error } = answer;
@@ -247,7 +285,13 @@ export class HistoriesPage {
       if (request !== this.requests) return;
       if (!isLoaded) return this.fail(NOT_LOADED);
     }
+    if (this.level && !judgement.transactions && "text" in question) {
+      // The level was chosen for the transactions that the text had before an edit.
+      this.level = null;
+      return this.judgeInput();
+    }
     if ("text" in question) judgement.notes.unshift(...optionNotes(question.options));
+    this.settle();
     this.judgement = judgement;
     this.question = question;
     this.anomaly = 0;
@@ -285,13 +329,14 @@ export class HistoriesPage {
   fail(wrong = null) {
     this.wrong = wrong;
     this.example = undefined;
-    this.redraw();
+    this.settle();
   }
 
   stop() {
     this.judge.stop();
+    this.requests++;
     this.stopped = true;
-    this.redraw();
+    this.settle();
   }
 
   /** The result for the selected key, if one is selected. */

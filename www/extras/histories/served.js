@@ -11,10 +11,11 @@ import { printable } from "./printable.js";
  */
 export async function openServedHistory(page, id) {
   const { hash } = location;
-  const { name, content, judgement, folder, options } = await fetchServedFile(id);
-  if (location.hash !== hash) return;
+  const request = page.beginOpening();
+  const served = await fetchServedFile(id).finally(() => request === page.requests && page.settle());
+  const { name, content, judgement, folder, options } = served;
+  if (location.hash !== hash || request !== page.requests) return;
   if (!judgement) throw new Error(`${name} is not a history.`);
-  page.judge.stop();
   writeOptions(/** @type {HTMLFormElement} */ (page.host.querySelector("form")), options);
   const result = Promise.resolve(printable({ judgement }));
   await page.openFile(new File([content], name), () => {

@@ -12,7 +12,10 @@ import { drawLadder } from "./ladder.js";
 
 /** The sentence below the verdict. @param {TransactionJudgement} found */
 export function strongestWords({ levels, strongest }) {
-  if (strongest.length === 0) return "The history satisfies no isolation level.";
+  if (strongest.length === 0)
+    return levels.every(({ anomalies }) => anomalies.length > 0)
+      ? "The history satisfies no isolation level."
+      : "The levels that no anomaly rules out are undecided.";
   const isProven = levels.every(({ level, proven }) => proven || !strongest.includes(level));
   const names = listed(strongest.map((level) => levelName(level).toLowerCase()));
   const [noun, verb] = strongest.length === 1 ? ["level", "is"] : ["levels", "are"];
@@ -36,7 +39,7 @@ export function drawLevelChoice(page, found) {
 /** @param {HistoriesPage} page @param {TransactionJudgement} found */
 export function drawTransactions(page, found) {
   const shown = found.anomalies[page.anomaly];
-  return html`<section class="history-transactions ${page.judge.busy ? "old" : ""}">
+  return html`<section class="history-transactions ${page.busy ? "old" : ""}">
     <div>${drawKinds(page, found)} ${shown ? drawCase(shown, found) : drawPass(found)}</div>
     ${drawLadder(page, found)}
   </section>`;
@@ -46,14 +49,17 @@ export function drawTransactions(page, found) {
 const drawPass = ({ levels, committed }) =>
   html`<div class="history-case">
     <h2>No anomaly in ${counted(committed, "committed transaction")}</h2>
-    <p class="soft">
-      ${
-        levels.some(({ asked, proven }) => asked && !proven)
-          ? "This is no proof. The reads do not show the order of all writes, and an anomaly could hide there."
-          : "The dependencies between the transactions form no cycle."
-      }
-    </p>
+    <p class="soft">${passWords(levels.filter(({ asked }) => asked))}</p>
   </div>`;
+
+/** What it means that no anomaly was found. @param {LevelJudgement[]} asked */
+function passWords(asked) {
+  if (asked.some(({ holds }) => !holds))
+    return "The history cannot test the chosen level. Choose one with a tick.";
+  return asked.some(({ proven }) => !proven)
+    ? "This is no proof. The reads do not show the order of all writes, and an anomaly could hide there."
+    : "The dependencies between the transactions form no cycle.";
+}
 
 /** @param {HistoriesPage} page @param {TransactionJudgement} found */
 function drawKinds(page, { anomalies }) {

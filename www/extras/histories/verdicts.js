@@ -52,7 +52,7 @@ export function drawVerdicts(page) {
   const sentence = transactions && judgement.verdict !== "unknown" ? "" : summary(judgement);
   const notes = judgement.notes.filter(({ text }) => !sentence.includes(text));
   const [tone, verdict] = SEQUENTIAL[sequential?.verdict ?? "unknown"];
-  return html`<div class=${`history-verdicts ${page.judge.busy ? "old" : ""}`}>
+  return html`<div class=${`history-verdicts ${page.busy ? "old" : ""}`}>
     <p>
       <b>${page.title}</b>:
       ${transactions ? counted(transactions.count, "transaction") : counted(operations.length, "operation")}

@@ -94,7 +94,9 @@ export function headline(judgement) {
   const { verdict, linearizable, sessions, operations, model } = judgement;
   if (operations.length === 0 && !judgement.transactions && verdict !== "no") return "No operations";
   if (model === NOTHING_PROMISED) return "No single copy is promised";
-  if (verdict === "unknown" && !sessions) return whyNotJudged(judgement) ? "Not judged" : "Undecided";
+  const tested = sessions?.filter((each) => each.held + each.broken > 0) ?? [];
+  if (sessions && tested.length === 0) return "No session guarantee was put to the test";
+  if (verdict === "unknown") return whyNotJudged(judgement) ? "Not judged" : "Undecided";
   const promise = OTHER_GUARANTEES[model];
   if (promise) return verdict === "yes" ? promise.yes : promise.no;
   if (linearizable === "yes") return "Linearizable";
@@ -102,8 +104,6 @@ export function headline(judgement) {
   if (!sessions) return "Not judged";
   const broken = sessions.filter((each) => each.broken > 0);
   if (broken.length > 0) return `${broken.length} of 4 session guarantees broken`;
-  const tested = sessions.filter((each) => each.held > 0);
-  if (tested.length === 0) return "No session guarantee was put to the test";
   if (tested.length < 4) return `${tested.length} of 4 session guarantees held, the rest were not tested`;
   return "All session guarantees held";
 }
