@@ -148,13 +148,17 @@ fn a_wrong_start_is_refused_with_its_cause() {
 #[test]
 #[ignore = "slow"]
 fn raft_passes_synod_test_under_faults_and_a_mutant_fails() {
-    let flags = "test -w lin-kv --node-count 3 --nemesis-interval 2 --time-limit 30 --rate 20 --shrink-limit 0";
+    let flags = "test -w lin-kv --node-count 3 --time-limit 30 --rate 20 --shrink-limit 0";
     for (rest, expected, sentence) in [
         // Without faults, the followers answer every request too.
         ("--time-limit 4 -- node raft", 0, " 0 unknown."),
-        ("--nemesis partition,kill,pause -- node raft", 0, "Everything looks good!"),
         (
-            "--nemesis partition -- node raft --mutant half_quorum",
+            "--nemesis partition,kill,pause --nemesis-interval 2 -- node raft",
+            0,
+            "Everything looks good!",
+        ),
+        (
+            "--nemesis partition --nemesis-interval 2 -- node raft --mutant half_quorum",
             1,
             "must behave as a single copy",
         ),
