@@ -3,7 +3,7 @@
 import { loadAdvice } from "../lib/single-file.js";
 
 /** @import { Call, Method, Reply } from "./position.js" */
-/** @import { Alternative, Answers, Capture, Question, Reading, Source } from "./position-types" */
+/** @import { Analysis, Answers, Capture, Question, Reading, Source } from "./position-types" */
 /** @typedef {Call & { resolve: (result: any) => void, reject: (error: Error) => void }} Pending */
 /** @typedef {Pick<Worker, "postMessage" | "terminate" | "onmessage" | "onerror">} Helper */
 
@@ -32,12 +32,7 @@ export class PositionEngine {
     return this.#ask("read", source);
   }
 
-  /** The readings between which the user must choose. @param {Source} source @returns {Promise<Alternative[] | null>} */
-  readings(source) {
-    return this.#ask("readings", source);
-  }
-
-  /** Reads a position, and says what can happen next. @param {Source} source @returns {Promise<(Reading & Answers) | null>} */
+  /** Reads a position, and says what can happen next. @param {Source} source @returns {Promise<Omit<Analysis, "decided"> | null>} */
   future(source) {
     return this.#ask("future", source);
   }

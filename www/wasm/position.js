@@ -8,7 +8,10 @@ import start, { buildRun, future, judge, ofRun, past, quiz, read, readings } fro
 /** @typedef {{ method: Method, args: unknown[] }} Call */
 /** @typedef {{ result: any } | { error: { name: string, message: string } }} Reply */
 
-const METHODS = { read, readings, future, past, run: buildRun, ofRun, quiz, judge };
+/** The readings come with the first answers, so that the board never shows a doubtful answer as settled. @param {unknown} source */
+const withReadings = (source) => ({ ...future(source), readings: readings(source) });
+
+const METHODS = { read, future: withReadings, past, run: buildRun, ofRun, quiz, judge };
 
 const started = once(() =>
   start().catch((cause) => {

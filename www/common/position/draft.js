@@ -141,9 +141,7 @@ export class Draft {
       const cause = "The cells do not make one line for each node. “As text” shows them.";
       throw Object.assign(new Error(cause), { name: "PositionError", cause });
     }
-    const readings = await engine.readings(source);
-    if (!readings || !isLatest()) return;
-    [this.readings, this.unclear] = [readings, future.doubts];
+    [this.readings, this.unclear] = [future.readings, future.doubts];
     this.now = { text: source.text, sheet };
     const unshown = look.notesOn?.(future.position) ?? [];
     [this.answers, this.position, this.notes] = [future, future.position, [...future.notes, ...unshown]];
