@@ -7,7 +7,7 @@
 //! | `Word` | adds "apple" | adds "s" to it | a lone "s" |
 //!
 //! Other edits in the same line do no harm, and their letters stay. A rule that skipped after each of those would be simpler,
-//! but almost half of its skips would be needless. `benches/undo.mjs` counts the harm and the needless skips.
+//! but many of its skips would be needless. `benches/undo.mjs` counts the harm and the needless skips.
 
 use super::layout::Layout;
 use super::ranges::{both, bridge, contains, hull, join, meet, nearest, overlapping, without};
