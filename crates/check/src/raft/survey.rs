@@ -94,9 +94,9 @@ impl<'a> Survey<'a> {
         }
         let (mut size, mut counted) = (0, 0);
         for node in self.members() {
-            let roles = self.node(node).lines.iter().map(|id| self.line(*id).role);
+            let mut roles = self.node(node).lines.iter().map(|id| self.line(*id).role);
             let last = roles.clone().rfind(|role| *role != Role::Down);
-            size += u32::from(roles.into_iter().all(|role| role != Role::Learner));
+            size += u32::from(roles.all(|role| role != Role::Learner));
             counted |= Nodes::from(last != Some(Role::Learner)) << node;
         }
         Some(Survey::with(self.run, Some(size), Ok(size / 2 + 1), counted))
