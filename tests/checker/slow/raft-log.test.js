@@ -146,6 +146,14 @@ test("the ring has the nodes' own names, and a stopped leader has no crown", asy
   assert.match(rowsOf(playback)[1], /^n10, Restarts next/);
 });
 
+test("a log without its cluster's size gets no verdict if a rule that counts would break", async () => {
+  const playback = await open(EXAMPLE.split("\n").slice(0, 29).join("\n").replaceAll('"nodes":3,', ""));
+  const { headline, why } = playback.story();
+  assert.equal(playback.excerpt.run.verdict, "unknown");
+  assert.match(headline, /^No verdict .* no line has “nodes”$/);
+  assert.match(why, /^With 3 voters, line 29 breaks commits-old-term/);
+});
+
 test("of a long log the page plays the part around the first finding", async () => {
   const line = (node, term, log) => `${JSON.stringify({ node, term, role: "follower", commit: 0, log })}\n`;
   const playback = await open(line(0, 5, [4, 5]) + line(1, 2, []).repeat(125_000) + line(1, 1, []));
