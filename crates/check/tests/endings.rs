@@ -110,4 +110,7 @@ fn the_rules_of_a_workload_apply_to_a_folder_of_maelstrom() {
     let unlucky = "1 :invoke :cas [0 [3 4]]\n1 :fail :cas [0 [3 4]] [:precondition-failed nil]";
     assert_says(&with(unlucky), Unknown, "No cas succeeded");
     assert_says(&with(""), Yes, "");
+    let cut = "2 :invoke :cas [0 [1 2]]\n2 :ok :cas [0 [1";
+    assert_says(&with(&format!("{denied}\n{cut}")), No, "wrong-refusal");
+    assert_says(&with(cut), Yes, "");
 }

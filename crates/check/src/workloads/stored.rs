@@ -50,9 +50,19 @@ pub(super) fn examine_test(
     let Ok(text) = text_of(&bytes) else { return general };
     let test = Test { consistency: extras.consistency, ..test.clone() };
     let text = cleaned(text);
-    let analysed = History::read(&text, &test)
-        .and_then(|history| Ok((analyse_history(&history, options)?, history)));
-    let Ok((mut analysis, history)) = analysed else { return general };
+    let (history, unread) = History::read_start(&text, &test);
+    // The model passes a history whose last line was cut off, so these rules must see that history too.
+    let is_last =
+        |bad: &InvalidValue| bad.path == format!("line {}", text.trim_end().lines().count());
+    if unread.as_ref().is_some_and(|bad| general.is_err() || !is_last(bad)) {
+        return general;
+    }
+    let Ok(mut analysis) = analyse_history(&history, options) else { return general };
+    if unread.is_some() {
+        // The cut has left a request open.
+        analysis.problems.retain(|it| !it.is_about_progress());
+        analysis.valid = Problem::verdict_of(&analysis.problems);
+    }
     if !test.is_by_synod {
         excuse_bad_luck(&mut analysis);
     }
