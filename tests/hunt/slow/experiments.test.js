@@ -302,3 +302,13 @@ test("a bandwidth outside its limits is refused, and one within them is an actio
   );
   run.free();
 });
+
+test("a run whose history is undecided is not called safe", () => {
+  const verdictOf = (linearizable) => {
+    const { undecided } = faults.figures({
+      report: () => ({ violations: [], model: "key_value", linearizable, history: [] }),
+    });
+    return faults.verdict({ undecided }, initialSettings(faults.controls), "raft", 0).tone;
+  };
+  assert.deepEqual([verdictOf(true), verdictOf(null)], ["good", "warn"]);
+});
