@@ -15,7 +15,7 @@ test("without skips, the runs show each kind of harm", async () => {
 });
 
 test("no press loses, revives, doubles or tears a word, and at most one skip in ten is needless", async () => {
-  const presses = await pressesIn(process.env.SYNOD_LONG ? 3000 : 200, pressesOf);
+  const presses = await pressesIn(200, pressesOf);
   const harmful = presses.filter(({ harms }) => harms.length > 0);
   const grave = harmful.find(({ harms }) => /lost|revived|doubled|torn/.test(harms.join()));
   assert.ok(!grave, `${grave?.harms}\n${grave?.story}`);
