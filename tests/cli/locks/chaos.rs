@@ -57,19 +57,27 @@ fn proxy(listener: TcpListener, to: SocketAddr, list: String, cuts: Cuts, ends: 
 #[derive(Default)]
 struct Ledger {
     tokens: BTreeMap<u64, u64>,
+    /// The lock after all that are known as taken. The response to a grant may be lost.
+    free: u64,
     faults: Vec<String>,
 }
 
-/// Asks one node for the newest lock and for the next one, in turn.
+/// Asks one node for the newest granted lock and for a free one, in turn.
 fn contend(api: &Api, node: usize, ledger: &Mutex<Ledger>, is_over: &AtomicBool) {
     for turn in (0..).take_while(|_| !is_over.load(Relaxed)) {
         let (lock, newest) = {
-            let tokens = &ledger.lock().unwrap().tokens;
-            (tokens.keys().last().unwrap_or(&0) + turn % 2, tokens.values().max().copied())
+            let Ledger { tokens, free, .. } = &*ledger.lock().unwrap();
+            let held = tokens.keys().last().filter(|_| turn % 2 == 0);
+            (*held.unwrap_or(free), tokens.values().max().copied())
         };
         let client = format!("{node}-{turn}");
         let wish = json!({ "client": client, "lock": lock.to_string(), "wait_ms": 0, "ttl_ms": 3_600_000 });
-        if let Some((200, grant)) = api.send(node, "/acquire", &api.headers(), &wish.to_string()) {
+        let response = api.send(node, "/acquire", &api.headers(), &wish.to_string());
+        if let Some((200 | 409, _)) = response {
+            let free = &mut ledger.lock().unwrap().free;
+            *free = (lock + 1).max(*free);
+        }
+        if let Some((200, grant)) = response {
             let (token, ledger) = (grant["token"].as_u64().unwrap(), &mut *ledger.lock().unwrap());
             if let Some(first) = ledger.tokens.insert(lock, token) {
                 ledger.faults.push(format!("lock {lock} has the tokens {first} and {token}"));
@@ -77,7 +85,7 @@ fn contend(api: &Api, node: usize, ledger: &Mutex<Ledger>, is_over: &AtomicBool)
                 ledger.faults.push(format!("token {token} follows {newest:?}"));
             }
         }
-        thread::park_timeout(5 * PAUSE);
+        thread::park_timeout(2 * PAUSE);
     }
 }
 
@@ -146,12 +154,17 @@ impl World {
     }
 
     /// Some nodes fall behind. Then they are left with a node that has lost its disk, and others fail at random.
-    fn round(&mut self) {
+    fn round(&mut self, ledger: &Mutex<Ledger>) {
         let mut ids = Vec::from_iter(0..self.lists.len());
         (1..ids.len()).for_each(|place| ids.swap(place, self.draw(place + 1)));
         let (behind, gone) = ids[1..].split_at(ids.len() / 2);
         behind.iter().for_each(|id| self.harm(*id));
-        self.linger();
+        let (start, grants) = (Instant::now(), || ledger.lock().unwrap().tokens.len());
+        let wanted = grants() + 10;
+        while grants() < wanted {
+            assert!(start.elapsed() < HANG_LIMIT, "a majority grants nothing");
+            thread::park_timeout(PAUSE);
+        }
         gone.iter().for_each(|id| self.harm(*id));
         self.cluster.nodes[ids[0]] = None;
         for extension in ["journal", "lock"] {
@@ -203,13 +216,13 @@ fn no_lock_has_two_holders_and_the_cluster_returns() {
         }));
         let mut slowest = Duration::ZERO;
         for round in 1..=ROUNDS {
-            world.round();
+            world.round(&ledger);
             assert_eq!(ledger.lock().unwrap().faults, [""; 0], "seed {seed}");
             slowest = slowest.max(world.heal(round));
         }
         is_over.store(true, Relaxed);
         clients.into_iter().for_each(|client| client.join().unwrap());
-        let Ledger { tokens, faults } = &*ledger.lock().unwrap();
+        let Ledger { tokens, faults, .. } = &*ledger.lock().unwrap();
         assert_eq!(*faults, [""; 0], "seed {seed}");
         let status = world.cluster.api.call("/status", &Value::Null);
         for (lock, token) in tokens {
@@ -221,7 +234,6 @@ fn no_lock_has_two_holders_and_the_cluster_returns() {
                 "seed {seed}"
             );
         }
-        assert!(!tokens.is_empty());
         println!(
             "seed {seed}: {} grants, {:?}, back within {slowest:?}",
             tokens.len(),

@@ -109,7 +109,8 @@ fn check(seed: u64, mix: &[Kind], good: &Stored, foreign: &Stored) {
         assert!(!has_said(&network, "stops"), "{case}: {:?}", network.log);
         let still_empty = network.reports().iter().filter(|it| it.last == 0).count();
         assert_eq!(still_empty, empties, "{case}");
-        assert_eq!(has_said(&network, "waits for"), empties > 0 && mix.contains(&Down), "{case}");
+        let waits = network.reports().iter().any(|it| it.refusals.concat().contains("waits for"));
+        assert_eq!(waits, empties > 0 && mix.contains(&Down), "{case}");
         let is_torn = empties > 0 && goods > 0 && foreigners > 0 && !mix.contains(&Down);
         assert_eq!(has_said(&network, "different clusters"), is_torn, "{case}");
         return;

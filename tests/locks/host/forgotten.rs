@@ -123,8 +123,8 @@ fn a_node_below_its_floor_helps_no_shorter_log_to_lead() {
     }
 }
 
-#[test]
-fn an_empty_node_does_not_help_a_deposed_leader() {
+/// Returns whether a deposed leader gives out a lock of the next term, with the help of an empty node.
+fn deposed_leader_grants(gets_answers: bool) -> bool {
     let mut cluster = Cluster::new();
     let (old, witness) = (cluster.leader, cluster.witness);
     let (paused, since) = (cluster.network.nodes[old.index()].take(), cluster.network.now);
@@ -139,8 +139,13 @@ fn an_empty_node_does_not_help_a_deposed_leader() {
     assert_eq!(new, witness);
     cluster.wipe(cluster.behind);
     cluster.network.request(old, (), acquire("cat", "b"));
-    cluster.pass(2_000, |it| is_survey(it) || (it.0 != new && it.1 != new));
-    assert!(!cluster.network.responses.iter().any(|it| matches!(it.1, Response::Held { .. })));
+    cluster.pass(2_000, |it| (gets_answers && is_survey(it)) || (it.0 != new && it.1 != new));
+    cluster.network.responses.iter().any(|it| matches!(it.1, Response::Held { .. }))
+}
+
+#[test]
+fn an_empty_node_does_not_help_a_deposed_leader() {
+    assert_eq!([false, true].map(deposed_leader_grants), [false; 2]);
 }
 
 #[test]

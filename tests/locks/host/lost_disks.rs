@@ -4,7 +4,8 @@
 //! ends just when a node has changed its term or its role, because the rules of `survey.rs` matter only for a moment.
 //! Nobody releases a lock, and no lease ends. So each second grant of a lock is a fault.
 
-use super::commands::locks::command::{Command, Response, Wish};
+use super::commands::locks::command::{Command, Refusal, Response, Wish};
+use super::commands::locks::report::Report;
 use super::device::Device;
 use super::network::{Network, TICK};
 use super::wish;
@@ -53,6 +54,8 @@ pub struct Outcome {
 struct World {
     network: Network<Caller>,
     states: Vec<State>,
+    /// The nodes that do not work with the others in this phase.
+    outside: Vec<NodeId>,
     links: BTreeMap<(NodeId, NodeId), Link>,
     delayed: Vec<Sent>,
     /// Answers that may arrive again, even at a later start.
@@ -65,6 +68,8 @@ struct World {
     leaders: BTreeMap<u64, NodeId>,
     clients: u64,
     held: BTreeSet<u64>,
+    /// The lock after all that are known as taken. The response to a grant may be lost.
+    free: u64,
     tokens: BTreeSet<u64>,
     outcome: Outcome,
 }
@@ -80,6 +85,7 @@ impl World {
             lacking: network.ids().into_iter().collect(),
             network,
             states: vec![State::Down; nodes],
+            outside: Vec::new(),
             links: BTreeMap::new(),
             delayed: Vec::new(),
             answers: Vec::new(),
@@ -88,6 +94,7 @@ impl World {
             leaders: BTreeMap::new(),
             clients: 0,
             held: BTreeSet::new(),
+            free: 0,
             tokens: BTreeSet::new(),
             outcome: Outcome::default(),
         }
@@ -101,20 +108,33 @@ impl World {
         choices[self.network.rng.between(0, choices.len() as u64 - 1) as usize].clone()
     }
 
+    /// Often these are the newest leaders, or the same nodes again. So a leader is deposed, and does not know it.
+    fn choose_outside(&mut self) -> Vec<NodeId> {
+        let ids = self.network.ids();
+        let mut leaders = self.network.reports();
+        leaders.retain(|it| it.role != "follower");
+        leaders.sort_by_key(|it| u64::MAX - it.term);
+        let newest = Vec::from_iter(leaders.iter().take(ids.len() / 2).map(|it| it.node));
+        let random = Vec::from_iter((0..ids.len() / 2).map(|_| self.any_of(&ids)));
+        let same = if leaders.len() > 1 { &newest } else { &self.outside };
+        let choices =
+            [&[][..], &random, &random, &newest, &newest, same, same, same].map(<[_]>::to_vec);
+        self.any_of(&choices)
+    }
+
     fn begin_phase(&mut self) {
         use {Link::*, State::*};
-        let ids = self.network.ids();
-        let count = if self.one_in(6) { 0 } else { ids.len() / 2 };
-        let outside = Vec::from_iter((0..count).map(|_| self.any_of(&ids)));
+        let (ids, outside) = (self.network.ids(), self.choose_outside());
         for &id in &ids {
             self.states[id.index()] = match outside.contains(&id) {
-                true => self.any_of(&[Running, Frozen, Frozen, Paused, Down]),
-                false => self.any_of(&[Running, Running, Running, Frozen]),
+                true if self.outside.contains(&id) && !self.one_in(4) => self.states[id.index()],
+                true => self.any_of(&[Running, Frozen, Frozen, Frozen, Paused, Down]),
+                false => self.any_of(&[Running, Running, Running, Running, Running, Frozen]),
             };
             for &to in ids.iter().filter(|to| **to > id) {
                 let link = match outside.contains(&id) || outside.contains(&to) {
-                    true => self.any_of(&[Stalled, OnlySurveys]),
-                    false => self.any_of(&[Open, Flushing]),
+                    true => self.any_of(&[Stalled, OnlySurveys, OnlySurveys]),
+                    false => self.any_of(&[Open, Open, Flushing]),
                 };
                 for ends in [(id, to), (to, id)] {
                     let other = self.any_of(&[Flushing, OnlySurveys, Stalled]);
@@ -123,7 +143,10 @@ impl World {
                 }
             }
         }
-        let victim = self.any_of(&ids);
+        self.outside = outside;
+        let follows = |it: &Report| (it.role == "follower").then_some(it.node);
+        let followers = self.network.reports().iter().filter_map(follows).collect();
+        let victim = self.any_of(&[ids.clone(), followers].concat());
         if ids.len() > 1 && self.lacking.iter().all(|id| *id == victim) && self.one_in(3) {
             self.lose_disk(victim);
         } else if self.one_in(4) {
@@ -215,8 +238,7 @@ impl World {
 
     fn step(&mut self, id: NodeId) {
         if self.one_in(8) {
-            // The newest lock, or the next one.
-            let lock = self.held.last().unwrap_or(&0) + self.network.rng.between(0, 1);
+            let lock = self.any_of(&[self.held.last().copied().unwrap_or(0), self.free]);
             self.request(id, lock);
         }
         // A leader sends its entries before its sync, and may crash in between.
@@ -253,6 +275,10 @@ impl World {
 
     fn check_responses(&mut self) {
         for ((lock, newest), response) in self.network.responses.drain(..) {
+            if let Response::Held { .. } | Response::Refused { error: Refusal::Busy, .. } = response
+            {
+                self.free = self.free.max(lock + 1);
+            }
             let Response::Held { token, .. } = response else { continue };
             if !self.held.insert(lock) {
                 self.outcome.faults.insert("two holders");
