@@ -10,7 +10,7 @@ import { drawOptions } from "./options.js";
 import { drawTools } from "./tools.js";
 import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
 import { drawLevelChoice, drawTransactions, strongestWords } from "./transactions.js";
-import { drawEvidence, drawVerdicts } from "./verdicts.js";
+import { drawEvidence, drawVerdicts, withCode } from "./verdicts.js";
 import { headline, summary } from "./words.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
@@ -29,11 +29,13 @@ export function drawPage(page) {
   const { judgement, wrong, opening } = page;
   const found = transactionsOf(page);
   const [title, sentence, tone = ""] = headlineOf(page);
+  // Only notes mark code. Other sentences quote the user's values.
+  const isNote = !wrong && judgement?.verdict === "unknown";
   return html`<main class="histories">
     ${drawMenus(page)}
     <header aria-live="polite">
       <h1 class=${tone}>${title}</h1>
-      <p id="history-sentence">${sentence}</p>
+      <p id="history-sentence">${isNote ? withCode(sentence) : sentence}</p>
     </header>
     ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
     <section

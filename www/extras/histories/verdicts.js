@@ -8,7 +8,7 @@ import { isAboutOrder, objectWords, summary } from "./words.js";
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
 
 /** Renders the text between backticks as code. @param {string} text */
-const withCode = (text) =>
+export const withCode = (text) =>
   text.split(/`([^`]*)`/).map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
 
 /** The style and the label of each verdict on sequential consistency. */
