@@ -3,10 +3,10 @@
 use super::error::{ErrorParts, thrown};
 use super::to_js;
 use crate::base::InvalidValue;
-use crate::check::raft::Logs;
+use crate::check::raft::{Logs, examine_with_states};
 use crate::check::transactions::{Example, Workload};
 use crate::check::workloads::{Folder, examine_folder};
-use crate::check::{Budget, CheckOptions, Examination, Extras, FORMS, Kind, Limits, examine_file};
+use crate::check::{Budget, CheckOptions, Examination, Extras, FORMS, Kind, Limits};
 use js_sys::{ArrayBuffer, Date, Function, Object, Reflect, Uint8Array};
 use serde::Deserialize;
 use serde::de::{IntoDeserializer, value};
@@ -107,7 +107,7 @@ pub fn check_file(
     #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
     judge_with(options, |terms, extras, on_progress| {
-        examine_file(Cow::Owned(bytes), terms, extras, on_progress)
+        examine_with_states(Cow::Owned(bytes), terms, extras, on_progress)
     })
 }
 

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { readRecording } from "../../../www/extras/recording/file.js";
 import { Playback } from "../../../www/extras/recording/playback.js";
-import { initSync, recordRaftLogs } from "../../../www/pkg/check.js";
+import { check, initSync, recordRaftLogs } from "../../../www/pkg/check.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint } from "../../../www/run/picture/paint.js";
 import { blocksOf } from "../../project/manual.js";
@@ -162,4 +162,13 @@ test("of a long log the page plays the part around the first finding", async () 
   assert.equal(playback.player.position, 120_000);
   assert.equal(playback.excerpt.run.leftOut.logs, 5002);
   assert.match(rowsOf(playback)[0], /term 5\. entry 1: 4, not committed\. entry 2: 5/);
+});
+
+test("a history passes only if the states of a Raft in its file pass too", () => {
+  const history = "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :read nil\n0 :ok :read 1\n";
+  const faulty = check(history + EXAMPLE);
+  assert.deepEqual([faulty.verdict, faulty.linearizable], ["unknown", "unknown"]);
+  assert.match(JSON.stringify(faulty.notes), /also has states of a Raft, and they do not pass/);
+  const beforeTheBug = EXAMPLE.split("\n").slice(0, 20).join("\n");
+  assert.equal(check(history + beforeTheBug).verdict, "yes");
 });

@@ -26,6 +26,7 @@
 
 mod fields;
 mod files;
+mod in_history;
 mod line;
 mod read;
 mod recording;
@@ -38,6 +39,7 @@ mod unread;
 mod whole;
 
 pub use files::{Logs, decode, has_whole_state, is_log, nodes_in};
+pub use in_history::examine_with_states;
 pub use read::{Reader, Refusal};
 pub use report::{Finding, Report};
 pub use run::Run;

@@ -1,0 +1,42 @@
+//! States of a Raft among the lines of a history, for callers that can show only one judgement.
+
+use super::files::{Logs, decode, has_whole_state};
+use crate::read::gzip::unpacked;
+use crate::read::notes::Note;
+use crate::{Answer, CheckOptions, Examination, Extras, examine_file};
+use std::borrow::Cow;
+use synod_types::InvalidValue;
+
+/// Like [`examine_file`], but a history passes only if the states in its file pass too.
+///
+/// # Errors
+/// As [`examine_file`].
+pub fn examine_with_states(
+    bytes: Cow<'_, [u8]>,
+    options: &CheckOptions<'_>,
+    extras: Extras,
+    on_progress: &dyn Fn(f64),
+) -> Result<Examination, InvalidValue> {
+    let bytes = unpacked(bytes)?;
+    let objection = objection_to(&bytes);
+    let mut examination = examine_file(bytes, options, extras, on_progress)?;
+    if let Some(objection) = objection {
+        let judgement = &mut examination.judgement;
+        judgement.notes.push(Note::not_judged(format!(
+            "The file also has states of a Raft, and they do not pass. {objection} \
+            Open it in “Check your Raft”, or run `synod check`."
+        )));
+        judgement.transactions.iter_mut().for_each(|it| it.withdraw_passes());
+        judgement.withdraw_passes();
+    }
+    Ok(examination)
+}
+
+/// Why the states of a file do not pass. `None` if they do, or if it has none.
+fn objection_to(bytes: &[u8]) -> Option<String> {
+    decode("", bytes).ok().filter(|text| has_whole_state(text))?;
+    match Logs::read([("the file".to_owned(), bytes)]).map(|logs| logs.run.check()) {
+        Ok(report) => (report.verdict != Answer::Yes).then_some(report.summary),
+        Err(refusal) => Some(refusal.to_string()),
+    }
+}
