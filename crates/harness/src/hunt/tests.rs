@@ -27,6 +27,7 @@ fn scripts(jobs: usize, message: fn(u64) -> Option<String>) -> (BTreeMap<u64, Sc
             round_times: Vec::new(),
             has_spun: false,
             has_polled: false,
+            respite: None,
             main_start: 0,
             abort: None,
         };
