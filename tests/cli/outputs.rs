@@ -13,11 +13,12 @@ const LOST_UPDATE: &str = "\
 ";
 
 /// Files of the user that look like an output.
-const OTHERS: [&[u8]; 8] = [
+const OTHERS: [&[u8]; 9] = [
     b"Notes: mine (important)\n",
     b"PK\x03\x04\xff\0",
     br#"{ "version": 1, "model": "register", "operations": [] }"#,
     br#"{ "protocol": "https" }"#,
+    b"<!doctype html>\n<html lang=\"en\">\n<title>Week 3</title>\n<style></style>\n<h1>Raft</h1>",
     b"<?xml version=\"1.0\"?>\n<project><testsuite/></project>",
     br#"{"judgement":{"history":"{:index 0, :original-line 1} An excerpt by Synod"}}"#,
     b"\xff\xfem\0i\0n\0e\0",
@@ -29,11 +30,12 @@ fn each_option_replaces_its_own_format_and_no_other() {
     let folder = folder("outputs");
     let [scenario, history, transactions] = [("s", SCENARIO), ("h", VIOLATED), ("t", LOST_UPDATE)]
         .map(|(name, text)| write(&folder, name, text));
-    let commands: [(&str, &[&str]); 8] = [
+    let commands: [(&str, &[&str]); 9] = [
         ("trace", &["run", &scenario, "--trace"]),
         ("trace", &["run", &scenario, "--shiviz", "--trace"]),
         ("junit", &["run", &scenario, "--junit"]),
         ("html", &["check", &history, "--html"]),
+        ("html", &["check", "examples/raft.log", "--html"]),
         ("excerpt", &["check", &history, "--explain"]),
         ("excerpt", &["check", &transactions, "--explain"]),
         ("scenario", &["merge", COUNTEREXAMPLE, "--out"]),

@@ -28,7 +28,7 @@ impl Format {
             Format::Scenario => "a valid scenario",
             Format::Trace => "a trace",
             Format::Junit => "a JUnit report",
-            Format::Html => "an HTML file",
+            Format::Html => "a report that Synod has written",
             Format::Svg => "an SVG file",
             Format::Excerpt => "a history that --explain has written",
             Format::Explanation => "an explanation that --directory has written",
@@ -54,7 +54,7 @@ impl Format {
                 text.starts_with(r#"{"synod_trace":"#) || text.starts_with(r"(?<event>.*)\n")
             }
             Format::Junit => has_root(text, "<testsuite"),
-            Format::Html => has_root(text, "<!doctype html") || has_root(text, "<html"),
+            Format::Html => is_report(text),
             Format::Svg => has_root(text, "<svg"),
             Format::Excerpt => is_excerpt(first_line),
             Format::Explanation => {
@@ -70,6 +70,14 @@ fn has_root(text: &str, tag: &str) -> bool {
     let declared = text.strip_prefix("<?xml").and_then(|rest| rest.split_once("?>"));
     let root = declared.map_or(text, |(_, rest)| rest.trim_start());
     root.get(..tag.len()).is_some_and(|start| start.eq_ignore_ascii_case(tag))
+}
+
+/// The report on a history, or the one with a player. Any other page may be somebody's work.
+fn is_report(text: &str) -> bool {
+    let Some(head) = text.strip_prefix("<!doctype html>\n<html lang=\"en\">") else { return false };
+    let Some((head, body)) = head.split_once("</style>") else { return false };
+    head.contains("content=\"width=device-width\">\n<title>") && body.starts_with("\n<h1>")
+        || head.contains("content=\"default-src 'none'; script-src 'unsafe-inline';")
 }
 
 /// An excerpt has its title in its first line, or gives each transaction its original line. The output of `check --json` quotes
