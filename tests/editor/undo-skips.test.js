@@ -125,6 +125,16 @@ const SKIPS = {
     [ann(type("Buy|", " apple")), bob(type("apple|", "s"))],
     "word",
   ],
+  "a number that has got a first digit": [
+    "Pay 100 euros.",
+    [ann(type("|100|", "50")), bob(type("|50", "2"))],
+    "word",
+  ],
+  "a number that has got a last digit": [
+    "Pay 100 euros.",
+    [ann(type("|100|", "15")), bob(type("15|", "0"))],
+    "word",
+  ],
   "a sentence in whose place another stands": [
     "Call Bo.\nEnd",
     [ann(remove("Call Bo.")), bob(type("|\nEnd", "Ask Ada."))],

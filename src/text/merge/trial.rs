@@ -126,7 +126,10 @@ impl<'a> Trial<'a> {
         match (now.filter(touches), after.filter(touches)) {
             (None, None) => false,
             // "Fridays" becomes "Mondays": a word that gets its old letters back keeps what was added to it.
-            (Some(now), Some(after)) if !is_new(now) && contains(&self.comes, after) => false,
+            // A number does not, because "250" from our "50" would become "2100", which nobody has meant.
+            (Some(now), Some(after)) if !is_new(now) && contains(&self.comes, after) => {
+                is_new(edge) && self.is_digit(edge) && self.is_digit(after)
+            }
             // Two letters may touch again if they did before the step.
             (_, Some(_)) => is_new(edge) || next(&self.before) != after,
             // "apples" would become "s", or something would come between "apple" and its new "s".
@@ -148,6 +151,10 @@ impl<'a> Trial<'a> {
     fn are_glued(&self, left: u32, right: u32) -> bool {
         let is_stop = self.layout.letter(left).is_some_and(|it| ".,;:!?".contains(it));
         (is_stop || self.is_letter(left)) && self.is_letter(right)
+    }
+
+    fn is_digit(&self, at: u32) -> bool {
+        self.layout.letter(at).is_some_and(char::is_numeric)
     }
 
     fn is_letter(&self, at: u32) -> bool {
