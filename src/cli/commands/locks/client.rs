@@ -146,7 +146,8 @@ impl Client {
             .troubles
             .iter()
             .map(|(node, it)| format!(" {node}: {}.", it.message.trim_end_matches('.')));
-        let advice = "More than half of the nodes must run: see `synod locks serve --help`.";
+        let advice = "More than half of the nodes must run, and all at the first start or after a lost disk: \
+            see `synod locks serve --help`.";
         format!("found no leader.{} {advice}", troubles.collect::<String>())
     }
 

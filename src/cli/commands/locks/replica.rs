@@ -303,7 +303,10 @@ impl<S: Storage, C> Replica<S, C> {
             // The survey's sentence gives the reason.
             Body::Raft(message, _) if !self.may_hear(&message) => {}
             Body::Raft(message, _) if identity::wants_to_lead(&message) && own.bars(claim) => {
-                self.output.push(Output::Refuse(from, identity::BARRED.to_owned()));
+                // A node with an empty log only waits to catch up, and says so itself.
+                if last.index > 0 {
+                    self.output.push(Output::Refuse(from, identity::BARRED.to_owned()));
+                }
             }
             Body::Raft(message, chain) => self.hear(from, message.into(), chain, last, now)?,
             Body::Request(serial, command)
