@@ -1,7 +1,8 @@
 //! Logs as people save them.
 
 use super::line::{Found, lines_of, objects_in};
-use super::read::{Reader, Refusal, refusal};
+use super::read::{Reader, refusal};
+use super::refusal::Refusal;
 use super::run::Run;
 use crate::read::encoding::{into_text, text_of};
 use crate::read::gzip::unpacked;

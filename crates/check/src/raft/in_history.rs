@@ -3,7 +3,10 @@
 use super::files::{Logs, decode, has_whole_state};
 use crate::read::gzip::unpacked;
 use crate::read::notes::Note;
-use crate::{Answer, CheckOptions, Examination, Extras, examine_file};
+use crate::report::examination::Examination;
+use crate::report::judge::{CheckOptions, Extras};
+use crate::report::judgement::Answer;
+use crate::workloads::file::examine_file;
 use std::borrow::Cow;
 use synod_types::InvalidValue;
 

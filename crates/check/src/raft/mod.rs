@@ -30,6 +30,7 @@ mod in_history;
 mod line;
 mod read;
 mod recording;
+mod refusal;
 mod report;
 mod rules;
 mod run;
@@ -40,6 +41,7 @@ mod whole;
 
 pub use files::{Logs, decode, has_whole_state, is_log, nodes_in};
 pub use in_history::examine_with_states;
-pub use read::{Reader, Refusal};
+pub use read::Reader;
+pub use refusal::Refusal;
 pub use report::{Finding, Report};
 pub use run::Run;

@@ -2,42 +2,19 @@
 
 use super::fields::{EXAMPLE, NEEDED, Problem, Size, State};
 use super::line::{Found, lines_of, objects_in};
-use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Vote};
+use super::refusal::Refusal;
+use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Unread, Vote};
 use super::slips::{self, Sorting};
-use super::unread::Unread;
 use super::whole::{
     SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_test,
 };
 use crate::read::values::shortened;
 use serde_json::Value;
 use std::collections::{BTreeSet, VecDeque};
-use std::fmt;
 
 const NODES_MAX: usize = 64;
 const LINES_MAX: usize = 1_000_000;
 const REPLICAS_MAX: usize = 10_000_000;
-
-/// Why a log is not checked.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Refusal {
-    /// The name of the file.
-    pub file: String,
-    /// The number of the line, or 0 for the whole file.
-    pub line: u32,
-    /// What is wrong, as the end of a sentence.
-    pub problem: String,
-    /// Sentences that say what to print.
-    pub advice: String,
-}
-
-impl fmt::Display for Refusal {
-    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        let Refusal { file, line, problem, advice } = self;
-        let line = if *line > 0 { format!(":{line}") } else { String::new() };
-        write!(out, "{file}{line}: This Raft log cannot be checked: {problem}. {advice}")
-    }
-}
 
 pub(super) fn refusal(file: &str, line: u32, (problem, advice): Problem) -> Refusal {
     Refusal { file: file.to_owned(), line, problem, advice }

@@ -4,7 +4,7 @@
 //! it, as a [`Replica`]. The entry at an index is then the node's latest replica there. So a million lines with long logs
 //! take little memory, and each of them can still be looked at.
 
-use super::unread::Unread;
+use super::refusal::Refusal;
 use crate::read::values::shortened;
 use serde::Serialize;
 
@@ -228,4 +228,13 @@ impl Replica {
     pub fn words(&self) -> String {
         format!("entry {} of term {}", self.index, self.term)
     }
+}
+
+/// A line that could not be read. `unread.rs` decides which findings stand beside it.
+pub struct Unread {
+    /// What to say if no finding stands.
+    pub refusal: Refusal,
+    pub file: usize,
+    /// The states with a lower id were read before it.
+    pub next: LineId,
 }

@@ -4,17 +4,9 @@
 //! second test does. And they may clear a node, as a follower's copy of a committed entry does. The run can no longer pass.
 //! Nor is a later line of that file accused, because the skipped line may have been a restart.
 
-use super::read::Refusal;
+use super::refusal::Refusal;
 use super::rules::{Breach, Kind, Rule};
-use super::run::{Line, LineId, Run};
-
-pub struct Unread {
-    /// What to say if no finding stands.
-    pub refusal: Refusal,
-    pub file: usize,
-    /// The states with a lower id were read before it.
-    pub next: LineId,
-}
+use super::run::{Line, LineId, Run, Unread};
 
 impl Unread {
     pub fn note(&self) -> String {

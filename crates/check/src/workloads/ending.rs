@@ -3,9 +3,10 @@
 //! A history does not show every cause of a failure: a crash, a broken rule of Raft, or a challenge's limits. So a folder passes
 //! only if its test has passed too.
 
-use super::folder::RESULTS;
 use super::test::Test;
 use crate::report::judgement::Answer;
+
+pub(super) const RESULTS: &str = "results.edn";
 
 /// Why a test did not pass.
 pub(super) struct Ending {

@@ -1,7 +1,7 @@
 //! Judges the folder of a Jepsen or Maelstrom test. The caller only fetches the files.
 
 use super::command_line::consistency_in_log;
-use super::ending::Ending;
+use super::ending::{Ending, RESULTS};
 use super::file::leaves_choice;
 use super::kafka::recorded;
 use super::stored::{examine_test, judge_kafka, with_ending};
@@ -27,7 +27,6 @@ const HISTORIES: &[&str] = match cfg!(feature = "gzip") {
     false => &["history.edn", "history.txt", LOG],
 };
 const LOG: &str = "jepsen.log";
-pub(super) const RESULTS: &str = "results.edn";
 
 /// Where the files may be: in the folder itself, or in its link to the newest test.
 const PLACES: [&str; 2] = ["", "latest/"];
