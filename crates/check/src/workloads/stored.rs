@@ -64,7 +64,7 @@ pub(super) fn examine_test(
         analysis.valid = Problem::verdict_of(&analysis.problems);
     }
     if !test.is_by_synod {
-        excuse_bad_luck(&mut analysis);
+        excuse_bad_luck(&mut analysis, &test);
     }
     let is_unsettled = analysis.problems.iter().any(|it| it.kind == UNSETTLED);
     let is_own = match general.as_ref().map(|it| it.verdict) {
@@ -81,9 +81,11 @@ pub(super) fn examine_test(
 }
 
 /// A correct node may refuse every `cas` of a short run. Only `synod test` then adds one that must succeed.
-fn excuse_bad_luck(analysis: &mut Analysis) {
+/// Without a log, which names the nodes, the history gets a note, as it does without its folder.
+fn excuse_bad_luck(analysis: &mut Analysis, test: &Test) {
+    let severity = if test.nodes.is_empty() { Severity::Warning } else { Severity::Unknown };
     let unlucky = analysis.problems.iter_mut().filter(|it| it.kind.starts_with("never-ok-"));
-    unlucky.for_each(|problem| problem.severity = Severity::Unknown);
+    unlucky.for_each(|problem| problem.severity = severity);
     analysis.problems.sort_by_key(|problem| problem.severity);
     analysis.valid = Problem::verdict_of(&analysis.problems);
 }
