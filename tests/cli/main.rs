@@ -345,7 +345,7 @@ fn a_run_says_whether_it_is_as_expected() {
     let mut names: Vec<&str> = violations.filter_map(|it| it["invariant"].as_str()).collect();
     names.sort_unstable();
     names.dedup();
-    find["expect"] = json!({ "violated": names, "linearizable": report["linearizable"] });
+    find["expect"] = json!({ "violated": names });
     let (code, said, wrong) = synod(&["run", "-"], &find.to_string());
     assert_eq!(code, 0, "{said}{wrong}");
     assert!(said.contains("violated, as the scenario expects, in"), "{said}");

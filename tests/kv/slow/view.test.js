@@ -123,7 +123,7 @@ test("the exercise's conflict is read, and what a resolver returns replaces both
   const whole = new Simulation(sim.scenario());
   whole.advance_ms(sim.now_ms);
   assert.equal(whole.trace_hash(), sim.trace_hash());
-  assert.equal(replay.verdict, "ok");
+  assert.deepEqual(replay.violations, []);
 });
 
 test("a version stands right of what its writer had read", () => {

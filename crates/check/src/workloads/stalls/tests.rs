@@ -37,7 +37,9 @@ fn stall(
             for (_, step) in
                 [(start, "start"), (end, "stop")].iter().filter(|it| 10 * it.0 == number)
             {
-                text += &format!("{{:time {time}, :process :nemesis, :f :{step}-partition}}\n");
+                text += &format!(
+                    "{{:time {time}, :type :info, :process :nemesis, :f :{step}-partition, :value nil}}\n"
+                );
             }
         }
         let end = fails(Asked { second: number / 10, number, node, is_read }).unwrap_or(":ok");
