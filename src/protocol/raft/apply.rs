@@ -88,7 +88,9 @@ impl<M: StateMachine> Raft<M> {
             return;
         }
         let index = self.applied;
-        if let Some((leader, parts)) = self.as_leader().filter(|(_, parts)| parts.uneven_rules) {
+        if let Some((leader, parts)) =
+            self.as_leader().filter(|(_, parts)| parts.adapts_to_slow_links)
+        {
             leader.keep_needed_entries(index, &parts);
         }
         self.disk.log.compact(index);

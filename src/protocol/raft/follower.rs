@@ -127,7 +127,7 @@ impl<M: StateMachine> Raft<M> {
     /// Notes whether the node is far behind the leader's commit index. Even one entry may come as a large snapshot.
     fn note_lag(&mut self, commit: u64) {
         let near = if self.options.snapshot_every > 0 { 0 } else { FEW_ENTRIES };
-        self.is_far_behind = self.uneven_rules && commit.saturating_sub(self.commit) > near;
+        self.is_far_behind = self.adapts_to_slow_links && commit.saturating_sub(self.commit) > near;
     }
 
     /// Accepts `from` as the leader of the current term. Returns false if that is impossible.

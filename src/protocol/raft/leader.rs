@@ -57,8 +57,9 @@ impl<M: StateMachine> Raft<M> {
     #[inline]
     pub(super) fn as_leader(&mut self) -> Option<(&mut Leader<M>, NodeParts<'_, M>)> {
         let Raft { role: Role::Leader(leader), disk, options, .. } = self else { return None };
-        let (commit, now, uneven_rules) = (self.commit, self.now, self.uneven_rules);
-        Some((leader, NodeParts { disk, commit, options, now, uneven_rules }))
+        let (commit, now, adapts_to_slow_links) =
+            (self.commit, self.now, self.adapts_to_slow_links);
+        Some((leader, NodeParts { disk, commit, options, now, adapts_to_slow_links }))
     }
 
     /// Sends all peers the entries that their windows allow. With `force` each gets at least a heartbeat.
@@ -89,7 +90,7 @@ impl<M: StateMachine> Raft<M> {
         self.send_to_all(true, out);
         self.advance_commit(out);
         self.count_round(out);
-        if self.uneven_rules {
+        if self.adapts_to_slow_links {
             self.watch_change(out);
         }
     }
@@ -222,7 +223,7 @@ impl<M: StateMachine> Raft<M> {
         let mut some_remain = false;
         for peer in leader.peers.iter_mut().filter(|peer| !config.knows(peer.node)) {
             some_remain = true;
-            if self.uneven_rules {
+            if self.adapts_to_slow_links {
                 peer.farewell.get_or_insert((leader.rounds.begun + 1, self.commit));
             }
         }

@@ -177,7 +177,7 @@ impl<M: StateMachine> Raft<M> {
         let is_transferring = leader.transfer.is_some();
         let Some(peer) = leader.peer_mut(node).filter(|_| !is_transferring) else { return };
         if peer.matched >= parts.commit
-            || parts.uneven_rules && peer.ends_quick_round(last, parts.now, timeout)
+            || parts.adapts_to_slow_links && peer.ends_quick_round(last, parts.now, timeout)
         {
             let config = self.config();
             self.write_config(config.joint_with(config.with_voter(node, true)), out);

@@ -31,7 +31,7 @@ pub(super) struct NodeParts<'a, M: StateMachine> {
     pub commit: u64,
     pub options: &'a Options<M::Options>,
     pub now: Micros,
-    pub uneven_rules: bool,
+    pub adapts_to_slow_links: bool,
 }
 
 impl<M: StateMachine> Leader<M> {
@@ -53,7 +53,8 @@ impl<M: StateMachine> Leader<M> {
                 // The snapshot is lost if the follower responds to heartbeats an election timeout
                 // later. While the follower is silent, the snapshot may just be slow.
                 Mode::Snapshot { sent, .. } => {
-                    let heard = peer.heard.filter(|_| parts.uneven_rules).unwrap_or(parts.now);
+                    let heard =
+                        peer.heard.filter(|_| parts.adapts_to_slow_links).unwrap_or(parts.now);
                     if heard.since(sent) >= timeout {
                         return self.send_snapshot(place, parts, out);
                     }
@@ -71,7 +72,7 @@ impl<M: StateMachine> Leader<M> {
             let log = if index < self.kept.last_index() { &self.kept } else { &parts.disk.log };
             let Some(term) = log.term_at(index) else {
                 // A snapshot for a node that is down would only block its link.
-                if !parts.uneven_rules || !peer.is_silent(parts.now, timeout) {
+                if !parts.adapts_to_slow_links || !peer.is_silent(parts.now, timeout) {
                     self.send_snapshot(place, parts, out);
                 } else if force {
                     self.send_heartbeat(place, parts, out);
@@ -79,7 +80,7 @@ impl<M: StateMachine> Leader<M> {
                 return;
             };
             let mut count = u64::from(parts.options.batch);
-            if parts.uneven_rules && peer.mode != Mode::Replicate {
+            if parts.adapts_to_slow_links && peer.mode != Mode::Replicate {
                 // Each heartbeat repeats a probe, so a large one would fill the link.
                 count = count.min(FEW_ENTRIES);
             }

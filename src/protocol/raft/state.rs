@@ -112,7 +112,7 @@ pub struct Raft<M: StateMachine> {
     pub(super) configs: Vec<(u64, Arc<Config>)>,
     pub(super) state: Replicated<M>,
     /// Whether the rules for uneven networks apply. That holds from format version 4 on.
-    pub(super) uneven_rules: bool,
+    pub(super) adapts_to_slow_links: bool,
     /// Whether the node has to catch up with the last append's commit index, and that may take long.
     pub(super) is_far_behind: bool,
 }
@@ -161,7 +161,7 @@ impl<M: StateMachine> Raft<M> {
             configs: vec![(base, config)],
             state,
             disk,
-            uneven_rules: out.ctx.version >= 4,
+            adapts_to_slow_links: out.ctx.version >= 4,
             is_far_behind: false,
         };
         for index in raft.disk.log.first_index()..=raft.disk.log.last_index() {
