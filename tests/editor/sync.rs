@@ -222,7 +222,8 @@ fn a_sound_channel_carries_each_edit_once() {
         world.pass(150);
     }
     assert!(world.has_converged());
-    assert_eq!([Kind::Changes, Kind::Missing, Kind::Hello].map(|it| world.count(it)), [40, 0, 0]);
+    let kinds = [Kind::Changes, Kind::Missing, Kind::Hello, Kind::Ping];
+    assert_eq!(kinds.map(|it| world.count(it)), [40, 0, 0, 0]);
     assert_eq!(world.tab(0).share(Vec::new()), None);
 }
 
@@ -246,7 +247,7 @@ fn a_heartbeat_just_ahead_of_its_changes_causes_no_question() {
     for now in (0..2_000).step_by(100) {
         ann.insert(0, "a").unwrap();
         reader.receive(now, &bob, &writer.heartbeat(&ann)).unwrap();
-        assert!(reader.tick(now, &bob).iter().all(|sent| sent.kind != Kind::Hello), "at {now}");
+        assert!(reader.tick(now, &bob).iter().all(|sent| sent.kind != Kind::Ping), "at {now}");
         let changes = ann.take_changes();
         bob.apply(&changes).unwrap();
         reader.receive(now, &bob, &writer.share(changes).unwrap()).unwrap();
@@ -315,7 +316,7 @@ fn questions_without_an_answer_become_rare() {
         world.pass(1000);
     }
     assert_eq!(world.tab(0).behind(&world.editors[0].text), 10);
-    let questions = world.count(Kind::Hello);
+    let questions = world.count(Kind::Ping) + world.count(Kind::Hello);
     assert!((10..22).contains(&questions), "{questions} questions in a minute");
 }
 

@@ -23,9 +23,16 @@ const BOB_HELLO = {
 };
 
 /** What a tab of release d60f3611 sent in the session of the first test. */
-const RELEASED = JSON.parse(readFileSync("tests/data/tabs-protocol-1.json", "utf8"), (_, value) =>
+const EARLIER = JSON.parse(readFileSync("tests/data/tabs-protocol-1.json", "utf8"), (_, value) =>
   value?.hex === undefined ? value : Uint8Array.from(Buffer.from(value.hex, "hex")),
 );
+
+/** The same from a tab of 0.1.8, which also repeats the digest of a hello under its earlier name. */
+const RELEASED = EARLIER.map(({ digest, ...rest }) => ({
+  ...rest,
+  ...(digest !== undefined && { entriesDigest: digest }),
+  ...(rest.kind === "hello" && { digest }),
+}));
 
 function editor(name, person = { name, tone: 1 }) {
   const text = new TextReplica(name);
@@ -53,23 +60,6 @@ function editor(name, person = { name, tone: 1 }) {
   };
 }
 
-/** A tab of release debd4afc. It answers each digest that differs from its own with all its annotations. */
-function releasedEditor(name) {
-  const text = new TextReplica(name);
-  const annotations = new Annotations("notes", name, () => {});
-  const sync = new TabSync(text, CHANNEL, {
-    onSend(message) {
-      if (["hello", "here"].includes(message.kind)) message.digest = annotations.digest;
-    },
-    onReceive({ entries, digest }) {
-      if (entries) annotations.take(entries);
-      if (digest !== undefined && digest !== annotations.digest)
-        sync.announce({ entries: annotations.all() });
-    },
-  });
-  return { text, annotations };
-}
-
 function joinedEditors(world, count) {
   const editors = Array.from({ length: count }, (_, k) => editor(String(k + 1).padStart(16, "0")));
   for (const { enter } of editors) enter();
@@ -77,7 +67,7 @@ function joinedEditors(world, count) {
   return editors;
 }
 
-test("a tab sends the messages that a released tab sent, but only its hello has their digest", (t) => {
+test("a tab sends the messages that a released tab sent", (t) => {
   const world = new World(t);
   const { text, annotations, room, type, enter } = editor(ANN, {
     id: "00000000000000a1",
@@ -98,29 +88,31 @@ test("a tab sends the messages that a released tab sent, but only its hello has 
   room.leave();
   // The order of the heartbeat and the answer is random.
   const byKind = (messages) => messages.toSorted((a, b) => a.kind.localeCompare(b.kind));
-  const expected = RELEASED.map(({ digest, ...rest }) => ({
-    ...rest,
-    ...(digest !== undefined && { entriesDigest: digest }),
-    ...(rest.kind === "hello" && { digest }),
-  }));
+  const expected = RELEASED.map((message) => ({ ...message }));
+  for (const message of expected) delete message.digest;
   assert.deepEqual(byKind(world.posted), byKind(expected));
   assert.equal(new Set(RELEASED.map(({ kind }) => kind)).size, 7);
   assert.deepEqual([world.channels.size, world.due], [0, []], "no channel or timer is left");
 });
 
-test("a tab understands the messages of a released tab", (t) => {
-  const world = new World(t);
-  const { text, annotations, room, reverts, enter } = editor(BOB);
-  enter();
-  for (const message of RELEASED.slice(0, -1)) world.broadcast(CHANNEL, message);
-  world.pass(10);
-  assert.deepEqual([text.text(), annotations.get("title"), reverts], ["Hello 🙂", "Greeting", ["Ann"]]);
-  const { person, cursors, wasFirst } = room.peers.get(ANN);
-  assert.deepEqual([person.name, text.resolve(cursors[0].head), wasFirst], ["Ann", 5, false]);
-  world.broadcast(CHANNEL, RELEASED.at(-1));
-  world.pass(10);
-  assert.deepEqual([room.peers.size, room.counts.garbage], [0, 0]);
-});
+for (const [name, messages, isOutdated] of [
+  ["a tab understands the messages of a released tab", RELEASED, false],
+  ["a tab of an early release is asked to reload, and loses no edit", EARLIER, true],
+])
+  test(name, (t) => {
+    const world = new World(t);
+    const { text, annotations, room, reverts, enter } = editor(BOB);
+    enter();
+    for (const message of messages.slice(0, -1)) world.broadcast(CHANNEL, message);
+    world.pass(10);
+    assert.deepEqual([text.text(), annotations.get("title"), reverts], ["Hello 🙂", "Greeting", ["Ann"]]);
+    const { person, cursors, wasFirst } = room.peers.get(ANN);
+    assert.deepEqual([person.name, text.resolve(cursors[0].head), wasFirst], ["Ann", 5, false]);
+    assert.equal(room.foreign, isOutdated);
+    world.broadcast(CHANNEL, messages.at(-1));
+    world.pass(10);
+    assert.deepEqual([room.peers.size, room.counts.garbage], [0, 0]);
+  });
 
 test("texts and annotations reach everybody, whatever the channel loses", (t) => {
   const world = new World(t, 7);
@@ -154,10 +146,9 @@ test("entries that cross on a sound channel, and unchanged names, cause no furth
   );
 });
 
-test("ten tabs and a released one repair each other's annotations with a few messages", (t) => {
+test("ten tabs repair each other's annotations with a few messages", (t) => {
   const world = new World(t);
-  const editors = [...joinedEditors(world, 10), releasedEditor(EVE)];
-  world.pass(100);
+  const editors = joinedEditors(world, 10);
   for (const { annotations } of [editors[0], editors.at(-1)]) {
     world.posted = [];
     // Entries from a file are not announced.
@@ -239,7 +230,6 @@ test("malformed and foreign messages are counted and change nothing", (t) => {
     ...changed("changes", [bytes, new Uint8Array(), "x", { length: 4e9 }]),
     ...changed("person", [undefined, 1, { name: "Bob" }, { name: "x".repeat(201), tone: 1 }]),
     ...changed("cursors", [undefined, "abc", [null], new Array(1), [{ anchor: 1, head: 2 }]]),
-    ...changed("digest", ["1"]),
     ...changed("reverted", [0.5]),
     ...changed("entries", [{}]),
   ];

@@ -2,8 +2,6 @@
 //!
 //! A digest does for them what the version does for the text. Digests have no order, so a tab remembers the ones whose
 //! annotations it has: its own earlier ones, and those of answers. Any other digest is a reason to ask.
-//!
-//! A released tab never asks. It sends all its annotations when a hello has another digest. So a question to it brings all of ours.
 
 use super::{Message, Tab};
 
@@ -19,14 +17,12 @@ pub struct Summary {
     pub digest: i64,
     /// Whether all of them travel with the message. The sender adds them, and the receiver merges them before `receive`.
     pub is_whole: bool,
-    /// Whether the sender is a released tab.
-    pub is_released: bool,
 }
 
 impl Summary {
     /// The summary in a heartbeat.
     pub fn new(digest: i64) -> Summary {
-        Summary { digest, is_whole: false, is_released: false }
+        Summary { digest, is_whole: false }
     }
 }
 
@@ -40,7 +36,7 @@ impl Tab {
     }
 
     pub(super) fn summary(&self, is_whole: bool) -> Option<Summary> {
-        self.digest.map(|digest| Summary { is_whole, ..Summary::new(digest) })
+        self.digest.map(|digest| Summary { digest, is_whole })
     }
 
     /// Handles the summary of a message. A question to us has the time of its answer.
@@ -55,9 +51,8 @@ impl Tab {
             // Another tab has sent everything that we could send.
             self.annotations_at = None;
         }
-        let is_known = !theirs.is_released && self.known_digests.contains(&theirs.digest);
+        let is_known = self.known_digests.contains(&theirs.digest);
         if let Some(peer) = self.peer(message.from) {
-            peer.takes_pings = !theirs.is_released;
             peer.set_open_digest((theirs.digest != ours && !is_known).then_some(theirs.digest));
         }
     }

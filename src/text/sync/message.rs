@@ -8,11 +8,11 @@ use crate::text::{ReplicaId, Version};
 #[non_exhaustive]
 pub enum Kind {
     /// Announces the sender's `version`. It asks for a heartbeat, and for the operations that the sender lacks. With `to`
-    /// it asks only that tab, but released tabs answer too.
+    /// it asks only that tab.
     Hello,
     /// A heartbeat with the sender's `version`.
     Here,
-    /// Asks the tab `to` for a heartbeat. With a `version` it also asks for what the sender lacks, unless `to` is a released tab.
+    /// Asks the tab `to` for a heartbeat. With a `version` it also asks for what the sender lacks.
     Ping,
     /// The sender's latest `changes`.
     Changes,

@@ -327,22 +327,21 @@ impl Tab {
             || self.peers.iter().any(Peer::has_other_annotations)
     }
 
-    /// Asks the peer that is most likely to help. It uses a ping if it can, because each released tab answers each hello.
+    /// Asks the peer that is most likely to help.
     fn question(&mut self, text: &Replica) -> Message {
         let (ours, mut question) = (text.version(), self.hello(text));
         let rank = |peer: &&mut Peer| {
             let is_ahead = !ours.covers(&peer.version);
-            (is_ahead, peer.has_other_annotations(), peer.takes_pings, peer.heard_at)
+            (is_ahead, peer.has_other_annotations(), peer.heard_at)
         };
         let Some(peer) = self.peers.iter_mut().max_by_key(rank) else { return question };
         if self.unanswered < UNANSWERED_MAX {
             question.to = Some(peer.name);
-            question.kind = if peer.takes_pings { Kind::Ping } else { Kind::Hello };
+            question.kind = Kind::Ping;
         }
-        let brings_ours = peer.has_other_annotations() && !peer.takes_pings;
         peer.questions += 1;
         self.unanswered += 1;
-        Message { summary: self.summary(brings_ours), ..question }
+        question
     }
 
     fn ping(&self, to: ReplicaId) -> Message {

@@ -24,8 +24,6 @@ pub struct Peer {
     pub(super) answer_at: Option<u64>,
     /// How many of our operations the peer lacks although they had time to arrive.
     pub(super) lag: u64,
-    /// Whether the peer takes a ping as a question. Released tabs take only a hello.
-    pub(super) takes_pings: bool,
     /// The peer's digest, if that is a reason to ask.
     pub(super) open_digest: Option<i64>,
     /// How often we have asked about that digest.
@@ -45,7 +43,6 @@ impl Peer {
             pinged_at: None,
             answer_at: None,
             lag: 0,
-            takes_pings: false,
             open_digest: None,
             questions: 0,
             sample: ours,

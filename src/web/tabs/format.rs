@@ -1,4 +1,4 @@
-//! The tabs' messages as the plain objects that travel on the channel. Released tabs read and write this format.
+//! The tabs' messages as the plain objects that travel on the channel. docs/reference/tab-sync.md lists them.
 
 use super::super::text::show_name;
 use crate::text::sync::{Kind, Message, Summary};
@@ -44,12 +44,7 @@ pub(super) fn write(message: &Message) -> Object {
         set(&data, "changes", Uint8Array::from(&changes[..]).into());
     }
     if let Some(summary) = message.summary {
-        let digest = JsValue::from(summary.digest as f64);
-        // A released editor answers each `digest` that differs from its own. So only a hello has that field.
-        if message.kind == Kind::Hello {
-            set(&data, "digest", digest.clone());
-        }
-        set(&data, "entriesDigest", digest);
+        set(&data, "entriesDigest", (summary.digest as f64).into());
         if summary.is_whole {
             set(&data, "hasAllEntries", true.into());
         }
@@ -97,9 +92,7 @@ fn read_fields(data: &JsValue) -> Option<Message> {
 }
 
 fn read_summary(data: &JsValue) -> Option<Summary> {
-    let digest = read_digest(data, "entriesDigest");
-    let mut summary = Summary::new(digest.or_else(|| read_digest(data, "digest"))?);
-    summary.is_released = digest.is_none();
+    let mut summary = Summary::new(read_digest(data, "entriesDigest")?);
     summary.is_whole = field(data, "hasAllEntries").is_truthy();
     // The digest beside a new entry proves no loss: when several tabs write at once, their entries cross.
     (summary.is_whole || field(data, "entries").is_undefined()).then_some(summary)

@@ -1,22 +1,17 @@
-//! Many tabs with annotations, and a model of a released tab among them.
+//! Many tabs with annotations.
 
 use super::{Editor, Packet, World};
 use crate::sample;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use synod::text::ReplicaId;
-use synod::text::sync::{Kind, Message, Summary};
+use synod::text::sync::{Kind, Message};
 
 pub type Entries = BTreeSet<u64>;
 
 #[derive(Default)]
 pub struct Annotations {
     entries: Entries,
-    /// Whether the tab follows the rules of release debd4afc.
-    is_released: bool,
-    /// How often a released tab has answered a peer, for each pair of digests.
-    resends: BTreeMap<(ReplicaId, i64, i64), u32>,
-    /// Whether it refuses all entries of others.
+    /// Whether the tab refuses all entries of others.
     refuses: bool,
 }
 
@@ -27,37 +22,26 @@ impl Editor {
         Some(hasher.finish() as i64)
     }
 
-    fn is_released(&self) -> bool {
-        self.annotations.as_ref().is_some_and(|annotations| annotations.is_released)
-    }
-
     pub fn tell_digest(&mut self) {
-        let digest = self.digest().filter(|_| !self.is_released());
+        let digest = self.digest();
         if let (Some(tab), Some(digest)) = (&mut self.tab, digest) {
             tab.set_digest(digest);
         }
     }
 
-    pub fn pack(&self, mut message: Message) -> Packet {
+    pub fn pack(&self, message: Message) -> Packet {
         let Some(annotations) = &self.annotations else { return (message, None) };
-        if annotations.is_released && matches!(message.kind, Kind::Hello | Kind::Here) {
-            message.to = None;
-            let summary = message.summary.insert(Summary::new(self.digest().unwrap()));
-            summary.is_released = true;
-        }
         let is_whole = message.summary.is_some_and(|summary| summary.is_whole);
         (message, is_whole.then(|| annotations.entries.clone()))
     }
 }
 
 impl World {
-    /// Tabs that know each other. The last one may be released.
-    fn annotated(seed: u64, tabs: usize, has_released: bool) -> World {
+    /// Tabs that know each other.
+    fn annotated(seed: u64, tabs: usize) -> World {
         let mut world = World::new(seed, tabs as u64);
         for who in 0..tabs {
-            let is_released = has_released && who == tabs - 1;
-            world.editors[who].annotations =
-                Some(Annotations { is_released, ..Default::default() });
+            world.editors[who].annotations = Some(Annotations::default());
             world.enter(who);
             let pause = world.rng.below(500);
             world.pass(pause as u64);
@@ -92,7 +76,7 @@ impl World {
         self.post(who, (heartbeat, Some(entries)));
     }
 
-    pub fn unpack(&mut self, to: usize, (mut message, entries): Packet) {
+    pub fn unpack(&mut self, to: usize, (message, entries): Packet) {
         let editor = &mut self.editors[to];
         if let (Some(annotations), Some(_)) = (&mut editor.annotations, &editor.tab) {
             match entries {
@@ -101,25 +85,7 @@ impl World {
             }
             editor.tell_digest();
         }
-        // A released tab answers each hello, and finds a digest only there.
-        let is_released_hello = editor.is_released() && message.kind == Kind::Hello;
-        if is_released_hello {
-            message.to = None;
-        }
         self.deliver(to, &message);
-        let (Some(ours), Some(theirs)) = (self.editors[to].digest(), message.summary) else {
-            return;
-        };
-        if is_released_hello && ours != theirs.digest {
-            let Annotations { entries, resends, .. } = self.annotations(to);
-            let resends = resends.entry((message.from, ours, theirs.digest)).or_default();
-            *resends += 1;
-            if *resends <= 8 {
-                let all = entries.clone();
-                self.wholes += 1;
-                self.announce(to, all);
-            }
-        }
     }
 
     /// All tabs send what the editor sends for three letters. Returns the most messages of one tab until all agree.
@@ -154,7 +120,7 @@ impl World {
 #[ignore = "slow"]
 fn ten_tabs_that_type_at_once_send_few_messages() {
     for seed in 0..20 {
-        let mut world = World::annotated(seed, 10, seed % 2 == 1);
+        let mut world = World::annotated(seed, 10);
         let most = world.type_at_once();
         assert!(most <= 12, "seed {seed}: {most} messages");
         assert!(world.sends_only_heartbeats(), "seed {seed}");
@@ -164,29 +130,27 @@ fn ten_tabs_that_type_at_once_send_few_messages() {
 #[test]
 #[ignore = "slow"]
 fn ten_tabs_agree_under_loss_and_become_quiet() {
-    for has_released in [false, true] {
-        let mut counts = Vec::new();
-        for seed in sample::of(0..48) {
-            let mut world = World::annotated(seed, 10, has_released);
-            world.is_hostile = true;
-            counts.push(world.type_at_once());
-            world.is_hostile = false;
-            world.pass(15_000);
-            assert!(world.sends_only_heartbeats(), "seed {seed}");
-        }
-        // The channel loses 40 % of the messages, so an unlucky run takes longer.
-        counts.sort();
-        assert!(counts[counts.len() * 9 / 10] <= 50, "{counts:?}");
+    let mut counts = Vec::new();
+    for seed in sample::of(0..48) {
+        let mut world = World::annotated(seed, 10);
+        world.is_hostile = true;
+        counts.push(world.type_at_once());
+        world.is_hostile = false;
+        world.pass(15_000);
+        assert!(world.sends_only_heartbeats(), "seed {seed}");
     }
+    // The channel loses 40 % of the messages, so an unlucky run takes longer.
+    counts.sort();
+    assert!(counts[counts.len() * 9 / 10] <= 50, "{counts:?}");
 }
 
 #[test]
 fn a_repair_costs_no_more_with_more_tabs() {
     for tabs in [2, 10, 20] {
         for seed in sample::of(0..48) {
-            // One tab's messages are lost, or it misses those of another. It may be a released tab.
-            let (has_released, is_deaf) = (seed / 4 % 2 == 1, seed / 8 % 2 == 1);
-            let mut world = World::annotated(seed, tabs, has_released);
+            // One tab's messages are lost, or it misses those of another.
+            let is_deaf = seed / 8 % 2 == 1;
+            let mut world = World::annotated(seed, tabs);
             let writer = if seed / 16 == 0 { tabs - 1 } else { 0 };
             world.annotate(writer);
             if seed / 16 == 2 {
@@ -207,7 +171,7 @@ fn a_repair_costs_no_more_with_more_tabs() {
 #[test]
 fn a_tab_that_comes_back_exchanges_annotations_within_a_second() {
     for seed in 0..20 {
-        let mut world = World::annotated(seed, 10, seed % 2 == 1);
+        let mut world = World::annotated(seed, 10);
         world.leave(9);
         world.annotate(0);
         world.annotate(9);
@@ -223,11 +187,9 @@ fn a_tab_that_comes_back_exchanges_annotations_within_a_second() {
 
 #[test]
 fn tabs_that_cannot_agree_stop_asking() {
-    for has_released in [false, true] {
-        let mut world = World::annotated(3, 2, has_released);
-        world.annotations(1).refuses = true;
-        world.annotate(0);
-        world.pass(300_000);
-        assert!(!world.has_converged() && world.sends_only_heartbeats());
-    }
+    let mut world = World::annotated(3, 2);
+    world.annotations(1).refuses = true;
+    world.annotate(0);
+    world.pass(300_000);
+    assert!(!world.has_converged() && world.sends_only_heartbeats());
 }

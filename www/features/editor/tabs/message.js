@@ -23,6 +23,7 @@ const CURSORS_MAX = 100;
  * @property {Cursors} [cursors]
  * @property {number} [reverted] how many operations the sender had made when it last restored a
  *   version
+ * @property {unknown} [digest] only the heartbeats of the first four releases have it
  */
 
 /** @type {Record<string, string[]>} the fields that each kind needs */
@@ -31,7 +32,6 @@ const REQUIRED_FIELDS = { hello: ["person", "cursors"], here: ["person", "cursor
 /** @type {Record<string, (value: unknown) => boolean>} */
 const CHECKS = {
   reverted: Number.isSafeInteger,
-  digest: Number.isSafeInteger,
   person: (value) => {
     const { name, tone } = fieldsOf(value);
     return typeof name === "string" && name.length <= NAME_MAX && Number.isSafeInteger(tone);

@@ -150,6 +150,8 @@ export class TabRoom {
   receive(message) {
     const { from, reverted } = message;
     this.counts.received++;
+    // Such a tab still gets the text, but nothing repairs lost annotations between it and us.
+    if (message.kind === "here" && message.digest !== undefined) this.noteForeign();
     const peer = this.notePresence(message);
     if (peer && reverted !== undefined) this.noteRevert(from, peer.person, reverted);
   }
