@@ -44,11 +44,12 @@ test("the usual answers", () => {
 });
 
 test("a text that has not arrived is not called saved", () => {
-  const loading = (total) =>
-    relayIn("connecting", false, { hasCopy: false, progress: { bytes: 32_000, total } });
+  const loading = relayIn("connecting", false, {
+    hasCopy: false,
+    progress: { bytes: 32_000, total: 400_000 },
+  });
   assert.equal(
-    words(textIn("kept"), loading(400_000)),
+    words(textIn("kept"), loading),
     "Not in this browser yet. Loading 32 of 400 KB from the relay",
   );
-  assert.match(words(textIn("kept"), loading(null)), /Loading 32 KB/);
 });

@@ -7,7 +7,7 @@ import { StoredLog } from "../../../www/features/editor/storage/relay-log.js";
 import { RoomLog } from "../../../www/lib/relay/log.js";
 import { converged, network, setUp, until } from "../editors.js";
 
-const [HAVE, HELLO, OUTLINE] = [8, 16, 26];
+const HELLO = 16;
 /** 400 KB that do not compress. */
 const LONG = randomBytes(400_000).toString("base64");
 const sizeOf = (messages) => messages.reduce((sum, { length }) => sum + length, 0);
@@ -27,15 +27,6 @@ async function readBack(open) {
   const reader = await open("read");
   await converged(reader);
   return reader.read();
-}
-
-/** A network on which the relay looks like a released one, whose hello has no `tags`. */
-function releasedRelay() {
-  const net = network();
-  const without = (hello) =>
-    Buffer.from(Buffer.from(hello).toString("latin1").replace("tags", "none"), "latin1");
-  net.down = (bytes) => [bytes[0] === HELLO ? new Uint8Array(without(bytes)) : bytes];
-  return net;
 }
 
 test("a reconnect to an unchanged long text transfers under 10 KB, with the longest tail and after a snapshot", async (t) => {
@@ -131,47 +122,45 @@ test("a link downloads its text once, and reports the progress", async (t) => {
   assert.ok(shares.length > 10 && shares[0] === 0 && shares.at(-1) > 0.99 && shares.at(-1) <= 1);
 });
 
-test("a relay without the addition gets no new frame, and sends the whole log", async (t) => {
+test("a relay without `tags` is refused by name, and gets the text after its update", async (t) => {
   const { open } = await setUp(t);
-  const states = [];
-  const ann = await open("owner", { net: releasedRelay(), onState: () => states.push(ann.sync.status) });
-  ann.type(LONG);
+  const net = network();
+  const { down } = net;
+  const withoutTags = (hello) =>
+    Buffer.from(Buffer.from(hello).toString("latin1").replace("tags", "none"), "latin1");
+  net.down = (bytes) => [bytes[0] === HELLO ? new Uint8Array(withoutTags(bytes)) : bytes];
+  const ann = await open("owner", { net });
+  ann.type("one");
+  await until(() => ann.sync.status === "refused");
+  assert.match(ann.sync.why, /old version of Synod/);
+  assert.deepEqual([net.sent, ann.sync.hasUnsent], [[], true]);
+  net.down = down;
   await converged(ann);
-  assert.ok((await reconnect(ann)) > 400_000);
-  assert.ok(![...ann.net.sent, ...ann.net.received].some(([type]) => type === HAVE || type === OUTLINE));
-  states.length = 0;
-  ann.net.sockets.at(-1).terminate();
-  await until(() => states.includes("saved"));
-  assert.deepEqual(states, ["offline", "connecting", "saved"]);
-  assert.ok(ann.read() === LONG);
+  assert.equal(await readBack(open), "one");
 });
 
-for (const [name, makeNetwork] of [
-  ["this relay", network],
-  ["a relay without the addition", releasedRelay],
-])
-  test(`a slow upload to ${name} is no lost connection, and another tab does not repeat it`, async (t) => {
-    const { open } = await setUp(t);
-    const [net, states] = [makeNetwork(), new Set()];
-    const ann = await open("owner", { net, browser: name, onState: () => states.add(ann.sync.status) });
-    const tab = await open("owner", { browser: name });
-    await converged(ann, tab);
-    await until(() => tab.text.room.peers.size === 1);
-    // Like the system's buffer, this takes all bytes at once.
-    const buffer = [];
-    net.up = (bytes) => (buffer.push(bytes), []);
-    states.clear();
-    ann.type(LONG);
-    await until(() => buffer.length > 10 && tab.read() === LONG);
-    const { socket } = ann.sync.room.connection;
-    const usual = socket.times;
-    // The first part takes longer than a ping may.
-    socket.times = { ...usual, answerMs: 20 };
-    socket.wake();
-    socket.times = usual;
-    const link = setInterval(() => buffer.length > 0 && net.sockets[0].sendNow(buffer.shift()), 100);
-    t.after(() => clearInterval(link));
-    await converged(ann, tab);
-    assert.deepEqual([[...states], net.sockets.length], [["saving", "saved"], 1]);
-    assert.ok(sizeOf([...net.sent, ...tab.net.sent]) < 1.1 * LONG.length);
-  });
+test("a slow upload is no lost connection, and another tab does not repeat it", async (t) => {
+  const { open } = await setUp(t);
+  const [net, states] = [network(), new Set()];
+  const ann = await open("owner", { net, browser: "shared", onState: () => states.add(ann.sync.status) });
+  const tab = await open("owner", { browser: "shared" });
+  await converged(ann, tab);
+  await until(() => tab.text.room.peers.size === 1);
+  // Like the system's buffer, this takes all bytes at once.
+  const buffer = [];
+  net.up = (bytes) => (buffer.push(bytes), []);
+  states.clear();
+  ann.type(LONG);
+  await until(() => buffer.length > 10 && tab.read() === LONG);
+  const { socket } = ann.sync.room.connection;
+  const usual = socket.times;
+  // The first part takes longer than a ping may.
+  socket.times = { ...usual, answerMs: 20 };
+  socket.wake();
+  socket.times = usual;
+  const link = setInterval(() => buffer.length > 0 && net.sockets[0].sendNow(buffer.shift()), 100);
+  t.after(() => clearInterval(link));
+  await converged(ann, tab);
+  assert.deepEqual([[...states], net.sockets.length], [["saving", "saved"], 1]);
+  assert.ok(sizeOf([...net.sent, ...tab.net.sent]) < 1.1 * LONG.length);
+});

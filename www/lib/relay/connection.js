@@ -18,7 +18,7 @@ import { Socket } from "./socket.js";
 
 /** @typedef {import("./frames.js").EntryFrame} EntryFrame */
 /** @typedef {{ from: number, isWriter: boolean }} Sender */
-/** How much of a log has arrived. An earlier relay names no total. @typedef {{ bytes: number, total: number | null }} Progress */
+/** How much of a log has arrived. @typedef {{ bytes: number, total: number }} Progress */
 /**
  * `missing`: the relay lacks the room, and this reader waits for it. The last three states are final.
  * @typedef {"connecting" | "open" | "offline" | "refused" | "missing" | "replaced" | "deleted" | "closed"} State
@@ -49,6 +49,7 @@ export class RelayError extends Error {
 
 const UNREACHABLE = "The relay cannot be reached.";
 const TOO_LARGE = "This is larger than the relay allows.";
+const TOO_OLD = "The relay runs an old version of Synod. Ask the person who runs it to update it.";
 /** The frame `have` must fit into one message. */
 const TAGS_MAX = 4000;
 
@@ -75,7 +76,7 @@ export class RoomConnection {
   offered = null;
   hasJoined = false;
   /** The complete entries that were downloaded. @type {Progress} */
-  download = { bytes: 0, total: null };
+  download = { bytes: 0, total: 0 };
   /** Requests that wait for a response, by id. @type {Map<number, { bytes: number, confirm: () => void, reject: (error: RelayError) => void }>} */
   pending = new Map();
   lastId = 0;
@@ -144,31 +145,25 @@ export class RoomConnection {
   get progress() {
     const { total } = this.download;
     const bytes = this.download.bytes + this.reader.parts.length * PART_BYTES;
-    return this.backlog && (bytes > 0 || total) ? { bytes, total } : null;
-  }
-
-  /** Whether the relay knows the frame `have`. Such a relay also confirms each part of an upload. */
-  get canReuse() {
-    return this.limits.tags > 0;
+    return this.backlog && total > 0 ? { bytes, total } : null;
   }
 
   // Sending.
 
   /** @param {Requests} requests */
   async join(requests) {
-    if (this.canReuse) {
-      await this.log.ready;
-      if (requests !== this.requests) return;
-      this.offered = this.log.offer(Math.min(this.limits.tags, TAGS_MAX));
-      this.send(haveFrame([...this.offered.keys()]));
-    }
+    await this.log.ready;
+    if (requests !== this.requests) return;
+    this.offered = this.log.offer(Math.min(this.limits.tags, TAGS_MAX));
+    this.send(haveFrame([...this.offered.keys()]));
     this.send(requests.join(this.options.lifetime ?? 0));
     this.hasJoined = true;
   }
 
   get bytesAhead() {
     const unconfirmed = [...this.pending.values()].reduce((sum, { bytes }) => sum + bytes, 0);
-    return this.canReuse ? Math.min(unconfirmed, PART_BYTES) : unconfirmed;
+    // The relay confirms each part of an upload.
+    return Math.min(unconfirmed, PART_BYTES);
   }
 
   /** @param {EntryFrame["type"]} type @param {unknown} value */
@@ -238,6 +233,7 @@ export class RoomConnection {
   handle(frame) {
     switch (frame.type) {
       case "hello":
+        if (frame.limits.tags === 0) return this.refuse(TOO_OLD);
         this.requests = new Requests(this.keys, frame.challenge);
         this.limits = frame.limits;
         this.last = this.damaged = 0;
@@ -281,7 +277,7 @@ export class RoomConnection {
   add(entry) {
     this.last = Math.max(this.last, entry.seq);
     this.count(entry);
-    if (this.canReuse) this.log.add(entry);
+    this.log.add(entry);
   }
 
   /** @param {EntryFrame} entry */
@@ -307,7 +303,7 @@ export class RoomConnection {
     entries.sort((a, b) => Number(a.type === "record") - Number(b.type === "record") || a.seq - b.seq);
     this.tail = { records: 0, bytes: 0, snapshotBytes: 0 };
     for (const entry of entries) this.count(entry);
-    if (this.canReuse) this.log.replace(entries);
+    this.log.replace(entries);
     const values = this.unsealAll(entries);
     if (!values) return;
     this.socket.markWorking();
@@ -357,10 +353,13 @@ export class RoomConnection {
       this.socket.close();
       this.end(code, why);
     } else if (this.pending.has(id)) this.takePending(id)?.reject(new RelayError(code, why));
-    else {
-      this.refusal = why;
-      this.socket.drop();
-    }
+    else this.refuse(why);
+  }
+
+  /** Ends this connection for a reason that the user sees. The socket tries again later. @param {string} why */
+  refuse(why) {
+    this.refusal = why;
+    this.socket.drop();
   }
 
   /** Forgets the connection that has ended. @param {State} state @param {string} why */
@@ -369,7 +368,7 @@ export class RoomConnection {
     this.requests = this.refusal = this.offered = null;
     this.hasJoined = false;
     this.backlog = [];
-    this.download = { bytes: 0, total: null };
+    this.download = { bytes: 0, total: 0 };
     const failure = new RelayError(state, why || UNREACHABLE);
     for (const id of this.pending.keys()) this.takePending(id)?.reject(failure);
     this.setState(state, why);

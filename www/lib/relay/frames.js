@@ -7,7 +7,7 @@ import { sign } from "./keys.js";
 import { ROLES } from "./token-layout.js";
 
 /**
- * Sizes in bytes. `tags` is how many entries a client may offer; 0 if the relay does not know the frame `have`.
+ * Sizes in bytes. `tags` is how many entries a client may offer; 0 if the relay is too old for this client.
  * @typedef {{ payload: number, room: number, signal: number, readerSignal: number, tags: number }} Limits
  */
 /** @typedef {{ type: "record" | "snapshot", seq: number, payload: Uint8Array }} EntryFrame */

@@ -5,9 +5,9 @@ import { amountWords } from "./relay-words.js";
 
 /** @typedef {import("../../../../lib/relay/connection.js").Progress} Progress */
 
-/** Without a total, the bar only shows that the page is busy. @param {Progress | null} progress */
+/** Without progress, the bar only shows that the page is busy. @param {Progress | null} progress */
 export function drawProgress(progress) {
-  const share = progress?.total ? Math.min(progress.bytes / progress.total, 1) : nothing;
+  const share = progress ? Math.min(progress.bytes / progress.total, 1) : nothing;
   return html`<div class="text-progress">
     <progress aria-label="Loading the text" value=${share}></progress>
     <p class="soft">Loading the text${progress ? `: ${amountWords(progress)}` : "…"}</p>

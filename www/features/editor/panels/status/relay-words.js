@@ -40,7 +40,7 @@ export const LINK_FAILURES = {
 /** @param {import("../../../../lib/relay/connection.js").Progress} progress */
 export function amountWords({ bytes, total }) {
   const kilobytes = (/** @type {number} */ size) => formatCount(Math.ceil(size / 1000));
-  return total ? `${kilobytes(Math.min(bytes, total))} of ${kilobytes(total)} KB` : `${kilobytes(bytes)} KB`;
+  return `${kilobytes(Math.min(bytes, total))} of ${kilobytes(total)} KB`;
 }
 
 /** The status line of a text that has not arrived. @param {RelayState} state */
