@@ -25,7 +25,6 @@ export const write = (text, words) => text.edit([{ at: text.replica.length, dele
 
 /** Carries what a relay carries. */
 export function send(from, to) {
-  from.annotateAuthors();
   to.annotations.take(JSON.parse(JSON.stringify(from.annotations.all())));
   to.takeIn(from.replica.encode());
   return to;

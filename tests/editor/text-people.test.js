@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { unpackText } from "../../www/features/editor/storage/files/synod-file.js";
+import { migrateUser } from "../../www/features/editor/storage/migrate.js";
 import { prefer } from "../../www/lib/preferences.js";
 import { editor, send, write } from "./text-editors.js";
 
@@ -149,12 +150,13 @@ test("a name alone stores nothing in a text, and a reader writes nothing", () =>
 
 test("the authors of a released file keep their names, and their own browser can rename them", async () => {
   const text = editor();
+  prefer("default-name", "Writer Two");
+  migrateUser(text.identity.users);
+  prefer("default-name", "");
   text.takeFile(await unpackText(readFileSync("tests/data/released/27b35a5c/two-writers.synod")));
   const elsewhere = () => [...new Set(names(send(text, editor())))];
   assert.deepEqual(elsewhere(), ["Writer One", "Writer Two"]);
-  prefer("default-name", "Writer Two");
   text.identity.become(text.identity.users.current());
-  prefer("default-name", "");
   text.rename("Bob");
   assert.deepEqual(elsewhere(), ["Writer One", "Bob"]);
 });

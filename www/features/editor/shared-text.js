@@ -5,7 +5,7 @@ import { readJournal } from "../../lib/entries.js";
 import { askForPersistence } from "../../lib/persistence.js";
 import { textReplica } from "../../wasm/text.js";
 import { writeJournal } from "./model/merges/journal.js";
-import { Identity } from "./model/people/identity.js";
+import { BROWSER_USERS, Identity } from "./model/people/identity.js";
 import { freshReplicaName } from "./model/people/names.js";
 import { Roster } from "./model/people/roster.js";
 import { USER_KEY, newUser } from "./model/people/users.js";
@@ -16,6 +16,7 @@ import { recordOfflineEdits } from "./model/versions/records.js";
 import { Restores } from "./restore/restorer.js";
 import { Annotations } from "./storage/annotations.js";
 import { mergeFile, readStorage, takeRescued } from "./storage/intake.js";
+import { migrateStoredAuthors, migrateUser } from "./storage/migrate.js";
 import { followSwitch, readDrafts, watchDrafts } from "./storage/offline/publish.js";
 import { OfflineSwitch } from "./storage/offline/switch.js";
 import { rescue } from "./storage/rescue.js";
@@ -125,6 +126,7 @@ export class SharedText {
       present: () => [...this.presences.values()].map(({ person }) => person),
       writers: () => [...readVersion(this.replica.version()).keys()],
     });
+    migrateUser(BROWSER_USERS);
     this.identity = new Identity(remembered, this.people, () => this.onPerson());
     globalThis.addEventListener?.("storage", this.onStorage);
     this.restores = new Restores(this);
@@ -184,10 +186,10 @@ export class SharedText {
     void this.notePersistence(async () => navigator.storage.persisted());
     await Promise.all([
       this.shelf.read((kept) => (this.damaged = this.takeAll(kept))),
-      this.readAuthors(),
       withTimeout(() => this.annotations.read()).catch(() => {}), // Late annotations are applied when they arrive.
     ]);
     await readDrafts(this);
+    await migrateStoredAuthors(this);
     if (this.closed) return;
     if (left) this.keep();
     takeRescued(this);
@@ -204,12 +206,6 @@ export class SharedText {
     const lacksReceived = this.sync !== null && this.replica.ahead(this.shelf.stored) > 0;
     if (this.keeping.state === "kept" && entries.length === 0 && !lacksReceived) return;
     rescue(this.offline.key, this.name, this.replica.changesSince(this.shelf.stored), entries);
-  }
-
-  async readAuthors() {
-    for (const author of await this.shelf.authors()) this.people.authors.set(author.replica, author);
-    this.people.invalidate();
-    if (!this.closed) this.hooks.onStatus();
   }
 
   /** @param {() => Promise<boolean>} ask */
@@ -339,8 +335,6 @@ export class SharedText {
     this.signed = true;
     this.people.addAuthor(this.name, this.sign());
     void this.notePersistence(askForPersistence);
-    // Tabs with an earlier release read only the store of authors.
-    void this.shelf.keepAuthor({ replica: this.name, ...this.person });
   }
 
   // Changes from others.
@@ -382,8 +376,7 @@ export class SharedText {
     this.repair();
     this.check ??= setTimeout(() => {
       this.check = undefined;
-      // Another tab may have merged a file, whose authors were never in the room.
-      if (this.people.lacksAuthors()) void this.readAuthors();
+      void migrateStoredAuthors(this); // The stored text may have been read late.
       this.updatePeople();
       this.keep();
     }, CHECK_MS);
@@ -442,11 +435,6 @@ export class SharedText {
   /** Continues as a new person with this default name and tone. @param {Person} person */
   be({ name, tone }) {
     this.identity.become(newUser({ name, tone }));
-  }
-
-  /** Makes the names that an earlier release stored reach a relay. */
-  annotateAuthors() {
-    this.people.addAuthors();
   }
 
   updatePeople() {

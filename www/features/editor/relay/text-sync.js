@@ -205,7 +205,6 @@ export class TextSync {
     this.hasLoaded = true;
     this.refusal = "";
     [this.nextAt, this.othersSince] = [0, -Infinity];
-    if (this.canWrite) this.text.annotateAuthors();
     this.text.keep();
     this.room.connection?.signal({ hello: true });
     this.update();

@@ -5,6 +5,7 @@
 import { openDB } from "idb";
 import { hashOf, wins } from "../../../lib/entries.js";
 import { ENTRIES_MAX, isEntry } from "../model/entries.js";
+import { EarlierAnnotations } from "./migrate.js";
 import { reader, transaction } from "./transaction.js";
 
 /** @typedef {import("../../../lib/entries.js").Entry} Entry */
@@ -29,6 +30,7 @@ export const openAnnotations = (onLost) =>
 export class Annotations {
   /** @type {Map<string, Entry>} */
   entries = new Map();
+  earlier = new EarlierAnnotations(this);
   /** A hash of all entries, for comparing them with another tab's. */
   digest = 0;
   /** @type {Promise<import("idb").IDBPDatabase> | null} */

@@ -3,13 +3,13 @@
 import { textReplica } from "../../../wasm/text.js";
 import { reviewOf } from "../model/merges/review.js";
 import { freshReplicaName } from "../model/people/names.js";
-import { readVersion } from "../model/version-vector.js";
 import { recordFileMerge } from "../model/versions/records.js";
+import { migrateAuthors } from "./migrate.js";
 import { forgetRescued, rescued } from "./rescue.js";
 
 /** Applies what other tabs have stored since the text was opened. @param {SharedText} text */
 export function readStorage(text) {
-  const reads = [text.shelf.catchUp(text.replica), text.annotations.read(), text.readAuthors()];
+  const reads = [text.shelf.catchUp(text.replica), text.annotations.read()];
   takeRescued(text);
   return Promise.all(reads);
 }
@@ -45,19 +45,11 @@ function versionOf(document) {
 export function mergeFile(text, { document, authors, annotations }) {
   text.noteMoment();
   const own = text.replica.version();
-  const before = readVersion(own);
   text.takeIn(document, "file");
-  const after = readVersion(text.replica.version());
-  for (const author of authors) {
-    // A file with newer edits by an author also has their newer name.
-    const isNewer = after.get(author.replica) !== before.get(author.replica);
-    if (text.people.authors.has(author.replica) && !isNewer) continue;
-    text.people.authors.set(author.replica, author);
-    void text.shelf.keepAuthor(author);
-  }
   void text.annotations.merge(annotations);
+  migrateAuthors(text, authors);
   recordFileMerge(text, own);
-  if (before.size > 0) reviewOf(text).addMerge(own, versionOf(document));
+  if (own.length > 0) reviewOf(text).addMerge(own, versionOf(document));
   text.updatePeople();
   text.keep();
   text.room.catchUp();

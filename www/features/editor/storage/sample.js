@@ -33,8 +33,11 @@ export function sampleFile() {
   return {
     title: SAMPLE_TITLE,
     document,
-    authors: [{ replica: SAMPLE_REPLICA, name: "Synod", tone: 6 }],
-    annotations: [{ key: "title", rev: 1, by: SAMPLE_REPLICA, value: SAMPLE_TITLE }],
+    authors: [],
+    annotations: [
+      { key: "title", rev: 1, by: SAMPLE_REPLICA, value: SAMPLE_TITLE },
+      { key: `author/${SAMPLE_REPLICA}`, rev: 1, by: SAMPLE_REPLICA, value: { name: "Synod", tone: 6 } },
+    ],
   };
 }
 

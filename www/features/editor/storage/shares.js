@@ -14,8 +14,8 @@ import { fieldsOf } from "../../../lib/unchecked.js";
  */
 /**
  * What this browser knows about a room. It has its own storage key, so that its frequent writes cannot undo another tab's
- * change of the keys. Only earlier releases set `hasUnsent`.
- * @typedef {{ confirmed?: string, hasUnsent?: boolean, ended?: "replaced" | "deleted" }} RoomState
+ * change of the keys.
+ * @typedef {{ confirmed?: string, ended?: "replaced" | "deleted" }} RoomState
  */
 
 const SHARE = "synod-share/";

@@ -244,16 +244,7 @@ export class TextStore {
     ]);
   }
 
-  /** Stores an author's name and tone for the history. @param {Author} author */
-  async keepAuthor(author) {
-    try {
-      await (await this.db).put("authors", author);
-    } catch {
-      // The text is still complete without its authors' names.
-    }
-  }
-
-  /** @returns {Promise<Author[]>} */
+  /** Only earlier releases wrote this list. @returns {Promise<Author[]>} */
   authors() {
     return withTimeout(async () => reader(await this.db, "authors").getAll()).catch(() => []);
   }

@@ -4,7 +4,8 @@
 
 import { recall, remember } from "../../../lib/session.js";
 import { freshReplicaName } from "../model/people/names.js";
-import { roomState, shareOf, sharedDocs, updateRoomState } from "./shares.js";
+import { migrateUnsent } from "./migrate.js";
+import { roomState, shareOf } from "./shares.js";
 
 /**
  * - `sending`: the changes are on their way
@@ -15,8 +16,6 @@ import { roomState, shareOf, sharedDocs, updateRoomState } from "./shares.js";
 /** @typedef {{ doc: string, page: string, kind: Unsent }} Mark */
 
 const MARK = "synod-unsent/";
-/** Earlier releases have one flag for each room. It counts as a mark of this page name. */
-const EARLIER_RELEASE = "";
 /** The name of this page load. */
 export const THIS_PAGE = freshReplicaName();
 
@@ -31,22 +30,16 @@ export function markUnsent(doc, kind) {
 
 /** @param {Mark} mark */
 export function removeMark({ doc, page }) {
-  const share = shareOf(doc);
-  if (page !== EARLIER_RELEASE) remember(keyOf(page, doc), null, "localStorage");
-  else if (share) updateRoomState(share.room, { hasUnsent: undefined });
+  remember(keyOf(page, doc), null, "localStorage");
 }
 
 /** Lists the marks of all pages. @returns {Mark[]} */
 export function allMarks() {
-  const marks = markKeys().map((key) => {
+  migrateUnsent((doc) => remember(keyOf(freshReplicaName(), doc), "waiting", "localStorage"));
+  return markKeys().map((key) => {
     const [page, ...doc] = key.slice(MARK.length).split("/");
     return { doc: doc.join("/"), page, kind: /** @type {Unsent} */ (recall(key, "localStorage")) };
   });
-  const flagged = sharedDocs().filter((doc) => roomState(shareOf(doc)?.room ?? "").hasUnsent);
-  return [
-    ...marks,
-    ...flagged.map((doc) => /** @type {Mark} */ ({ doc, page: EARLIER_RELEASE, kind: "waiting" })),
-  ];
 }
 
 function markKeys() {

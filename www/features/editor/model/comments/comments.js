@@ -27,8 +27,6 @@ import { cleanPerson, freshReplicaName as freshId } from "../people/names.js";
 const COMMENT = "comment/";
 const REPLY = "comment-reply/";
 const EDIT = "comment-edit/";
-/** An earlier release stored where a passage was moved. Its tabs still do. */
-const PLACE = "comment-place/";
 const DELETED = "comment-deleted/";
 const RESOLVED = "comment-resolved/";
 export const COMMENT_MAX = 4000;
@@ -135,12 +133,13 @@ function readPost({ annotations, people }, prefix, id, allEdits) {
  */
 export function commentsOf(shared) {
   const { replica, annotations } = shared;
-  const [allReplies, edits, places] = [REPLY, EDIT, PLACE].map((prefix) => childrenOf(shared, prefix));
+  const [allReplies, edits] = [REPLY, EDIT].map((prefix) => childrenOf(shared, prefix));
   const deleted = annotations.under(DELETED).filter(([id]) => allReplies.has(id) || edits.has(id));
   const comments = [...new Map([...deleted, ...annotations.under(COMMENT)])];
+  const moved = annotations.earlier.movedPassages();
   const passagesOf = (/** @type {[string, unknown]} */ [id, value]) => [
     value,
-    ...(places.get(id) ?? []).map(([, place]) => place),
+    ...moved.filter(([comment]) => comment === id).map(([, passage]) => passage),
   ];
   const rangesOf = followPassages(replica, comments.flatMap(passagesOf));
   return comments

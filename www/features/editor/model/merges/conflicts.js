@@ -1,7 +1,5 @@
 // Lists and settles the conflicts of a text. The replica finds them, so all writers and readers see the same ones.
 
-import { settleStored, storedConflicts } from "./stored-conflicts.js";
-
 /** @typedef {import("../../../../pkg/text.js").TextMark} TextConflict */
 /** `isCut` is true if only the start of a long wording is known. @typedef {TextConflict["sides"][number] & { isCut?: boolean }} Side */
 /**
@@ -18,7 +16,7 @@ const writersOf = ({ sides }) => sides.flatMap(({ writers }) => writers);
 
 /** Lists the open conflicts in text order. @param {SharedText} text @returns {Conflict[]} */
 export function conflictsOf(text) {
-  const stored = storedConflicts(text);
+  const stored = text.annotations.earlier.conflicts(text.replica);
   const settled = stored.filter(({ isSettled }) => isSettled);
   const wasSettled = (/** @type {Conflict} */ conflict) =>
     settled.some(
@@ -61,12 +59,14 @@ export function settleConflict(text, listed, side) {
   if (!conflict) return false;
   const index = conflict.sides.findIndex((each) => JSON.stringify(each) === JSON.stringify(side));
   if (side ? index < 0 : new Set(writersOf(conflict)).size > new Set(writersOf(listed)).size) return false;
-  const stored = storedConflicts(text).filter((each) => each.isOpen && sharePlace(each, conflict));
+  const stored = text.annotations.earlier
+    .conflicts(text.replica)
+    .filter((each) => each.isOpen && sharePlace(each, conflict));
   const patches = choose(text, (replica) => {
     if (conflict.kind !== "stored") return replica.settle(conflict.id, side ? index : undefined);
     return side ? replica.settleRange(conflict.from, conflict.to, side.words) : [];
   });
-  for (const { id } of stored) settleStored(text, id, patches.length > 0 ? "replaced" : "kept");
+  for (const { id } of stored) text.annotations.earlier.settle(id, patches.length > 0 ? "replaced" : "kept");
   return true;
 }
 

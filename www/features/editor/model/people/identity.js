@@ -11,7 +11,7 @@ const SETTLE_MS = 2000;
 /** How often a new tab tries to find a free name, and how often a free tone. */
 const TRIES_MAX = 3;
 
-const BROWSER_USERS = new Users();
+export const BROWSER_USERS = new Users();
 
 export class Identity {
   openedAt = performance.now();

@@ -1,5 +1,5 @@
 // The people of one text. They are annotations, so they travel with the text: `author/REPLICA` says who used a replica,
-// and `person/ID` describes a person. Earlier releases stored no IDs. There, all authors with one name are one person.
+// and `person/ID` describes a person. All authors without an ID who have one name are one person.
 
 import { fieldsOf, isInteger } from "../../../../lib/unchecked.js";
 import { cleanPerson, isLikeName, isPerson, personOf } from "./names.js";
@@ -23,7 +23,7 @@ export const firstAuthor = (replica, { id, name, tone }) => [
 ];
 
 export class Roster {
-  /** Authors from the store of authors, from files and from peers, by replica. @type {Map<string, Person>} */
+  /** The people who have been present, by replica. Their annotations may arrive later than their edits. @type {Map<string, Person>} */
   authors = new Map();
   /** A cache of the IDs that share each name, in the order of joining. @type {Map<string, string[]> | null} */
   namesakes = null;
@@ -123,18 +123,7 @@ export class Roster {
   }
 
   lacksAuthors() {
-    return this.text
-      .writers()
-      .some((each) => !this.annotations.get(AUTHOR + each) && !this.authors.has(each));
-  }
-
-  /** Copies the authors that are not in the annotations into them. */
-  addAuthors() {
-    if (!this.text.isWritable()) return;
-    for (const replica of this.text.writers()) {
-      const author = this.authors.get(replica);
-      if (author) this.addAuthor(replica, author);
-    }
+    return this.text.writers().some((each) => !this.annotations.get(AUTHOR + each));
   }
 
   /** Records who uses a replica, unless that is recorded already. @param {string} replica @param {Person} person */
@@ -161,7 +150,6 @@ export class Roster {
   /** Records the new names of this browser's users. Changes nothing in a text that they have no part in. @param {import("./users.js").Users} users */
   publish(users) {
     if (!this.text.isWritable()) return;
-    this.claim(users.original());
     const ids = new Set(this.annotations.under(PERSON).map(([id]) => id));
     for (const id of ids) {
       const [user, member] = [users.get(id), this.member(id)];
@@ -182,12 +170,9 @@ export class Roster {
     }
   }
 
-  /** Gives a user what an earlier release stored under their name. @param {Identified | undefined} user */
-  claim(user) {
-    if (!user || this.member(BY_NAME + user.name)) return;
-    const authors = this.text.writers().map((replica) => this.authors.get(replica));
-    const author = authors.find((each) => each?.name === user.name && !each.id);
-    if (author) this.identify(author, user);
+  /** Like `identify`, unless somebody has decided that already. @param {Person} author @param {Identified} person */
+  claim(author, person) {
+    if (!this.member(BY_NAME + author.name)) this.identify(author, person);
   }
 
   /** Records who an author without an ID is. Without `person`, takes that back. @param {Person} author @param {Identified} [person] */

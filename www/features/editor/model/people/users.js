@@ -2,7 +2,6 @@
 // ID, and the old record points to it. So does a user who takes the ID that they have on another device. Each record has
 // its own storage key, so tabs do not overwrite each other.
 
-import { preference } from "../../../../lib/preferences.js";
 import { recall, remember } from "../../../../lib/session.js";
 import { fieldsOf } from "../../../../lib/unchecked.js";
 import { freshReplicaName, isPerson, isReplicaName, personOf } from "./names.js";
@@ -84,7 +83,7 @@ export class Users {
 
   /** The user of this tab, or else the user with whom a new tab starts. */
   current() {
-    const user = asUser(recall(USER_KEY)) ?? this.get(this.read("usual")) ?? this.original();
+    const user = asUser(recall(USER_KEY)) ?? this.get(this.read("usual"));
     return user && this.latest(user);
   }
 
@@ -92,17 +91,6 @@ export class Users {
   select(user) {
     remember(USER_KEY, user);
     if (user.isTyped || (user.hasWritten && !this.read("usual"))) this.write("usual", user.id);
-  }
-
-  /** The user whom an earlier release knew only by name. */
-  original() {
-    const known = this.get(this.read("original"));
-    const name = preference("name") || preference("default-name");
-    if (known || !name) return known;
-    const user = preference("name") ? this.named(name, newUser().tone) : newUser({ name });
-    this.save(user, { hasWritten: true });
-    this.write("original", user.id);
-    return this.get(user.id);
   }
 }
 

@@ -3,8 +3,7 @@
 //
 // So no reader of the storage has to ask who is offline. A tab holds its draft with a Web Lock. It counts as closed 10
 // seconds after it has left the editor's site, or after the browser has unloaded it (on plain HTTP, also frozen it). Where a
-// browser does not tell closing from reloading, a closed tab's changes merge that much later. Tabs of releases 1 to 4 have
-// no drafts and merge none, so other tabs can read their offline edits.
+// browser does not tell closing from reloading, a closed tab's changes merge that much later.
 
 import { recall, remember } from "../../../../lib/session.js";
 import { askTabs } from "../../../../lib/tabs.js";
