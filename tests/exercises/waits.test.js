@@ -99,7 +99,7 @@ test("a monitor's condition can name a node", (t) => {
     function on_timer() { broadcast("here"); }
     function on_request(client) { reply(client, me); }`;
   const asking = (node, result) =>
-    checkOf([{ at_ms: 1, node, op: 0 }], { rules: "crier", results: [result] });
+    checkOf([{ at_ms: 1, node, op: 0 }], { monitor: "crier", results: [result] });
   for (const node of [0, 2]) assert.equal(verdictOf(asking("a crier", node), code(node)).failure, undefined);
   assert.match(
     verdictOf(asking("a crier", 0), code(9)).failure.text,

@@ -101,7 +101,7 @@ test("a write that is dropped for an equal value is not blamed on a clock", () =
     script,
     until_ms: 70,
   };
-  const { failure } = verdictOf(code, { name: "Equal", scenario, expect: { rules: "clocks-class" } });
+  const { failure } = verdictOf(code, { name: "Equal", scenario, expect: { monitor: "clocks-class" } });
   assert.match(failure.text, /Node 1 would, if a client read now, return "jam"/);
   assert.match(failure.text, /lost "tea" from node 1\. Node 0 wrote an equal value/);
 });
@@ -127,7 +127,7 @@ test("a request with a wrong field is refused, and changes nothing", () => {
     script: ops.map((op, at) => ({ at_ms: 1 + 30 * at, node: 0, op })),
     until_ms: 260,
   };
-  const check = { name: "Bad", scenario, expect: { rules: "clocks-class" } };
+  const check = { name: "Bad", scenario, expect: { monitor: "clocks-class" } };
   assert.equal(verdictOf(bench.solution, check).failure, undefined);
   const { history } = run(scenarioOf(exercise, check, "python", bench.solution));
   assert.deepEqual(

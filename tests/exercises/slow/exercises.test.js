@@ -93,7 +93,7 @@ function complaint(name, ...changes) {
   const paxos = all.find(({ id }) => id === "paxos");
   const named = paxos.checks.find((each) => each.name === name);
   assert.ok(named);
-  const check = { ...named, expect: { ...named.expect, rules: undefined } };
+  const check = { ...named, expect: { ...named.expect, monitor: undefined } };
   const code = changes.reduce(
     (code, change) => withMistake(code, { change, fails: [] }),
     textOf(paxos.source.javascript, "solution"),

@@ -16,7 +16,7 @@ async function shownFor(id, name, ...texts) {
   const check = checkOf(name);
   const verdict = runCheck(run, exercise, check, "python", replaced(solution, ...texts));
   const shown = shrinkFailure(run, exercise, check, verdict);
-  const { failure } = judgeRun(run, shown.scenario, { expect: { rules: check.expect.rules } });
+  const { failure } = judgeRun(run, shown.scenario, { expect: { monitor: check.expect.monitor } });
   assert.equal(failure.rule, verdict.failure.rule);
   assert.ok(shown.failure.line > 0);
   return shown;

@@ -24,7 +24,7 @@ function repeatedView() {
   return {
     name: "Repeated view",
     scenario: script.driven(4, 3, "puppet"),
-    expect: { rules: "pbft", results },
+    expect: { monitor: "pbft", results },
   };
 }
 

@@ -133,7 +133,7 @@ test("unknown monitors and generators are refused", () => {
 test("a check may name its monitor in the released field “rules”, but not in both", () => {
   const text = readFileSync("www/content/exercises/paxos/exercise.json", "utf8");
   const parse = (field) => parseExercise("paxos", text.replaceAll('"monitor":', field));
-  assert.equal(parse('"monitor":').checks.at(-1).expect.rules, "paxos");
+  assert.equal(parse('"monitor":').checks.at(-1).expect.monitor, "paxos");
   assert.deepEqual(parse('"rules":'), parse('"monitor":'));
   for (const both of ['"rules": "raft", "monitor":', '"monitor": "raft", "rules":'])
     assert.throws(() => parse(both), /expect\.rules: This is another name for “monitor”/);

@@ -99,7 +99,7 @@ test("the search finds a proposer that trusts equal values, and its small run fa
 test("two clients that are told different values fail a check, although it expects no answers", async () => {
   const paxos = await exerciseOf("paxos");
   const script = ["red", "blue"].map((propose, node) => ({ at_ms: 10 + 50 * node, node, op: { propose } }));
-  const check = { name: "Told", scenario: { nodes: 3, script, until_ms: 200 }, expect: { rules: "paxos" } };
+  const check = { name: "Told", scenario: { nodes: 3, script, until_ms: 200 }, expect: { monitor: "paxos" } };
   const code = "function on_request(client, op) { reply(client, op.propose); }";
   const { harm } = judgeRun(run, scenarioOf(paxos, check, "javascript", code), check);
   assert.match(harm.text, /was told that "blue" is chosen, but an earlier request was answered with "red"/);

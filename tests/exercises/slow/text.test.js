@@ -44,7 +44,7 @@ function failureIn(code, ...entries) {
     script,
     until_ms: 90,
   };
-  return verdictOf(code, "Typing", { change: { scenario, expect: { rules: "text-class" } } }).failure?.text;
+  return verdictOf(code, "Typing", { change: { scenario, expect: { monitor: "text-class" } } }).failure?.text;
 }
 
 test("the rules count equal letters", () => {

@@ -43,7 +43,7 @@ import { classIn } from "../runtime/classes.js";
  * @property {unknown[]} [results] the expected results of the script's requests, in order; `{"any": true}` matches any
  *   result, and `{"one_of": […]}` matches one of several
  * @property {boolean} [extra_fields] a message among the results may have more fields than the expected one
- * @property {string} [rules] the protocol whose rules every step of the learner's nodes must follow
+ * @property {string} [monitor] the protocol whose rules every step of the learner's nodes must follow
  * @property {boolean} [responds] a node also breaks those rules if it stays silent
  * @property {boolean} [linearizable]
  * @property {boolean} [answered] every request is answered
@@ -137,7 +137,7 @@ export function textOf(source, wanted) {
 }
 
 /** The name of the rules that an exercise's checks use, if any. @param {Pick<Exercise, "checks">} exercise */
-export const rulesOf = ({ checks }) => checks.find(({ expect }) => expect.rules)?.expect.rules;
+export const monitorOf = ({ checks }) => checks.find(({ expect }) => expect.monitor)?.expect.monitor;
 
 /**
  * Builds the scenario that runs a check with the given code. For a check that is played live, it only resembles the run.

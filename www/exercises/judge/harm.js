@@ -13,13 +13,13 @@ import { judgeRun } from "./trial.js";
  * @param {string} code
  * @returns {Pick<Verdict, "scenario" | "failure"> | null}
  */
-export function harmAfter(run, scenarios, { expect: { rules } }, first, code) {
+export function harmAfter(run, scenarios, { expect: { monitor } }, first, code) {
   // Test nodes do not keep the rules, so the harm could be theirs.
   if (first.kind !== "rule" || programsOf(scenarios[0]).length > 1) return null;
   // The script ends early, so its expected answers no longer apply.
-  const check = { expect: { rules } };
+  const check = { expect: { monitor } };
   let steps = 0;
-  for (const sequel of sequelSeeds(rules))
+  for (const sequel of sequelSeeds(monitor))
     for (const draft of new Set(scenarios)) {
       if (steps > SEQUEL_STEPS) return null;
       const play = { sequel };

@@ -3,7 +3,7 @@
 import { placeWords } from "../../lib/data/file.js";
 import { decodeText, withUnixLines } from "../../lib/encoding.js";
 import { asLibrary } from "../runtime/library.js";
-import { MARK, rulesOf, textOf } from "./format.js";
+import { MARK, monitorOf, textOf } from "./format.js";
 import { RETIRED, generate } from "./generators/index.js";
 import { clusterOf, freshPlan } from "./search/plan.js";
 import { Random } from "./search/random.js";
@@ -101,7 +101,7 @@ function huntChecks(file) {
     deep: true,
     extra: true,
   };
-  return [/** @type {Check} */ ({ ...check, expect: { rules: rulesOf(file) } })];
+  return [/** @type {Check} */ ({ ...check, expect: { monitor: monitorOf(file) } })];
 }
 
 /** Adds the scenario of a generator or a search, and what a hunt expects. @param {Check} check @param {ExerciseFile} file @returns {Check} */
@@ -110,7 +110,7 @@ function completed(check, file) {
   const { generate: name = "", seeds = 1, ...rest } = check;
   if (Object.hasOwn(RETIRED, name))
     return completed(
-      { ...rest, search: RETIRED[name], runs: seeds, expect: { rules: check.expect.rules } },
+      { ...rest, search: RETIRED[name], runs: seeds, expect: { monitor: check.expect.monitor } },
       file,
     );
   if (check.generate) return { ...check, scenario: generate(check.generate, 1) };

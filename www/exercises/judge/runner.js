@@ -15,7 +15,7 @@ import { playScript } from "./search/waits.js";
  * How to play a scenario live. Without a plan, it is a script that waits for conditions.
  * `sequel` is the seed of a sequel that takes over at a broken rule. With `heals`, a wait in vain counts only after the faults.
  * `waived` is that of the check.
- * @typedef {{ rules?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number, heals?: boolean, waived?: string[] }} Play
+ * @typedef {{ monitor?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number, heals?: boolean, waived?: string[] }} Play
  */
 /** What a run has reached of the learner's code, and the lines that could run. @typedef {{ branches: number[], lines: number[], runnable: number[] }} Covered */
 /**
@@ -68,9 +68,9 @@ export const coveredBy = (program) => ({ ...program.covered(), runnable: program
 function playLive(
   program,
   scenario,
-  { rules, search, hunt, plan, heals, waived = [], sequel = plan?.sequel },
+  { monitor, search, hunt, plan, heals, waived = [], sequel = plan?.sequel },
 ) {
-  const live = new LiveRun(program, scenario, rules);
+  const live = new LiveRun(program, scenario, monitor);
   live.seeksStall = Boolean(heals);
   live.waived = waived;
   try {
@@ -78,7 +78,10 @@ function playLive(
     const ends = [];
     const play = () =>
       plan ? playPlan(live, strategyOf(String(search), hunt), plan, ends) : playScript(live, scenario);
-    const trouble = troubleOf(live, sequel ? () => playWithSequel(live, play, String(rules), sequel) : play);
+    const trouble = troubleOf(
+      live,
+      sequel ? () => playWithSequel(live, play, String(monitor), sequel) : play,
+    );
     if (heals && live.symptom?.kind === "progress") troubleOf(live, () => live.heal());
     const { report, scenario: plain } = live.end();
     const { symptom, reached, figures } = live;

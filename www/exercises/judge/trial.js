@@ -94,7 +94,7 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
 function judgeOutcome(run, draft, attempt, plan) {
   const { exercise, check, language } = attempt;
   const heals = check.judges === "progress";
-  const hasSequel = !heals && plan.seed % 3 > 0 && sequelSeeds(check.expect.rules).length > 0;
+  const hasSequel = !heals && plan.seed % 3 > 0 && sequelSeeds(check.expect.monitor).length > 0;
   const play = {
     search: check.search,
     hunt: exercise.hunt,
@@ -180,7 +180,7 @@ export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, pla
   /** @type {Report} */
   let report;
   try {
-    report = run(draft, play || hasWaits(draft) ? { ...play, rules: expect.rules } : undefined);
+    report = run(draft, play || hasWaits(draft) ? { ...play, monitor: expect.monitor } : undefined);
   } catch (error) {
     return { scenario: withoutWaits(draft), failure: failureOfError(error), reached: [] };
   }
@@ -188,7 +188,7 @@ export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, pla
   const scenario = played?.scenario ?? draft;
   const results = reference && run({ ...scenario, options: reference }).history.map(({ result }) => result);
   const { watcher, broken, reached } = audit(expect, scenario, report);
-  const isAlways = expect.rules !== undefined || play !== undefined;
+  const isAlways = expect.monitor !== undefined || play !== undefined;
   const judged = { ...expect, ...(results && { results }), linearizable: expect.linearizable || isAlways };
   const symptom = symptomOf(judged, report, scenario, watcher);
   const found = { report, scenario, symptom, reached: [...(played?.reached ?? []), ...reached] };

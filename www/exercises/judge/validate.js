@@ -2,7 +2,7 @@
 
 import { DataFile } from "../../lib/data/file.js";
 import { Mistake, anything, fields, flag, listOf, object, oneOf } from "../../lib/data/shapes.js";
-import { amount, positive, positiveWhole, requireUnique, releasedAs, shape } from "../../lib/data/shapes.js";
+import { amount, positive, positiveWhole, requireUnique, formerly, shape } from "../../lib/data/shapes.js";
 import { CLASSES } from "../runtime/classes.js";
 import { GENERATORS, RETIRED } from "./generators/index.js";
 import { MONITORS } from "./rules/index.js";
@@ -21,7 +21,7 @@ const expect = fields(
   {},
   {
     ...{ results: list, same: listOf(list), figures: oneOf("locks") },
-    monitor: releasedAs("rules", oneOf(...Object.keys(MONITORS))),
+    monitor: formerly("rules", oneOf(...Object.keys(MONITORS))),
     ...{ extra_fields: flag, responds: flag, linearizable: flag, answered: flag, prefixes: flag },
     ...{ busy: positiveWhole, longest: positiveWhole, messages: positiveWhole },
   },
@@ -150,8 +150,8 @@ function check(value, path) {
   fields({ name: text, demands: text, expect, ...run }, optional)(value, path);
   if (value.search && !value.steps && !value.runs)
     throw new Mistake(path, "A search needs “steps” or “runs”.");
-  const { responds, rules, results, same } = value.expect;
-  if (responds && !rules) throw new Mistake([...path, "expect", "responds"], "This field needs “monitor”.");
+  const { responds, monitor, results, same } = value.expect;
+  if (responds && !monitor) throw new Mistake([...path, "expect", "responds"], "This field needs “monitor”.");
   if (!value.generate && !value.search) checkRequests(value, path);
   else if (results || same)
     throw new Mistake(

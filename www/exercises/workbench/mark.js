@@ -78,6 +78,12 @@ export function markOf({ checks }, code, verdicts) {
   };
 }
 
+/** Marks up to 0.1.8 have hashed the field `monitor` as `rules`, and in the last place. @param {Check} check */
+function asHashedEarlier(check) {
+  const { monitor, ...rest } = check.expect;
+  return { ...check, expect: { ...rest, rules: monitor } };
+}
+
 /**
  * The verdicts that a mark stands for. Returns an empty list if the code or the checks have changed since.
  * @param {Mark | undefined} mark
@@ -86,7 +92,9 @@ export function markOf({ checks }, code, verdicts) {
  * @returns {Verdict[]}
  */
 export function verdictsOf(mark, { checks }, code) {
-  if (!mark || !isMarkOf(mark, code) || mark.checks !== hashOf(JSON.stringify(checks))) return [];
+  if (!mark || !isMarkOf(mark, code)) return [];
+  if (![checks, checks.map(asHashedEarlier)].some((each) => mark.checks === hashOf(JSON.stringify(each))))
+    return [];
   const { lines, runnable } = mark;
   return mark.passed.map(({ name, figures, ...counts }) => ({
     name,

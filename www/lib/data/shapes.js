@@ -4,7 +4,7 @@ import { isRecord } from "../unchecked.js";
 
 /** The fields and list indexes that lead to a value. @typedef {(string | number)[]} Path */
 /** @typedef {(value: any, path: Path) => void} Shape */
-/** @typedef {Shape & { released?: string }} Field */
+/** @typedef {Shape & { former?: string }} Field */
 
 /** A mistake in a value. `DataFile.explain` adds the file, the line and the column. */
 export class Mistake extends Error {
@@ -66,25 +66,24 @@ export const mapOf = (item) => (value, path) => {
 };
 
 /**
- * An optional field that had another name in a release. Authors may write either name. After the check the field has
- * its released name, because `window.synod` exposes that.
- * @param {string} released
+ * An optional field that had another name in a release. Authors may write either name. After the check the field has today's name.
+ * @param {string} former
  * @param {Shape} item
  * @returns {Field}
  */
-export const releasedAs = (released, item) =>
-  Object.assign(/** @type {Shape} */ ((value, path) => item(value, path)), { released });
+export const formerly = (former, item) =>
+  Object.assign(/** @type {Shape} */ ((value, path) => item(value, path)), { former });
 
-/** The names that authors wrote for the renamed fields of an object, by released name. @type {WeakMap<object, Map<string | number, string>>} */
+/** The former names that an author wrote in an object, by today's name. @type {WeakMap<object, Map<string | number, string>>} */
 const written = new WeakMap();
 
-/** @param {Record<string, unknown>} value @param {string} name @param {string} released @param {Path} path */
-function rename(value, name, released, path) {
-  if (Object.hasOwn(value, released))
-    throw new Mistake([...path, released], `This is another name for “${name}”. Keep only one of the two.`);
-  value[released] = value[name];
-  delete value[name];
-  written.set(value, new Map(written.get(value)).set(released, name));
+/** @param {Record<string, unknown>} value @param {string} former @param {string} name @param {Path} path */
+function rename(value, former, name, path) {
+  if (Object.hasOwn(value, name))
+    throw new Mistake([...path, former], `This is another name for “${name}”. Keep only one of the two.`);
+  value[name] = value[former];
+  delete value[former];
+  written.set(value, new Map(written.get(value)).set(name, former));
 }
 
 /** Returns a path into a checked value with the names that its author wrote. @param {any} value @param {Path} path @returns {Path} */
@@ -96,19 +95,17 @@ export const fields =
   (required, optional = {}) =>
   (value, path) => {
     object(value, path);
-    /** @type {Record<string, Field>} */
+    /** @type {Record<string, Shape>} */
     const known = { ...required, ...optional };
+    for (const [name, { former }] of Object.entries(optional))
+      if (former && Object.hasOwn(value, former)) rename(value, former, name, path);
     for (const [name, each] of Object.entries(value)) {
-      const field = Object.hasOwn(known, name)
-        ? known[name]
-        : Object.values(known).find(({ released }) => released === name);
-      if (!field)
+      if (!Object.hasOwn(known, name))
         throw new Mistake(
           [...path, name],
           `This field is unknown. There are: ${quoted(Object.keys(known))}.`,
         );
-      field(each, [...path, name]);
-      if (field.released && field.released !== name) rename(value, name, field.released, path);
+      known[name](each, [...path, name]);
     }
     const missing = Object.keys(required).find((name) => !Object.hasOwn(value, name));
     if (missing) throw new Mistake(path, `The field “${missing}” is missing.`);

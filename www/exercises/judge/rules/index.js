@@ -47,12 +47,12 @@ export const MONITORS = {
 /** A broken rule, and the step that has shown it. @typedef {{ broken: BrokenRule, last: Step }} Breach */
 
 /**
- * @param {string | undefined} rules the name of a monitor
+ * @param {string | undefined} monitor the name of a monitor
  * @param {Partial<import("./monitor.js").Setup> & { nodes: number }} setup
  * @returns {import("./monitor.js").Watcher}
  */
-export function watcherOf(rules, setup) {
-  const made = rules ? MONITORS[rules]({ responds: false, reach: () => {}, ...setup }) : () => {};
+export function watcherOf(monitor, setup) {
+  const made = monitor ? MONITORS[monitor]({ responds: false, reach: () => {}, ...setup }) : () => {};
   return typeof made === "function" ? { take: made } : made;
 }
 
@@ -62,19 +62,19 @@ export function watcherOf(rules, setup) {
  * @param {CodeScenario} scenario
  * @param {import("../runner.js").Report} report
  */
-export function audit({ rules, responds = false }, scenario, { states, end_ms, violations, played }) {
+export function audit({ monitor, responds = false }, scenario, { states, end_ms, violations, played }) {
   /** @type {import("../search/live-run.js").Reached[]} */
   const reached = [];
   /** @type {Step | undefined} */
   let last;
-  const watcher = watcherOf(rules, {
+  const watcher = watcherOf(monitor, {
     nodes: Number(scenario.nodes),
     responds,
     reach: (name, detail = "") => void reached.push([name, String(detail), last?.place ?? 0]),
   });
   /** @type {BrokenRule | null} */
   let broken = null;
-  for (const step of rules ? stepsOf(states, scenario) : []) {
+  for (const step of monitor ? stepsOf(states, scenario) : []) {
     last = step;
     broken = judgeStep(() => watcher.take(step), step);
     if (broken) break;

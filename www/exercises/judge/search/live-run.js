@@ -73,7 +73,7 @@ export class LiveRun {
   #endsAtBreach = false;
   #program;
   #scenario;
-  #rules;
+  #monitor;
   #simulation;
   #flights;
   #reader;
@@ -81,12 +81,12 @@ export class LiveRun {
   /**
    * @param {import("../../runtime/program.js").Program} program the one that the simulator uses
    * @param {CodeScenario} scenario its script is ignored
-   * @param {string} [rules] the name of a monitor
+   * @param {string} [monitor] the name of a monitor
    */
-  constructor(program, scenario, rules) {
+  constructor(program, scenario, monitor) {
     this.#program = program;
     this.#scenario = { ...scenario, script: [] };
-    this.#rules = rules;
+    this.#monitor = monitor;
     this.#simulation = new Simulation(this.#scenario);
     this.#flights = new Flights(this.#simulation);
     this.#reader = new StepReader(this.#scenario);
@@ -115,7 +115,7 @@ export class LiveRun {
 
   /** The check's monitor, which has seen all steps so far. Another copy of it judges the run afterwards. @returns {Json} */
   get monitor() {
-    const watcher = (this.#watcher ??= watcherOf(this.#rules, { nodes: this.nodes }));
+    const watcher = (this.#watcher ??= watcherOf(this.#monitor, { nodes: this.nodes }));
     while (this.#watched < this.steps.length) {
       const step = this.steps[this.#watched++];
       try {

@@ -81,7 +81,7 @@ export function* search({ exercise, check }, seed, tally, { shrinks = true, onPr
   if (shrinks) {
     const share = check.judges ? 0 : EXTRA_SHARE * (check.steps ?? tally.work);
     const onRun = () => report("shrinking");
-    const sequels = sequelSeeds(check.expect.rules);
+    const sequels = sequelSeeds(check.expect.monitor);
     find = yield* withSequel(find, sequels, new Allowance(SEQUEL_STEPS, Infinity, onRun));
     find = yield* withHarm(corpus, find, new Allowance(Math.max(share, HARM_STEPS_MIN), Infinity, onRun));
     const allowance = new Allowance(Math.max(share, SHRINK_STEPS_MIN), SHRINK_RUNS_MAX, onRun);

@@ -26,24 +26,24 @@ const SEQUELS = {
 const TRIES = 6;
 export const SEQUEL_STEPS = 2500;
 
-/** The seeds of the sequels to try. @param {string} [rules] the name of a monitor */
-export const sequelSeeds = (rules = "") =>
-  rules in SEQUELS ? Array.from({ length: TRIES }, (_, at) => at + 1) : [];
+/** The seeds of the sequels to try. @param {string} [monitor] the name of a monitor */
+export const sequelSeeds = (monitor = "") =>
+  monitor in SEQUELS ? Array.from({ length: TRIES }, (_, at) => at + 1) : [];
 
 /**
  * Plays a run up to its broken rule, and then a sequel.
  * @param {LiveRun} run
  * @param {() => void} play
- * @param {string} rules
+ * @param {string} monitor
  * @param {number} seed
  */
-export function playWithSequel(run, play, rules, seed) {
+export function playWithSequel(run, play, monitor, seed) {
   const breach = run.untilBreach(play);
   if (!breach) return;
   run.random = new Random(seed);
   let harm;
   try {
-    harm = SEQUELS[rules](run, breach.node);
+    harm = SEQUELS[monitor](run, breach.node);
   } catch (error) {
     if (!(error instanceof RunEnded)) throw error;
   }

@@ -18,7 +18,7 @@ import {
   oneOrMore,
   requireKnown,
   requireUnique,
-  releasedAs,
+  formerly,
   shape,
   slug,
   text,
@@ -46,7 +46,7 @@ const goal = oneOrMore(
 
 const stop = fields({ say: text }, { when: whenShape, mark: markShape, picture: text });
 const stops = listOf(stop, 1);
-const FIGURE = { picture: text, pseudocode: releasedAs("rules", listOf(slug)) };
+const FIGURE = { picture: text, pseudocode: formerly("rules", listOf(slug)) };
 
 const node = shape(
   "a node's number, “leader”, “follower” or “crashed”",
@@ -150,7 +150,7 @@ const chapterFields = fields(
     ...{ paper: text, thumbnail: slug, summary: listOf(slug), earlier: mapOf(listOf(anything)) },
     focus: object,
     terms: listOf(fields({ term: text, step: slug, means: text })),
-    pseudocode: releasedAs("rules", listOf(block)),
+    pseudocode: formerly("rules", listOf(block)),
     next: listOf(fields({ label: text, text, href })),
   },
 );
@@ -159,7 +159,7 @@ const chapterFields = fields(
 export function chapterShape(chapter, path) {
   chapterFields(chapter, path);
   requireUnique(chapter.steps, "name", ["steps"]);
-  requireUnique(chapter.rules ?? [], "name", ["rules"]);
+  requireUnique(chapter.pseudocode ?? [], "name", ["pseudocode"]);
   checkRuns(chapter);
   checkStepNames(chapter);
   checkRuleNames(chapter);
@@ -199,7 +199,7 @@ function checkRuns(chapter) {
 }
 
 /** @param {Article} chapter */
-function checkStepNames({ steps, thumbnail, earlier = {}, terms = [], rules = [] }) {
+function checkStepNames({ steps, thumbnail, earlier = {}, terms = [], pseudocode = [] }) {
   const names = steps.map(({ name }) => name);
   const check = (/** @type {unknown} */ name, /** @type {(string | number)[]} */ ...path) =>
     name == null || requireKnown(name, names, "step", path);
@@ -210,19 +210,19 @@ function checkStepNames({ steps, thumbnail, earlier = {}, terms = [], rules = []
   for (const [old, list] of Object.entries(earlier))
     list.forEach((name, k) => check(name, "earlier", old, k));
   terms.forEach((term, k) => check(term.step, "terms", k, "step"));
-  for (const [k, { lines }] of rules.entries())
+  for (const [k, { lines }] of pseudocode.entries())
     for (const [n, { from, until }] of lines.entries()) {
-      check(from, "rules", k, "lines", n, "from");
-      check(until, "rules", k, "lines", n, "until");
+      check(from, "pseudocode", k, "lines", n, "from");
+      check(until, "pseudocode", k, "lines", n, "until");
     }
 }
 
 /** @param {Article} chapter */
 function checkRuleNames(chapter) {
-  const names = (chapter.rules ?? []).map(({ name }) => name);
+  const names = (chapter.pseudocode ?? []).map(({ name }) => name);
   chapter.summary?.forEach((name, k) => requireKnown(name, names, "block of pseudocode", ["summary", k]));
   for (const { figure, path } of figuresOf(chapter))
-    figure.rules?.forEach((name, k) =>
-      requireKnown(name, names, "block of pseudocode", [...path, "rules", k]),
+    figure.pseudocode?.forEach((name, k) =>
+      requireKnown(name, names, "block of pseudocode", [...path, "pseudocode", k]),
     );
 }

@@ -68,11 +68,11 @@ export function figuresOf({ steps }) {
  * @param {string[] | undefined} names
  * @param {Step} step
  */
-export function rulesAt({ rules = [], steps }, names = [], step) {
+export function rulesAt({ pseudocode = [], steps }, names = [], step) {
   const hasPassed = (/** @type {string} */ name) =>
     steps.findIndex((each) => each.name === name) <= steps.indexOf(step);
   return names
-    .flatMap((name) => rules.filter((rule) => rule.name === name))
+    .flatMap((name) => pseudocode.filter((rule) => rule.name === name))
     .map((rule) => ({
       ...rule,
       lines: rule.lines.filter(

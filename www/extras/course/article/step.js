@@ -73,12 +73,12 @@ export class StepView {
 
   /** @param {import("./types").FigureData} figure */
   rulesOf(figure) {
-    return rulesAt(this.context.source.chapter, figure.rules, this.step);
+    return rulesAt(this.context.source.chapter, figure.pseudocode, this.step);
   }
 
   /** Keeps room for a figure that has not started. @param {import("./types").FigureData} figure */
   reserve(figure) {
-    this.box.classList.toggle("has-rules", Boolean(figure.rules?.length));
+    this.box.classList.toggle("has-rules", Boolean(figure.pseudocode?.length));
   }
 
   /** @param {string} kind a word for what the reader does @param {string} task */

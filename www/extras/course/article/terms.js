@@ -48,9 +48,9 @@ export function checkTerms(chapter) {
     const rules = figuresOf(chapter)
       .filter((each) => each.step === step)
       .flatMap(({ figure, path }) =>
-        rulesAt(chapter, figure.rules, step)
+        rulesAt(chapter, figure.pseudocode, step)
           .flatMap(({ title, lines }) => [title, ...lines.map(({ code }) => code)])
-          .map((text) => ({ text, path: [...path, "rules"] })),
+          .map((text) => ({ text, path: [...path, "pseudocode"] })),
       );
     const texts = [...textsIn(step, ["steps", index]), ...rules];
     for (const { term, step: home } of laterTerms(chapter, index)) {

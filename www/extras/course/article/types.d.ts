@@ -18,7 +18,7 @@ export interface Stop {
 export interface FigureData {
   run: string;
   picture?: string;
-  rules?: string[];
+  pseudocode?: string[];
 }
 
 export interface Watch extends FigureData {
@@ -171,7 +171,7 @@ export interface Article {
   /** Keeps the links to a removed chapter working: for each of its numbered steps, a step of this chapter, or null for none. */
   earlier?: Record<string, (string | null)[]>;
   terms?: { term: string; step: string; means: string }[];
-  rules?: Rule[];
+  pseudocode?: Rule[];
   summary?: string[];
   runs: Record<string, Scenario & { like?: string }>;
   steps: Step[];

@@ -61,16 +61,19 @@ export function verifyChapter(source, inspect = () => {}) {
         verifyTour(playback, path, look);
       }
       const events = playback.player.simulation.trace(start, playback.player.position);
-      for (const line of rulesAt(chapter, figure.rules, step).flatMap(({ lines }) => lines))
+      for (const line of rulesAt(chapter, figure.pseudocode, step).flatMap(({ lines }) => lines))
         if (usersOf(line, events, playback.player).length > 0) lit.add(line);
     } finally {
       playback.close();
     }
   }
-  chapter.rules?.forEach(({ lines }, k) => {
+  chapter.pseudocode?.forEach(({ lines }, k) => {
     const dark = lines.findIndex((line) => line.when && !lit.has(line));
     if (dark >= 0)
-      throw new Mistake(["rules", k, "lines", dark, "when"], "No figure that shows this line lights it.");
+      throw new Mistake(
+        ["pseudocode", k, "lines", dark, "when"],
+        "No figure that shows this line lights it.",
+      );
   });
   return warnings;
 }
