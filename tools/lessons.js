@@ -2,9 +2,13 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { exerciseFile } from "../www/exercises/grader/exercises.js";
-import { Mistake, anything, listOf, object, text } from "../www/lib/data/shapes.js";
-import { readStepsFile } from "../www/run/story/format.js";
+import { Mistake, anything, fields, listOf, object, positiveWhole, text } from "../www/lib/data/shapes.js";
+import { fileName } from "../www/lib/format.js";
+import { isRecord } from "../www/lib/unchecked.js";
+import { GALLERY, STEP, WORDS, stepId, stepsFile, teachingOf } from "../www/run/story/format.js";
 import { dataFileAt, readData } from "../www/system/data-file.js";
+
+/** @import { StepsFile, Teaching } from "../www/run/story/format.js" */
 
 const CONTENT = "www/content";
 /** Ready scenarios whose nodes have code of their own, in a folder among the exercises. */
@@ -47,8 +51,55 @@ export function readLessons(protocol, warn) {
   const points = existsSync(pointsPath(protocol)) ? readData(pointsPath(protocol), object) : {};
   return names.map((name) => {
     const steps = stepsPath(protocol, name);
-    const teaching = existsSync(steps) ? readStepsFile(dataFileAt(steps), warn) : { answer: "", rules: [] };
+    const teaching = existsSync(steps)
+      ? teachingOf(readStepsFile(dataFileAt(steps), warn))
+      : { answer: "", rules: [] };
     // The simulator checks the scenario.
-    return { name, scenario: readData(scenarioPath(protocol, name), anything), ...teaching, ...points[name] };
+    return {
+      name,
+      scenario: readData(scenarioPath(protocol, name), anything),
+      ...withPoints(teaching, points[name]),
+    };
   });
+}
+
+// The earlier layout: a file of points has the answer and the rules, and `without` has the steps of each rule.
+
+const earlierSteps = listOf(fields(WORDS, { id: stepId, ...STEP }));
+const without = listOf(fields({ steps: earlierSteps }, { picture: text }));
+const earlierFile = fields(
+  { idea: text, steps: earlierSteps },
+  { ...GALLERY, thumbnail: positiveWhole, without },
+);
+
+/**
+ * Returns a steps file in today's layout. A file in the earlier layout opens in spite of its mistakes, and its rules have only their steps.
+ * @param {import("../www/lib/data/file.js").DataFile} file
+ * @param {(mistake: Error) => void} warn
+ * @returns {StepsFile}
+ */
+function readStepsFile(file, warn) {
+  const { value } = file;
+  if (!isRecord(value) || "answer" in value || "rules" in value) return file.read(stepsFile);
+  try {
+    file.read(earlierFile);
+  } catch (error) {
+    warn(/** @type {Error} */ (error));
+  }
+  const listed = (/** @type {any} */ list) => (Array.isArray(list) ? list : []);
+  // Links name a step without an id by its name.
+  const withId = (/** @type {any} */ step) => ({ id: fileName(String(step?.name)), ...step });
+  const withIds = (/** @type {any} */ part) => ({ ...part, steps: listed(part?.steps).map(withId) });
+  const { without, thumbnail, ...guide } = withIds(value);
+  const shown = guide.steps[thumbnail - 1];
+  return { ...guide, ...(shown && { thumbnail: shown.id }), answer: "", rules: listed(without).map(withIds) };
+}
+
+/** The steps of a rule stay those of the steps file. @param {Teaching} teaching @param {Partial<Teaching>} [points] @returns {Teaching} */
+function withPoints(teaching, points) {
+  const rules = (points?.rules ?? teaching.rules.filter(({ rule }) => rule)).map((rule, k) => {
+    const { steps = [], picture } = teaching.rules[k] ?? {};
+    return { ...rule, steps, ...(picture && { picture }) };
+  });
+  return { ...teaching, ...points, rules };
 }

@@ -66,12 +66,12 @@ function lessonEntry(protocol, { name, scenario, answer, keywords = [], guide })
 }
 
 /** @param {string} protocol @param {Lesson} lesson @param {number} k the index of the rule @returns {Entry} */
-function variantEntry(protocol, { name, scenario, rules, guide }, k) {
-  const { rule, missing, then } = rules[k];
+function variantEntry(protocol, { name, scenario, rules }, k) {
+  const { rule, missing, then, steps } = rules[k];
   return {
     ...{ protocol, fields: { lesson: name, rule: String(k + 1) }, title: scenario.title ?? name },
     change: `${missing ? "With" : "Without"} the rule: ${rule}`,
-    ...{ answer: then, keywords: "", text: stepsText(guide?.without?.[k]?.steps) },
+    ...{ answer: then, keywords: "", text: stepsText(steps) },
   };
 }
 

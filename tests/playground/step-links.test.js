@@ -17,7 +17,7 @@ test("each released name of a step is the id of that step", () => {
   for (const [link, released] of Object.entries(names.steps)) {
     const { page, lesson: name, rule } = parseRoute(link);
     const lesson = (lessons[page] ??= lessonsOf(page)).find((each) => each.name === name);
-    const variant = lesson && (rule ? lesson.guide.without[ruleIndex(lesson, rule)] : lesson.guide);
+    const variant = lesson && (rule ? lesson.rules[ruleIndex(lesson, rule)] : lesson.guide);
     const steps = reworded(variant?.steps ?? []);
     const ids = released.split(" ");
     assert.deepEqual(

@@ -77,16 +77,9 @@ function staticFiles(warn) {
   // The lists of scenarios warn of the same mistakes.
   files.set("lessons/search.json", () => JSON.stringify(searchIndex(() => {})));
   for (const protocol of protocolsWithLessons()) {
-    /** @type {Lesson[] | undefined} */
-    let lessons;
-    const read = () => (lessons ??= readLessons(protocol, warn));
-    // One request fetches all ready scenarios of a protocol, and another their answers and rules.
-    files.set(`lessons/${protocol}/all.json`, () =>
-      JSON.stringify(read().map(({ name, scenario, guide }) => ({ name, scenario, guide }))),
-    );
-    const points = () =>
-      JSON.stringify(Object.fromEntries(read().map(({ name, answer, rules }) => [name, { answer, rules }])));
-    files.set(`points/${protocol}.json`, points);
+    // One request fetches all ready scenarios of a protocol. Only the index of the search needs their keywords.
+    const all = () => readLessons(protocol, warn).map((lesson) => ({ ...lesson, keywords: undefined }));
+    files.set(`lessons/${protocol}/all.json`, () => JSON.stringify(all()));
   }
   return files;
 }

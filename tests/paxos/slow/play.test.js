@@ -158,7 +158,7 @@ test("each ballot that a step or a caption names is one of its run", async () =>
     ...figuresOf(chapter).map(({ figure }) => [figure, scenarioOf(chapter, figure.run)]),
     ...lessonsOf("paxos").flatMap(({ scenario, rules, guide }) => [
       [[guide.steps, scenario.about, scenario.watch], scenario],
-      ...rules.map((rule, k) => [guide.without?.[k] ?? rule.steps, without(scenario, rule)]),
+      ...rules.map((rule) => [rule.steps, without(scenario, rule)]),
     ]),
   ];
   let count = 0;

@@ -19,10 +19,8 @@ const { RunPage } = await import("../../../www/features/playground/page.js");
 export async function serve(protocol) {
   await started(protocol);
   await startRuns(protocol);
-  if (!served.has(`points/${protocol}.json`))
-    served
-      .set(`lessons/${protocol}/all.json`, JSON.stringify(lessonsOf(protocol)))
-      .set(`points/${protocol}.json`, "{}");
+  const path = `lessons/${protocol}/all.json`;
+  if (!served.has(path)) served.set(path, JSON.stringify(lessonsOf(protocol)));
 }
 
 export class Tab {

@@ -41,7 +41,7 @@ for (const protocol of PROTOCOLS.filter((name) => name !== "custom"))
         const name = `${lesson.name}, rule ${k + 1}`;
         const pair = await pairOf(bothWays(lesson.scenario, rule), [lesson]);
         const variant = pair.directors[rule.missing ? 0 : 1];
-        assert.equal(variant.steps.length, lesson.guide.without[k].steps.length, name);
+        assert.equal(variant.steps.length, lesson.rules[k].steps.length, name);
         pair.restart();
         const forward = walk(pair, 1);
         assert.equal(variant.guide.story().watch, rule.then, name);

@@ -96,7 +96,9 @@ function selectorsIn(value) {
 }
 
 test("no selector of a step or a chapter depends on the simulator's wording", () => {
-  const guides = PROTOCOLS.flatMap((protocol) => lessonsOf(protocol).map(({ guide }) => guide));
+  const guides = PROTOCOLS.flatMap((protocol) =>
+    lessonsOf(protocol).map(({ guide, rules }) => [guide, rules.map(({ steps }) => steps)]),
+  );
   const chapters = chapterFile("index").value.map((name) => ({ ...chapterFile(name).value, runs: null }));
   const selectors = selectorsIn([guides, chapters]);
   assert.ok(selectors.length > 1000);

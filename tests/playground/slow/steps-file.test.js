@@ -40,8 +40,8 @@ const lessonIn = (files, warn = assert.fail) => inFolder(files, () => readLesson
 
 test("each rule has its own steps, and the thumbnail names a step", () => {
   const { answer, rules, guide } = lessonIn({ [STEPS]: { ...file, thumbnail: "end" } });
-  assert.deepEqual([answer, rules], [file.answer, [rule]]);
-  assert.deepEqual(guide, { idea: "Idea", thumbnail: 2, steps: [start, end], without: [{ steps: [end] }] });
+  assert.deepEqual([answer, rules], [file.answer, file.rules]);
+  assert.deepEqual(guide, { idea: "Idea", thumbnail: "end", steps: [start, end] });
 });
 
 test("a mistake has its file, line, column and path", () => {
@@ -68,13 +68,21 @@ test("a file in UTF-16 gives the same lesson", () => {
 test("the earlier layout opens, and a mistake in it is only a warning", () => {
   const guide = { idea: "Idea", thumbnail: 1, steps: [words], without: [{ steps: [words] }] };
   const points = { "www/content/points/raft.json": { mine: { answer: "Mine.", rules: [rule] } } };
-  const lesson = { name: "mine", scenario, answer: "Mine.", rules: [rule], guide };
+  const steps = [{ id: "start", ...words }];
+  const today = { idea: "Idea", thumbnail: "start", steps };
+  const lesson = { name: "mine", scenario, answer: "Mine.", rules: [{ ...rule, steps }], guide: today };
   assert.deepEqual(lessonIn({ ...points, [STEPS]: guide }), lesson);
   const warnings = [];
   const odd = { note: "To do", ...guide };
-  assert.deepEqual(lessonIn({ ...points, [STEPS]: odd }, (it) => warnings.push(it)).guide, odd);
+  assert.deepEqual(lessonIn({ ...points, [STEPS]: odd }, (it) => warnings.push(it)).guide, {
+    note: "To do",
+    ...today,
+  });
   assert.match(warnings.join(), /mine\.json, line 2, column 3, at note: This field is unknown/);
-  assert.equal(lessonIn({ ...points, [STEPS]: file }).answer, "Mine.");
+  const { answer, rules } = lessonIn({ ...points, [STEPS]: file });
+  assert.deepEqual([answer, rules], ["Mine.", file.rules]);
+  assert.deepEqual(lessonIn(points).rules, [{ ...rule, steps: [] }]);
+  assert.deepEqual(lessonIn({ [STEPS]: guide }).rules, []);
   assert.deepEqual(lessonIn({}), { name: "mine", scenario, answer: "", rules: [] });
 });
 

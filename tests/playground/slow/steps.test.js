@@ -74,7 +74,7 @@ async function variantFaults(lesson, rule) {
 
 /** Finds the first step that cannot be placed. If none is to blame, the simulator has refused the run. */
 async function startFault(lesson, rule, { message }) {
-  const { steps } = rule < 0 ? lesson.guide : lesson.guide.without[rule];
+  const { steps } = rule < 0 ? lesson.guide : lesson.rules[rule];
   const starts = (count) =>
     guided({ scenario: scenarioOf(lesson, rule), rules: [], guide: { steps: steps.slice(0, count) } }).then(
       () => true,

@@ -156,7 +156,11 @@ const changed = (path) => ({ body: `${host.read(path)}\n` });
 
 for (const [file, reply, words] of /** @type {[string, (path: string) => Reply, RegExp][]} */ ([
   ["style.css", changed, /could not be stored.*changed or outdated copy of style\.css/],
-  ["points/kv.json", changed, /Only a part of Synod.*changed or outdated copy of points\/kv\.json/],
+  [
+    "lessons/kv/all.json",
+    changed,
+    /Only a part of Synod.*changed or outdated copy of lessons\/kv\/all\.json/,
+  ],
   ["sandbox.html", () => ({ status: 403 }), /could not be stored.*did not send sandbox\.html \(status 403\)/],
   ["sw.js", () => ({ status: 404 }), /could not be stored.*did not start sw\.js/],
 ]))

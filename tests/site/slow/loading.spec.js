@@ -92,7 +92,7 @@ test("the start page fetches only Raft's core, and at most 345 KB gzipped beside
 });
 
 test("one's own cluster needs no ready scenario, and its gallery fetches them", async ({ page }) => {
-  await page.route("**/points/raft.json", (route) => route.abort(), { times: 1 });
+  await page.route("**/lessons/raft/all.json", (route) => route.abort(), { times: 1 });
   await openOwn(page, "raft");
   await page.locator("#scenarios").click();
   await expect(page.locator("#gallery").getByRole("alert")).toContainText("could not be loaded");
@@ -114,7 +114,7 @@ test("a view is fetched with its protocol, and the page says so if that fails", 
 });
 
 test("scenarios that could not be fetched come at the next try", async ({ page }) => {
-  await page.route("**/points/paxos.json", (route) => route.abort(), { times: 1 });
+  await page.route("**/lessons/paxos/all.json", (route) => route.abort(), { times: 1 });
   await page.goto("./#/paxos");
   await expect(page.locator("#notices")).toContainText("The scenarios of Paxos could not be loaded");
   await page.goto("./#/paxos");
@@ -123,12 +123,12 @@ test("scenarios that could not be fetched come at the next try", async ({ page }
 });
 
 test("a file of the scenarios that is missing or damaged is named", async ({ page }) => {
-  await page.route("**/points/paxos.json", (route) => route.fulfill({ status: 404 }));
-  await page.route("**/points/raft.json", (route) => route.fulfill({ body: "{" }));
+  await page.route("**/lessons/paxos/all.json", (route) => route.fulfill({ status: 404 }));
+  await page.route("**/lessons/raft/all.json", (route) => route.fulfill({ body: "{" }));
   await page.goto("./#/paxos");
-  await expect(page.locator("#notices")).toContainText("The file points/paxos.json is missing.");
+  await expect(page.locator("#notices")).toContainText("The file lessons/paxos/all.json is missing.");
   await page.goto("./#/raft");
-  await expect(page.locator("#notices")).toContainText("The file points/raft.json is not valid JSON.");
+  await expect(page.locator("#notices")).toContainText("The file lessons/raft/all.json is not valid JSON.");
 });
 
 test("a scenario whose protocol arrives late does not replace the one that was chosen since", async ({

@@ -22,8 +22,8 @@ const serviceWorker = read("dist/sw.js");
 test("the released addresses stay", () => {
   const addresses = `index.html main.js style.css theme.js old-browser.js icon.svg sandbox.html python/index.json
     check-worker.js experiments-worker.js hunt-worker.js nodes-worker.js pkg/raft.js pkg/raft_bg.wasm
-    lessons/raft/index.json lessons/raft/all.json lessons/raft/prevote.json lessons/custom/all.json points/raft.json
-    points/custom.json learn/door.json learn/chapters/index.json exercises/index.json exercises/raft/solution.py
+    lessons/raft/index.json lessons/raft/all.json lessons/raft/prevote.json lessons/custom/all.json
+    learn/door.json learn/chapters/index.json exercises/index.json exercises/raft/solution.py
     counterexamples/raft/old_term_commit.json`;
   for (const address of addresses.split(/\s+/)) assert.notEqual(read(`dist/${address}`), "", address);
 });

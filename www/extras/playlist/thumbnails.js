@@ -12,7 +12,7 @@ import { newScenario, ownScenario } from "../../run/play/scenario.js";
 import { playOf } from "../../run/play/shared.js";
 import { scenarioOf } from "../../run/story/director.js";
 import { lessonsOf } from "../../run/story/lessons.js";
-import { sketch, thumbnail } from "../../run/slides/thumbnail.js";
+import { sketch, thumbnail, toKeyStep } from "../../run/slides/thumbnail.js";
 import { TITLES, hasOwnCluster } from "../../run/catalog/titles.js";
 import { loadProtocol, viewOf } from "../../run/catalog/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
@@ -115,9 +115,7 @@ function stepSubject(lesson, route) {
   if (!(Number(route.at) <= TIME_MS_MAX)) return null;
   const rule = ruleIndex(lesson, route.rule ?? (route.page === "compare" ? "1" : null));
   const go = (/** @type {Director} */ director) => {
-    director.begin(lesson, rule);
-    const key = rule < 0 ? lesson.guide?.thumbnail : undefined;
-    director.goTo((key ?? director.steps.length) - 1);
+    toKeyStep(lesson, rule)(director);
     goToPlace(director, { step: route.step, at: route.at });
   };
   return { scenario: scenarioOf(lesson, rule), play: lesson.play, go };

@@ -76,7 +76,7 @@ function sameUntil(a, b) {
  */
 function guideOf(lesson, { rule, same_ms }, scenario) {
   const original = scenarioOf(lesson, rule);
-  const variant = rule < 0 ? lesson.guide : lesson.guide?.without?.[rule];
+  const variant = rule < 0 ? lesson.guide : lesson.rules[rule];
   const all = variant?.steps ?? [];
   const isWhole = same_ms === Infinity;
   const end = isWhole

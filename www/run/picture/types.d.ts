@@ -175,11 +175,9 @@ export interface LessonGuide {
   first?: number;
   /** The name of the reworked scenario that the gallery shows instead of this one. */
   replaced_by?: string;
-  /** The number of the step that the gallery shows, counted from 1. */
-  thumbnail?: number;
+  /** The id of the step that the gallery shows. */
+  thumbnail?: string;
   /** The default is the protocol's first picture. */
   picture?: string;
   steps: Step[];
-  /** The steps of each variant, in the order of the scenario's rules. */
-  without?: { steps: Step[]; picture?: string }[];
 }

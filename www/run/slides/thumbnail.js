@@ -70,12 +70,16 @@ const frameOf = (content) =>
 
 /**
  * The move to the step that a lesson's small picture shows.
- * @param {Lesson} lesson
+ * @param {Lesson} lesson @param {number} [rule] with a rule left out, that is the last step
  */
-export const toKeyStep = (lesson) => (/** @type {Director} */ director) => {
-  director.begin(lesson);
-  director.goTo((lesson.guide?.thumbnail ?? director.steps.length) - 1);
-};
+export const toKeyStep =
+  (lesson, rule = -1) =>
+  (/** @type {Director} */ director) => {
+    director.begin(lesson, rule);
+    const { steps, thumbnail } = lesson.guide ?? {};
+    const key = rule < 0 && thumbnail ? steps?.findIndex(({ id }) => id === thumbnail) : undefined;
+    director.goTo(key ?? director.steps.length - 1);
+  };
 
 /** The protocol must be loaded. @param {Lesson} lesson */
 export function lessonThumbnail(lesson) {

@@ -109,7 +109,7 @@ export class Director {
   }
 
   get variant() {
-    return this.rule < 0 ? this.lesson?.guide : this.lesson?.guide?.without?.[this.rule];
+    return this.rule < 0 ? this.lesson?.guide : this.lesson?.rules[this.rule];
   }
 
   get recap() {

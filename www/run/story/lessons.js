@@ -34,21 +34,16 @@ async function readLessons(protocol) {
   const failure = (/** @type {string} */ why) => (/** @type {unknown} */ cause) =>
     Promise.reject(new Error(`The scenarios of ${TITLES[protocol]} could not be loaded. ${why}`, { cause }));
   const noConnection = failure(loadAdvice("try again"));
-  const read = async (/** @type {string} */ name) => {
-    const path = `${name}.json`;
-    const response = await fetch(new URL(path, document.baseURI)).catch(noConnection);
-    const fault = response.status === 404 ? "is missing" : `was refused with status ${response.status}`;
-    if (!response.ok) return failure(`The file ${path} ${fault}.`)(response);
-    const text = await response.text().catch(noConnection);
-    try {
-      return JSON.parse(text);
-    } catch (cause) {
-      return failure(`The file ${path} is not valid JSON.`)(cause);
-    }
-  };
-  /** @type {[Pick<Lesson, "name" | "scenario" | "guide">[], Record<string, Partial<Lesson>>]} */
-  const [all, points] = await Promise.all([read(`lessons/${protocol}/all`), read(`points/${protocol}`)]);
-  return all.map((lesson) => ({ answer: "", rules: [], ...points[lesson.name], ...lesson }));
+  const path = `lessons/${protocol}/all.json`;
+  const response = await fetch(new URL(path, document.baseURI)).catch(noConnection);
+  const fault = response.status === 404 ? "is missing" : `was refused with status ${response.status}`;
+  if (!response.ok) return failure(`The file ${path} ${fault}.`)(response);
+  const text = await response.text().catch(noConnection);
+  try {
+    return JSON.parse(text);
+  } catch (cause) {
+    return failure(`The file ${path} is not valid JSON.`)(cause);
+  }
 }
 
 /** If nodes have code of their own, the sandbox must run it before the page can find their steps. @param {Lesson[]} lessons */

@@ -10,6 +10,8 @@ import { isRecord } from "../../lib/unchecked.js";
  * @property {ScriptEntry[]} [also] what happens besides, for the harm to be seen
  * @property {boolean} [missing] whether the scenario itself leaves it out
  * @property {string} then what happens then, and why
+ * @property {import("../picture/types").Step[]} steps the steps of that run
+ * @property {string} [picture] the picture of that run
  */
 
 /**
