@@ -50,19 +50,25 @@ test("a cluster of 4fefe6d5 opens at its moment, with its two waiting requests",
   assert.deepEqual(player.snapshot().queued, JSON.parse(items[`synod-own-${protocol}`]).queued);
 });
 
-for (const release of ["a49579a7", "8caf3ed1"])
+for (const release of ["a49579a7", "8caf3ed1", "88185d29"])
   for (const { protocol, now_ms, nodes, script } of [readJson(release, "expected.json").own].flat())
     test(`a ${protocol} cluster of ${release} keeps its size, seed, moment and actions`, async () => {
-      const { localStorage: items } = readJson(release, "storage.json");
+      const storage = readJson(release, "storage.json");
+      const { localStorage: items } = storage.own ?? storage;
       const { now, scenario } = (await openCluster(protocol, items)).player;
       const { seed } = JSON.parse(items[`synod-own-${protocol}`]).scenario;
       assert.deepEqual([now, scenario.nodes, scenario.seed, scenario.script], [now_ms, nodes, seed, script]);
     });
 
-for (const kind of ["new", "situation"])
-  test(`the link “${kind}” of 8caf3ed1 opens at its moment, with its actions`, async () => {
-    const { protocol, now_ms, nodes, script } = readJson("8caf3ed1", "expected.json")[kind];
-    const shared = await unpackRun(parseRoute(readJson("8caf3ed1", "links.json")[kind]).run);
+for (const [release, kind] of [
+  ["8caf3ed1", "new"],
+  ["8caf3ed1", "situation"],
+  ["88185d29", "point-kv"],
+  ["88185d29", "point-raft"],
+])
+  test(`the link “${kind}” of ${release} opens at its moment, with its actions`, async () => {
+    const { protocol, now_ms, nodes, script } = readJson(release, "expected.json")[kind];
+    const shared = await unpackRun(parseRoute(readJson(release, "links.json")[kind]).run);
     const { player } = await directorOf({ protocol });
     const { exact } = player.load(shared.scenario, { at_ms: shared.now_ms, position: shared.position });
     assert.deepEqual(

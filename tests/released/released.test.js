@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { readAddress } from "../../www/extras/position/quiz/address.js";
 import * as npmPackage from "../../www/package/node.js";
 import { loadView, viewOf } from "../../www/app/views.js";
+import { allMarks, removeMark } from "../../www/features/editor/storage/unsent.js";
 import { lessonOfLink } from "../../www/common/lesson/format.js";
 import { cellOf, situationNamed } from "../../www/common/systems/situations.js";
 import { goToPlace, ruleIndex } from "../../www/run/links/place.js";
@@ -15,7 +16,7 @@ import { setViews } from "../../www/run/catalog/views.js";
 import { guided, lessonsOf } from "../common/lessons.js";
 import { started, viewFor } from "../common/modules.js";
 import { testEngine } from "../positions/engine.js";
-import { read, readJson, withKeysOf } from "./samples.js";
+import { read, readJson, useStorage, withKeysOf } from "./samples.js";
 
 setViews({ loadView, viewOf });
 
@@ -40,6 +41,20 @@ for (const release of ["cb12141", "27b35a5c"])
       }
     }
   });
+
+test("the flag for unsent changes of d60f3611 becomes one mark", () => {
+  const { localStorage: items } = readJson("d60f3611", "storage.json");
+  useStorage(items);
+  const marks = allMarks();
+  const { doc } = readJson("d60f3611", "expected.json").storage;
+  assert.deepEqual(
+    marks.map(({ doc, kind }) => [doc, kind]),
+    [[doc, "waiting"]],
+  );
+  assert.deepEqual(allMarks(), marks);
+  removeMark(marks[0]);
+  assert.deepEqual(allMarks(), []);
+});
 
 test("links open the run that they were made of", async () => {
   const links = readJson("cb12141", "links.json");

@@ -11,7 +11,13 @@ export const linkOf = (release, kind) => readJson(release, "links.json").find((l
 
 /** Gives the page's code a storage with these items. */
 export function useStorage(items) {
-  const value = { getItem: (key) => items[key] ?? null, setItem: (key, text) => (items[key] = text) };
+  const methods = {
+    getItem: (key) => items[key] ?? null,
+    setItem: (key, text) => (items[key] = text),
+    removeItem: (key) => delete items[key],
+  };
+  // As in a browser, the items are the storage's own keys.
+  const value = Object.setPrototypeOf(items, methods);
   Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
 }
 

@@ -3,6 +3,9 @@ import { readFileSync } from "node:fs";
 
 export const RELEASES = ["cb12141", "27b35a5c"];
 
+const storeItems = (page, items) =>
+  page.evaluate((items) => Object.entries(items).forEach((item) => localStorage.setItem(...item)), items);
+
 /** Returns the address and the content of each stored text. */
 export async function storeReleased(page, release) {
   const file = readFileSync(`tests/data/released/${release}/storage.json`, "utf8");
@@ -10,16 +13,12 @@ export async function storeReleased(page, release) {
   // A page of the same origin that opens no database.
   await page.goto("./icon.svg");
   await page.evaluate(store, databases);
-  await page.evaluate(
-    (items) => Object.entries(items).forEach((item) => localStorage.setItem(...item)),
-    items,
-  );
+  await storeItems(page, items);
   return texts ? Object.entries(texts) : (expected?.texts ?? []).map(({ doc, text }) => [doc, text]);
 }
 
-/** Stores the draft of 4fefe6d5. Its file lists what the earlier files have by name. */
-export async function storeDraft(page) {
-  const { indexedDB } = JSON.parse(readFileSync("tests/data/released/4fefe6d5/draft.json", "utf8"));
+/** Like `storeReleased`, for the files from 4fefe6d5 on. They list what the earlier files have by name. */
+export async function storeListed(page, { indexedDB = [], localStorage: items = {} }) {
   const byName = (list, convert) => Object.fromEntries(list.map((item) => [item.name, convert(item)]));
   const storeOf = ({ indexes, records, ...options }) => ({
     ...options,
@@ -31,6 +30,7 @@ export async function storeDraft(page) {
     store,
     byName(indexedDB, ({ version, stores }) => ({ version, stores: byName(stores, storeOf) })),
   );
+  await storeItems(page, items);
 }
 
 /**

@@ -3,9 +3,15 @@ import { expect, test } from "@playwright/test";
 import { openIn, textOf, watchErrors } from "../editor/tabs.js";
 import { pathOf, readJson as read, restoreRelay } from "./samples.js";
 import { saved, test as withRelay, visit } from "../relay/devices.js";
-import { RELEASES, storeDraft, storeReleased } from "./storage.js";
+import { RELEASES, storeListed, storeReleased } from "./storage.js";
 
 watchErrors();
+
+const authorsOf = (page) =>
+  page.evaluate(() => {
+    const { text } = window.synod.editor;
+    return [...new Set(text.replica.attribution().map(({ replica }) => text.author(replica).name))].sort();
+  });
 
 for (const release of RELEASES)
   test(`texts that ${release} stored open whole`, async ({ page }) => {
@@ -17,7 +23,7 @@ for (const release of RELEASES)
 
 test("the draft of an offline tab of 4fefe6d5 opens with its conflict and its comment", async ({ page }) => {
   const { doc, text, conflict, commented, comment } = read("4fefe6d5", "expected.json").draft;
-  await storeDraft(page);
+  await storeListed(page, { indexedDB: read("4fefe6d5", "draft.json").indexedDB });
   await openIn(page, doc);
   await page.locator(".in-conflict", { hasText: "Staff" }).click();
   await page.getByRole("button", { name: "Change to" }).click();
@@ -26,6 +32,32 @@ test("the draft of an offline tab of 4fefe6d5 opens with its conflict and its co
   const marked = async (kind) => (await page.locator(`.cm-content ${kind}`).allTextContents()).join("");
   await expect.poll(() => marked(".in-conflict")).toBe(conflict);
   await expect.poll(() => marked(".commented")).toBe(commented);
+});
+
+test("a browser of 88185d29 keeps the words of a closed offline tab, its comment and its authors", async ({
+  page,
+}) => {
+  const { doc, stored_text, comment } = read("88185d29", "expected.json").editor;
+  await storeListed(page, read("88185d29", "storage.json").editor);
+  await openIn(page, doc);
+  await expect.poll(() => textOf(page)).toBe(stored_text);
+  await page.locator(".cm-content .commented").first().click();
+  await expect(page.locator(".comments")).toContainText(comment);
+  expect(await authorsOf(page)).toEqual(["Writer 1", "Writer 2"]);
+});
+
+test("the list of authors that 27b35a5c stored becomes a part of its texts", async ({ page }) => {
+  const { authors } = read("27b35a5c", "storage.json").databases["synod-text"].stores;
+  for (const [name] of await storeReleased(page, "27b35a5c")) {
+    await openIn(page, encodeURIComponent(name));
+    const replicas = await page.evaluate(() => window.synod.editor.text.people.text.writers());
+    const names = authors.rows.map(({ value }) => value).filter(({ replica }) => replicas.includes(replica));
+    expect(names.length).toBeGreaterThan(0);
+    const annotated = await page.evaluate(() => window.synod.editor.text.annotations.under("author/"));
+    expect(Object.fromEntries(annotated)).toEqual(
+      Object.fromEntries(names.map(({ replica, ...person }) => [replica, person])),
+    );
+  }
 });
 
 withRelay("a browser of d60f3611 keeps its texts, keys, name and panel", async ({ device, relay }) => {

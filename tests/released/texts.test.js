@@ -75,6 +75,13 @@ test("a file of 8caf3ed1 keeps its nested list, and the typing behind a replaced
   assert.deepEqual([text.replica.text(), conflictsOf(text)], [whole, []]);
 });
 
+test("a file of 88185d29 keeps its comment, and the typing beside a deleted letter", async (t) => {
+  const { file, file_text, comment } = readJson("88185d29", "expected.json").editor;
+  const { open } = await setUp(t);
+  const { text } = await open("owner", { stored: await unpackText(readFileSync(pathOf("88185d29", file))) });
+  assert.deepEqual([text.replica.text(), commentsOf(text).map((it) => it.text)], [file_text, [comment]]);
+});
+
 test("a relay serves its released data to the released links", async (t) => {
   const { relay, open } = await setUp(t);
   await restoreRelay(relay, pathOf(RELEASE, links.folder));

@@ -120,6 +120,40 @@ test("positions of 8caf3ed1 keep their answers, and its history its faults", () 
   assert.deepEqual(withKeysOf(history.faults, judgement.faults), history.faults);
 });
 
+const eighth = readJson("88185d29", "expected.json");
+
+for (const { protocol, file, answers } of eighth.positions)
+  test(`${file} of 88185d29 keeps its nodes and answers`, () => {
+    const { stdout } = synod(["analyse", protocol, file, "--json"], pathOf("88185d29", ""));
+    assert.deepEqual(withKeysOf(answers, JSON.parse(stdout)), answers);
+  });
+
+for (const { files, exit, verdict, findings, nodes } of eighth.raft_logs)
+  test(`${files[0]} of 88185d29 keeps its findings and its last states`, () =>
+    void assertJson(
+      ["check", ...files],
+      exit,
+      { raft: { verdict, findings, nodes } },
+      pathOf("88185d29", ""),
+    ));
+
+test("a plan of 88185d29 finds the bug in a Raft without `--raft`", (t) => {
+  const { folder, bin, exit, rule, operations } = eighth.replay;
+  const { problems } = assertJson(
+    ["test", "--replay", folder, "--bin", bin],
+    exit,
+    { operations },
+    copyOf(t, "88185d29"),
+  );
+  assert.ok(problems[0].headline.includes(rule), problems[0].headline);
+});
+
+test("the grader passes the finished exercise in an export of 88185d29", (t) => {
+  const { status, stdout, all } = npxSynod(["grade", eighth.exercise.file], copyOf(t, "88185d29"));
+  assert.equal(status, 0, all);
+  assert.match(stdout, /echo/i);
+});
+
 test("a packed history of 4fefe6d5 keeps its evidence and faults, and its excerpt the verdict", () => {
   const { file, excerpt, judgement, keys } = fifth.history;
   const { evidence, faults } = assertJson(["check", file], 1, { judgement }).judgement;

@@ -12,6 +12,7 @@ import { standingOf } from "../../../www/extras/course/puzzle/solved.js";
 import { verifyPuzzle } from "../../../www/extras/course/puzzle/verify.js";
 import { takeResults } from "../../../www/extras/course/results.js";
 import { isFinished } from "../../../www/extras/course/standing.js";
+import { verdictsOf } from "../../../www/exercises/workbench/mark.js";
 import { partsOf } from "../../../www/exercises/workbench/parts.js";
 import { WorkStore, readWorks } from "../../../www/exercises/workbench/work.js";
 import { TRANSACTION_EXAMPLES } from "../../../www/extras/histories/transaction-examples.js";
@@ -19,6 +20,7 @@ import { readRecording } from "../../../www/extras/recording/file.js";
 import { Playback } from "../../../www/extras/recording/playback.js";
 import { loadExercise } from "../../../www/exercises/grader/exercises.js";
 import { DataFile } from "../../../www/lib/data/file.js";
+import { hashOf } from "../../../www/lib/text.js";
 import { parseRoute } from "../../../www/run/links/route.js";
 import { startRuns } from "../../../www/wasm/simulator.js";
 import { chapterFile, playChapter } from "../../course/chapter-player.js";
@@ -82,6 +84,15 @@ test("a recording plays, with its whole and its shrunk run", async () => {
   assertShows(stories, recording.shows.slice(0, 1));
 });
 
+for (const { file, state_line } of readJson("88185d29", "expected.json").recordings)
+  test(`${file} of 88185d29 opens at the line of its finding`, async () => {
+    const { whole } = await readRecording(new Blob([readFileSync(pathOf("88185d29", file))]));
+    const { excerpt, player } = new Playback(whole, null, () => {});
+    const state = whole.raft.states[excerpt.events[player.position - 1].about];
+    assert.equal(state, whole.raft.findings[0].state);
+    assert.ok(whole.logs[state.row].text.includes(state_line));
+  });
+
 for (const [source, load] of Object.entries({
   "a browser's storage": () => useStorage(readJson(RELEASE, "storage.json").localStorage),
   "a learner's export": () => {
@@ -133,10 +144,20 @@ test("each released part of an exercise and each example of transactions exists"
     );
 });
 
-test("the storage and the export of 4fefe6d5 keep the code of an exercise", () => {
-  const exported = read("4fefe6d5", "exercises.json");
-  const { code } = JSON.parse(exported).works.echo.javascript;
-  assert.equal(readWorks(exported, ["echo"]).works.echo.javascript.code, code);
-  useStorage(readJson("4fefe6d5", "storage.json").localStorage);
-  assert.equal(new WorkStore().workOn("echo", "javascript").code, code);
+for (const release of ["4fefe6d5", "88185d29"])
+  test(`the storage and the export of ${release} keep the code of an exercise`, () => {
+    const exported = read(release, "exercises.json");
+    const { code } = JSON.parse(exported).works.echo.javascript;
+    assert.equal(readWorks(exported, ["echo"]).works.echo.javascript.code, code);
+    const storage = readJson(release, "storage.json");
+    useStorage((storage.exercises ?? storage).localStorage);
+    assert.equal(new WorkStore().workOn("echo", "javascript").code, code);
+  });
+
+test("a mark of 0.1.8 still counts for checks with a monitor", () => {
+  const { code, mark } = readJson("88185d29", "exercises.json").works.echo.javascript;
+  const stored = { ...mark, checks: hashOf('[{"name":"A","expect":{"responds":true,"rules":"raft"}}]') };
+  const countFor = (monitor) =>
+    verdictsOf(stored, { checks: [{ name: "A", expect: { monitor, responds: true } }] }, code).length;
+  assert.deepEqual(["raft", "paxos"].map(countFor), [mark.passed.length, 0]);
 });

@@ -4,6 +4,7 @@ import { expect, test } from "@playwright/test";
 import { parseRoute } from "../../../www/run/links/route.js";
 import { unpackRun } from "../../../www/run/links/share.js";
 import { pathOf, readJson as read } from "../samples.js";
+import { storeListed } from "../storage.js";
 import { drawn, watchErrors } from "../../editor/tabs.js";
 
 watchErrors();
@@ -136,6 +137,31 @@ test("links of 8caf3ed1 open its runs, a lesson and a changed class", async ({ p
   await expect
     .poll(() => page.evaluate(() => window.synod?.exercises?.editor?.code))
     .toContain(expected.change);
+});
+
+test("links of 88185d29 open their runs, and a position with each node", async ({ page }) => {
+  const [links, expected] = ["links.json", "expected.json"].map((file) => read("88185d29", file));
+  for (const kind of ["point-kv", "point-raft"]) {
+    await openAfresh(page, links[kind]);
+    await page.waitForFunction(
+      (ms) => window.synod?.player?.sim && window.synod.player.now === ms,
+      expected[kind].now_ms,
+    );
+  }
+  await openAfresh(page, links.position);
+  await expect(page.getByRole("region", { name: "Answers" })).toContainText("S2 and Servers");
+  await page.getByRole("button", { name: "Logs", exact: true }).click();
+  for (const name of expected.link_position.names)
+    await expect(page.getByRole("textbox", { name: `${name}, entry 1`, exact: true })).toHaveValue("1");
+});
+
+test("a finished exercise of 88185d29 opens with its code, and is done", async ({ page }) => {
+  const { id, code } = read("88185d29", "expected.json").exercise;
+  await storeListed(page, read("88185d29", "storage.json").exercises);
+  await page.goto(`./#/exercises?lesson=${id}`);
+  await expect.poll(() => page.evaluate(() => window.synod?.exercises?.editor?.code)).toBe(code);
+  await expect.poll(() => page.evaluate(() => window.synod.exercises.grader.isMarked)).toBe(true);
+  await expect(page.getByText("Done").filter({ visible: true }).first()).toBeVisible();
 });
 
 test("a playlist of 8caf3ed1 opens from its file, and so does each of its links", async ({ page }) => {
