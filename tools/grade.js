@@ -24,13 +24,12 @@ import { ROOT } from "../www/system/files.js";
  * @returns {Promise<{ found: Omit<import("../www/exercises/grader/pool.js").Work, "file">[], left: string[] }>}
  */
 async function worksIn(path, id) {
-  const text = readText(path);
   const isCode = languageOf(path) || /\.ipynb$/i.test(path);
   if (isCode && !id) throw new Error("Name the exercise after the file: node tools/grade.js raft.py raft");
   const course = await readCourse(undefined, id ? [id] : []);
   if (isCode) return { found: requireWorks(path, course).works, left: [] };
   const { works, left } = readWorks(
-    text,
+    readText(path),
     course.exercises.map((exercise) => exercise.id),
   );
   if (id && !works[id]) throw new Error(`This file has no code for “${id}”.`);

@@ -52,7 +52,7 @@ async function register(argument) {
 /** Cargo embeds the scenarios as UTF-8, and the checkout has Unix line ends. Returns the lines to print. @param {string} path */
 function saveAsUtf8(path) {
   const bytes = readFileSync(path);
-  const plain = Buffer.from(withUnixLines(decodeText(bytes)));
+  const plain = Buffer.from(withUnixLines(decodeText(bytes, { name: path })));
   if (plain.equals(bytes)) return [];
   writeFileSync(path, plain);
   return [`${path} is now UTF-8 with Unix line ends, and has no byte order mark.`];

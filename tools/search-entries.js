@@ -2,8 +2,8 @@
 // and the pages that answer what no single run shows.
 import { join } from "node:path";
 import { fields, listOf, object, text } from "../www/lib/data/shapes.js";
-import { readData } from "../www/system/data-file.js";
-import { filesBelow, readJson } from "../www/system/files.js";
+import { dataFileAt, readData } from "../www/system/data-file.js";
+import { filesBelow } from "../www/system/files.js";
 import { protocolsWithLessons, readLessons } from "./lessons.js";
 
 /** @import { Entry, Vocabulary } from "../www/common/search/finder.js" */
@@ -42,7 +42,7 @@ export function searchIndex(warn) {
   );
   const stored = filesBelow(COUNTEREXAMPLES)
     .filter((path) => path.includes("/mutant-"))
-    .map((path) => /** @type {Scenario} */ (readJson(join(COUNTEREXAMPLES, path))))
+    .map((path) => /** @type {Scenario} */ (dataFileAt(join(COUNTEREXAMPLES, path)).value))
     .filter(({ protocol = "", options }) => isNew(protocol, { options }))
     .map(storedEntry);
   const { pages = [], ...vocabulary } = readData("www/content/search.json", SEARCH);

@@ -11,14 +11,10 @@ const read = (content) => new DataFile("a.json", content).read(SHAPE);
 
 test("files from Windows editors open", () => {
   const json = '{\r\n "title": "Café"\r\n}\r\n';
-  for (const content of [json, `\ufeff${json}`])
-    for (const bytes of [
-      Buffer.from(content),
-      Buffer.from(content, "utf16le"),
-      Buffer.from(content, "utf16le").swap16(),
-    ])
-      assert.deepEqual(read(bytes), { title: "Café" });
-  assert.deepEqual(read(Buffer.from(json, "latin1")), { title: "Café" });
+  const wide = Buffer.from(`\ufeff${json}`, "utf16le");
+  for (const content of [`\ufeff${json}`, Buffer.from(`\ufeff${json}`), wide, Buffer.from(wide).swap16()])
+    assert.deepEqual(read(content), { title: "Café" });
+  assert.throws(() => read(Buffer.from(json, "latin1")), /a\.json: .* line 2 .*save it as UTF-8/);
 });
 
 test("a mistake has its line, column and path", () => {

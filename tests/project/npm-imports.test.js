@@ -9,6 +9,8 @@ const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 /** Static imports, and dynamic ones outside comments. */
 const IMPORT = /^(?:import|export) [^;]*?from "([^"]+)";|^(?!\s*\/?\*).*\bawait import\("(\.[^"]+)"\)/gm;
 
+const packageOf = (specifier) => /^(@[^/]+\/)?[^/]+/.exec(specifier)[0];
+
 test("the commands of the npm package import only its dependencies", () => {
   const files = new Set([
     "www/package/synod.js",
@@ -20,7 +22,7 @@ test("the commands of the npm package import only its dependencies", () => {
     for (const [, named, awaited] of readFileSync(file, "utf8").matchAll(IMPORT)) {
       const name = named ?? awaited;
       if (name.startsWith(".")) files.add(join(dirname(file), name));
-      else if (!name.startsWith("node:") && !Object.hasOwn(dependencies, name))
+      else if (!name.startsWith("node:") && !Object.hasOwn(dependencies, packageOf(name)))
         missing.push(`${file}: ${name}`);
     }
   assert.ok(files.has("www/exercises/workbench/mark.js"), "The search reaches the grader's files");

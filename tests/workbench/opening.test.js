@@ -21,11 +21,16 @@ const homes = ({ works }) => Object.fromEntries(works.map(({ id, names }) => [id
 test("a file gives the same code in each ordinary encoding", async () => {
   const text = "# Grüße\r\nx = 1\r\n";
   const utf16 = Buffer.from(`\ufeff${text}`, "utf16le");
-  const encoded = [text, `\ufeff${text}`, utf16, Buffer.from(utf16).swap16(), Buffer.from(text, "latin1")];
+  const encoded = [text, `\ufeff${text}`, utf16, Buffer.from(utf16).swap16()];
   for (const bytes of encoded)
     assert.deepEqual(await readCode(new File([bytes], "A.PY")), [
       { name: "A.PY", code: "# Grüße\nx = 1\n", language: "python" },
     ]);
+});
+
+test("a bad byte in a comment does not keep code from opening", async () => {
+  const [{ code }] = await readCode(new File([Buffer.from("x = 1 # é", "latin1")], "a.py"));
+  assert.equal(code, "x = 1 # \ufffd");
 });
 
 test("a file without code is refused with the cause", async () => {
@@ -33,7 +38,8 @@ test("a file without code is refused with the cause", async () => {
     ["a.zip", "x", /opens code/],
     ["constructor", "x", /opens code/],
     ["a.py", " \n", /no code/],
-    ["a.py", "PK\x03\x04\0\0", /no text/],
+    ["a.py", "PK\x03\x04\0\0", /not a text file/],
+    ["a.js", Buffer.from("// é\nx = 'é'", "latin1"), /line 2 .*save it as UTF-8/],
     ["a.py", "x".repeat(2 ** 20 + 1), /larger than 1.0 MiB/],
     ["a.ipynb", "{", /damaged/],
   ])

@@ -37,20 +37,19 @@ export function bytesOf(value) {
 export const isGzip = (bytes) => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 /**
- * Decodes a stream to its end. Returns null as soon as it exceeds the limit, because a small compressed file can unpack to
+ * Reads a stream to its end. Returns null as soon as it exceeds the limit, because a small compressed file can unpack to
  * gigabytes.
- * @param {ReadableStream<Uint8Array>} stream
+ * @param {ReadableStream<Uint8Array<ArrayBuffer>>} stream
  * @param {number} bytesMax
  */
-export async function streamText(stream, bytesMax, decoder = new TextDecoder()) {
+export async function streamBytes(stream, bytesMax) {
   const reader = stream.getReader();
-  let [text, size] = ["", 0];
-  for (;;) {
+  const chunks = [];
+  for (let size = 0; size <= bytesMax;) {
     const { value, done } = await reader.read();
-    if (done) return text + decoder.decode();
+    if (done) return new Uint8Array(await new Blob(chunks).arrayBuffer());
+    chunks.push(value);
     size += value.length;
-    if (size > bytesMax) break;
-    text += decoder.decode(value, { stream: true });
   }
   reader.cancel().catch(() => {});
   return null;

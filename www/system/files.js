@@ -19,10 +19,10 @@ export const filesBelow = (folder) =>
     .map((path) => path.split(sep).join("/"))
     .sort();
 
-/** An error names the file. @param {string} file */
+/** For a file that a program has written. An error names the file. @param {string} file */
 export function readJson(file) {
   try {
-    return JSON.parse(readFileSync(file, "utf8").replace(/^\uFEFF/, ""));
+    return JSON.parse(readFileSync(file, "utf8"));
   } catch (error) {
     throw new Failure(`${file}: ${error instanceof Error ? error.message : error}`);
   }

@@ -1,7 +1,7 @@
 // Keeps an output option from destroying a file of another kind. In `synod grade --csv *.zip`, the shell makes the first
 // download the option's value.
 import { readFileSync, statSync } from "node:fs";
-import { decodeText } from "../lib/encoding.js";
+import { lossyText } from "../lib/encoding.js";
 import { fieldsOf } from "../lib/unchecked.js";
 
 /**
@@ -48,7 +48,7 @@ async function hasFormat(path, format) {
 }
 
 /** @param {string} name @param {(text: string) => boolean} fits @returns {Format} */
-export const textFormat = (name, fits) => ({ name, isIn: (path) => fits(decodeText(readFileSync(path))) });
+export const textFormat = (name, fits) => ({ name, isIn: (path) => fits(lossyText(readFileSync(path))) });
 
 /** @param {string} name @param {(fields: Record<string, unknown>) => boolean} fits gets the file's object */
 export const jsonFormat = (name, fits) => textFormat(name, (text) => fits(fieldsOf(JSON.parse(text))));

@@ -283,7 +283,7 @@ test("what is no text is not taken in, and half a pair moves no cursor", async (
   const file = (/** @type {string} */ name, /** @type {Buffer} */ buffer) =>
     ann.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
   await file("holes.txt", Buffer.from("a\0b"));
-  await expect(ann.locator("#notices")).toContainText("holes.txt is not a text");
+  await expect(ann.locator("#notices")).toContainText("holes.txt was not opened. This is not a text");
   await ann.evaluate(() => window.synod.editor.view.dispatch({ selection: { anchor: 0, head: 2 } }));
   await file("nothing.txt", Buffer.from(""));
   await expect(ann.locator("#notices")).toContainText("nothing.txt is empty");

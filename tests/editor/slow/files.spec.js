@@ -123,19 +123,12 @@ test("a damaged file is refused, and nothing changes", async ({ context }) => {
   await expect(page.locator(".docs li")).toHaveCount(1);
 });
 
-test("a text in an older encoding is shown before it is imported", async ({ context }) => {
+test("a text is saved with the line ends of its file", async ({ context }) => {
   const page = await openTab(context);
-  await openFile(
-    page,
-    "brief.txt",
-    Buffer.from("Gr\xfc\xdfe aus K\xf6ln \x96 caf\xe9\r\nJ\xfcrgen", "latin1"),
-  );
-  await expect(page.locator("dialog .sample")).toContainText("Grüße aus Köln – café");
-  await expect(page.getByLabel("Encoding", { exact: true })).toHaveValue("windows-1252");
-  await page.getByRole("button", { name: "Open", exact: true }).click();
-  expect(await textOf(page)).toBe("Grüße aus Köln – café\nJürgen");
+  await openFile(page, "brief.txt", Buffer.from("Grüße\r\nJürgen"));
+  await expect.poll(() => textOf(page)).toBe("Grüße\nJürgen");
   const { bytes } = await save(page, "Plain text");
-  expect(bytes.toString()).toBe("Grüße aus Köln – café\r\nJürgen");
+  expect(bytes.toString()).toBe("Grüße\r\nJürgen");
 });
 
 test("a file can be dropped anywhere on the page", async ({ context }) => {

@@ -48,7 +48,10 @@ test("a list of the wrong shape is refused with its file name", () => {
 
 test("the build and the grader give the same place of a mistake", () => {
   write("index.json", JSON.stringify([mirror]));
-  write("mirror/exercise.json", Buffer.from(block("json").replace("{", '{\r\n  "hint": [],'), "utf16le"));
+  write(
+    "mirror/exercise.json",
+    Buffer.from(block("json").replace("{", '\ufeff{\r\n  "hint": [],'), "utf16le"),
+  );
   for (const { status, stderr } of [grade(), node(...BUILD_PAGE)]) {
     assert.match(stderr, /exercises.mirror.exercise\.json, line 2, column 3, at hint: This field is unknown/);
     assert.notEqual(status, 0);

@@ -1,7 +1,8 @@
 // Turns one file that a student hands in into code, whatever form it has.
-import { decodeText, withUnixLines } from "../../lib/encoding.js";
+import { encodingProblem, lossyText, withUnixLines } from "../../lib/encoding.js";
 import { splitFiles } from "../runtime/bundle.js";
 import { classesIn, hasHandlers } from "../runtime/classes.js";
+import { withoutComments } from "../runtime/comments.js";
 import { asPython, readNotebook } from "../runtime/notebook.js";
 import { languageOf } from "./files.js";
 
@@ -14,6 +15,7 @@ import { languageOf } from "./files.js";
  * @property {boolean} [isPasted] the code comes from a text or from online text, so its layout may have suffered
  * @property {string} [exported] the text of an export
  * @property {string} [problem]
+ * @property {string} [misread] why `sources` is not the code that the student wrote: it tells the exercise, but must not run
  * @property {boolean} [isUnread] it may hold work, but a limit has kept it from being read
  * @property {boolean} [isMinor] the problem does not matter if the student has other work
  */
@@ -43,13 +45,24 @@ export function refusalOf(name, size) {
 
 /** @param {string} name without its folder @param {Uint8Array} bytes @returns {Contents} */
 export function contentsOf(name, bytes) {
-  const text = withUnixLines(decodeText(bytes));
+  // Without its zeros, UTF-16 that lacks the mark still shows whether the file holds work.
+  const contents = contentsIn(name, withUnixLines(lossyText(bytes).replaceAll("\0", "")));
+  if (contents.isMinor) return contents;
+  const misread = encodingProblem(bytes, (text) => {
+    const { exported, sources = [], language } = contentsIn(name, text);
+    return exported ?? sources.map(({ code }) => withoutComments(code, language)).join("\n");
+  });
+  if (!misread) return contents;
+  return contents.sources ? { ...contents, misread } : { problem: misread };
+}
+
+/** @param {string} name @param {string} text @returns {Contents} */
+function contentsIn(name, text) {
   const language = languageOf(name);
   if (/\.json$/i.test(name)) return text.includes("synod_exercises") ? { exported: text } : notAnExport(text);
   if (/\.txt$/i.test(name)) return pasted(name, text) ?? { problem: NO_CODE, isMinor: true };
   if (/\.html$/i.test(name))
     return pasted(name, textOfPage(text)) ?? { problem: "This online text holds no code.", isMinor: true };
-  if (text.includes("\0")) return { problem: "This is not a text file." };
   if (language === "javascript") return { language, sources: [{ name, code: text }] };
   try {
     // A file that the page has saved may hold several.

@@ -6,7 +6,7 @@ import { readExercise } from "../judge/read.js";
 import { listOf, shape } from "../../lib/data/shapes.js";
 import { readData } from "../../system/data-file.js";
 import { filesBelow } from "../../system/files.js";
-import { readText } from "./files.js";
+import { readBytes } from "./files.js";
 
 export const TEACHERS_FOLDER = "exercises";
 const FOLDERS = ["www/content/exercises", TEACHERS_FOLDER];
@@ -40,5 +40,5 @@ export function listExercises(root, extra) {
 /** Throws an error with the place of the first mistake. @param {string} root @param {string} id @param {string} [extra] */
 export function loadExercise(root, id, extra) {
   const fileOf = (/** @type {string} */ path) => exerciseFile(root, path, extra);
-  return readExercise(id, async (path) => readText(fileOf(path)), fileOf);
+  return readExercise(id, async (path) => readBytes(fileOf(path)), fileOf);
 }

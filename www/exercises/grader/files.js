@@ -10,9 +10,12 @@ const LANGUAGES = { ".py": "python", ".js": "javascript" };
 export const languageOf = (path) => LANGUAGES[extname(path).toLowerCase()];
 
 /** Returns a file's text, or throws a sentence. @param {string} path */
-export function readText(path) {
+export const readText = (path) => withUnixLines(decodeText(readBytes(path)));
+
+/** Throws a sentence if the file cannot be read. @param {string} path */
+export function readBytes(path) {
   try {
-    return withUnixLines(decodeText(readFileSync(path)));
+    return readFileSync(path);
   } catch (error) {
     const { code } = /** @type {NodeJS.ErrnoException} */ (error);
     throw new Error(

@@ -48,8 +48,11 @@ export function worksOfFile(path, course) {
   const works = found.works.filter(isOwn).map((work) => ({ ...work, isGuess: work.isGuess !== undefined }));
   // A module that cannot be read must not run as an empty one.
   const unread = neighbours
-    .filter(({ name, contents }) => works.some(({ modules }) => modules.includes(name)) && contents().problem)
-    .map(({ name, contents }) => ({ file: own.file, problem: `It imports ${name}. ${contents().problem}` }));
+    .filter(({ name }) => works.some(({ modules }) => modules.includes(name)))
+    .flatMap(({ name, contents }) => {
+      const cause = contents().problem ?? contents().misread;
+      return cause ? [{ file: own.file, problem: `It imports ${name}. ${cause}` }] : [];
+    });
   const chosen = chooseWorks(
     unread.length > 0 ? { works: [], left: unread } : { works, left: found.left.filter(isOwn) },
     course,

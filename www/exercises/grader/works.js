@@ -24,6 +24,7 @@ import { CODE_MB_MAX } from "./contents.js";
  * @property {boolean} [isGuess] for handlers, whether only the file's path suggests the exercise
  * @property {boolean} [isSpare] it counts only if the student has nothing better
  * @property {string} [remark]
+ * @property {string} [misread] why it must not run: one of its files is in another encoding
  */
 /** What is not graded, and why. @typedef {{ file: string, problem: string, isMinor?: boolean, exercise?: Exercise, language?: Language }} Left */
 
@@ -43,7 +44,17 @@ const [RAFT, LOCKS] = ["RaftNode", "DistributedLockManager"];
  */
 export function worksIn(files, course, neighbours = []) {
   const { works, left } = separateWorksIn(files, course, neighbours);
-  return { works: works.map((work) => withOwnRaft(work, works)), left };
+  return { works: works.map((work) => withMisread(withOwnRaft(work, works), files)), left };
+}
+
+/** @param {Found} work @param {OwnFile[]} files @returns {Found} */
+function withMisread(work, files) {
+  const bad = files.find(({ file, misread }) => misread && [work.file, ...work.modules].includes(file));
+  if (!bad) return work;
+  return {
+    ...work,
+    misread: bad.file === work.file ? bad.misread : `It imports ${bad.name}. ${bad.misread}`,
+  };
 }
 
 /** The same, but a lock manager gets no Raft that it does not import by name. So the files may be those of several students. @type {typeof worksIn} */
@@ -134,7 +145,7 @@ function exercisesOfClass(name, named, { exercises, wanted }) {
 }
 
 /** @param {OwnFile} handed @param {Source[]} sources @param {Modules<Source>} importable @param {Course} course @returns {Left} */
-function leftOf({ file, name, problem, isMinor, language }, [source], importable, { exercises }) {
+function leftOf({ file, name, problem, isMinor, language, misread }, [source], importable, { exercises }) {
   const exercise = recognise(exercises, { path: posix.basename(name), language: "python", code: "" });
   if (problem && exercise && OTHER_CODE.test(name) && !TEST_FILE.test(name))
     return { file, problem, exercise };
@@ -149,7 +160,7 @@ function leftOf({ file, name, problem, isMinor, language }, [source], importable
   const wanted =
     exercise?.class && language === "python" ? `no class ${exercise.class}` : "no class of an exercise";
   const lack = `This defines ${wanted} at its top level, and no handler such as on_message.`;
-  return { file, problem: lack, isMinor: !exercise, exercise };
+  return { file, problem: misread ?? lack, isMinor: !exercise, exercise };
 }
 
 /** @param {OwnFile} handed @param {Course} course @param {Left[]} left gets what cannot be graded @returns {Found[]} */
@@ -239,6 +250,9 @@ export function chooseWorks({ works, left }, { wanted }) {
   const unwanted = unchosen.filter(({ exercise }) => exercise && !isWanted(exercise));
   /** @type {Left[]} */
   const causes = [
+    ...chosen.flatMap(({ file, exercise, language, misread }) =>
+      misread ? [{ file, exercise, language, problem: misread }] : [],
+    ),
     ...unchosen
       .filter((work) => !unwanted.includes(work) && !chosen.some(({ file }) => file === work.file))
       .map((work) => causeOf(work, isDone)),
@@ -261,10 +275,12 @@ export function chooseWorks({ works, left }, { wanted }) {
       }),
   ];
   return {
-    works: chosen.map((work) => ({
-      ...work,
-      exercise: exerciseFor(/** @type {Exercise} */ (work.exercise), work.language, work.code),
-    })),
+    works: chosen
+      .filter(({ misread }) => !misread)
+      .map((work) => ({
+        ...work,
+        exercise: exerciseFor(/** @type {Exercise} */ (work.exercise), work.language, work.code),
+      })),
     left: causes,
     missing: missing.filter((exercise) => !causes.some((cause) => cause.exercise === exercise)),
   };

@@ -2,6 +2,7 @@
 
 import { placeWords } from "../../lib/data/file.js";
 import { decodeText, withUnixLines } from "../../lib/encoding.js";
+import { withoutComments } from "../runtime/comments.js";
 import { asLibrary } from "../runtime/library.js";
 import { MARK, monitorOf, textOf } from "./format.js";
 import { RETIRED, generate } from "./generators/index.js";
@@ -29,11 +30,11 @@ const SOURCES = { javascript: "solution.js", python: "solution.py" };
 export async function readExercise(id, read, nameOf = (path) => path) {
   /** @type {Open} */
   const open = async (path) => {
-    const content = await read(path);
-    return {
-      name: nameOf(path),
-      text: withUnixLines(typeof content === "string" ? content : decodeText(content)),
-    };
+    const [content, name] = [await read(path), nameOf(path)];
+    const language = path.endsWith(".py") ? "python" : path.endsWith(".js") ? "javascript" : undefined;
+    const usedPart = (/** @type {string} */ text) => withoutComments(text, language);
+    const text = typeof content === "string" ? content : decodeText(content, { name, usedPart });
+    return { name, text: withUnixLines(text) };
   };
   const { name, text } = await open(`${id}/exercise.json`);
   const file = parseExercise(name, text);

@@ -1,7 +1,7 @@
 // Tells Python code from its strings and comments, for the modules that search it with regular expressions.
 
 /** A string without an end matches too. Otherwise the search would begin again at each quote in it. */
-const STRING_OR_COMMENT =
+export const STRING_OR_COMMENT =
   /#.*|("""|''')(?:\\[^]?|[^\\])*?(\1|$)|"(?:\\[^]?|[^\\"\n])*"?|'(?:\\[^]?|[^\\'\n])*'?/g;
 
 /**

@@ -1,9 +1,10 @@
 // Turns the files of code that a learner opens together into one work for each exercise.
 
-import { fileText, withUnixLines } from "../../lib/encoding.js";
+import { decodeText, lossyText, withUnixLines } from "../../lib/encoding.js";
 import { megabytes } from "../../lib/format.js";
 import { joinFiles, splitFiles } from "../runtime/bundle.js";
 import { CLASSES, classIn, classesIn } from "../runtime/classes.js";
+import { withoutComments } from "../runtime/comments.js";
 import { importedBy, missingRaft } from "../runtime/imports.js";
 import { readNotebook } from "../runtime/notebook.js";
 
@@ -24,7 +25,9 @@ const endingOf = (name) => /\.(\w+)$/.exec(name)?.[1].toLowerCase() ?? "";
 export async function isExport(file) {
   const ending = endingOf(file.name);
   if (Object.hasOwn(LANGUAGES, ending)) return false;
-  return ending === "json" || /^\s*\{/.test(await fileText(file.slice(0, 100)));
+  return (
+    ending === "json" || /^\s*\{/.test(lossyText(new Uint8Array(await file.slice(0, 100).arrayBuffer())))
+  );
 }
 
 /** Throws a sentence if the file holds no code. A notebook can give several files. @param {File} file @returns {Promise<CodeFile[]>} */
@@ -34,9 +37,13 @@ export async function readCode(file) {
     throw new Error("The page opens code (.py, .ipynb, .js) and exports (.json).");
   const limit = ending === "ipynb" ? NOTEBOOK_BYTES_MAX : CODE_BYTES_MAX;
   if (file.size > limit) throw new Error(`It is larger than ${megabytes(limit)}.`);
-  const text = withUnixLines(await fileText(file));
-  if (text.includes("\0")) throw new Error("It holds no text.");
-  const files = ending === "ipynb" ? readNotebook(file.name, text) : [{ name: file.name, code: text }];
+  const filesIn = (/** @type {string} */ text) =>
+    ending === "ipynb" ? readNotebook(file.name, text) : [{ name: file.name, code: text }];
+  const usedPart = (/** @type {string} */ text) =>
+    filesIn(text)
+      .map(({ code }) => withoutComments(code, LANGUAGES[ending]))
+      .join("\n");
+  const files = filesIn(withUnixLines(decodeText(new Uint8Array(await file.arrayBuffer()), { usedPart })));
   if (files.every(({ code }) => code.trim() === "")) throw new Error("It holds no code.");
   if (files.some(({ code }) => code.length > CODE_BYTES_MAX))
     throw new Error(`Its code is larger than ${megabytes(CODE_BYTES_MAX)}.`);

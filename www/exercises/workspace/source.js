@@ -1,6 +1,7 @@
 // Reads a learner's file with the modules that it imports, and finds the file and the line behind each line of the work.
 import { join, relative, resolve } from "node:path";
-import { readText } from "../grader/files.js";
+import { lossyText, withUnixLines } from "../../lib/encoding.js";
+import { readBytes } from "../grader/files.js";
 import { requireWorks } from "../grader/neighbours.js";
 import { locate, splitFiles } from "../runtime/bundle.js";
 
@@ -32,7 +33,7 @@ export class Source {
     /** All files that the work is read from. */
     this.paths = [file, ...modules].map((name) => join(folder, name));
     // A module can have another name in the work than on the disk, as a Raft has that a lock manager imports.
-    const texts = this.paths.map(readText);
+    const texts = this.paths.map((path) => withUnixLines(lossyText(readBytes(path))));
     this.#files = splitFiles(code).files.map(({ name, code: text, firstLine }, place) => {
       const named = place === 0 ? this.file : join(folder, name);
       const path = this.paths.includes(named) ? named : (this.paths[texts.indexOf(text)] ?? named);

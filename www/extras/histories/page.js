@@ -2,7 +2,7 @@
 
 import { isGzip } from "../../lib/bytes.js";
 import { onFileDrop, render } from "../../lib/dom.js";
-import { decodeText } from "../../lib/encoding.js";
+import { encodingProblem, lossyText } from "../../lib/encoding.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
@@ -202,7 +202,9 @@ export class HistoriesPage {
     if (!content) return this.fail({ message: `${printable(file.name)} could not be read.` });
     const bytes = new Uint8Array(content);
     // Only the checker unpacks a file.
-    const text = isGzip(bytes) ? "" : decodeText(bytes);
+    const lossy = isGzip(bytes) ? "" : lossyText(bytes);
+    // After an edit in the field, two values that differ in a bad byte would be equal. So only the checker gets such a file.
+    const text = lossy.includes("\ufffd") && encodingProblem(bytes) ? "" : lossy;
     this.hold(text);
     this.file = { name: file.name, text, bytes };
     await check();

@@ -1,7 +1,7 @@
 // Reads the file of a recording, and checks every field that the page uses.
 
-import { isGzip, streamText } from "../../lib/bytes.js";
-import { unicodeEncodingOf } from "../../lib/encoding.js";
+import { isGzip, streamBytes } from "../../lib/bytes.js";
+import { decodeText, lossyText } from "../../lib/encoding.js";
 
 /** @import { Failure, Fault, Message, Operation, RaftLog, RaftState, Recording, Run, StoryStep } from "./types" */
 
@@ -17,8 +17,9 @@ const OTHER_FILE =
 
 /** Throws an error with a message for the user. @param {Blob} file @returns {Promise<Recording>} */
 export async function readRecording(file) {
-  const json = await textOf(file);
-  if (!json.includes('"synod_recording"')) throw new Error(OTHER_FILE);
+  const bytes = await unpacked(file);
+  if (!lossyText(bytes).includes('"synod_recording"')) throw new Error(OTHER_FILE);
+  const json = decodeText(bytes);
   let data;
   try {
     data = JSON.parse(json);
@@ -35,14 +36,13 @@ export async function readRecording(file) {
 }
 
 /** @param {Blob} file */
-async function textOf(file) {
+async function unpacked(file) {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const stream = isGzip(start) ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
-  const decoder = new TextDecoder(isGzip(start) ? "utf-8" : unicodeEncodingOf(start));
-  const json = await streamText(stream, MEGABYTES_MAX * 2 ** 20, decoder).catch(() => {
+  const bytes = await streamBytes(stream, MEGABYTES_MAX * 2 ** 20).catch(() => {
     throw new Error(INCOMPLETE);
   });
-  if (json !== null) return json;
+  if (bytes !== null) return bytes;
   throw new Error(`This file is too large. The page reads at most ${MEGABYTES_MAX} MB after unpacking.`);
 }
 

@@ -23,7 +23,7 @@ export class DataFile {
   /** Throws if the content is not JSON. @param {string} name @param {Uint8Array | string} content */
   constructor(name, content) {
     this.name = name;
-    this.text = withUnixLines(typeof content === "string" ? content : decodeText(content));
+    this.text = withUnixLines(typeof content === "string" ? content : decodeText(content, { name }));
     try {
       this.#found = placesIn(this.text);
     } catch (error) {

@@ -1,6 +1,7 @@
 // Packs a run into a link: its scenario and a position in it.
 
-import { fromBase64, streamText, toBase64 } from "../../lib/bytes.js";
+import { fromBase64, streamBytes, toBase64 } from "../../lib/bytes.js";
+import { decodeText } from "../../lib/encoding.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { readPlay } from "../play/shared.js";
 
@@ -73,9 +74,9 @@ export async function pack(data) {
 export async function unpack(packed, field) {
   try {
     const bytes = new Blob([fromBase64Url(packed)]).stream();
-    const json = await streamText(bytes.pipeThrough(new DecompressionStream("deflate-raw")), BYTES_MAX);
+    const json = await streamBytes(bytes.pipeThrough(new DecompressionStream("deflate-raw")), BYTES_MAX);
     if (json === null) throw tooLong();
-    return JSON.parse(json);
+    return JSON.parse(decodeText(json));
   } catch (error) {
     if (error instanceof RangeError) throw error;
     throw new Error(`The link is damaged: what follows “${field}=” cannot be unpacked. It may be cut off.`);

@@ -29,6 +29,11 @@ export async function openSharing(run) {
     if (error) state.set({ error });
     else close();
   };
+  const loadFile = (/** @type {File} */ file, /** @type {() => void} */ close) =>
+    fileText(file).then(
+      (text) => load(text, close, file.name),
+      (error) => state.set({ error: `${file.name} was not opened. ${error.message}` }),
+    );
   const drawLink = linkSharing(bare, scenario.title ?? "");
   openDialog("Share this run", (close) => {
     const { showsJson, pasted, error } = state.now;
@@ -47,7 +52,7 @@ export async function openSharing(run) {
             type="file"
             accept=".json,application/json"
             aria-label="Scenario file"
-            @change=${onFile(async (file) => load(await fileText(file), close, file.name))}
+            @change=${onFile((file) => loadFile(file, close))}
           />
           <button aria-expanded=${showsJson} @click=${() => state.set({ showsJson: !showsJson, error: "" })}>
             Paste or edit JSON

@@ -1,16 +1,13 @@
 // Opens a file: merges a .synod file or adds it as a text, and inserts any other file at the cursor.
 
-import { openDialog } from "../../../../lib/dialog.js";
-import { byId, html, onFileDrop } from "../../../../lib/dom.js";
-import { choice } from "../../../../lib/fields.js";
+import { byId, onFileDrop } from "../../../../lib/dom.js";
 import { errorWords, notice } from "../../../../lib/notices.js";
 import { textReplica } from "../../../../wasm/text.js";
 import { conflictsOf } from "../../model/merges/conflicts.js";
 import { conflictWords } from "../../model/merges/words.js";
 import { readVersion } from "../../model/version-vector.js";
 import { IDENTITY, cleanTitle } from "../../storage/catalog.js";
-import { decode, encodingsFor, sampleOf } from "../../storage/files/encodings.js";
-import { LINE_END, readFile, withLineEnd } from "../../storage/files/read-file.js";
+import { LINE_END, readFile } from "../../storage/files/read-file.js";
 import { withoutTitle } from "../../storage/files/synod-file.js";
 import { SAMPLE_REPLICA } from "../../storage/sample.js";
 
@@ -26,22 +23,15 @@ import { SAMPLE_REPLICA } from "../../storage/sample.js";
 export async function importFile(texts, file, at) {
   const open = texts.current;
   const into = open?.text;
-  // Others may edit the text while the user chooses an encoding.
+  // Others may edit the text while the file is read.
   const anchor = at === undefined ? undefined : into?.replica.anchor(at, false);
   const read = await readFile(file);
   if (read.kind === "refused") return notice(read.why, { bad: read.bad });
   if (read.kind === "synod") return openText(texts, read.file);
   if (into?.readOnly) return notice("You can only read this text. Nothing was opened.", { bad: true });
-  const put = (/** @type {string} */ text, /** @type {string} */ lineEnd) => {
-    if (!open?.view)
-      notice(`Another text was opened before ${file.name} was read. Nothing was opened.`, { bad: true });
-    else insert(open, text, lineEnd, anchor && into?.replica.resolve(anchor));
-  };
-  if (read.kind === "text") return put(read.text, read.lineEnd);
-  askForEncoding(file.name, read.bytes, (text) => {
-    const { text: plain, lineEnd } = withLineEnd(text);
-    put(plain, lineEnd);
-  });
+  if (!open?.view)
+    return notice(`Another text was opened before ${file.name} was read. Nothing was opened.`, { bad: true });
+  insert(open, read.text, read.lineEnd, anchor && into?.replica.resolve(anchor));
 }
 
 /**
@@ -63,38 +53,6 @@ function insert(open, text, lineEnd, at) {
     scrollIntoView: true,
   });
   view.focus();
-}
-
-/**
- * @param {string} name
- * @param {Uint8Array} bytes
- * @param {(text: string) => void} take
- */
-function askForEncoding(name, bytes, take) {
-  const encodings = encodingsFor(bytes);
-  if (encodings.length === 0) return notice(`${name} is not a text file. Nothing was opened.`, { bad: true });
-  let [chosen] = encodings[0];
-  openDialog("Encoding of the file", (close, redraw) => {
-    const text = decode(bytes, chosen) ?? "";
-    const choose = (/** @type {string} */ label) => {
-      chosen = label;
-      redraw();
-    };
-    const use = () => {
-      close();
-      take(text);
-    };
-    return html`<h1>Choose the file's encoding</h1>
-      <p>${name} is not in Unicode. Choose the encoding that shows all letters correctly.</p>
-      <p>
-        <label for="encoding">Encoding</label>
-        ${choice(null, chosen, encodings, choose, { id: "encoding" })}
-      </p>
-      <pre class="sample" tabindex="0" aria-label="Preview of the file">${sampleOf(text)}</pre>
-      <div class="actions">
-        <button class="primary" @click=${use}>Open</button><button @click=${close}>Cancel</button>
-      </div>`;
-  });
 }
 
 /**

@@ -1,20 +1,17 @@
-// Reads a file: Unicode text, text in a legacy encoding that the user must confirm, or a .synod file.
+// Reads a file: a text, or a .synod file.
 
 import { isGzip } from "../../../../lib/bytes.js";
-import { unicodeEncodingOf } from "../../../../lib/encoding.js";
+import { encodingProblem, lossyText } from "../../../../lib/encoding.js";
 import { megabytes } from "../../../../lib/format.js";
 import { unpackText } from "./synod-file.js";
 
 const TEXT_BYTES_MAX = 16 * 1024 * 1024;
 /** Texts with their whole history may be larger. */
 const SYNOD_BYTES_MAX = 64 * 1024 * 1024;
-/** ISO-2022-JP is valid UTF-8 too. These sequences switch it to Japanese. */
-const ISO_2022 = ["\x1b$B", "\x1b$@"];
 
 /**
  * The contents of a file, or the reason why it cannot be read.
  * @typedef {{ kind: "text", text: string, lineEnd: string }
- *   | { kind: "older", bytes: Uint8Array<ArrayBuffer> }
  *   | { kind: "synod", file: import("./synod-file.js").TextFile }
  *   | { kind: "refused", why: string, bad: boolean }} ReadResult
  */
@@ -40,29 +37,13 @@ export async function readFile(file) {
       return refused("was not opened. It is damaged, or was not saved by Synod.");
     if (file.size > TEXT_BYTES_MAX) return tooLarge(TEXT_BYTES_MAX);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const text = unicodeOf(bytes);
+    const problem = encodingProblem(bytes);
+    if (problem) return refused(`was not opened. ${problem}`);
+    const text = lossyText(bytes);
     if (text === "") return refused("is empty. Nothing was opened.", false);
-    if (text === null)
-      return bytes.includes(0)
-        ? refused("is not a text file. Nothing was opened.")
-        : { kind: "older", bytes };
-    if (ISO_2022.some((escape) => text.includes(escape)) && bytes.every((byte) => byte < 0x80))
-      return { kind: "older", bytes };
     return { kind: "text", ...withLineEnd(text) };
   } catch {
     return refused("could not be read.");
-  }
-}
-
-/** Decodes UTF-8, or UTF-16 with a byte order mark; null for anything else. @param {Uint8Array} bytes */
-function unicodeOf(bytes) {
-  try {
-    const text = new TextDecoder(unicodeEncodingOf(bytes, { needsMark: true }), { fatal: true }).decode(
-      bytes,
-    );
-    return text.includes("\0") ? null : text;
-  } catch {
-    return null;
   }
 }
 
@@ -71,7 +52,7 @@ export const LINE_ENDS = ["\n", "\r\n", "\r"];
 export const LINE_END = "line-end";
 
 /** Converts all line ends to "\n". Also returns the line end that the text used most. @param {string} text */
-export function withLineEnd(text) {
+function withLineEnd(text) {
   const found = text.match(/\r\n?|\n/g) ?? [];
   const counts = LINE_ENDS.map((end) => found.filter((each) => each === end).length);
   const lineEnd = LINE_ENDS[counts.indexOf(Math.max(...counts))];

@@ -27,7 +27,8 @@
 //                             and `sides`, each with `words`, `isWhole` and `writers`
 //   conflict-settled/ID       "kept" or "replaced"
 
-import { fromBase64, streamText, toBase64 } from "../../../../lib/bytes.js";
+import { fromBase64, streamBytes, toBase64 } from "../../../../lib/bytes.js";
+import { decodeText } from "../../../../lib/encoding.js";
 import { fieldsOf, isInteger } from "../../../../lib/unchecked.js";
 import { ENTRIES_MAX, isEntry } from "../../model/entries.js";
 import { cleanPerson, isReplicaName } from "../../model/people/names.js";
@@ -96,9 +97,9 @@ function isAuthor(author) {
 /** @param {Uint8Array<ArrayBuffer>} bytes */
 async function decompress(bytes) {
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-  const text = await streamText(stream, UNPACKED_MAX, new TextDecoder("utf-8", { fatal: true }));
-  if (text === null) throw new RangeError("It is too large.");
-  return text;
+  const unpacked = await streamBytes(stream, UNPACKED_MAX);
+  if (unpacked === null) throw new RangeError("It is too large.");
+  return decodeText(unpacked);
 }
 
 /**
