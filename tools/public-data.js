@@ -1,9 +1,9 @@
 // Other people's data that some tests and benchmarks read. `node tools/public-data.js` downloads what is missing.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { cache } from "../www/system/files.js";
+import { cache, writeAtomically } from "../www/system/files.js";
 
 /**
  * @typedef {object} Source
@@ -61,10 +61,7 @@ export async function download(sources, place, get) {
       const bytes = Buffer.from(await response.arrayBuffer());
       if (createHash("sha256").update(bytes).digest("hex") !== sha256)
         throw new Error(`${url}: the file's hash differs from that in tests/data/public.json`);
-      mkdirSync(dirname(target), { recursive: true });
-      // An interrupted run must not leave half a file under the final name.
-      writeFileSync(`${target}.part`, bytes);
-      renameSync(`${target}.part`, target);
+      writeAtomically(target, bytes);
       count++;
     }
   return count;

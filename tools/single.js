@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
+import { escape } from "html-escaper";
 import { filesBelow } from "../www/system/files.js";
 import { bundle } from "./bundle.js";
 import { MARK } from "./offline.js";
@@ -41,7 +42,7 @@ export async function makeSingle(folder, out) {
   }
   const read = (/** @type {string} */ path) => readFileSync(join(folder, path), "utf8");
   const loader = await bundle("www/app/single/loader.js", "iife");
-  const notices = read(NOTICES).replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+  const notices = escape(read(NOTICES));
   const icon = `data:image/svg+xml;base64,${Buffer.from(read("icon.svg")).toString("base64")}`;
   const page = read("index.html")
     .replace(MARK, "") // A service worker on this machine must not take this file for its own page.

@@ -2,6 +2,7 @@
 // `synod test` copies this piece of HTML into each report. It needs no wasm module, so it is far smaller than the single file.
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { escape } from "html-escaper";
 import { bundle } from "../bundle.js";
 import { Notices } from "./notices.js";
 
@@ -42,7 +43,7 @@ export const reportPlayer = () => ({
       `<style>${STYLES.map(read).join("")}</style>`,
       `<script>${read("app/theme.js")}</script>`,
       `<script type="module">${script.replaceAll("</script", "<\\/script")}</script>`,
-      `<template id="licences">${notices.text().replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</template>`,
+      `<template id="licences">${escape(notices.text())}</template>`,
     ].join("\n");
     this.emitFile({ type: "asset", fileName: "report-player.txt", source });
   },

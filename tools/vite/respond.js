@@ -1,18 +1,5 @@
 // Lets a plugin answer requests to Vite's development server.
-import { extname } from "node:path";
-
-/** @type {Record<string, string>} */
-const TYPES = {
-  ".css": "text/css; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".json": "application/json",
-  ".svg": "image/svg+xml",
-  ".wasm": "application/wasm",
-};
-
-/** @param {string} path */
-export const contentTypeOf = (path) => TYPES[extname(path)] ?? "text/plain; charset=utf-8";
+import { lookup } from "mrmime";
 
 /**
  * Serves files that a function makes. If the function throws, the terminal and the open pages show the error.
@@ -27,7 +14,9 @@ export function serveFiles(server, fileAt) {
         .split("?")[0];
       const body = await fileAt(path);
       if (body === undefined) return next();
-      response.writeHead(200, { "content-type": contentTypeOf(path), "cache-control": "no-store" }).end(body);
+      const type = lookup(path) ?? "text/plain";
+      const charset = type.startsWith("text/") ? "; charset=utf-8" : "";
+      response.writeHead(200, { "content-type": type + charset, "cache-control": "no-store" }).end(body);
     } catch (error) {
       if (error instanceof URIError) return void response.writeHead(400).end();
       const message = error instanceof Error ? error.message : String(error);

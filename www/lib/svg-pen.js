@@ -1,6 +1,8 @@
 // A canvas context that writes SVG, so that a drawing can be saved as a vector image. It implements only the methods
 // that our drawing code uses.
 
+import { escape } from "html-escaper";
+
 /** @typedef {Pick<CanvasRenderingContext2D, "fillStyle" | "strokeStyle" | "lineWidth" | "globalAlpha" | "font" | "textAlign" | "textBaseline" | "setLineDash" | "beginPath" | "closePath" | "moveTo" | "lineTo" | "arc" | "rect" | "stroke" | "fill" | "fillRect" | "fillText">} Pen */
 
 const ANCHORS = { left: "start", center: "middle", right: "end" };
@@ -118,9 +120,4 @@ export const formatNumber = (number) => String(Math.round(number * 100) / 100);
 
 /** Escapes XML's special characters, and removes those that XML forbids. @param {string} text */
 export const escaped = (text) =>
-  text
-    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ud800-\udfff\ufffe\uffff]/gu, "")
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;");
+  escape(text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ud800-\udfff\ufffe\uffff]/gu, ""));

@@ -1,7 +1,7 @@
 // Finds, lists and reads files.
-import { readFileSync, readdirSync, statSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { join, sep } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Failure } from "./script.js";
 
@@ -26,6 +26,18 @@ export function readJson(file) {
   } catch (error) {
     throw new Failure(`${file}: ${error instanceof Error ? error.message : error}`);
   }
+}
+
+/**
+ * Writes a file and its folder. Neither another process nor a later run finds a part of the file.
+ * @param {string} path
+ * @param {string | Uint8Array} content
+ */
+export function writeAtomically(path, content) {
+  const draft = `${path}.${process.pid}`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(draft, content);
+  renameSync(draft, path);
 }
 
 /** Synod's version. @returns {string} */

@@ -297,12 +297,12 @@ test("a single file is read with the modules that it imports", async () => {
 });
 
 test("code that was pasted as online text, or saved as text, is found", async () => {
-  const code = 'class PaxosNode:\n    def f(self):\n\n        return 1 < 2 & "é"';
+  const code = 'class PaxosNode:\n    def f(self):\n\n        return 1 < 2 & "éü"';
   const escaped = code
     .replace("&", "&amp;")
     .replace("<", "&lt;")
     .replaceAll('"', "&quot;")
-    .replace("é", "&#233;");
+    .replace("éü", "&#233;&uuml;");
   const lines = escaped.replaceAll("  ", "&nbsp; ").split("\n");
   for (const [name, text] of [
     [

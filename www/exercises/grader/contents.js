@@ -1,4 +1,5 @@
 // Turns one file that a student hands in into code, whatever form it has.
+import { decodeHTMLStrict } from "entities/decode";
 import { encodingProblem, lossyText, withUnixLines } from "../../lib/encoding.js";
 import { splitFiles } from "../runtime/bundle.js";
 import { classesIn, hasHandlers } from "../runtime/classes.js";
@@ -98,9 +99,6 @@ function pasted(name, text) {
   return { language: isPython ? "python" : "javascript", sources: [{ name, code }], isPasted: true };
 }
 
-/** @type {Record<string, string>} */
-const ENTITIES = { nbsp: " ", lt: "<", gt: ">", amp: "&", quot: '"', apos: "'" };
-
 /** The text of a page from a course's editor, which makes a paragraph or a break of each line. Blocks of code win over the rest. @param {string} page */
 function textOfPage(page) {
   const blocks = page.split(/<\/pre>/i).slice(0, -1);
@@ -110,15 +108,8 @@ function textOfPage(page) {
       : page
           .slice(Math.max(0, page.search(/<body/i)))
           .replaceAll(/(?<=>)[ \t]*\n\s*(?=<)|(?<=<br ?\/?>)\n/gi, "");
-  return markup
+  const text = markup
     .replaceAll(/<br\b[^<>]*>(?!<\/(p|div)>)|<\/(p|div|h\d|li)>/gi, "\n")
-    .replaceAll(/<[^<>]*>/g, "")
-    .replaceAll(/&(?:#(x[\da-f]{1,5}|\d{1,6})|(\w+));/gi, (entity, number, name) =>
-      number
-        ? String.fromCodePoint(Number(`0${number}`))
-        : Object.hasOwn(ENTITIES, name)
-          ? ENTITIES[name]
-          : entity,
-    )
-    .replaceAll("\u00a0", " ");
+    .replaceAll(/<[^<>]*>/g, "");
+  return decodeHTMLStrict(text).replaceAll("\u00a0", " ");
 }

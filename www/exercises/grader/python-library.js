@@ -2,10 +2,10 @@
 // modules that Synod loads are bytecode. `node www/exercises/grader/python-library.js FILE` writes that copy.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ROOT, cache } from "../../system/files.js";
+import { ROOT, cache, writeAtomically } from "../../system/files.js";
 import { isMain } from "../../system/script.js";
 
 const SCRIPT = fileURLToPath(import.meta.url);
@@ -35,13 +35,7 @@ with zipfile.ZipFile(archive) as sources, zipfile.ZipFile("/tmp/library.zip", "w
 export function compiledLibrary() {
   const hash = createHash("sha256").update(readFileSync(SOURCES)).update(COMPILE).digest("hex");
   const file = resolve(join(cache, `python-library-${hash.slice(0, 8)}.zip`));
-  if (!existsSync(file)) {
-    mkdirSync(cache, { recursive: true });
-    // Another process may be making it too.
-    const draft = `${file}.${process.pid}`;
-    execFileSync(process.execPath, [SCRIPT, draft]);
-    renameSync(draft, file);
-  }
+  if (!existsSync(file)) execFileSync(process.execPath, [SCRIPT, file]);
   return file;
 }
 
@@ -49,5 +43,6 @@ if (isMain(import.meta.url)) {
   const { loadPyodide } = await import("pyodide");
   const pyodide = await loadPyodide({ env: { PYTHONHASHSEED: "0" } });
   pyodide.runPython(COMPILE);
-  writeFileSync(process.argv[2], pyodide.FS.readFile("/tmp/library.zip"));
+  // Another process may be making it too.
+  writeAtomically(process.argv[2], pyodide.FS.readFile("/tmp/library.zip"));
 }

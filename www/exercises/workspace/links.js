@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { escape } from "html-escaper";
 import { shortened } from "../../lib/format.js";
 import { NOTE_MAX } from "../../run/links/greeting.js";
 import { routeHash } from "../../run/links/route.js";
@@ -87,7 +88,7 @@ export async function servePage(page, store, signal) {
 
 /** @param {string} route */
 const forwarding = (route) =>
-  `<!doctype html><meta http-equiv="refresh" content="0; url=/${route.replaceAll("&", "&amp;")}"><title>Synod</title>\n`;
+  `<!doctype html><meta http-equiv="refresh" content="0; url=/${escape(route)}"><title>Synod</title>\n`;
 
 /** The server that serves a store, or else the address that `synod serve` would take. @param {string} store */
 export function serverOf(store) {

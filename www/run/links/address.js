@@ -1,5 +1,6 @@
 // Builds the addresses that several pages need: short links, comparisons and embedded runs.
 
+import { escape } from "html-escaper";
 import { pageAddress, parseRoute, routeHash, withFields } from "./route.js";
 import { scenarioOf } from "../story/director.js";
 import { lessonFields } from "./place.js";
@@ -84,8 +85,6 @@ export function embedLink(link) {
  * @param {string} title
  */
 export function frameCode(link, title) {
-  const escaped = (/** @type {string} */ text) =>
-    text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;");
   const height = link.includes("#/position") ? POSITION_HEIGHT : FRAME.height;
-  return `<iframe src="${escaped(embedLink(link))}" title="${escaped(title)}" width="${FRAME.width}" height="${height}" style="border: 1px solid #ccc; max-width: 100%" loading="lazy"></iframe>`;
+  return `<iframe src="${escape(embedLink(link))}" title="${escape(title)}" width="${FRAME.width}" height="${height}" style="border: 1px solid #ccc; max-width: 100%" loading="lazy"></iframe>`;
 }

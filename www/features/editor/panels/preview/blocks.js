@@ -1,6 +1,7 @@
 // Splits Markdown into blocks that can be shown one by one, and writes their HTML. That HTML is not sanitised yet.
 // After an edit, only the blocks near it are read again. One list, table or `<details>` is one block, however long it is.
 
+import { escape } from "html-escaper";
 import { Lexer, Marked, Tokenizer } from "marked";
 
 /** The tags that the preview renders. */
@@ -142,7 +143,7 @@ function htmlOf(source, links) {
   try {
     return marked.parser(lexer.lex(source));
   } catch {
-    return `<pre>${source.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</pre>`;
+    return `<pre>${escape(source)}</pre>`;
   }
 }
 
