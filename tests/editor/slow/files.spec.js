@@ -1,4 +1,4 @@
-// Texts come in and go out: as files with their history, in older encodings, on paper, and as Markdown.
+// Texts come in and go out: as files with their history, on paper, and as Markdown.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { getDocument } from "pdfjs-dist/legacy/build/pdf.mjs";
