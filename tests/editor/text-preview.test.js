@@ -32,7 +32,7 @@ test("a link takes its first definition from anywhere in the text", () => {
 test("nesting that is too deep for the parser is shown as text", () => {
   assert.match(
     htmlOf(`# Title\n\n${"- ".repeat(3000)}<b>`),
-    /^<h1>Title<\/h1>\n<pre>- - [^<]*&lt;b><\/pre>$/,
+    /^<h1>Title<\/h1>\n<pre>- - [^<]*&lt;b&gt;<\/pre>$/,
   );
 });
 

@@ -1,6 +1,9 @@
 // Lets a plugin answer requests to Vite's development server.
 import { lookup } from "mrmime";
 
+/** @param {string} path */
+export const contentTypeOf = (path) => (lookup(path) ?? "text/plain").replace(/^text.*/, "$&; charset=utf-8");
+
 /**
  * Serves files that a function makes. If the function throws, the terminal and the open pages show the error.
  * @param {import("vite").ViteDevServer} server
@@ -14,9 +17,7 @@ export function serveFiles(server, fileAt) {
         .split("?")[0];
       const body = await fileAt(path);
       if (body === undefined) return next();
-      const type = lookup(path) ?? "text/plain";
-      const charset = type.startsWith("text/") ? "; charset=utf-8" : "";
-      response.writeHead(200, { "content-type": type + charset, "cache-control": "no-store" }).end(body);
+      response.writeHead(200, { "content-type": contentTypeOf(path), "cache-control": "no-store" }).end(body);
     } catch (error) {
       if (error instanceof URIError) return void response.writeHead(400).end();
       const message = error instanceof Error ? error.message : String(error);
