@@ -14,7 +14,7 @@ pub mod words;
 pub use invalid::join;
 pub use invalid::{ActionError, Invalid, InvalidValue, ScenarioError};
 #[doc(hidden)]
-pub use printable::{printable, printable_lines};
+pub use printable::{escaped_markup, printable, printable_lines};
 #[doc(hidden)]
 pub use strict::unexpected;
 pub use time::Micros;

@@ -1,4 +1,4 @@
-//! Escapes control characters, so that text from a file cannot move a terminal's cursor or forge a line.
+//! Escapes control characters, so that text from a file cannot move a terminal's cursor or forge a line. Also escapes markup.
 
 use std::borrow::Cow;
 
@@ -10,6 +10,11 @@ pub fn printable(text: &str) -> Cow<'_, str> {
 /// Escapes the control characters in a document, but keeps its line breaks. JSON keeps its meaning.
 pub fn printable_lines(text: &str) -> Cow<'_, str> {
     escape(text, |character| character != '\n' && is_unprintable(character))
+}
+
+/// Escapes a text for HTML or XML, also for an attribute in double quotes. The caller deals with control characters.
+pub fn escaped_markup(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// Whether a character can move the cursor, end a line or reverse the text after it, or is not allowed in XML.

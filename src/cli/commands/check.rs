@@ -12,10 +12,8 @@ use clap::{Arg, ArgMatches, Command};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::borrow::Cow;
-use std::cell::Cell;
-use std::fmt;
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use synod::base::InvalidValue;
 use synod::check::transactions::ElleResult;
 use synod::check::workloads::{Folder, examine_folder};
@@ -306,14 +304,16 @@ pub fn judge(
     let model = model.and_then(|name| Kind::ALL.into_iter().find(|kind| kind.name() == name));
     let timeout = Duration::from_secs(number_of(args, "timeout").unwrap_or(TIMEOUT_SECONDS));
     let memory = number_of(args, "memory").unwrap_or(MEMORY_MB).min(1 << 30) as usize;
-    let progress = Progress::new();
+    let progress = console::Status::start();
     let mut terms = CheckOptions {
         model,
         initial: &initial,
         linearizable_only: args.get_flag("linearizable"),
         go_on: &|work| {
             let (steps, megabytes) = (work.steps / 1_000_000, work.bytes >> 20);
-            progress.update(format_args!("{steps} million steps, {megabytes} MB of memory"));
+            progress.update(|time| {
+                format!("{time} s: {steps} million steps, {megabytes} MB of memory")
+            });
             progress.start.elapsed() < timeout
         },
         ..CheckOptions::default()
@@ -326,49 +326,12 @@ pub fn judge(
     extras.has_initial = args.contains_id("initial");
     extras.brief_sequential = !args.get_flag("sequential");
     isolation::apply(args, &mut extras)?;
-    let on_progress = |done: f64| progress.update(format_args!("{:.0} %", 100.0 * done));
+    let on_progress =
+        |done: f64| progress.update(|time| format!("{time} s: {:.0} %", 100.0 * done));
     let result = match folder {
         Some(folder) => examine_folder(folder.with_history(bytes), &terms, extras, &on_progress),
         None => examine_file(bytes, &terms, extras, &on_progress),
     };
     progress.clear();
     result
-}
-
-/// Shows the progress of a long check.
-struct Progress {
-    start: Instant,
-    /// The time of the last update, in seconds.
-    last_update: Cell<u64>,
-    is_terminal: bool,
-}
-
-impl Progress {
-    fn new() -> Progress {
-        Progress {
-            start: Instant::now(),
-            last_update: Cell::new(0),
-            is_terminal: console::stderr_is_terminal(),
-        }
-    }
-
-    fn update(&self, work: fmt::Arguments<'_>) {
-        let seconds = self.start.elapsed().as_secs();
-        // A terminal has one line that changes every second. A log gets a new line every ten seconds.
-        let interval = if self.is_terminal { 1 } else { 10 };
-        if seconds >= self.last_update.get() + interval {
-            self.last_update.set(seconds);
-            let status = format!("{seconds} s: {work}");
-            match self.is_terminal {
-                true => console::show_status(&status),
-                false => console::eprint_line(&status),
-            }
-        }
-    }
-
-    fn clear(&self) {
-        if self.is_terminal && self.last_update.get() > 0 {
-            console::show_status("");
-        }
-    }
 }

@@ -6,10 +6,12 @@ use super::text::{Text, printable, printable_lines};
 use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
 use serde::{Deserialize, Serialize};
+use std::cell::Cell;
 use std::env;
 use std::ffi::OsString;
 use std::io::{self, ErrorKind, IsTerminal, Write, stderr, stdout};
 use std::sync::LazyLock;
+use std::time::{Duration, Instant};
 
 /// The variable in which a worker gets its parent's [`Streams`]. The worker itself writes to a pipe.
 const STREAMS_VARIABLE: &str = "SYNOD_WORKER_STREAMS";
@@ -89,8 +91,38 @@ pub fn eprint_line(line: &str) {
     eprint(&Text::new().line(line));
 }
 
+/// Shows how far a long job is. A terminal has one line that changes every second. A log gets a new line every ten seconds.
+pub struct Status {
+    pub start: Instant,
+    /// The time of the last update, since the start.
+    last_update: Cell<Duration>,
+}
+
+impl Status {
+    pub fn start() -> Status {
+        Status { start: Instant::now(), last_update: Cell::default() }
+    }
+
+    /// Shows a text if one is due. `text` gets the seconds so far.
+    pub fn update(&self, text: impl FnOnce(u64) -> String) {
+        let interval = Duration::from_secs(if stderr_is_terminal() { 1 } else { 10 });
+        let now = self.start.elapsed();
+        if now >= self.last_update.get() + interval {
+            self.last_update.set(now);
+            let show = if stderr_is_terminal() { show_status } else { eprint_line };
+            show(&text(now.as_secs()));
+        }
+    }
+
+    pub fn clear(&self) {
+        if stderr_is_terminal() && !self.last_update.get().is_zero() {
+            show_status("");
+        }
+    }
+}
+
 /// Replaces the current line of the terminal. An empty text clears the line.
-pub fn show_status(status: &str) {
+fn show_status(status: &str) {
     let _ = write(stderr(), format!("\r{:60}\r", printable(status)).as_bytes(), false);
 }
 

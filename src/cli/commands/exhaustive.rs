@@ -1,6 +1,6 @@
 //! `synod hunt --exhaustive`: searches every run within bounds.
 
-use super::console::{eprint, print, print_document, show_status, stderr_is_terminal};
+use super::console::{Status, eprint, print, print_document};
 use super::files::is_stream;
 use super::hunt::{json_of, output_path, save, writable, write_scenario};
 use super::options::{self, count, flag, number_of, path_of};
@@ -11,14 +11,9 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, value_parser};
 use serde_json::Value;
 use std::path::Path;
-use std::time::{Duration, Instant};
 use synod::base::{NodeId, counted};
 use synod::hunt::explore::{Bounds, Outcome, Progress, Search, Stage, Verdict, presets};
 use synod::hunt::{Breach, Hunt, Order, Strategy};
-
-/// The time between two reports of progress: in a terminal, and in a log.
-const STATUS_INTERVAL: Duration = Duration::from_millis(200);
-const LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 /// `--exhaustive`, and the options that need it.
 pub fn options() -> impl Iterator<Item = Arg> {
@@ -160,20 +155,12 @@ fn all_of<T: Clone + Send + Sync + 'static>(args: &ArgMatches, name: &str) -> Op
 
 /// Runs a search to its end, and shows its progress on standard error.
 fn finish(mut search: Search) -> Outcome {
-    let (is_terminal, mut last) = (stderr_is_terminal(), Instant::now());
+    let shown = Status::start();
     search.run(&mut |progress| {
-        if last.elapsed() >= if is_terminal { STATUS_INTERVAL } else { LOG_INTERVAL } {
-            last = Instant::now();
-            match is_terminal {
-                true => show_status(&status(progress)),
-                false => eprint(&Text::new().line(&status(progress))),
-            }
-        }
+        shown.update(|_| status(progress));
         true
     });
-    if is_terminal {
-        show_status("");
-    }
+    shown.clear();
     search.stop()
 }
 

@@ -342,6 +342,5 @@ fn with_code(text: &str) -> String {
 }
 
 fn escaped(text: &str) -> String {
-    let text = printable(text).replace('&', "&amp;").replace('<', "&lt;");
-    text.replace('>', "&gt;").replace('"', "&quot;")
+    synod_types::escaped_markup(&printable(text))
 }

@@ -149,14 +149,10 @@ pub fn escaped(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());
     for sign in text.chars() {
         match sign {
-            '&' => safe += "&amp;",
-            '<' => safe += "&lt;",
-            '>' => safe += "&gt;",
-            '"' => safe += "&quot;",
             '\n' | '\t' => safe.push(sign),
             '\0'..='\x1f' | '\u{fffe}' | '\u{ffff}' => safe.extend(sign.escape_unicode()),
             _ => safe.push(sign),
         }
     }
-    safe
+    synod_types::escaped_markup(&safe)
 }

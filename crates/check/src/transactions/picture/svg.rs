@@ -150,16 +150,5 @@ fn is_hidden(letter: char) -> bool {
 }
 
 fn escaped(text: &str) -> String {
-    let mut safe = String::new();
-    for letter in text.chars() {
-        match letter {
-            '&' => safe += "&amp;",
-            '<' => safe += "&lt;",
-            '>' => safe += "&gt;",
-            '"' => safe += "&quot;",
-            _ if is_hidden(letter) => safe.push(char::REPLACEMENT_CHARACTER),
-            _ => safe.push(letter),
-        }
-    }
-    safe
+    synod_types::escaped_markup(&text.replace(is_hidden, "\u{fffd}"))
 }
