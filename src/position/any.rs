@@ -9,7 +9,10 @@ use super::script::BuiltRun;
 use super::{kv, paxos, raft, read};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use std::borrow::Cow;
 use std::fmt;
+use synod_check::{bad_byte, decode};
+use synod_types::InvalidValue;
 
 /// The protocols that have positions.
 pub const PROTOCOLS: [&str; 3] = ["raft", "paxos", "kv"];
@@ -62,6 +65,25 @@ impl Reading {
         };
         Ok(Reading { notes, readings, doubts: open, ..Reading::from(position) })
     }
+}
+
+/// The text of a file with a position. A comment or a title may have bytes that are not UTF-8.
+///
+/// # Errors
+/// Such a byte may be a part of the position, as the dash of an empty log is in Windows-1252.
+pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
+    synod_check::text_of(bytes).or_else(|refusal| {
+        let text = decode(bytes).text;
+        let readings = Vec::from_iter(PROTOCOLS.iter().flat_map(|it| Reading::of(it, &text)));
+        let skips_it = |it: &Reading| it.doubts.is_empty() && !it.text.contains('\u{fffd}');
+        match read::line_with_bad_byte(&text) {
+            _ if readings.is_empty() && text.contains('\0') => Err(refusal),
+            Some(line) if readings.is_empty() || !readings.iter().all(skips_it) => {
+                Err(bad_byte(format!("line {line}")))
+            }
+            _ => Ok(text),
+        }
+    })
 }
 
 impl From<Position> for Reading {

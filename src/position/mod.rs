@@ -41,6 +41,8 @@ mod script;
 
 pub use analysis::{Analysis, analyse};
 pub use answer::{Answers, Cell, Finding, Headline, Reason};
+#[doc(hidden)]
+pub use any::text_of;
 pub use any::{PROTOCOLS, Position, Reading};
 pub use error::{NoRun, PositionError};
 pub use moment::{Capture, of_run};

@@ -1,7 +1,6 @@
 //! Positions and quizzes. `www/wasm/position-types.d.ts` has the types of the arguments and results.
 
 use super::{plain, to_js};
-use crate::check::text_of;
 use crate::position::{self, Analysis, Answers, Position, Question, Reading, quiz};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -115,7 +114,7 @@ pub fn judge(attempt: JsValue) -> Result<JsValue, JsValue> {
 /// The file is neither UTF-8 nor UTF-16.
 #[wasm_bindgen]
 pub fn decode(bytes: &[u8]) -> Result<String, JsValue> {
-    text_of(bytes).map(Into::into).map_err(invalid)
+    crate::position::text_of(bytes).map(Into::into).map_err(invalid)
 }
 
 fn reading(source: JsValue) -> Result<Reading, JsValue> {

@@ -4,6 +4,7 @@
 mod analyse;
 mod check;
 mod colour;
+mod encodings;
 mod exhaustive;
 mod junit;
 mod list;
@@ -156,7 +157,7 @@ fn what_is_wrong_with_a_file_is_said_plainly() {
     let file = |name: &str, bytes: &[u8]| write(&folder, name, bytes);
     let program = file("program", b"\x7fELF\x02\x01\0\xd0");
     let packed = file("cut.edn.gz", b"\x1f\x8b\x08\0");
-    let zipped = file("history.zip", b"PK\x03\x04");
+    let zipped = file("history.zip", b"PK\x03\x04\x14\0");
     let own_list = file("own.json", b"[{\"who\":1}]");
     let own_names = file("own.jsonl", "{\"who\":1,\"did\":2}\n".repeat(2).as_bytes());
     let history = file("other.txt", GOOD.as_bytes());

@@ -72,7 +72,8 @@ pub use model::unique_ids::{Issued, UniqueIds};
 // Only Synod's simulator, program and page need these.
 #[doc(hidden)]
 pub use {
-    read::encoding::text_of,
+    read::encoding::{Decoded, bad_byte, decode, text_of},
+    read::gzip::{unpacked_start, unpacked_within},
     read::reported::{ReportedCall, key_value, proposal},
     search::guided::Guided,
 };

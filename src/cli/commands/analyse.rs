@@ -4,7 +4,6 @@ use super::console::{eprint, eprint_line, print, print_document, print_json_line
 use super::files::{self, Format, in_file};
 use super::options::{self, flag, number_of, path_of};
 use super::outcome::Exit;
-use super::play;
 use super::text::{self, Text};
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use std::fs;
@@ -40,7 +39,8 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let analyse = |text: &str| {
         position::analyse(&protocol.to_lowercase(), text).map_err(|error| in_file(file, error))
     };
-    let mut analysis = analyse(&play::decode(file, &bytes)?)?;
+    let text = position::text_of(&bytes).map_err(|invalid| in_file(file, invalid))?;
+    let mut analysis = analyse(&text)?;
     if let Some(number) = number_of(args, "reading") {
         let count = analysis.readings.len().max(1);
         if number > count as u64 {

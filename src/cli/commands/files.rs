@@ -7,7 +7,7 @@ use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, IsTerminal, Read, stdin};
 use std::path::Path;
-use synod::check::text_of;
+use synod::check::decode;
 
 /// Whether the path is `-`, or the system's name for standard output.
 pub fn is_stream(path: &Path) -> bool {
@@ -99,9 +99,8 @@ pub fn protect(to: &Path, format: Format, inputs: &[&Path]) -> Result<(), String
     let start = File::open(to).and_then(|file| read_from(file.take(format.bytes_needed())));
     let start = start.map_err(|error| refusal(&format!("this file cannot be read ({error})")))?;
     let is_whole = (start.len() as u64) < format.bytes_needed();
-    // PowerShell writes UTF-16, and the limit may have cut a character.
-    let text = text_of(&start).unwrap_or_else(|_| String::from_utf8_lossy(&start));
-    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let text = decode(start).text;
+    let text = text.trim_start();
     match text.is_empty() && is_whole || format.matches(text) {
         true => Ok(()),
         false => Err(refusal(&format!("this is not {}", format.noun()))),

@@ -82,7 +82,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if content == raft_log::Content::Both {
         print(&raft_log::Checked::of(&[(file, bytes.clone())], false).text)?;
     }
-    if content == raft_log::Content::Log && !is_scenario(file, &bytes, None) {
+    if content == raft_log::Content::Log && !is_scenario(&bytes, None) {
         return show_logs(args, &[(file, bytes)]);
     }
     let name = name_of(file);
@@ -100,7 +100,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
                 About { name, judgement: Some(&judgement), folder, options, ahead_ms: None };
             ("histories".to_owned(), private(file, bytes, &about)?)
         }
-        Err(invalid) if is_scenario(file, &bytes, Some(&invalid)) => {
+        Err(invalid) if is_scenario(&bytes, Some(&invalid)) => {
             refuse_search_options(args, file, "a scenario")?;
             scenario_page(file, &bytes)?
         }
@@ -143,8 +143,8 @@ fn show_logs(args: &ArgMatches, inputs: &[raft_log::Input]) -> Result<Exit, Stri
 }
 
 /// Whether a file that is no history is meant to be a scenario. It may still be an invalid one.
-fn is_scenario(file: &Path, bytes: &[u8], not_a_history: Option<&InvalidValue>) -> bool {
-    let text = play::decode(file, bytes).unwrap_or_default();
+fn is_scenario(bytes: &[u8], not_a_history: Option<&InvalidValue>) -> bool {
+    let text = synod::check::decode(bytes).text;
     match serde_json::from_str::<BTreeMap<String, IgnoredAny>>(&text) {
         Ok(fields) => {
             let is_history = ["history", "operations"].iter().any(|it| fields.contains_key(*it));

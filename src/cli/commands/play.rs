@@ -23,11 +23,7 @@ pub fn load(file: &Path) -> Result<Opened, String> {
 
 /// Decodes the bytes of a scenario from UTF-8 or UTF-16.
 pub fn decode<'a>(file: &Path, bytes: &'a [u8]) -> Result<Cow<'a, str>, String> {
-    let text = text_of(bytes).map_err(|invalid| in_file(file, invalid))?;
-    Ok(match text.starts_with('\u{feff}') {
-        true => text.trim_start_matches('\u{feff}').to_owned().into(),
-        false => text,
-    })
+    text_of(bytes).map_err(|invalid| in_file(file, invalid))
 }
 
 pub fn parse(file: &Path, json: &str) -> Result<Opened, String> {

@@ -32,6 +32,12 @@ pub(super) enum Kind {
     AllNodes,
 }
 
+/// The number of the first line that has U+FFFD outside its comment.
+pub(in crate::position) fn line_with_bad_byte(text: &str) -> Option<usize> {
+    let plain: String = text.replace("\r\n", "\n").chars().filter_map(plain_sign).collect();
+    plain.split('\n').position(|line| without_comment(line).contains('\u{fffd}')).map(|at| at + 1)
+}
+
 /// Returns the lines without comments. A position on one line is split at `/`, or else at `other_separator`.
 pub(super) fn lines(text: &str, other_separator: Option<&str>) -> Result<Vec<Line>, PositionError> {
     if text.len() > TEXT_MAX {

@@ -25,4 +25,6 @@ mod signs;
 mod table;
 mod words;
 
+pub(super) use lines::line_with_bad_byte;
+
 pub(super) use choices::Read;

@@ -176,8 +176,7 @@ fn a_stray_byte_matters_only_in_a_process_a_key_or_a_value() {
         "process,op,call,return,result,note\n0,read,1,2,,f~r".to_owned(),
     ] {
         let judged = judge_file(&bytes(&text), &CheckOptions::default()).expect(&text);
-        says(&judged, Yes, "bytes that are not UTF-8");
-        assert!(!judged.notes.iter().any(|note| note.text.contains('\u{10fffc}')));
+        assert_eq!(judged.verdict, Yes, "{text}");
     }
     for (text, line) in [
         (txt(&done("0 write \"~\" \"~\"")), 1),
@@ -188,7 +187,7 @@ fn a_stray_byte_matters_only_in_a_process_a_key_or_a_value() {
         ("process,op,key,call\n0,read,~,1".to_owned(), 2),
     ] {
         let message = refused(bytes(&text));
-        assert!(message.starts_with(&format!("line {line}: found the byte FC")), "{message}");
+        assert!(message.starts_with(&format!("line {line}: found a byte of")), "{message}");
     }
 }
 

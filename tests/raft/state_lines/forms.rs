@@ -38,7 +38,9 @@ fn prefixes_and_encodings_change_nothing() {
         .chain(clean().replace('\n', "\r\n").encode_utf16().collect::<Vec<_>>());
     assert_eq!(outcome(&check_files(&[&Vec::from_iter(utf16.flat_map(u16::to_le_bytes))])), FOUND);
     assert_eq!(outcome(&check_files(&[&[b"caf\xe9 \0 ", clean().as_bytes()].concat()])), FOUND);
-    let cut = Vec::from_iter(format!("{}PASS", clean()).encode_utf16().flat_map(u16::to_le_bytes));
+    let cut = Vec::from_iter(
+        format!("\u{feff}{}PASS", clean()).encode_utf16().flat_map(u16::to_le_bytes),
+    );
     assert_eq!(outcome(&check_files(&[&cut[..cut.len() - 1]])), FOUND);
     // Two threads write into one line.
     assert_eq!(outcome(&check(&clean().replacen("}\n", "}", 1))), "term-falls:10");

@@ -121,6 +121,19 @@ fn a_part_in_another_encoding_is_refused() {
 }
 
 #[test]
+fn a_bad_byte_in_a_state_is_refused() {
+    let state = |command: &[u8]| {
+        let start = br#"{"node":1,"nodes":1,"term":1,"role":"leader","commit":1,"log":[[1,""#;
+        [start, command, b"\"]]}\n"].concat()
+    };
+    let log = [state(b"\xe9"), state(b"\xe8")].concat();
+    let refusal = check_files(&[&log]).map(drop).expect_err("the commands differ");
+    assert!(refusal.line == 1 && refusal.advice.contains("save it as UTF-8"), "{refusal}");
+    assert!(check_files(&[&state("\u{fffd}".as_bytes())]).is_ok());
+    assert!(check_files(&[&[&b"caf\xe9 "[..], &state(b"x")].concat()]).is_ok());
+}
+
+#[test]
 fn a_finding_that_the_unread_line_may_explain_is_dropped() {
     let joined = |parts: &[&str]| outcome(&check(&parts.concat()));
     // The skipped line may have been a restart.

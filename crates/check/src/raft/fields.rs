@@ -105,6 +105,11 @@ fn fits(field: &str, value: &Value) -> bool {
 }
 
 impl Fields {
+    /// Whether the value of a field has this sign.
+    pub fn has(&self, sign: char) -> bool {
+        self.values.iter().flatten().any(|value| value.to_string().contains(sign))
+    }
+
     /// The needed fields that the object lacks.
     pub fn lacking(&self) -> Vec<&'static str> {
         let [node, _, role, ..] = &self.values;

@@ -4,7 +4,7 @@ use super::line::{Found, lines_of, objects_in};
 use super::read::{Reader, refusal};
 use super::refusal::Refusal;
 use super::run::Run;
-use crate::read::encoding::{into_text, text_of};
+use crate::read::encoding::{self, Decoded};
 use crate::read::gzip::unpacked;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -26,9 +26,9 @@ impl<'a> Logs<'a> {
     pub fn read(files: impl IntoIterator<Item = (String, &'a [u8])>) -> Result<Logs<'a>, Refusal> {
         let (mut reader, mut texts) = (Reader::default(), Vec::new());
         for (name, bytes) in files {
-            let text = decode(&name, bytes);
-            reader.read_file(&name, text.as_deref())?;
-            texts.push(text.unwrap_or_default());
+            let decoded = decode_file(&name, bytes);
+            reader.read_file(&name, decoded.as_ref())?;
+            texts.push(decoded.unwrap_or_default().text);
         }
         Ok(Logs { run: reader.finish()?, texts })
     }
@@ -37,25 +37,17 @@ impl<'a> Logs<'a> {
 /// The text of a log, which may be packed with gzip. A program's other output may have bytes that are not UTF-8.
 ///
 /// # Errors
-/// The file is damaged, too large, or in an encoding such as UTF-32.
+/// The file is damaged or too large.
 pub fn decode<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Refusal> {
-    let text = unpacked(bytes.into()).and_then(|bytes| match into_text(bytes) {
-        Err((bytes, InvalidValue { found, .. }))
-            if found.starts_with("the byte") || found == "binary data" =>
-        {
-            Ok(String::from_utf8_lossy(&bytes).into_owned().into())
-        }
-        // The last character of a cut file.
-        Err((bytes, InvalidValue { found, .. }))
-            if found == "incomplete UTF-16" && bytes.len() % 2 == 1 =>
-        {
-            text_of(&bytes[..bytes.len() - 1]).map(|text| text.into_owned().into())
-        }
-        text => text.map_err(|(_, invalid)| invalid),
-    });
-    text.map_err(|InvalidValue { found, expected, .. }| {
-        refusal(name, 0, (format!("found {found}"), format!("Expected {expected}.")))
-    })
+    decode_file(name, bytes).map(|it| it.text)
+}
+
+fn decode_file<'a>(name: &str, bytes: &'a [u8]) -> Result<Decoded<'a>, Refusal> {
+    unpacked(bytes.into()).map(encoding::decode).map_err(
+        |InvalidValue { found, expected, .. }| {
+            refusal(name, 0, (format!("found {found}"), format!("Expected {expected}.")))
+        },
+    )
 }
 
 /// Whether a text has state lines, or lines that are meant to be some.

@@ -1,6 +1,7 @@
 //! Finds the states in one line of a log, and the traces of states that cannot be read.
 
 use super::fields::{Fields, NEEDED, Problem, place_of};
+use crate::read::encoding::hides_words;
 use crate::read::formats::cleaned;
 
 /// Nested objects are read once for each level, so a line may be read this many times.
@@ -38,8 +39,7 @@ pub fn objects_in(line: &str) -> Vec<Found> {
     let mut scan = Scan { found: Vec::new(), budget };
     scan.read(line);
     if has_other_encoding(line) {
-        let advice =
-            "Save the whole log in one encoding. In Windows PowerShell, >> appends UTF-16.";
+        let advice = "Write the whole log in one encoding, or save it as UTF-8. In Windows PowerShell, >> appends UTF-16.";
         let problem = "a part of it has another encoding, or is packed";
         scan.found.push(Found::Hidden((problem.to_owned(), advice.to_owned())));
     }
@@ -74,7 +74,7 @@ impl Scan {
         {
             let rest = &line[start..];
             if self.budget == 0 {
-                self.found.extend((roles_in(rest.bytes()) > 0).then(too_deep));
+                self.found.extend((roles_in(rest.as_bytes()) > 0).then(too_deep));
                 return;
             }
             let step = match is_quoted(rest) {
@@ -160,24 +160,14 @@ fn keys_in(text: &str) -> u8 {
     places.fold(0, |keys, place| keys | 1 << place)
 }
 
-/// A file is decoded as a whole, so a part in another encoding comes out garbled. UTF-16 in a file of UTF-8 has a zero
-/// between its letters, and UTF-8 in a file of UTF-16 has two letters in each character. In both cases the bytes of the
-/// characters, without the zeros, spell the key `role` more often than the line does.
+/// Whether a line has states in another encoding, or the start of a packed file.
 fn has_other_encoding(line: &str) -> bool {
-    if line.is_ascii() && memchr::memchr(0, line.as_bytes()).is_none() {
-        return false;
-    }
-    let visible = roles_in(line.bytes());
-    let hides_states = |bytes_of: fn(u16) -> [u8; 2]| {
-        roles_in(line.encode_utf16().flat_map(bytes_of).filter(|byte| *byte != 0)) > visible
-    };
-    let gzip_header = "\u{1f}\u{fffd}\u{8}";
-    hides_states(u16::to_le_bytes) || hides_states(u16::to_be_bytes) || line.contains(gzip_header)
+    hides_words(line, roles_in) || !line.is_ascii() && line.contains("\u{1f}\u{fffd}\u{8}")
 }
 
 /// How often the bytes spell `role"`, in any case. The quote may be escaped.
-fn roles_in(bytes: impl Iterator<Item = u8>) -> usize {
-    let text = Vec::from_iter(bytes.filter(|it| *it != b'\\').map(|it| it.to_ascii_lowercase()));
+fn roles_in(bytes: &[u8]) -> usize {
+    let text = Vec::from_iter(bytes.iter().filter(|it| **it != b'\\').map(u8::to_ascii_lowercase));
     memchr::memmem::find_iter(&text, b"role\"").count()
 }
 

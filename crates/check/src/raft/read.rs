@@ -8,6 +8,7 @@ use super::slips::{self, Sorting};
 use super::whole::{
     SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_test,
 };
+use crate::read::encoding::Decoded;
 use crate::read::values::shortened;
 use serde_json::Value;
 use std::collections::{BTreeSet, VecDeque};
@@ -57,6 +58,8 @@ pub struct Reader {
 struct File {
     lines: u32,
     has_states: bool,
+    /// Whether U+FFFD may stand for a byte that is not UTF-8.
+    has_bad_bytes: bool,
     /// The lines with `=== RUN`: the last one, and the one above the last state.
     tests: [Option<u32>; 2],
     /// A state that ends early. Only the last line may.
@@ -105,13 +108,16 @@ impl Reader {
     pub(super) fn read_file(
         &mut self,
         name: &str,
-        text: Result<&str, &Refusal>,
+        decoded: Result<&Decoded<'_>, &Refusal>,
     ) -> Result<(), Refusal> {
         let file = self.files.len();
         self.files.push(File::default());
         self.run.files.push(name.to_owned());
-        match text {
-            Ok(text) => lines_of(text).try_for_each(|line| self.read_line(file, line))?,
+        match decoded {
+            Ok(Decoded { text, bad_line }) => {
+                self.files[file].has_bad_bytes = bad_line.is_some();
+                lines_of(text).try_for_each(|line| self.read_line(file, line))?;
+            }
             Err(refusal) => self.leave_out(file, refusal.clone()),
         }
         if !self.files[file].has_states {
@@ -151,8 +157,16 @@ impl Reader {
     }
 
     fn take(&mut self, file: usize, object: Found, text: &str) -> Result<(), Rejection> {
-        let number = self.files[file].lines;
+        let File { lines: number, has_bad_bytes, .. } = self.files[file];
+        let bad_byte =
+            || skip("it has a byte of another encoding", "Open the log, and save it as UTF-8.");
         match object {
+            Found::State(fields) if has_bad_bytes && fields.has('\u{fffd}') => return bad_byte(),
+            Found::Lacking { is_state: true, .. } | Found::Broken { is_cut: false }
+                if has_bad_bytes && text.contains('\u{fffd}') =>
+            {
+                return bad_byte();
+            }
             Found::State(fields) => {
                 self.files[file].keys = None;
                 self.add(file, fields.into_state().map_err(Rejection::Unread)?, text)?;

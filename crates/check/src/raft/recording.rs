@@ -144,7 +144,7 @@ impl Logs<'_> {
 
 /// A line without its colours, and at most this long.
 fn cut(line: &str, bytes_max: usize) -> Cow<'_, str> {
-    let line = cleaned(line.trim_end().trim_start_matches('\u{feff}').into());
+    let line = cleaned(line.trim_end().into());
     if line.len() <= bytes_max {
         return line;
     }

@@ -3,11 +3,10 @@
 use super::bad_line::ONLY_TRANSACTIONS;
 use super::document;
 use super::edn::Reader;
-use super::encoding::{into_text, refuse_stray_byte, remove_marks, text_with_marks};
+use super::encoding::{Decoded, bad_byte, binary_data, decode, refuse_bad_byte, starts_with_zeros};
 use super::from_log;
 use super::from_report;
 use super::log::{Log, Written};
-use super::notes::Note;
 use super::overrides::Overrides;
 use super::record::{Form, Record};
 use super::table;
@@ -33,72 +32,48 @@ pub(crate) fn read_any(
     bytes: Cow<'_, [u8]>,
     overrides: Overrides<'_>,
 ) -> Result<Parsed, InvalidValue> {
-    match into_text(bytes) {
-        Ok(text) => read_text(text, overrides),
-        Err((bytes, undecoded)) => read_with_stray_bytes(&bytes, undecoded, overrides),
+    let Decoded { text, bad_line } = decode(bytes);
+    let may_be_binary = starts_with_zeros(&text);
+    match bad_line {
+        None => {
+            read_text(text, overrides).map_err(|it| if may_be_binary { binary_data() } else { it })
+        }
+        Some(_) if may_be_binary => Err(binary_data()),
+        Some(line) => read_with_bad_bytes(text, line, overrides),
     }
 }
 
-/// Bytes that are not UTF-8 are allowed in the parts that the checker does not use.
-fn read_with_stray_bytes(
-    bytes: &[u8],
-    undecoded: InvalidValue,
+/// Bad bytes are allowed in the parts that the checker does not use. The first one is in this `line`.
+fn read_with_bad_bytes(
+    text: Cow<'_, str>,
+    line: usize,
     overrides: Overrides<'_>,
 ) -> Result<Parsed, InvalidValue> {
-    let is_text = bytes.len() <= TEXT_MAX
-        && (undecoded.found.starts_with("the byte") || undecoded.found == "binary data");
-    let Some(text) = is_text.then(|| text_with_marks(bytes)).flatten() else {
-        return Err(undecoded);
-    };
-    let mut parsed = match read_text(text.into(), Overrides { has_stray_bytes: true, ..overrides })
-    {
-        Ok(Parsed::Operations(Record { form: Form::Report, .. })) => return Err(undecoded),
-        Ok(parsed) => parsed,
-        Err(invalid) if invalid.expected != FORMS => return Err(without_marks(invalid)),
-        _ => return Err(undecoded),
-    };
-    match &mut parsed {
-        Parsed::Operations(Record { operations, title, about, unit, context, .. }) => {
-            let faults = context.faults.iter_mut().flat_map(|it| [&mut it.name, &mut it.detail]);
-            let steps = context.steps.iter_mut().map(|(_, name, _)| name);
-            faults.chain(steps).chain(&mut context.node_names).for_each(remove_marks);
-            let ids = operations.iter_mut().filter_map(|shown| shown.id.as_mut());
-            ids.chain(title).chain(about).chain([unit]).for_each(remove_marks);
+    // If an error quotes a bad byte, that byte is the likely cause.
+    let explain = |it: InvalidValue| refuse_bad_byte(&it.path, &it.found).err().unwrap_or(it);
+    let overrides = Overrides { has_bad_bytes: true, ..overrides };
+    let mut parsed = read_text(text, overrides).map_err(explain)?;
+    match &parsed {
+        Parsed::Operations(Record { form: Form::Report, .. }) => {
+            return Err(bad_byte(format!("line {line}")));
         }
+        Parsed::Operations(_) => {}
         Parsed::Transactions(history) => {
             for transaction in &history.all {
                 let name = &history.processes[transaction.process as usize];
-                refuse_stray_byte(&format!("line {}", transaction.call.line), name)?;
+                refuse_bad_byte(&format!("line {}", transaction.call.line), name)?;
             }
-            history.title.iter_mut().chain(&mut history.about).for_each(remove_marks);
         }
     }
     if let Some(Unread { error, .. }) = parsed.unread() {
-        *error = without_marks(error.clone());
+        *error = explain(error.clone());
     }
-    parsed.notes().iter_mut().for_each(|note| remove_marks(&mut note.text));
-    let first = if undecoded.path.is_empty() {
-        String::new()
-    } else {
-        format!(" (the first in {})", undecoded.path)
-    };
-    parsed.notes().push(Note::skipped(format!(
-        "Ignored bytes that are not UTF-8{first}. None stands in a process, a key or a value."
-    )));
     Ok(parsed)
-}
-
-/// An error that quotes a stray byte becomes the error for that byte.
-fn without_marks(mut invalid: InvalidValue) -> InvalidValue {
-    remove_marks(&mut invalid.path);
-    remove_marks(&mut invalid.expected);
-    refuse_stray_byte(&invalid.path, &invalid.found).err().unwrap_or(invalid)
 }
 
 fn read_text(text: Cow<'_, str>, overrides: Overrides<'_>) -> Result<Parsed, InvalidValue> {
     let whole = cleaned(text);
-    // Pasted text may begin with a byte-order mark.
-    let text = whole.trim_start_matches('\u{feff}');
+    let text = &*whole;
     if text.len() > TEXT_MAX {
         let found = format!("{} MB of text", text.len() >> 20);
         let expected = format!("{} MB at the most", TEXT_MAX >> 20);

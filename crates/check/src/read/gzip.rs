@@ -1,11 +1,11 @@
-//! Unpacks a history that was packed with gzip. Without the feature `gzip`, the decoder of texts refuses such a file.
+//! Unpacks a history that was packed with gzip. Without the feature `gzip`, such a file is refused as binary data.
 
 use super::formats::TEXT_MAX;
 use std::borrow::Cow;
 use std::io;
 use synod_types::InvalidValue;
 
-/// The content of a file, which may be packed.
+/// The content of a history or a log, which may be packed. The files of a tar archive would read as one log.
 pub(crate) fn unpacked(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, [u8]>, InvalidValue> {
     let content = unpacked_within(bytes, TEXT_MAX)?;
     if matches!(content.get(257..263), Some(b"ustar\0" | b"ustar ")) && content[..257].contains(&0)
@@ -15,7 +15,11 @@ pub(crate) fn unpacked(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, [u8]>, InvalidVal
     Ok(content)
 }
 
-fn unpacked_within(bytes: Cow<'_, [u8]>, limit: usize) -> Result<Cow<'_, [u8]>, InvalidValue> {
+/// The content of a file, which may be packed.
+///
+/// # Errors
+/// The file is damaged, or unpacks to more than `limit` bytes.
+pub fn unpacked_within(bytes: Cow<'_, [u8]>, limit: usize) -> Result<Cow<'_, [u8]>, InvalidValue> {
     let (found, expected) = match unpack(&bytes, limit + 1) {
         None => return Ok(bytes),
         Some((content, Ok(_))) if content.len() <= limit => return Ok(content.into()),
@@ -35,7 +39,7 @@ fn unpacked_within(bytes: Cow<'_, [u8]>, limit: usize) -> Result<Cow<'_, [u8]>, 
 }
 
 /// The start of a file's content, given the start of the file. Of a packed file it returns at most `size` bytes.
-pub(crate) fn unpacked_start(bytes: &[u8], size: usize) -> Cow<'_, [u8]> {
+pub fn unpacked_start(bytes: &[u8], size: usize) -> Cow<'_, [u8]> {
     unpack(bytes, size).map_or(bytes.into(), |(content, _)| content.into())
 }
 

@@ -17,8 +17,8 @@ pub(crate) struct Overrides<'a> {
     pub transactions: Option<Workload>,
     /// Called while a log is parsed, with the bytes that are done and all bytes.
     pub on_progress: &'a dyn Fn(usize, usize),
-    /// Whether the text has marks for bytes that are not UTF-8.
-    pub has_stray_bytes: bool,
+    /// Whether the file has bytes that are not UTF-8.
+    pub has_bad_bytes: bool,
 }
 
 impl Default for Overrides<'_> {
@@ -29,7 +29,7 @@ impl Default for Overrides<'_> {
             workload: None,
             transactions: None,
             on_progress: &|_, _| {},
-            has_stray_bytes: false,
+            has_bad_bytes: false,
         }
     }
 }
@@ -37,7 +37,7 @@ impl Default for Overrides<'_> {
 impl Overrides<'_> {
     /// A builder for transactions, unless the options rule them out.
     pub(crate) fn builder(&self) -> Option<Builder> {
-        let builder = || Builder::new(self.transactions, self.initial, self.has_stray_bytes);
+        let builder = || Builder::new(self.transactions, self.initial, self.has_bad_bytes);
         self.model.is_none().then(builder)
     }
 }

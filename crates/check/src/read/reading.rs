@@ -12,7 +12,7 @@ mod text_store;
 mod unique_ids;
 
 use super::bad_line::TRANSACTIONS;
-use super::encoding::refuse_stray_byte;
+use super::encoding::refuse_bad_byte;
 use super::entry::Entry;
 use super::notes::{Names, Note};
 use super::numbering::{ByInteger, Numbering};
@@ -53,7 +53,7 @@ pub(crate) struct Reading {
     /// The drains without a response, each with its key and its index among the operations.
     open_drains: Vec<(Timing, String, usize)>,
     /// Whether the file has bytes that are not UTF-8.
-    has_stray_bytes: bool,
+    has_bad_bytes: bool,
     /// How many acquires returned a token that is checked, how many returned something else, and how many nothing.
     grants: [usize; 3],
     /// The operations that have no result in their model, but returned `false`.
@@ -85,7 +85,7 @@ impl Reading {
 
     fn new(
         model: Kind,
-        Overrides { initial, has_stray_bytes, .. }: Overrides<'_>,
+        Overrides { initial, has_bad_bytes, .. }: Overrides<'_>,
         ranks: Ranks,
         exact: bool,
     ) -> Result<Reading, InvalidValue> {
@@ -105,15 +105,15 @@ impl Reading {
             operations: Vec::new(),
             places: Vec::new(),
             open_drains: Vec::new(),
-            has_stray_bytes,
+            has_bad_bytes,
             grants: [0; 3],
             denied: Names::default(),
             denials: Names::default(),
             failures: Names::default(),
             notes: Vec::new(),
         };
-        if has_stray_bytes {
-            refuse_stray_byte("initial", &initial.to_string())?;
+        if has_bad_bytes {
+            refuse_bad_byte("initial", &initial.to_string())?;
         }
         let held = reading.optional_value(initial);
         reading.calls = match model {
@@ -283,11 +283,11 @@ impl Reading {
     }
 
     fn keep(&mut self, entry: &Entry, shown: Shown) -> Result<(), InvalidValue> {
-        if self.has_stray_bytes {
-            refuse_stray_byte("process", &self.processes.names[shown.process])?;
-            refuse_stray_byte("key", &shown.key)?;
-            refuse_stray_byte("value", &shown.op)?;
-            refuse_stray_byte("result", shown.result.as_deref().unwrap_or_default())?;
+        if self.has_bad_bytes {
+            refuse_bad_byte("process", &self.processes.names[shown.process])?;
+            refuse_bad_byte("key", &shown.key)?;
+            refuse_bad_byte("value", &shown.op)?;
+            refuse_bad_byte("result", shown.result.as_deref().unwrap_or_default())?;
         }
         let has_no_result =
             matches!(&*entry.op, "write" | "put" | "delete" | "append" | "add" | "enqueue");

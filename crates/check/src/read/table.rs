@@ -5,6 +5,7 @@ mod fields;
 use self::fields::{Fields, is_null_word, refuse_misspelt};
 use super::document::{self, HISTORY_VERSION, PackedDocument, Subject};
 use super::edn::Reader;
+use super::encoding::{ONE_ENCODING, hides_words};
 use super::entry::{Ending, PackedEntry};
 use super::log::has_event;
 use super::notes::Note;
@@ -61,8 +62,6 @@ pub(crate) fn read_json(
         open_last_line(text).filter(|(_, line)| is_eof(line)).map(|(number, _)| number as u64);
     for (number, line) in (1..).zip(text.lines()) {
         let at = |invalid| in_line(number, invalid);
-        // Files that were joined may each have a byte-order mark.
-        let line = line.trim_start_matches('\u{feff}');
         if line.trim().is_empty() {
             continue;
         }
@@ -247,9 +246,23 @@ fn read_below(
         let found = format!("the columns {}", names.join(", "));
         return Err(in_line(header, InvalidValue::new("", found, format!("a column `{missing}`"))));
     }
+    refuse_appended_rows(text, header)?;
     let mut fields = Fields::default();
     let rows = entries(reader(text, delimiter), text, (names, header), &mut fields)?;
     rows.history(Head::default(), fields, overrides)
+}
+
+/// Rows of UTF-8 at the end of a file of UTF-16 come out as one line without ASCII, which would pass for a cut row.
+fn refuse_appended_rows(text: &str, header: u64) -> Result<(), InvalidValue> {
+    let signs_in = |bytes: &[u8]| bytes.iter().filter(|it| b",;\t\n".contains(it)).count();
+    let is_garbled =
+        |line: &str| !line.contains(|it: char| it.is_ascii()) && hides_words(line, signs_in);
+    match open_last_line(text).filter(|(_, line)| is_garbled(line)) {
+        Some((number, line)) => {
+            Err(in_line(header + number as u64, InvalidValue::new("", line, ONE_ENCODING)))
+        }
+        None => Ok(()),
+    }
 }
 
 fn entries(
@@ -283,11 +296,7 @@ fn entries(
             ));
         }
         // Tables that were joined may each have the header.
-        let is_header = || {
-            row.iter()
-                .map(|cell| cell.trim_start_matches('\u{feff}').to_lowercase())
-                .eq(names.iter().cloned())
-        };
+        let is_header = || row.iter().map(|cell| cell.to_lowercase()).eq(names.iter().cloned());
         if row.iter().all(str::is_empty)
             || row.iter().any(|cell| cell.eq_ignore_ascii_case("op")) && is_header()
         {

@@ -29,7 +29,7 @@ impl Test {
 impl Ending {
     /// Returns `None` if the test has passed, or if another tool ran it. `results` may be only the start of the file.
     pub(super) fn read(results: &str, has_synod_log: bool) -> Option<Ending> {
-        let results = results.trim_start_matches('\u{feff}').trim();
+        let results = results.trim();
         let entry = |name| {
             results.lines().find_map(|line| line.trim().strip_prefix(name)?.strip_suffix(','))
         };

@@ -23,7 +23,7 @@ pub fn judge_text(text: &str, budget: Budget) -> Result<Judgement, InvalidValue>
 /// CSV, or the report of a run.
 ///
 /// # Errors
-/// As [`judge_text`]; or the file is not in UTF-8 or UTF-16.
+/// As [`judge_text`]; or the file has a key or a value that is not in UTF-8, nor in UTF-16 with a byte order mark.
 pub fn judge_file(bytes: &[u8], options: &CheckOptions<'_>) -> Result<Judgement, InvalidValue> {
     judge_file_with(bytes, options, Extras::default())
 }

@@ -8,7 +8,7 @@ use super::settling::UNSETTLED;
 use super::test::{Test, Workload};
 use super::values::{brief, edn};
 use super::{Analysis, analyse_history};
-use crate::read::encoding::{text_at_start, text_of};
+use crate::read::encoding::{Decoded, decode, refuse_bad_byte, text_at_start};
 use crate::read::formats::{TEXT_MAX, cleaned};
 use crate::read::notes::Note;
 use crate::read::record::{Form, Moment, Shown};
@@ -47,7 +47,7 @@ pub(super) fn examine_test(
         return judge_kafka(bytes, &[], test, options, extras, on_progress);
     }
     let general = judge_history(Cow::Borrowed(&bytes), options, extras, on_progress);
-    let Ok(text) = text_of(&bytes) else { return general };
+    let Decoded { text, bad_line } = decode(&*bytes);
     let test = Test { consistency: extras.consistency, ..test.clone() };
     let text = cleaned(text);
     let (history, unread) = History::read_start(&text, &test);
@@ -56,6 +56,9 @@ pub(super) fn examine_test(
         |bad: &InvalidValue| bad.path == format!("line {}", text.trim_end().lines().count());
     if unread.as_ref().is_some_and(|bad| general.is_err() || !is_last(bad)) {
         return general;
+    }
+    if bad_line.is_some() {
+        refuse_bad_bytes(&history)?;
     }
     let Ok(mut analysis) = analyse_history(&history, options) else { return general };
     if unread.is_some() {
@@ -120,7 +123,8 @@ pub(super) fn judge_kafka(
     on_progress: &dyn Fn(f64),
 ) -> Result<Examination, InvalidValue> {
     let general = || judge_history(Cow::Borrowed(&bytes), options, extras, on_progress);
-    let text = cleaned(text_at_start(&bytes, TEXT_MAX));
+    let Decoded { text, mut bad_line } = decode(&bytes[..bytes.len().min(TEXT_MAX)]);
+    let text = cleaned(text);
     let mut history = match History::read(&text, test) {
         Ok(history) if !history.operations.is_empty() && bytes.len() <= TEXT_MAX => history,
         Ok(_) => return general(),
@@ -128,12 +132,25 @@ pub(super) fn judge_kafka(
     };
     for other in others {
         if history.operations.iter().any(lacks_messages) {
-            fill_polls(&mut history, &cleaned(text_at_start(other, TEXT_MAX)));
+            let other = decode(&other[..other.len().min(TEXT_MAX)]);
+            bad_line = bad_line.or(other.bad_line);
+            fill_polls(&mut history, &cleaned(other.text));
         }
+    }
+    if bad_line.is_some() {
+        refuse_bad_bytes(&history)?;
     }
     let judgement = own_judgement(&history, &analyse_history(&history, options)?);
     on_progress(1.0);
     Ok(judgement.into())
+}
+
+/// Refuses the history of a file with bad bytes, if one of them may be in a key or a value.
+fn refuse_bad_bytes(history: &History<'_>) -> Result<(), InvalidValue> {
+    history.operations.iter().try_for_each(|it| {
+        refuse_bad_byte(&format!("line {}", it.call.line), &it.request.to_string())?;
+        refuse_bad_byte(&format!("line {}", it.end.line), &format!("{}{}", it.reply, it.offsets))
+    })
 }
 
 fn with_notes(mut examination: Examination, analysis: &Analysis) -> Examination {

@@ -12,6 +12,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io, thread};
+use synod_check::text_of;
 use synod_types::words::counted;
 
 pub const PLAN_FILE: &str = "plan.json";
@@ -302,7 +303,7 @@ fn command_for(launch: &Launch, mut words: Vec<String>) -> String {
 
 fn read_plan(path: &Path) -> Result<Plan, String> {
     let path = if path.is_dir() { path.join(PLAN_FILE) } else { path.to_owned() };
-    let text = fs::read_to_string(&path).map_err(|error| match error.kind() {
+    let bytes = fs::read(&path).map_err(|error| match error.kind() {
         io::ErrorKind::NotFound if path.iter().any(|part| part == "latest") => {
             "there is no such run. Each test and each replay moves `latest`, so name the folder that the test printed."
                 .to_owned()
@@ -310,6 +311,7 @@ fn read_plan(path: &Path) -> Result<Plan, String> {
         io::ErrorKind::NotFound => "there is no such run".to_owned(),
         _ => error.to_string(),
     });
-    text.and_then(|text| Plan::parse(&text))
+    bytes
+        .and_then(|bytes| Plan::parse(&text_of(&bytes).map_err(|it| it.to_string())?))
         .map_err(|error| format!("cannot replay {}: {error}", path.display()))
 }

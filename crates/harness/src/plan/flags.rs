@@ -9,6 +9,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use std::fs;
+use synod_check::text_of;
 use synod_check::transactions::Consistency;
 use synod_types::words::joined;
 
@@ -195,7 +196,8 @@ impl Flags<'_> {
     fn nodes(&self) -> Result<Vec<String>, String> {
         let mut lists = Vec::new();
         if let Some(path) = self.given.get_one::<String>("nodes-file") {
-            lists.push(fs::read_to_string(path).map_err(|error| format!("{path}: {error}"))?);
+            let bytes = fs::read(path).map_err(|error| format!("{path}: {error}"))?;
+            lists.push(text_of(&bytes).map_err(|error| format!("{path}: {error}"))?.into_owned());
         }
         lists.extend(self.optional("nodes"));
         lists.extend(self.given.get_many::<String>("node").into_iter().flatten().cloned());
@@ -291,11 +293,8 @@ fn numbered(numbers: std::ops::Range<u64>) -> Vec<String> {
 }
 
 fn parse_names(list: &str) -> Result<Vec<String>, String> {
-    let names: Vec<&str> = list
-        .split([',', '\n', '\r', '\u{feff}'])
-        .map(str::trim)
-        .filter(|name| !name.is_empty())
-        .collect();
+    let names: Vec<&str> =
+        list.split([',', '\n', '\r']).map(str::trim).filter(|name| !name.is_empty()).collect();
     if !(1..=NODES_MAX).contains(&names.len()) {
         return Err(format!("a test needs 1 to {NODES_MAX} nodes"));
     }

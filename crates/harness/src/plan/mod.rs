@@ -137,7 +137,6 @@ impl Plan {
 
     /// Reads a plan, which may have been edited by hand.
     pub fn parse(json: &str) -> Result<Plan, String> {
-        let json = json.trim_start_matches('\u{feff}');
         check_version(json)?;
         let plan: Plan = serde_json::from_str(json).map_err(|error| error.to_string())?;
         let Settings { concurrency, time_limit_ns, nodes, .. } = &plan.settings;

@@ -3,22 +3,21 @@
 use super::shorten::{length_limit, shortened};
 use super::{Recording, Story, Subject};
 use flate2::Compression;
-use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use serde::de::IgnoredAny;
 use serde::ser::SerializeMap;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
-use std::io::{self, BufWriter, Read};
+use std::io::{self, BufWriter};
+use synod_check::{decode, text_of, unpacked_start, unpacked_within};
 
 /// The name of the recording in the folder of a test.
 pub const FILE_NAME: &str = "recording.json.gz";
 
 const VERSION: u64 = 1;
-const GZIP_START: &[u8] = &[0x1f, 0x8b];
 const MARK: &str = "\"synod_recording\"";
 /// A string in Chromium cannot be much longer.
-const UNPACKED_BYTES_MAX: u64 = 500 << 20;
+const UNPACKED_BYTES_MAX: usize = 500 << 20;
 
 // These limits hold for each run. They keep the file quick to write, and small enough for a browser.
 const MESSAGES_MAX: usize = 1_000_000;
@@ -51,10 +50,9 @@ pub fn packed(file: &impl Serialize) -> io::Result<Vec<u8>> {
 
 /// Whether a file begins like a recording, compressed or not.
 pub fn is_recording(bytes: &[u8]) -> bool {
-    let mut start = Vec::new();
-    // A damaged file may still have a readable start.
-    let _ = unpacked(bytes).take(64).read_to_end(&mut start);
-    String::from_utf8_lossy(&start).contains(MARK)
+    const START_BYTES: usize = 128;
+    let start = unpacked_start(bytes, START_BYTES);
+    decode(&start[..start.len().min(START_BYTES)]).text.contains(MARK)
 }
 
 /// Checks that a recording is complete and has a known version. The page checks its fields.
@@ -68,24 +66,15 @@ pub fn verify(bytes: &[u8]) -> Result<(), String> {
     let damaged = |cause: &dyn ToString| {
         format!("this recording is damaged or incomplete ({})", cause.to_string())
     };
-    let mut text = Vec::new();
-    let mut reader = unpacked(bytes).take(UNPACKED_BYTES_MAX);
-    reader.read_to_end(&mut text).map_err(|error| damaged(&error))?;
-    if reader.limit() == 0 {
-        return Err(format!("this recording unpacks to more than {} MB", UNPACKED_BYTES_MAX >> 20));
-    }
-    let json = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&text);
-    let file: File = serde_json::from_slice(json).map_err(|error| damaged(&error))?;
+    let content = unpacked_within(bytes.into(), UNPACKED_BYTES_MAX).map_err(|it| it.to_string())?;
+    let json = text_of(&content).map_err(|error| damaged(&error))?;
+    let file: File = serde_json::from_str(&json).map_err(|error| damaged(&error))?;
     match file.synod_recording {
         VERSION => file.whole.or(file.shrunk).map(drop).ok_or_else(|| damaged(&"it has no run")),
         other => Err(format!(
             "this recording has version {other}, and this Synod reads version {VERSION}. Update Synod."
         )),
     }
-}
-
-fn unpacked(bytes: &[u8]) -> Box<dyn Read + '_> {
-    if bytes.starts_with(GZIP_START) { Box::new(GzDecoder::new(bytes)) } else { Box::new(bytes) }
 }
 
 impl Serialize for Stored<'_> {

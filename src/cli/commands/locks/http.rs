@@ -15,6 +15,7 @@ use axum::http::{HeaderMap, HeaderName, Method, StatusCode, header};
 use axum::response::{self, IntoResponse};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::fmt::Display;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -176,10 +177,11 @@ async fn read<T: DeserializeOwned>(request: Request) -> Result<T, Response> {
     let body = body.map_err(|_| {
         Response::refused(Refusal::TooLarge, format!("a body can have {BODY_MAX} bytes"))
     })?;
-    let json = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&body);
-    serde_json::from_slice(json).map_err(|error| {
+    let malformed = |error: &dyn Display| {
         bad(&format!("the body is not the expected JSON object in UTF-8: {error}"))
-    })
+    };
+    let json = synod::check::text_of(&body).map_err(|error| malformed(&error))?;
+    serde_json::from_str(&json).map_err(|error| malformed(&error))
 }
 
 fn encode(response: &Response) -> response::Response {

@@ -7,6 +7,7 @@ use crate::read::bad_line::{BadLine, Expected};
 use crate::read::compact::{Slot, Store};
 use crate::read::dates::Date;
 use crate::read::edn::Reader;
+use crate::read::encoding::{ONE_ENCODING, hides_words};
 use crate::read::recognise::is_known;
 use crate::search::parallel::in_order;
 use std::borrow::Cow;
@@ -45,8 +46,6 @@ pub(super) fn add_line<'a>(
     number: usize,
     batch: &mut Batch<'a>,
 ) -> Result<(), BadLine> {
-    // Files that were joined may each have a byte-order mark.
-    let line = line.trim_start_matches('\u{feff}');
     match event(line, number, &mut batch.store)? {
         Some(event) => batch.events.push(event),
         None => skip(line, number, batch)?,
@@ -70,6 +69,12 @@ pub(super) fn add_message(line: &str, number: usize, batch: &mut Batch<'_>) -> R
     };
     batch.events.push(Event { time, verb: Cow::Owned(event.verb.into_owned()), ..event });
     Ok(())
+}
+
+/// How often the bytes spell `:invoke` or `:ok`.
+fn stages_in(bytes: &[u8]) -> usize {
+    let is_stage = |rest: &[u8]| rest.starts_with(b"invoke") || rest.starts_with(b"ok");
+    memchr::memchr_iter(b':', bytes).filter(|at| is_stage(&bytes[at + 1..])).count()
 }
 
 /// Reads a line of a log. Returns `None` if the line is not an event.
@@ -99,6 +104,9 @@ fn event<'a>(
         Some((prefix, process, stage, verb, end))
     });
     let Some((prefix, process, stage, verb, end)) = found else {
+        if hides_words(line, stages_in) {
+            return Err(wrong(ONE_ENCODING));
+        }
         return damage(line).map_or(Ok(None), |expected| Err(wrong(expected)));
     };
     let mut event = Event {

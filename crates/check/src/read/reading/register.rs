@@ -21,7 +21,7 @@ impl Reading {
             piece.reserve(operations);
             piece
         };
-        (matches!(self.calls, Calls::Registers(..)) && !self.has_stray_bytes).then_some(piece)
+        (matches!(self.calls, Calls::Registers(..)) && !self.has_bad_bytes).then_some(piece)
     }
 
     /// Adds the operations of the next piece.

@@ -9,7 +9,6 @@ use super::lists;
 use super::steps::{RawStep, key_and_steps, quoted};
 use crate::read::bad_line::{BadLine, Expected};
 use crate::read::compact::{Compact, Store};
-use crate::read::encoding::first_mark;
 use crate::read::notes::Note;
 use crate::read::record::{Form, Status};
 use serde_json::Value;
@@ -37,17 +36,13 @@ pub(crate) struct Builder {
     events: u32,
     /// Whether a list was written to a register. Only then can a read of a register return one.
     has_written_lists: bool,
-    /// Whether the text has marks for bytes that are not UTF-8.
-    has_stray_bytes: bool,
+    /// Whether the file has bytes that are not UTF-8.
+    has_bad_bytes: bool,
 }
 
 impl Builder {
     /// A builder that infers the workload, unless it is given.
-    pub(crate) fn new(
-        workload: Option<Workload>,
-        initial: &Value,
-        has_stray_bytes: bool,
-    ) -> Builder {
+    pub(crate) fn new(workload: Option<Workload>, initial: &Value, has_bad_bytes: bool) -> Builder {
         // Lists start empty anyway.
         let initial = if *initial == Value::Array(Vec::new()) { &Value::Null } else { initial };
         let (mut store, mut atoms) = (Store::default(), Atoms::default());
@@ -79,7 +74,7 @@ impl Builder {
             values: BTreeMap::new(),
             events: 0,
             has_written_lists: false,
-            has_stray_bytes,
+            has_bad_bytes,
         }
     }
 
@@ -209,10 +204,8 @@ impl Builder {
         value: Compact<'a>,
         line: usize,
     ) -> Result<(Option<Atom>, Compact<'a>), BadLine> {
-        if self.has_stray_bytes
-            && let Some(mark) = first_mark(&value.to_value().to_string())
-        {
-            return Err(BadLine { line, found: mark.into(), expected: "UTF-8" });
+        if self.has_bad_bytes && value.to_value().to_string().contains('\u{fffd}') {
+            return Err(BadLine { line, found: "\u{fffd}".into(), expected: "UTF-8" });
         }
         let (part, steps) = key_and_steps(value, line)?;
         let is_odd = |first: &Key| first.part.is_some() != part.is_some();

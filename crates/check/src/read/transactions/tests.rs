@@ -234,7 +234,7 @@ fn transactions_do_not_mix_with_other_operations_or_their_options() {
 fn a_byte_that_is_not_utf8_is_refused_only_where_it_counts() {
     assert_eq!(read(b"caf\xe9\n0 :invoke :txn [[:w 1 2]]").all.len(), 1);
     let in_value = b"\n0 :invoke :txn [[:w 1 \"\xe9\"]]";
-    assert_refused(in_value, Overrides::default(), "line 2: found the byte E9");
+    assert_refused(in_value, Overrides::default(), "line 2: found a byte of");
 }
 
 #[test]
