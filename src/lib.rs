@@ -24,6 +24,8 @@
 //! # Ok::<(), synod::ScenarioError>(())
 //! ```
 //!
+//! Later releases keep what this documentation shows. Other public items serve Synod's own crates, and change freely.
+//!
 //! # Where to start
 //!
 //! | you want to | use | example in the repository |
@@ -38,9 +40,9 @@
 //! # How the parts fit
 //!
 //! A protocol is the code of one node. It has no clock, thread or socket: it receives an input and returns effects. [`base`]
-//! defines that contract, and [`protocol`] has Synod's own protocols. The simulator, [`sim`], delivers the inputs and performs the
-//! effects. [`scenario`] turns a document into a run, and a run into a report. [`hunt`] generates scenarios until one violates a
-//! property.
+//! defines that contract, and [`protocol`] has Synod's own protocols, which a scenario chooses by name. The simulator, [`sim`],
+//! delivers the inputs and performs the effects. [`scenario`] turns a document into a run, and a run into a report. [`hunt`]
+//! generates scenarios until one violates a property.
 //!
 //! # Features
 //!
@@ -88,6 +90,12 @@ pub use base::Protocol;
 pub use hunt::Hunt;
 #[cfg(feature = "runs")]
 pub use scenario::{BUDGET, Registry, Report, Scenario, ScenarioError, Verdict, run};
+
+/// Compiles the manual's Rust code as a user's crate would. Cargo does the same for `examples` and the checker's README.
+#[cfg(doctest)]
+#[doc = include_str!("../docs/authoring/protocol.md")]
+#[doc = include_str!("../tests/library/names.md")]
+struct Manual;
 
 /// Returns the protocols that the bindings in `web` offer.
 #[cfg(all(target_arch = "wasm32", not(synod_module), feature = "runs"))]

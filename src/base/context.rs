@@ -18,6 +18,7 @@ pub struct Context<'a> {
     pub members: &'a [NodeId],
     pub(super) rng: &'a mut Draws,
     /// The format version of the scenario. A core keeps the rules of that version, so that a stored run stays the same.
+    #[cfg_attr(not(feature = "hunt"), allow(unused))] // only some protocols read it
     pub(crate) version: u32,
 }
 

@@ -29,7 +29,7 @@ pub(crate) struct Pending {
 /// Whether explanations are recorded. Use it only to skip the work of preparing one.
 #[inline]
 #[must_use]
-pub fn is_on() -> bool {
+pub(crate) fn is_on() -> bool {
     IS_RECORDING.get()
 }
 

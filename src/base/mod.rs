@@ -51,30 +51,28 @@ pub use context::Context;
 pub use core::{Core, Effect, Effects, Input, Judgement, Membership, NodeId, RequestId, Target};
 pub use core_of::CoreOf;
 pub use cost::Cost;
-pub use describe::{
-    DescribeChoices, DescribeFacts, DescribeMessages, DescribeOptions, beyond_limits,
-};
-pub use digest::Digest;
+pub use describe::{DescribeChoices, DescribeFacts, DescribeMessages, DescribeOptions};
 pub use explain::Subject;
 pub use milestone::{Class, Milestone};
 pub use monitor::{Monitor, Violation};
 pub use protocol::{CallId, NoOptions, Node, OneRole, Properties, Protocol};
-pub use seq::Seq;
 pub use setup::{Hardships, Pace, TestSetup};
 #[doc(inline)]
 pub use synod_types::{ActionError, ClientId, Invalid, InvalidValue, Micros, ScenarioError};
 pub use wire::Wire;
 
-// Only the page, the derives and the built-in protocols need these.
+// Only our own crates, the derives and the built-in protocols need these.
 #[doc(hidden)]
 pub use {
     core::{named, names_of},
     core_of::{Answer, Asked, Packet, Watch},
     describe::{
         Details, FactInfo, FactTable, FieldInfo, Kinds, Named, OptionInfo, OptionKind, OptionTable,
-        Setting, mutants_of,
+        Setting, beyond_limits, mutants_of,
     },
+    digest::Digest,
     recovery::Recovery,
+    seq::Seq,
     serde as __serde,
     synod_macros::{
         DebugDisplay, Display, HashAs, Identity, SerializeAs, SerializeDisplay, Timers,

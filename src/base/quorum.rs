@@ -7,12 +7,14 @@ pub const fn majority(n: usize) -> usize {
 
 /// The most Byzantine nodes that `n` replicas can tolerate: the largest f with n >= 3f + 1
 /// (Castro and Liskov 1999, section 3).
+#[doc(hidden)]
 pub const fn byzantine_faults(n: usize) -> usize {
     n.saturating_sub(1) / 3
 }
 
 /// The smallest set of `n` replicas such that any two share more than
 /// [`byzantine_faults`]`(n)` replicas, hence a correct one: 2f + 1 when n = 3f + 1.
+#[doc(hidden)]
 pub const fn byzantine_quorum(n: usize) -> usize {
     (n + byzantine_faults(n) + 2) / 2
 }

@@ -15,19 +15,19 @@
 //! # Ok::<(), synod::ScenarioError>(())
 //! ```
 //!
-//! [`Hunt::new_in`] hunts a protocol of your own [`Registry`](crate::Registry). The other functions that end in `_in` also take one.
+//! [`Hunt::new_in`] hunts a protocol of your own [`Registry`](crate::Registry).
 //!
-//! - A [`Target`] is a protocol, the rule that it leaves out, and the allowed faults. Each protocol says under which
+//! - A `Target` is a protocol, the rule that it leaves out, and the allowed faults. Each protocol says under which
 //!   conditions it claims to be safe ([`Core::ground`](crate::base::Core::ground)). A hunt stays within them, so each
 //!   violation of a protocol with all its rules is a defect.
 //! - A [`Strategy`] makes scenarios: with [random faults](Strategy::Swarm), with [priorities for chains of
 //!   messages](Strategy::Pct), by [changing interesting runs](Strategy::Guided), or in
 //!   [many orders of a few events](Strategy::Exhaustive).
-//! - [`try_out`] runs a scenario and judges it.
-//! - [`shrink`] makes a scenario with a violation as small as possible.
-//! - [`no_return`] finds the moment from which on the violation was unavoidable.
+//! - `try_out` runs a scenario and judges it.
+//! - `shrink` makes a scenario with a violation as small as possible.
+//! - `no_return` finds the moment from which on the violation was unavoidable.
 //! - [`explore`] searches every run of Paxos, Raft or your own protocol within bounds. Only it can say that a property holds.
-//! - [`exhaust`] searches every order of any [`Space`].
+//! - `exhaust` searches every order of any `Space`.
 //!
 //! In a *manual* run, each message waits until the script delivers it. A hunt is deterministic: the same seed finds the
 //! same run.
@@ -51,12 +51,20 @@ mod simplify;
 mod swarm;
 mod trial;
 
-pub use budget::{Budget, Target};
-pub use coverage::Seen;
-pub use exhaust::{Found, Search, Space, Survey, exhaust};
-pub use liveness::lone_view_changers;
-pub use no_return::{Fate, no_return, no_return_in};
-pub use orders::{Bounds, End, Reach};
+pub use budget::Budget;
 pub use session::{Catch, Figures, Hunt, Order, Strategy};
-pub use shrink::{OnProgress, Progress, Shrunk, shrink, shrink_in};
-pub use trial::{Breach, Liveness, Trial, check_liveness, try_out, try_out_in};
+pub use shrink::Shrunk;
+pub use trial::Breach;
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use {
+    budget::Target,
+    coverage::Seen,
+    exhaust::{Found, Search, Space, Survey, exhaust},
+    liveness::lone_view_changers,
+    no_return::{Fate, no_return, no_return_in},
+    orders::{Bounds, End, Reach},
+    shrink::{Progress, shrink, shrink_in},
+    trial::{Liveness, check_liveness, try_out},
+};

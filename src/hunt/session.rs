@@ -201,11 +201,13 @@ impl Hunt {
     }
 
     /// In how many runs the faults have ended and the cluster has come to rest. Only the built-in systems check that.
+    #[doc(hidden)]
     pub fn recoveries(&self) -> u64 {
         self.recoveries
     }
 
     /// The coverage so far.
+    #[doc(hidden)]
     pub fn seen(&self) -> &Seen {
         &self.seen
     }
@@ -218,6 +220,7 @@ impl Hunt {
     }
 
     /// The progress of the exhaustive search within each set of bounds so far.
+    #[doc(hidden)]
     pub fn reaches(&self) -> &[Reach] {
         &self.reaches
     }

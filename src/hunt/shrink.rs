@@ -95,7 +95,7 @@ pub fn shrink(
 const ATTEMPTS_MAX: usize = 4_000;
 
 impl Hunt {
-    /// Makes a counterexample of this hunt as small as possible. [`shrink_in`] also reports progress, and can be stopped.
+    /// Makes a counterexample of this hunt as small as possible.
     pub fn shrink(&self, catch: &Catch) -> Shrunk {
         let Catch { scenario, breach, .. } = catch;
         let timeout = catch.patience;

@@ -43,10 +43,16 @@ pub use analysis::{Analysis, analyse};
 pub use answer::{Answers, Cell, Finding, Headline, Reason};
 #[doc(hidden)]
 pub use any::text_of;
-pub use any::{PROTOCOLS, Position, Reading};
+pub use any::{Position, Reading};
 pub use error::{NoRun, PositionError};
-pub use moment::{Capture, of_run};
 pub use names::Names;
 pub use question::Question;
 pub use readings::Alternative;
 pub use script::{BuiltRun, Step};
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use {
+    any::PROTOCOLS,
+    moment::{Capture, of_run},
+};

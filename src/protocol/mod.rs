@@ -16,24 +16,33 @@
 //! erased disks. Raft does not assert that committed entries stay in the log: a leader that has lost its disk can
 //! overwrite them. An assertion names each mutant that breaks its rule, and exempts only those.
 
+#[doc(hidden)]
 pub mod commit;
+#[doc(hidden)]
 pub mod crdt;
 #[cfg(feature = "custom")]
+#[doc(hidden)]
 pub mod custom;
 #[cfg(any(feature = "paxos", feature = "raft", feature = "locks"))]
 mod election;
 #[cfg(feature = "kv")]
+#[doc(hidden)]
 pub mod kv;
 #[cfg(feature = "locks")]
+#[doc(hidden)]
 pub mod locks;
 pub mod machine;
 #[cfg(feature = "paxos")]
+#[doc(hidden)]
 pub mod paxos;
 #[cfg(feature = "pbft")]
+#[doc(hidden)]
 pub mod pbft;
 #[cfg(any(feature = "raft", feature = "locks"))]
+#[doc(hidden)]
 pub mod raft;
 #[cfg(feature = "sequence")]
+#[doc(hidden)]
 pub mod sequence;
 #[cfg(any(
     feature = "paxos",

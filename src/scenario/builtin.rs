@@ -14,7 +14,6 @@ macro_rules! list {
             &[$($(#[cfg(feature = $feature)])? builtin_protocol($name),)*];
 
         /// Returns the protocol of that name. Called in a constant, this links no other protocol.
-        #[doc(hidden)]
         pub const fn builtin_protocol(name: &str) -> &'static Registered {
             $(
                 $(#[cfg(feature = $feature)])?
@@ -28,7 +27,6 @@ macro_rules! list {
         }
 
         /// Like [`builtin_protocol`], but links no code that only a hunt calls.
-        #[doc(hidden)]
         pub const fn builtin_protocol_for_runs(name: &str) -> &'static Registered {
             $(
                 $(#[cfg(feature = $feature)])?

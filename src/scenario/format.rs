@@ -240,7 +240,7 @@ impl Default for Document {
 
 impl Scenario {
     /// Reads a scenario and checks its script. Its options are checked when it is built: see
-    /// [`super::build`]. [`super::open`] does both, and decodes each operation only once.
+    /// [`super::build`]. [`Opened::read`](super::Opened::read) does both, and decodes each operation only once.
     ///
     /// A document of version 1 becomes one of version 2. To upgrade an ambiguous document, this
     /// may play its run: see [`super::Opened`].

@@ -32,32 +32,37 @@ mod report;
 mod versions;
 
 pub use crate::base::ScenarioError;
-pub use builtin::{builtin_protocol, builtin_protocol_for_runs};
 pub use expect::{Expect, ExpectNode, ExpectResult, ExpectTally};
-pub use export::TraceExport;
 pub use facts::{ExpectFact, ExpectMilestone};
-pub use format::{FORMAT_VERSION, Network, Scenario, ScriptEntry};
-#[doc(hidden)]
-pub use format::{SCRIPT_MAX, action_object, read_action, read_entries};
-#[cfg(feature = "hunt")]
-pub use history::contradicts;
-#[cfg(feature = "hunt")]
-#[doc(hidden)]
-pub use hunting::{build_walk, test_setup};
+pub use format::{Network, Scenario, ScriptEntry};
 pub use info::ProtocolInfo;
-pub use opened::{Opened, open, open_text};
+pub use opened::Opened;
 pub use registry::Registry;
 pub use report::{Availability, Latency, Report, Verdict};
-#[doc(hidden)]
-pub use report::{HistoryCheck, check_history, script_notes};
 pub use versions::EarlierDefault;
+
+// Only our own crates need these.
 #[doc(hidden)]
-pub use versions::earlier_rules;
+pub use {
+    builtin::{builtin_protocol, builtin_protocol_for_runs},
+    export::TraceExport,
+    format::{FORMAT_VERSION, SCRIPT_MAX, read_action, read_entries},
+    opened::{open, open_text},
+    report::{check_history, script_notes},
+    versions::earlier_rules,
+};
+#[cfg(feature = "hunt")]
+#[doc(hidden)]
+pub use {
+    history::contradicts,
+    hunting::{build_walk, test_setup},
+};
 
 /// The default limit of events and messages in a run: about 250 MB of trace.
 pub const BUDGET: u32 = 4_000_000;
 
 /// Returns the names of the built-in protocols that can run, in the order in which the page lists them.
+#[doc(hidden)]
 pub fn protocols() -> impl Iterator<Item = &'static str> {
     builtin::registry().protocols()
 }
@@ -66,6 +71,7 @@ pub fn protocols() -> impl Iterator<Item = &'static str> {
 ///
 /// # Errors
 /// There is no protocol of that name.
+#[doc(hidden)]
 pub fn describe(name: &str) -> Result<ProtocolInfo, ScenarioError> {
     builtin::registry().describe(name)
 }
@@ -90,6 +96,7 @@ pub fn run(scenario: &Scenario, budget: u32) -> Result<Report, ScenarioError> {
 ///
 /// # Errors
 /// When the run is longer than its budget.
+#[doc(hidden)]
 pub fn finish(mut run: Box<dyn Simulation>, until: Micros) -> Result<Report, ScenarioError> {
     advance(run.as_mut(), until)?;
     Ok(Report::at_end(run.as_ref(), &|_| true))
@@ -103,6 +110,7 @@ fn advance(run: &mut dyn Simulation, until: Micros) -> Result<(), InvalidValue> 
 }
 
 /// Reports on a run up to its current time.
+#[doc(hidden)]
 pub fn report(run: &dyn Simulation) -> Report {
     Report::of(run, &|_| true)
 }

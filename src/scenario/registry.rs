@@ -25,11 +25,11 @@ use std::sync::Arc;
 ///
 /// ```
 /// use synod::base::CoreOf;
-/// use synod::protocol::commit::TwoPhaseCommit;
+/// # use synod::protocol::commit::TwoPhaseCommit as Mine;
 /// use synod::{BUDGET, Registry, Verdict};
 ///
-/// // Any type that implements `Protocol` can take the place of `TwoPhaseCommit`.
-/// let registry = Registry::new().with::<CoreOf<TwoPhaseCommit>>("mine");
+/// // `Mine` is any type that implements `Protocol`.
+/// let registry = Registry::new().with::<CoreOf<Mine>>("mine");
 /// let scenario = registry.parse(r#"{ "protocol": "mine", "nodes": 3, "until_ms": 500 }"#)?;
 /// assert_eq!(registry.run(&scenario, BUDGET)?.verdict, Verdict::Ok);
 /// # Ok::<(), synod::ScenarioError>(())

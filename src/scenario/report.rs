@@ -105,7 +105,6 @@ pub struct Latency {
 
 /// The part of a [`Report`] that judges the clients' history. It costs far less than the whole report.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct HistoryCheck {
     /// See [`Report::linearizable`].
     pub linearizable: Option<bool>,

@@ -34,32 +34,36 @@ mod words;
 mod world;
 
 pub use crate::base::ActionError;
-pub use act::NODES_MAX;
 pub use action::{Action, Entry, Pick};
-pub use client::{CLIENTS_MAX, ClientSummary, OpenRequest, RequestRecord, RequestStatus};
-pub use clock::DRIFT_PPM_MAX;
+pub use client::{ClientSummary, OpenRequest, RequestRecord, RequestStatus};
 pub use meaning::{EventExplanation, MessageRequest};
-pub use network::{Conditions, Loss};
-pub use run::{OverBudget, Run};
+pub use network::Conditions;
+pub use run::OverBudget;
 pub(crate) use script::{Checked, Script};
-pub use setup::{Clients, Setup};
-#[doc(hidden)]
-pub use simulation::MarkCode;
+pub use setup::Clients;
+pub(crate) use setup::Setup;
 pub use simulation::{
     Counts, IdleEntry, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,
     PeerRecord, Progress, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
 };
-pub use step::{BANDWIDTH_MAX, SEED_MAX};
+pub(crate) use step::{BANDWIDTH_MAX, SEED_MAX};
 pub(crate) use step::{Step, check_nodes};
-#[doc(hidden)]
-pub use trace::{Body, Event, Flight, Mark, NONE, PackedActor, Peer, Place, Reply, Request};
-pub use trace::{EventKind, Trace};
 pub use traffic::Traffic;
 
 #[cfg(feature = "hunt")]
 pub(crate) use node::timer_name;
 #[cfg(feature = "hunt")]
-pub use walk::{Choice, Walk};
+pub(crate) use walk::{Choice, Walk};
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use {
+    act::NODES_MAX,
+    client::CLIENTS_MAX,
+    run::Run,
+    simulation::MarkCode,
+    trace::{Body, Event, NONE, Peer, Reply, Request, Trace},
+};
 
 #[cfg(test)]
 mod tests;

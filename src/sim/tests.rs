@@ -2,6 +2,7 @@
 
 mod toy;
 
+use super::trace::EventKind;
 use super::*;
 use crate::base::{Micros, NodeId, Ratio};
 use std::sync::Arc;

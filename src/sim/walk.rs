@@ -58,11 +58,9 @@ pub trait Walk: Simulation {
     /// nodes and nodes that have left need not run.
     fn is_well(&self) -> bool;
     /// How far the cluster has recovered, if its protocol says so.
-    #[doc(hidden)]
     fn recovery(&self) -> Option<Recovery>;
     /// When the messages in flight will have arrived, if every link works with at most `latency`. The links of one
     /// node may take up to `distant`.
-    #[doc(hidden)]
     fn timely_from(&self, latency: Micros, distant: Micros) -> Option<Micros>;
     /// How many requests clients have sent so far.
     fn requests(&self) -> u32;

@@ -67,16 +67,14 @@ mod tree;
 mod undo;
 
 pub use cursor::{Anchor, Bias};
-#[doc(hidden)]
-pub use edits::Omission;
 pub use edits::{Edit, EditKind};
-#[doc(hidden)]
-pub use elements::Element;
 pub use error::Error;
 pub use history::{Author, Snapshot};
 pub use id::{ElementId, ReplicaId, Version};
-pub use lazy::LazyReplica;
-pub use removals::Removal;
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use {edits::Omission, elements::Element, lazy::LazyReplica, removals::Removal};
 
 use id::Id;
 use oplog::{Log, Op};

@@ -7,7 +7,6 @@ use std::ops::Range;
 
 /// Consecutive operations of one replica that each delete a scalar.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Removal {
     /// The replica that deleted.
     pub replica: ReplicaId,
@@ -21,6 +20,7 @@ pub struct Removal {
 
 impl Replica {
     /// All deletions in the history, undone or not, by replica and then in the order of its operations.
+    #[doc(hidden)]
     pub fn removals(&self) -> Vec<Removal> {
         let mut removals: Vec<Removal> = Vec::new();
         for (agent, number) in self.log.agents.iter().zip(0..) {
@@ -42,6 +42,7 @@ impl Replica {
     }
 
     /// Whether these operations of a replica only move text: they delete older scalars, and insert the same ones.
+    #[doc(hidden)]
     pub fn only_moves(&self, replica: ReplicaId, operations: Range<u32>) -> bool {
         let Some(number) = self.log.find(replica) else {
             return false;

@@ -22,6 +22,7 @@ impl Replica {
 
     /// Like [`revert`](Replica::revert), but deletes nothing in these ranges of the current text. They count UTF-16
     /// units, and may overlap.
+    #[doc(hidden)]
     pub fn revert_sparing_utf16(
         &mut self,
         version: &Version,

@@ -154,11 +154,13 @@ impl Replica {
     }
 
     /// Whether the last step is a revert, or the redo of one.
+    #[doc(hidden)]
     pub fn has_reverted(&self) -> bool {
         self.steps.undo.last().is_some_and(|step| step.reverts)
     }
 
     /// Whether the last undone step is a revert.
+    #[doc(hidden)]
     pub fn has_undone_revert(&self) -> bool {
         self.steps.redo.last().is_some_and(|step| step.reverts)
     }

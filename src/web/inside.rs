@@ -53,7 +53,6 @@ struct WebEdit<'a> {
     text: &'a str,
 }
 
-#[doc(hidden)]
 #[wasm_bindgen(js_class = TextReplica)]
 impl WebTextReplica {
     /// At most `count` letters around an anchor, deleted ones included; null until the anchor's letter has arrived.

@@ -120,7 +120,6 @@ impl WebTextReplica {
     }
 
     /// The same pages for the package's `TabSync`, which must leave `takeJournal` to the program.
-    #[doc(hidden)]
     #[wasm_bindgen(js_name = takeJournalForSync, unchecked_return_type = "[page: number, bytes: number[]][]")]
     pub fn take_journal_for_sync(&mut self) -> JsValue {
         self.take_pages(true)
@@ -282,10 +281,10 @@ impl WebTextReplica {
 
 fn kind_of(conflict: &Conflict) -> &'static str {
     match conflict.kind {
+        ConflictKind::Edits => "edits",
         ConflictKind::MoveAndEdit => "move-and-edit",
         ConflictKind::Moves => "moves",
         ConflictKind::Lines => "lines",
-        _ => "edits",
     }
 }
 

@@ -139,7 +139,6 @@ impl WebTextReplica {
     ///
     /// # Errors
     /// When `name` is not 16 hexadecimal digits.
-    #[doc(hidden)]
     #[wasm_bindgen(constructor)]
     pub fn create(name: Option<String>) -> Result<WebTextReplica, JsError> {
         Ok(WebTextReplica::of(Replica::new(name_or_random(name)?).into()))
@@ -151,7 +150,6 @@ impl WebTextReplica {
     ///
     /// # Errors
     /// When the bytes are damaged or are not a whole document.
-    #[doc(hidden)]
     #[wasm_bindgen(js_name = decode)]
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "Uint8Array | ArrayBuffer | number[]")]

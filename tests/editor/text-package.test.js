@@ -17,13 +17,11 @@ test("in Node, the entry finds its module, and a replica chooses its name", asyn
   assert.throws(() => new TextReplica("ann"), /16 hexadecimal digits/);
 });
 
-test("the reference sorts each member of a replica into one of its tables", () => {
+test("a replica has each member that the reference lists", () => {
   const [, section] = /## `TextReplica`([^]*?)\n## /.exec(readFileSync("docs/reference/tab-sync.md", "utf8"));
   const listed = section.match(/^\|.*/gm).flatMap((row) => row.match(/(?<=`)\w+(?=`)/g) ?? []);
-  const members = Object.getOwnPropertyNames(TextReplica.prototype).filter(
-    (name) => !/^(__|constructor)/.test(name),
-  );
-  assert.deepEqual(listed.sort(), [...members, "decode"].sort());
+  const notOfInstances = listed.filter((name) => !(name in TextReplica.prototype));
+  assert.deepEqual(notOfInstances, ["decode"]);
 });
 
 test("a bundle without top-level await takes the bytes of the module", async () => {

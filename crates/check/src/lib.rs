@@ -28,12 +28,9 @@ pub use model::kind::Kind;
 pub use synod_types::{ClientId, InvalidValue, Micros};
 #[cfg(any(not(synod_module), feature = "gzip"))]
 pub use {
-    read::bad_line::BadLine,
-    read::document::{Document, DocumentOf, HISTORY_VERSION, OPERATIONS_MAX},
+    read::document::{Document, DocumentOf},
     read::entry::{Ending, Entry},
-    read::formats::TEXT_MAX,
     read::notes::{Note, NoteKind},
-    read::porcupine::{read_register_log, read_text_store},
     read::record::{Fault, Form, Moment, Shown, Status},
     report::examination::{Evidence, Examination, Exhibit},
     report::judge::{Budget, CheckOptions, Extras},
@@ -49,34 +46,38 @@ pub use {
 // Checking calls against a model.
 pub use search::history::{Call, History};
 pub use search::limits::{Limits, OnProgress, Work};
-pub use search::linear::{
-    Blame, Finding, PartVerdict, Summary, Unwritten, Verdict, check, check_briefly, check_parts,
-    check_parts_while, is_linearizable,
-};
+pub use search::linear::{Blame, Unwritten, Verdict, check, is_linearizable};
 pub use search::model::{Layers, Model, Timed};
-pub use search::sequential::{Sequential, check_sequential, check_sequential_while};
+pub use search::sequential::{Sequential, check_sequential};
 
 // The built-in models.
-pub use model::bank::{Balances, Bank, BankCall};
-pub use model::consensus::Consensus;
 pub use model::counter::{Counter, CounterCall};
-pub use model::fenced_resource::{Fenced, FencedCall, FencedResult};
 pub use model::fifo_lock::{FifoLock, LockAction, LockCall, LockState};
 pub use model::grow_only::{GrowOnly, ListCall};
 pub use model::mutex::{Held, PermitCall, Permits};
 pub use model::queue::{Queue, QueueCall};
 pub use model::register::{KeyValue, KvCall, KvResult};
-pub use model::text_store::{TextCall, TextStore};
-pub use model::unique_ids::{Issued, UniqueIds};
 
-// Only Synod's simulator, program and page need these.
+// Only our own crates need these.
 #[doc(hidden)]
 pub use {
+    model::bank::{Balances, Bank, BankCall},
+    model::consensus::Consensus,
+    model::fenced_resource::{Fenced, FencedCall, FencedResult},
+    model::text_store::{TextCall, TextStore},
+    model::unique_ids::UniqueIds,
     read::encoding::{Decoded, bad_byte, decode, text_of},
     read::gzip::{unpacked_start, unpacked_within},
     read::reported::{ReportedCall, key_value, proposal},
     search::guided::Guided,
+    search::linear::{Finding, Summary, check_briefly, check_parts},
 };
 #[cfg(any(not(synod_module), feature = "gzip"))]
 #[doc(hidden)]
-pub use {read::formats::FORMS, report::judge::EXCERPT_TITLE};
+pub use {
+    read::bad_line::BadLine,
+    read::document::OPERATIONS_MAX,
+    read::formats::{FORMS, TEXT_MAX},
+    read::porcupine::{read_register_log, read_text_store},
+    report::judge::EXCERPT_TITLE,
+};

@@ -34,15 +34,22 @@ mod net;
 mod parallel;
 mod plan;
 mod random;
+#[doc(hidden)]
 pub mod recording;
+#[doc(hidden)]
 pub mod report;
 mod run;
+#[doc(hidden)]
 pub mod shell;
 mod shrink;
 mod text;
 mod time;
 mod verdict;
 
-pub use command::{Exit, Print, Tone, command, interruptible, parse_shard, test};
+pub use command::{Exit, Print, Tone, command, test};
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use command::{interruptible, parse_shard};
 
 use synod_check::workloads::Workload;

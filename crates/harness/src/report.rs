@@ -30,7 +30,6 @@ pub fn write(
 }
 
 /// The report of `synod check` on the log of a Raft: its text, below the player of its recording.
-#[doc(hidden)]
 pub fn of_log(
     title: &str,
     text: &str,

@@ -102,12 +102,14 @@ pub fn describe_facts(input: TokenStream) -> TokenStream {
 
 /// Implements `Display` from `#[display(…)]` on a struct or on each variant. The attribute takes the arguments of
 /// `format!`, which can name the fields. Those of a tuple are `_0`, `_1` and so on.
+#[doc(hidden)]
 #[proc_macro_derive(Display, attributes(display))]
 pub fn display(input: TokenStream) -> TokenStream {
     finish(text::display(&parse_macro_input!(input)))
 }
 
 /// Implements `Serialize` with the text that `Display` writes.
+#[doc(hidden)]
 #[proc_macro_derive(SerializeDisplay)]
 pub fn serialize_display(input: TokenStream) -> TokenStream {
     let items = quote! {
@@ -125,6 +127,7 @@ pub fn serialize_display(input: TokenStream) -> TokenStream {
 }
 
 /// Implements `Debug` with the text that `Display` writes.
+#[doc(hidden)]
 #[proc_macro_derive(DebugDisplay)]
 pub fn debug_display(input: TokenStream) -> TokenStream {
     let items = quote! {
@@ -144,6 +147,7 @@ pub fn debug_display(input: TokenStream) -> TokenStream {
 /// ```
 ///
 /// `#[json_bound(…)]` on the type replaces the bound `Serialize` of its parameters.
+#[doc(hidden)]
 #[proc_macro_derive(SerializeAs, attributes(json, json_bound))]
 pub fn serialize_as(input: TokenStream) -> TokenStream {
     finish(values::serialize(&parse_macro_input!(input)))
@@ -151,18 +155,21 @@ pub fn serialize_as(input: TokenStream) -> TokenStream {
 
 /// Implements `Hash` from `#[hash(…)]`, which lists what is hashed. In an enum, the variant is hashed first, and then
 /// all its fields unless it has the attribute.
+#[doc(hidden)]
 #[proc_macro_derive(HashAs, attributes(hash))]
 pub fn hash_as(input: TokenStream) -> TokenStream {
     finish(values::hash(&parse_macro_input!(input)))
 }
 
 /// Implements `PartialEq`, `Eq` and `Hash` for a struct from `#[identity(…)]`, which lists the parts to compare.
+#[doc(hidden)]
 #[proc_macro_derive(Identity, attributes(identity))]
 pub fn identity(input: TokenStream) -> TokenStream {
     finish(values::identity(&parse_macro_input!(input)))
 }
 
 /// For an enum of timers: generates the list `ALL`.
+#[doc(hidden)]
 #[proc_macro_derive(Timers)]
 pub fn timers(input: TokenStream) -> TokenStream {
     let input = &parse_macro_input!(input);
@@ -178,6 +185,7 @@ pub fn timers(input: TokenStream) -> TokenStream {
 
 /// Replaces the derive of `schemars` in wasm, which has no schemas. It accepts the same attributes, and generates
 /// nothing.
+#[doc(hidden)]
 #[proc_macro_derive(NoSchema, attributes(schemars))]
 pub fn no_schema(_: TokenStream) -> TokenStream {
     TokenStream::new()

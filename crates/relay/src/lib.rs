@@ -13,6 +13,9 @@
 //!
 //! What must stay true: nobody sees an entry or its ack before it is on disk, and a slow client delays no other (`outbox.rs`).
 
+// Only our own crates need this one.
+#![doc(hidden)]
+
 // The network.
 mod address;
 mod connection;

@@ -17,7 +17,6 @@ const REQUEST_BYTES: u64 = 32 << 20;
 
 /// A room in a relay's folder.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct StoredRoom {
     /// The hash of the room's keys.
     pub id: RoomId,

@@ -60,7 +60,6 @@ impl fmt::Display for Flood {
 /// A node has reached for something outside itself, for which virtual time does not wait. This is
 /// the inner error of [`Cluster::advance`](crate::Cluster::advance). The node has sent nothing yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OutsideContact {
     /// The node's number.
     pub node: usize,

@@ -18,6 +18,9 @@
 //! # std::io::Result::Ok(())
 //! ```
 
+// Only our own crates need this one.
+#![doc(hidden)]
+
 mod cluster;
 mod event;
 #[cfg(unix)]

@@ -32,7 +32,7 @@
 //! - Without [`Reductions`], it counts the states that the TLA+ examples and Stateright publish: 288 and 8,832 for two-phase
 //!   commit, and 3,921 for `MCPaxosTiny`. Stateright also counts the same states for Synod's core of Paxos.
 //! - Every combination of reductions reaches the same number of monitor states, for Paxos, Raft and random protocols.
-//! - Each mutant that a [`Preset`] shows is found, and its run violates nothing once the rule is back.
+//! - Each mutant that a preset shows is found, and its run violates nothing once the rule is back.
 
 // The protocols, and their bounds.
 mod bounds;
@@ -68,6 +68,9 @@ mod replay;
 pub use bounds::Bounds;
 pub use outcome::{Cause, Counterexample, Outcome, Progress, Stage, Verdict, Witness};
 pub use own::Explorable;
-pub use presets::{Preset, presets};
 pub use reductions::Reductions;
 pub use search::Search;
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use presets::presets;

@@ -6,7 +6,6 @@ use serde::Serialize;
 
 /// Named bounds.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Preset {
     /// The name for `synod hunt --preset`.
     pub name: &'static str,

@@ -14,7 +14,6 @@ use shown::Shown;
 
 /// The position at one moment of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Capture {
     /// The position as text.
     pub text: String,

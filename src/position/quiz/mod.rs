@@ -24,5 +24,9 @@ mod raft;
 mod task;
 mod topic;
 
-pub use order::{Attempt, Order, Quiz, generate, judge};
+pub use order::{Order, Quiz, generate};
 pub use task::{Choice, Level, Remark, Solution, Task, Verdict};
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use order::judge;

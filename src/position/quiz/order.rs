@@ -49,7 +49,6 @@ pub struct Quiz {
 /// An answer to one task of a quiz.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Attempt {
     /// The quiz.
     pub order: Order,

@@ -21,8 +21,6 @@ mod pn_counter;
 
 pub use data::{Data, Reply, Request};
 pub use fact::Fact;
-pub use or_set::{OrSet, Tag};
-pub use pn_counter::PnCounter;
 
 use crate::base::{
     CallId, DescribeMessages, DescribeOptions, Draws, Micros, Node, NodeId, OneRole, Protocol,

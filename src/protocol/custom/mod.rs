@@ -33,7 +33,6 @@ pub use message::Message;
 pub use milestone::Milestone;
 pub use node::{Custom, Disk, Timer};
 pub use op::{Op, Reply};
-pub use options::{Language, Model, Options, Part};
+pub use options::{Model, Options, Part};
 pub use program::{HandlerInput, Program, Start, set_program};
-#[doc(hidden)]
 pub use view::View;

@@ -60,7 +60,6 @@ mod session;
 mod setup;
 mod storage;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod stored;
 mod table;
 mod timeouts;
@@ -71,20 +70,18 @@ mod wrapper;
 
 pub use client::{Memory, Stamp};
 pub use clocks::Clocks;
-#[doc(hidden)]
-pub use clocks::{Dial, Dials};
+pub use clocks::Dials;
 pub(crate) use designed::Designed;
-pub use fact::{Fact, WaitEnd};
+pub use fact::Fact;
+pub(crate) use fact::WaitEnd;
 pub use invariants::LockWatch;
-pub use op::{COUNT_MAX, Error, LockOp, LockOutput, Mode, NAME_MAX, Seen, TTL_MAX, Terms};
+pub(crate) use op::Seen;
+pub use op::{COUNT_MAX, Error, LockOp, LockOutput, Mode, NAME_MAX, TTL_MAX, Terms};
 pub use options::{Mutant, Options, Victim};
 use rule_names::Rule;
-pub use session::{Hold, Place, Session, Wait, Waiter};
+pub(crate) use session::Place;
+pub use session::{Hold, Session, Wait, Waiter};
 pub use table::{Lock, LockTable};
-#[doc(hidden)]
-pub use view::{
-    HolderView, LockTableView, LockView, ResourceView, SessionView, WaitView, WaiterView,
-};
 
 use super::machine::{Answer, StateMachine, Step};
 use super::raft::Raft;

@@ -102,7 +102,6 @@ impl LockTable {
     }
 
     /// Makes a client's lease at least as long as `ttl`, for the program's real service.
-    #[doc(hidden)]
     pub fn extend_lease(&mut self, client: ClientId, ttl: Micros) {
         if let Some(session) = self.sessions.get_mut(&client) {
             session.ttl = session.ttl.max(ttl);

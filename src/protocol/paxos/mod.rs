@@ -77,19 +77,16 @@ mod view;
 mod wire;
 
 pub use acceptor::Proposal;
-pub use ballot::{Ballot, Voters};
+pub use ballot::Ballot;
+pub(crate) use ballot::Voters;
 pub use invariants::Invariants;
 pub use ledger::Snapshot;
 pub use message::{Accept, Message, Promise, Report};
 pub use milestone::Milestone;
 pub use options::{Learning, Mode, Mutant, Options, Reads};
-#[doc(hidden)]
-pub use proposer::ReportedVote;
-#[doc(hidden)]
-pub use record::BallotView;
+pub(crate) use record::BallotView;
 pub use reply::{Op, Reply};
 use rule_names::Rule;
 pub use state::{Disk, Paxos, RoleName, Timer};
 pub use value::{Command, Value, Values};
-#[doc(hidden)]
-pub use view::{MustView, ProposerView, SlotView, View, VoteView};
+pub use view::View;

@@ -85,18 +85,21 @@ pub use client::Memory;
 pub use conduct::Misbehaviour;
 pub use digest::Digest;
 pub use invariants::Invariants;
-pub use keys::{KeyRing, Keys};
+pub(crate) use keys::KeyRing;
+pub use keys::Keys;
+pub(crate) use message::Certificate;
 pub use message::{
-    Certificate, Checkpoint, Claim, Message, NewView, Note, Phase, PrePrepare, State, ViewChange,
-    Vote,
+    Checkpoint, Claim, Message, NewView, Note, Phase, PrePrepare, State, ViewChange, Vote,
 };
-pub use milestone::{Execution, Milestone};
+pub(crate) use milestone::Execution;
+pub use milestone::Milestone;
 pub use options::{Mutant, Options};
-pub use proof::{Authentication, Party, Proof};
+pub(crate) use proof::Proof;
+pub use proof::{Authentication, Party};
 pub use replicas::Replicas;
 pub use request::{Answer, Reply, Request, Stamp};
 use rule_names::Rule;
-pub use seal::{Body, Seal, Sealed};
+pub(crate) use seal::Seal;
+pub use seal::{Body, Sealed};
 pub use state::{Disk, Pbft, RoleName, Timer};
-#[doc(hidden)]
-pub use view::{CheckpointView, SessionView, SlotView, View};
+pub use view::View;

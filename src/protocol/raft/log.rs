@@ -147,7 +147,6 @@ impl<O> FromIterator<Arc<Entry<O>>> for Log<O> {
 
 impl<O> Log<O> {
     /// The log whose stored `entries` follow a snapshot's `last` entry and `chain`.
-    #[doc(hidden)]
     pub fn restored(
         last: Position,
         chain: u64,

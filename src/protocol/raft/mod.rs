@@ -63,13 +63,13 @@ pub use config::Config;
 pub use invariants::Invariants;
 pub use log::{Entry, Log, Payload, Position};
 pub use message::{Append, AppendReply, AppendResult, Ask, Batch, Message, Snapshot, Vote};
-pub use milestone::{Milestone, ReadRight, StepDown};
+pub use milestone::Milestone;
+pub(crate) use milestone::{ReadRight, StepDown};
 pub use options::{Mutant, Options, Reads};
 pub use reply::{Admin, Op, Reply};
 use rule_names::Rule;
 pub use state::{Disk, Raft, RoleName, Timer};
-#[doc(hidden)]
-pub use view::{ElectionView, EntryView, LogView, PeerView, SessionView, View};
+pub use view::View;
 
 use super::machine::KvMachine;
 

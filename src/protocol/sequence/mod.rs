@@ -56,15 +56,14 @@ mod view;
 mod wire;
 
 pub use client::Memory;
-#[doc(hidden)]
-pub use edits::{EditView, Entry, shown_name};
+pub use edits::{Entry, shown_name};
 pub use edits::{name_of, node_of};
 pub use invariants::Invariants;
 pub use message::{Message, Summary};
-pub use milestone::{Change, ClientEdit, Delivery, Milestone};
+pub(crate) use milestone::ClientEdit;
+pub use milestone::{Change, Delivery, Milestone};
 pub use op::{Delete, Insert, Op, Refusal, Reply, TEXT_MAX};
 pub use options::{Mutant, Options};
 use rule_names::Rule;
 pub use state::{Disk, Sequence, Timer};
-#[doc(hidden)]
-pub use view::{Caret, Peer, Run, View};
+pub use view::{Peer, Run, View};

@@ -6,7 +6,6 @@ use std::ops::Range;
 
 /// What two writers did without having seen each other's work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum ConflictKind {
     /// They edited the same place.
     Edits,
@@ -15,13 +14,11 @@ pub enum ConflictKind {
     /// They moved the same passage, which now stands twice.
     Moves,
     /// Their edits together have joined or mixed lines. The only wording mends them. `Journal::conflicts` lists none.
-    #[doc(hidden)]
     Lines,
 }
 
 /// A place where the merged text is not what any writer meant. It is valid until the replica changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Conflict {
     /// With `kind`, it names the conflict on every replica.
     pub id: ElementId,
@@ -61,7 +58,6 @@ impl Conflict {
 
 /// What one side of a conflict meant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Wording {
     /// The replicas on this side.
     pub writers: Vec<ReplicaId>,

@@ -145,7 +145,6 @@ impl Journal {
     }
 
     /// The caller and `TabSync` each receive every page, in any order of calls.
-    #[doc(hidden)]
     pub fn take_pages_for(&mut self, writer: ReplicaId, is_sync: bool) -> Vec<(usize, Vec<u8>)> {
         let bytes = self.writers.get(&writer).map_or(&[][..], |own| &own.bytes);
         let taken = std::mem::replace(&mut self.taken[usize::from(is_sync)], bytes.len());

@@ -88,7 +88,7 @@ mod vacated;
 mod void;
 mod words;
 
-pub use conflict::{Conflict, ConflictKind, Wording};
+pub use conflict::{Conflict, ConflictKind};
 pub use journal::Journal;
 pub use paste::Cut;
 pub(super) use ranges::outside;
@@ -109,7 +109,6 @@ impl Journal {
     }
 
     /// The conflicts and the spoiled lines, which the editor marks alike.
-    #[doc(hidden)]
     pub fn marks(&self, replica: &Replica) -> Vec<Conflict> {
         self.search(replica, true)
     }

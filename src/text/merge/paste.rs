@@ -9,7 +9,6 @@ use crate::text::{ElementId, ME, Replica};
 
 /// The operations that deleted one range of the text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Cut {
     /// The first operation.
     pub first: ElementId,

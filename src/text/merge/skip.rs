@@ -34,7 +34,6 @@ use std::ops::Range;
 impl Journal {
     /// Drops the next step of [`Replica::undo`] or [`Replica::redo`] if it would do harm, and returns that harm. Call this
     /// after [`find_void_edits`](Journal::find_void_edits). If it returns `None`, go on with the undo or the redo.
-    #[doc(hidden)]
     pub fn skip_harmful_step(&self, replica: &mut Replica, redoes: bool) -> Option<Harm> {
         let steps = replica.steps.stack(redoes);
         if self.is_alone_since(replica, steps.first()?.start) {

@@ -10,7 +10,6 @@ use std::ops::Range;
 
 impl Journal {
     /// Call this before an undo or a redo. Returns whether there are edits to pass over.
-    #[doc(hidden)]
     pub fn find_void_edits(&mut self, replica: &mut Replica) -> bool {
         let arrived = self.arrived(replica);
         if std::mem::replace(&mut self.voided, arrived) != arrived {

@@ -9,9 +9,7 @@ use super::{Message, Tab};
 const KNOWN_MAX: usize = 64;
 
 /// What a message says about its sender's annotations.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     /// A hash of all of them.
     pub digest: i64,

@@ -78,7 +78,6 @@ impl WebTabSync {
     ///
     /// # Errors
     /// When the browser cannot open the channel.
-    #[doc(hidden)]
     #[wasm_bindgen(constructor)]
     pub fn open(
         replica: &WebTextReplica,

@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 use synod_types::InvalidValue;
 
 /// The files of one run.
-#[non_exhaustive]
 pub struct Logs<'a> {
     /// Their state lines.
     pub run: Run,

@@ -4,7 +4,6 @@ use std::fmt;
 
 /// Why a log is not checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Refusal {
     /// The name of the file.
     pub file: String,

@@ -15,7 +15,6 @@ pub(super) const ONE_RUN: &str = "A file must hold one run.";
 
 /// What the state lines of a run show.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Report {
     /// Whether the run keeps the rules. It is unknown if no node leads, or if a rule could not be judged.
     pub verdict: Answer,
@@ -40,7 +39,6 @@ pub struct Report {
 
 /// A line that breaks a rule.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Finding {
     /// Such as `commits-old-term`.
     pub rule: &'static str,

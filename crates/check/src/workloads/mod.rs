@@ -1,20 +1,7 @@
 //! Judges the history of a test with one of Maelstrom's workloads.
 //!
 //! The figures are Maelstrom's. The verdict is stricter: each answer that the workload's description forbids fails the test,
-//! also if Maelstrom does not look for it. Other faults give a warning, or a failure if the test is [strict](Test::strict).
-//!
-//! ```
-//! use synod_check::workloads::{Test, Workload, analyse};
-//! use synod_check::{Answer, CheckOptions};
-//!
-//! let history = "{:process 0, :type :invoke, :f :broadcast, :value 7}
-//!                {:process 0, :type :ok, :f :broadcast, :value 7}
-//!                {:process 1, :type :invoke, :f :read}
-//!                {:process 1, :type :ok, :f :read, :value []}";
-//! let analysis = analyse(history, &Test::new(Workload::Broadcast), &CheckOptions::default())?;
-//! assert_eq!((analysis.valid, &*analysis.problems[0].kind), (Answer::No, "lost"));
-//! # Ok::<(), synod_check::InvalidValue>(())
-//! ```
+//! also if Maelstrom does not look for it. Other faults give a warning, or a failure if the test is strict.
 
 mod command_line;
 mod counters;
@@ -38,11 +25,15 @@ mod txn;
 mod unique_ids;
 mod values;
 
-pub use command_line::consistency_in_log;
-pub use folder::{Folder, examine_folder, judge_folder};
-pub use problem::{Problem, Severity};
-pub use stored::judge_test;
-pub use test::{Test, Workload};
+pub use folder::{Folder, judge_folder};
+
+// Only our own crates need these.
+#[doc(hidden)]
+pub use {
+    folder::examine_folder,
+    problem::{Problem, Severity},
+    test::{Test, Workload},
+};
 
 use crate::report::judge::CheckOptions;
 use crate::report::judgement::Answer;
@@ -52,7 +43,7 @@ use synod_types::words::joined;
 
 /// The result of a test.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
+#[doc(hidden)]
 pub struct Analysis {
     /// The verdict.
     pub valid: Answer,
@@ -70,8 +61,22 @@ pub struct Analysis {
 
 /// Judges the text of a `history.edn`. Of the options, only the limits of the searches apply.
 ///
+/// ```
+/// use synod_check::workloads::{Test, Workload, analyse};
+/// use synod_check::{Answer, CheckOptions};
+///
+/// let history = "{:process 0, :type :invoke, :f :broadcast, :value 7}
+///                {:process 0, :type :ok, :f :broadcast, :value 7}
+///                {:process 1, :type :invoke, :f :read}
+///                {:process 1, :type :ok, :f :read, :value []}";
+/// let analysis = analyse(history, &Test::new(Workload::Broadcast), &CheckOptions::default())?;
+/// assert_eq!((analysis.valid, &*analysis.problems[0].kind), (Answer::No, "lost"));
+/// # Ok::<(), synod_check::InvalidValue>(())
+/// ```
+///
 /// # Errors
 /// The text is not a history of the test's workload.
+#[doc(hidden)]
 pub fn analyse(
     text: &str,
     test: &Test,

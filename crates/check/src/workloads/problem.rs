@@ -19,7 +19,6 @@ pub enum Severity {
 
 /// A broken promise, with one example.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Problem {
     /// A name that is the same in all runs with this fault, such as `lost` or `G1a`.
     pub kind: String,

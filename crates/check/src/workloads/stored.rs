@@ -19,23 +19,12 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use synod_types::InvalidValue;
 
-/// Like [`judge_file_with_progress`](crate::judge_file_with_progress), and also applies the rules of [`analyse`](super::analyse).
+/// Like [`examine_file`](crate::examine_file), and also applies the rules of [`analyse`](super::analyse).
 ///
 /// If those find more than the history's model, the judgement has the model `workload`. Their warnings become notes.
 ///
 /// # Errors
 /// The file is not a valid history.
-pub fn judge_test(
-    bytes: Cow<'_, [u8]>,
-    test: &Test,
-    options: &CheckOptions<'_>,
-    extras: Extras,
-    on_progress: &dyn Fn(f64),
-) -> Result<Judgement, InvalidValue> {
-    examine_test(bytes, test, options, extras, on_progress).map(|it| it.judgement)
-}
-
-/// Like [`judge_test`], with the evidence.
 pub(super) fn examine_test(
     bytes: Cow<'_, [u8]>,
     test: &Test,

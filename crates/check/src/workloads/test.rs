@@ -89,7 +89,6 @@ impl fmt::Display for Workload {
 
 /// The settings of a test that its verdict depends on.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Test {
     /// The workload.
     pub workload: Workload,
