@@ -67,7 +67,6 @@ pub use {
     model::text_store::{TextCall, TextStore},
     model::unique_ids::UniqueIds,
     read::encoding::{Decoded, bad_byte, decode, text_of},
-    read::gzip::{unpacked_start, unpacked_within},
     read::reported::{ReportedCall, key_value, proposal},
     search::guided::Guided,
     search::linear::{Finding, Summary, check_briefly, check_parts},
@@ -78,6 +77,7 @@ pub use {
     read::bad_line::BadLine,
     read::document::OPERATIONS_MAX,
     read::formats::{FORMS, TEXT_MAX},
+    read::gzip::{unpacked_start, unpacked_within},
     read::porcupine::{read_register_log, read_text_store},
     report::judge::EXCERPT_TITLE,
 };
