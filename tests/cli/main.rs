@@ -301,7 +301,8 @@ fn a_page_replaces_no_history() {
     let history = file("history.txt", GOOD);
     let notes = file("notes.txt", "mine");
     let page = file("page.html", "<!DOCTYPE html>\n<p>old</p>");
-    for (to, expected) in [(&history, 2), (&notes, 2), (&page, 0)] {
+    let empty = file("empty.html", "");
+    for (to, expected) in [(&history, 2), (&notes, 2), (&page, 2), (&empty, 0)] {
         let before = std::fs::read_to_string(to).expect("it is there");
         let (code, _, wrong) = synod(&["check", "--html", to, &history], "");
         assert_eq!(code, expected, "{wrong}");
