@@ -190,7 +190,9 @@ test("`window.synod` has each member that the manual lists", async ({ page }) =>
   const [, table] = readFileSync("docs/reference/links.md", "utf8").split("## Scripts");
   const members = [...table.matchAll(/^\| `([\w.]+)/gm)].map(([, member]) => member);
   expect(members).toContain("player.apply");
-  const isThere = (member) => member.split(".").reduce((it, key) => it?.[key], window.synod) !== undefined;
+  // A member such as `hunt.pool` is null until its work starts.
+  const isThere = (member) =>
+    member.split(".").reduce((it, key) => (it === null ? it : it?.[key]), window.synod) !== undefined;
   for (const member of members) {
     const name = /^(editor|exercises|hunt)\b/.exec(member)?.[0];
     await page.goto(name ? `./#/${name}` : "./#/raft?cluster=own");
