@@ -80,6 +80,7 @@ export function markOf({ checks }, code, verdicts) {
 
 /** Marks up to 0.1.8 have hashed the field `monitor` as `rules`, and in the last place. @param {Check} check */
 function asHashedEarlier(check) {
+  if (!check.expect) return check;
   const { monitor, ...rest } = check.expect;
   return { ...check, expect: { ...rest, rules: monitor } };
 }
