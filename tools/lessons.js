@@ -95,7 +95,12 @@ function readStepsFile(file, warn) {
   return { ...guide, ...(shown && { thumbnail: shown.id }), answer: "", rules: listed(without).map(withIds) };
 }
 
-/** The steps of a rule stay those of the steps file. @param {Teaching} teaching @param {Partial<Teaching>} [points] @returns {Teaching} */
+/**
+ * Applies an entry of a file of points. Each rule keeps its steps from the steps file.
+ * @param {Teaching} teaching
+ * @param {Partial<Teaching>} [points]
+ * @returns {Teaching}
+ */
 function withPoints(teaching, points) {
   const rules = (points?.rules ?? teaching.rules.filter(({ rule }) => rule)).map((rule, k) => {
     const { steps = [], picture } = teaching.rules[k] ?? {};

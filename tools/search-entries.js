@@ -69,9 +69,13 @@ function lessonEntry(protocol, { name, scenario, answer, keywords = [], guide })
 function variantEntry(protocol, { name, scenario, rules }, k) {
   const { rule, missing, then, steps } = rules[k];
   return {
-    ...{ protocol, fields: { lesson: name, rule: String(k + 1) }, title: scenario.title ?? name },
+    protocol,
+    fields: { lesson: name, rule: String(k + 1) },
+    title: scenario.title ?? name,
     change: `${missing ? "With" : "Without"} the rule: ${rule}`,
-    ...{ answer: then, keywords: "", text: stepsText(steps) },
+    answer: then,
+    keywords: "",
+    text: stepsText(steps),
   };
 }
 

@@ -85,7 +85,7 @@ fn is_plain_node(row: &Row) -> bool {
     in_brackets.is_some_and(is_number) || has_node_word(row) && !is_number(body)
 }
 
-/// Whether a line with a node's cells shows that it is none. These do:
+/// Whether a line that parses as a node is clearly a title. Examples:
 ///
 /// - `Next term: 4`, and `Servers: 3` beside three nodes;
 /// - `Week 3` above nodes that all have a colon or cells;

@@ -9,7 +9,10 @@ const DIFFERENCES_MAX = 2;
 export function drawReadings({ draft, isEditable }) {
   const { readings, unclear } = draft;
   if (readings.length === 0) return nothing;
-  /** @param {import("../../wasm/position-types").Alternative} reading @param {number} place */
+  /**
+   * @param {import("../../wasm/position-types").Alternative} reading
+   * @param {number} place
+   */
   const drawReading = ({ choice, text, headline, differences }, place) =>
     html`<li>
       <button ?disabled=${!isEditable} @click=${() => draft.write(text)}>

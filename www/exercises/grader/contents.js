@@ -57,7 +57,11 @@ export function contentsOf(name, bytes) {
   return contents.sources ? { ...contents, misread } : { problem: misread };
 }
 
-/** @param {string} name @param {string} text @returns {Contents} */
+/**
+ * @param {string} name
+ * @param {string} text
+ * @returns {Contents}
+ */
 function contentsIn(name, text) {
   const language = languageOf(name);
   if (/\.json$/i.test(name)) return text.includes("synod_exercises") ? { exported: text } : notAnExport(text);

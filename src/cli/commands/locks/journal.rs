@@ -66,7 +66,8 @@ struct Start {
     seat: Seat,
     /// It is here once the node knows that it is committed.
     identity: Option<Identity>,
-    /// See `survey.rs`. There is none until the other nodes have answered.
+    /// The log position that the node must reach before it stands for election (see `survey.rs`).
+    /// `None` until all other nodes have answered.
     floor: Option<Position>,
     snapshot: Option<StoredSnapshot<Service>>,
     state: Change<Command>,
