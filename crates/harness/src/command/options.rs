@@ -146,7 +146,7 @@ impl<'a> Options<'a> {
         let rules: [(&[&str], bool, &str); 8] = [
             (&["node", "nodes", "nodes-file"], is_given(&&"node-count"), "with --node-count"),
             (&["nemesis-interval"], all(|it| it.nemesis.is_empty()), "without --nemesis"),
-            (&["latency-dist"], all(|it| it.latency_ms == 0), "without --latency"),
+            (&["latency-dist"], all(|it| it.latency_ms == 0), "with a latency of 0"),
             (&["topology"], all(|it| it.workload.name() != "broadcast"), "in this workload"),
             (&["consistency-models", "max-txn-length"], lacks_transactions, "in this workload"),
             (&["key-count", "max-writes-per-key"], lacks_keys, "in this workload"),
