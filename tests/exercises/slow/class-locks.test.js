@@ -6,6 +6,7 @@ import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { isExtra, withDepth } from "../../../www/exercises/judge/stages.js";
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { RACES } from "../../../www/exercises/locks/adversary/races.js";
+import { Group } from "../../../www/exercises/locks/monitor/class-group.js";
 import { OTHER_SHAPES, WRONG, WRONG_SHAPES } from "../class-locks-variants.js";
 import { changed, classExercise } from "../class-variants.js";
 import { exerciseOf, run } from "../run.js";
@@ -66,6 +67,12 @@ test("an error in a committed command points into the learner's code", () => {
   const { text, line } = failureOf(code, "One holder");
   assert.match(text, /NameError: name 'maximum'/);
   assert.equal(line, lineIn(code, "_apply", /maximum/));
+});
+
+test("a run with too many states for the monitor does not pass", (t) => {
+  t.mock.method(Group.prototype, "search", () => null);
+  const check = () => runCheck(run, exercise, checkOf("One holder"), "python", solution);
+  assert.throws(check, /too many possible orders/);
 });
 
 test("the check of races plays all of them", async () => {

@@ -168,7 +168,7 @@ function figuresOf({ expect }, report, scenario) {
  * Runs a scenario once, and judges it. A broken rule comes first, because a wrong answer is only its symptom.
  * @param {Run} run
  * @param {CodeScenario} draft its script may wait for conditions
- * @param {Pick<Check, "expect"> & { demands?: string }} check
+ * @param {Pick<Check, "expect" | "judges"> & { demands?: string }} check
  * @param {object} [how]
  * @param {string} [how.code] the learner's code; with it, the failure names a line
  * @param {boolean} [how.showsHarm] whether a broken rule's text goes on with its harm
@@ -176,7 +176,7 @@ function figuresOf({ expect }, report, scenario) {
  * @param {{ language: Language, code: string }} [how.reference] code whose answers in the same run are expected
  * @returns {{ report?: Report, scenario: CodeScenario, failure: Failure | null, symptom?: Symptom | null, harm?: Symptom, isUndecided?: boolean, reached: import("./search/live-run.js").Reached[] }}
  */
-export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, play, reference } = {}) {
+export function judgeRun(run, draft, { expect, demands, judges }, { code, showsHarm, play, reference } = {}) {
   /** @type {Report} */
   let report;
   try {
@@ -196,10 +196,10 @@ export function judgeRun(run, draft, { expect, demands }, { code, showsHarm, pla
     if (!symptom && played?.trouble) throw played.trouble;
     const failure =
       symptom && explainSymptom({ ...symptom, rule: symptom.rule ?? demands }, found, watcher, code);
-    // The search for an order of the answers has a budget.
-    const isUndecided =
-      !symptom && judged.linearizable && Boolean(report.model) && report.linearizable === null;
-    return { ...found, failure, isUndecided };
+    // The search for an order of the answers has a budget, and so has a monitor. Its rules do not count if outcomes are judged.
+    const lacksOrder = judged.linearizable && Boolean(report.model) && report.linearizable === null;
+    const lacksRules = watcher.hasGivenUp && !judges;
+    return { ...found, failure, isUndecided: !symptom && (lacksOrder || lacksRules) };
   }
   const failure = explainBroken(broken, states, code);
   if (!symptom || report.isUnfinished) return { ...found, failure };

@@ -17,6 +17,7 @@ import { toJson } from "../../runtime/commands.js";
  * @property {(history: RunReport["history"]) => { rule: string, text: string, operation: import("../judge.js").Asked } | null} [told]
  *   judges what the clients were told, also after a broken rule
  * @property {(operation?: import("../judge.js").Asked) => Waiting | null} [waiting] explains why there is no progress
+ * @property {boolean} [hasGivenUp] whether a rule was too costly to check in this run, which then cannot pass
  * @property {Record<string, () => unknown>} [conditions] what a script can wait for; one is met unless it returns null or false
  */
 /** A plain function stands for `take`. @typedef {(setup: Setup) => Watcher | Watcher["take"]} Monitor */

@@ -14,7 +14,7 @@ import { keyOfTable, victimsIn, widened, withoutCovered } from "./class-table.js
  * @property {boolean} [isThorough] whether to go on from states that fit, because some calls will be forgotten
  */
 
-/** A group is given up if one answer needs more states than this. Only what its clients are told is judged then. */
+/** A group is given up if one answer needs more states than this. The run can still fail, but it cannot pass. */
 const TABLES_MAX = 5000;
 
 export class Group {

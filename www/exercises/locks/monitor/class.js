@@ -347,6 +347,10 @@ export class LockWatcher {
       : blame(before.filter((it) => !it.mistake));
   }
 
+  get hasGivenUp() {
+    return this.groups.some(({ tables }) => tables.length === 0);
+  }
+
   /** @param {RunReport["history"]} history */
   told(history) {
     return twoHolders(history, this.skew_ms);
