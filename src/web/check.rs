@@ -4,9 +4,9 @@ use super::error::{ErrorParts, thrown};
 use super::to_js;
 use crate::base::InvalidValue;
 use crate::check::raft::{Logs, examine_with_states};
-use crate::check::transactions::{Example, Workload};
+use crate::check::transactions::{Consistency, Example, Workload};
 use crate::check::workloads::{Folder, examine_folder};
-use crate::check::{Budget, CheckOptions, Examination, Extras, FORMS, Kind, Limits};
+use crate::check::{Budget, CheckOptions, Examination, FORMS, Kind, Limits};
 use js_sys::{ArrayBuffer, Date, Function, Object, Reflect, Uint8Array};
 use serde::Deserialize;
 use serde::de::{IntoDeserializer, value};
@@ -59,23 +59,18 @@ impl Options {
         kind.transpose().map_err(|error: value::Error| invalid_options(&error))
     }
 
-    fn extras(&self) -> Result<Extras, InvalidValue> {
-        // The crates in crates/wasm/ compile this file too, and cannot write a literal of a non-exhaustive struct.
-        let mut extras = Extras::default();
-        extras.workload = self.workload;
-        extras.may_have_initial = self.may_have_initial && self.initial.is_null();
-        extras.brief_sequential = self.sequential_steps.is_none();
-        extras.transactions = self.model.as_deref().and_then(Workload::named);
+    fn consistency(&self) -> Result<Consistency, InvalidValue> {
+        let mut consistency = Consistency::default();
         if let Some(levels) = &self.consistency {
-            extras.consistency = levels.parse()?;
+            consistency = levels.parse()?;
         }
         if let Some(anomalies) = &self.anomalies {
-            extras.consistency = extras.consistency.forbidding(anomalies)?;
+            consistency = consistency.forbidding(anomalies)?;
         }
         if let Some(anomalies) = &self.allow {
-            extras.consistency = extras.consistency.allowing(anomalies)?;
+            consistency = consistency.allowing(anomalies)?;
         }
-        Ok(extras)
+        Ok(consistency)
     }
 }
 
@@ -106,9 +101,7 @@ pub fn check_file(
     #[wasm_bindgen(unchecked_param_type = "Uint8Array | ArrayBuffer | number[]")] bytes: Vec<u8>,
     #[wasm_bindgen(unchecked_optional_param_type = "CheckOptions")] options: JsValue,
 ) -> Result<JsValue, JsValue> {
-    judge_with(options, |terms, extras, on_progress| {
-        examine_with_states(Cow::Owned(bytes), terms, extras, on_progress)
-    })
+    judge_with(options, |terms| examine_with_states(Cow::Owned(bytes), terms))
 }
 
 /// Judges the folder of a Jepsen or Maelstrom test, as `synod check` does. `name` should include the folder above it, as in
@@ -132,9 +125,7 @@ pub fn check_folder(
     if let Some(path) = history.as_string() {
         folder.choose_history(&path);
     }
-    judge_with(options, |terms, extras, on_progress| {
-        examine_folder(folder, terms, extras, on_progress)
-    })
+    judge_with(options, |terms| examine_folder(folder, terms))
 }
 
 /// The content of a file in `FolderFiles`, if it is there.
@@ -174,7 +165,7 @@ pub fn history_in_folder(
 /// Reads the options, calls a judge with them, and converts its result.
 fn judge_with(
     options: JsValue,
-    judge: impl FnOnce(&CheckOptions<'_>, Extras, &dyn Fn(f64)) -> Result<Examination, InvalidValue>,
+    judge: impl FnOnce(&CheckOptions<'_>) -> Result<Examination, InvalidValue>,
 ) -> Result<JsValue, JsValue> {
     let options: Option<Options> = serde_wasm_bindgen::from_value(options)
         .map_err(|error| thrown(&invalid_options(&error)))?;
@@ -188,21 +179,27 @@ fn judge_with(
     set(&mut budget.linear, options.steps);
     set(&mut budget.sequential, options.sequential_steps);
     let until = options.milliseconds.map(|span| Date::now() + f64::from(span));
-    let terms = CheckOptions {
-        model: options.kind().map_err(|invalid| thrown(&invalid))?,
-        initial: &options.initial,
-        linearizable_only: options.linearizable_only,
-        budget,
-        go_on: &|_| until.is_none_or(|until| Date::now() < until),
-    };
     let on_progress = |done: f64| {
         if let Some(progress) = options.progress.dyn_ref::<Function>() {
             // An error in the display of progress must not cost the verdict.
             let _ = progress.call1(&JsValue::NULL, &done.into());
         }
     };
-    let judgement = options.extras().and_then(|extras| judge(&terms, extras, &on_progress));
-    to_js(&judgement.map_err(|invalid| thrown(&invalid))?)
+    let terms = CheckOptions {
+        model: options.kind().map_err(|invalid| thrown(&invalid))?,
+        initial: &options.initial,
+        linearizable_only: options.linearizable_only,
+        budget,
+        go_on: &|_| until.is_none_or(|until| Date::now() < until),
+        on_progress: &on_progress,
+        workload: options.workload,
+        may_have_initial: options.may_have_initial && options.initial.is_null(),
+        brief_sequential: options.sequential_steps.is_none(),
+        consistency: options.consistency().map_err(|invalid| thrown(&invalid))?,
+        transactions: options.model.as_deref().and_then(Workload::named),
+        ..CheckOptions::default()
+    };
+    to_js(&judge(&terms).map_err(|invalid| thrown(&invalid))?)
 }
 
 /// Checks the logs of one run of a Raft. Returns the recording that the page plays, as JSON.

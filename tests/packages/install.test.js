@@ -270,12 +270,12 @@ test(
 
 /** The examples of the library, as a program of its own. */
 const MAIN = `
-use synod::check::{Answer, Terms, judge_file};
+use synod::check::{Answer, CheckOptions, judge_file};
 use synod::scenario::{BUDGET, Scenario, Verdict, run};
 use synod::text::{Replica, ReplicaId};
 
 fn main() {
-    let judgement = judge_file(${JSON.stringify(STALE)}.as_bytes(), &Terms::default()).unwrap();
+    let judgement = judge_file(${JSON.stringify(STALE)}.as_bytes(), &CheckOptions::default()).unwrap();
     assert_eq!(judgement.linearizable, Some(Answer::No));
     let scenario = Scenario::parse(r#"{ "protocol": "raft", "until_ms": 2000 }"#).unwrap();
     assert_eq!(run(&scenario, BUDGET).unwrap().verdict, Verdict::Ok);

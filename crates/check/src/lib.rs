@@ -33,14 +33,12 @@ pub use {
     read::notes::{Note, NoteKind},
     read::record::{Fault, Form, Moment, Shown, Status},
     report::examination::{Evidence, Examination, Exhibit},
-    report::judge::{Budget, CheckOptions, Extras},
+    report::judge::{Budget, CheckOptions},
     report::judgement::{
         Answer, BlameRecord, BreachRecord, GuaranteeJudgement, Judgement, KeyJudgement,
         SequentialJudgement, WorkRecord,
     },
-    workloads::file::{
-        examine_file, judge_file, judge_file_with, judge_file_with_progress, judge_text,
-    },
+    workloads::file::{examine_file, judge_file},
 };
 
 // Checking calls against a model.

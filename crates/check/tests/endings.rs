@@ -2,19 +2,19 @@
 
 use synod_check::Answer::{No, Unknown, Yes};
 use synod_check::workloads::{Folder, judge_folder};
-use synod_check::{Answer, CheckOptions, Extras, Judgement, Kind};
+use synod_check::{Answer, CheckOptions, Judgement, Kind};
 
 const GOOD: &str =
     "0 :invoke :write [0 1]\n0 :ok :write [0 1]\n0 :invoke :read [0 nil]\n0 :ok :read [0 1]\n";
 
-fn judge_with(files: &[(&str, &str)], options: &CheckOptions<'_>, extras: Extras) -> Judgement {
+fn judge_with(files: &[(&str, &str)], options: &CheckOptions<'_>) -> Judgement {
     let mut folder = Folder::new("copy");
     files.iter().for_each(|(name, text)| folder.insert(name, text.as_bytes()));
-    judge_folder(folder, options, extras, &|_| {}).expect("a history")
+    judge_folder(folder, options).expect("a history")
 }
 
 fn judge(files: &[(&str, &str)]) -> Judgement {
-    judge_with(files, &CheckOptions::default(), Extras::default())
+    judge_with(files, &CheckOptions::default())
 }
 
 /// A `results.edn` of 0.1.8.
@@ -60,7 +60,7 @@ fn a_test_that_has_not_passed_does_not_pass_as_a_folder() {
         let files = [("history.txt", GOOD), ("results.edn", &results)];
         assert_says(&judge(&files), verdict, words);
         let options = CheckOptions { model: Some(Kind::CasRegister), ..CheckOptions::default() };
-        assert_says(&judge_with(&files, &options, Extras::default()), verdict, words);
+        assert_says(&judge_with(&files, &options), verdict, words);
     }
     let lacking = judge(&[("history.txt", GOOD), ("jepsen.log", &log("synod test --raft"))]);
     assert_says(&lacking, Unknown, "not in results.edn");
@@ -94,9 +94,8 @@ fn transactions_that_failed_their_test_may_pass_a_weaker_level() {
     let results = released(" :workload {:anomaly-types (:G-single-item-realtime)},\n", "false");
     let log = log("synod test -w txn-rw-register");
     let files = [("history.txt", stale), ("results.edn", &results), ("jepsen.log", &log)];
-    let mut extras = Extras::default();
-    extras.consistency = "read-committed".parse().expect("a level");
-    let weaker = judge_with(&files, &CheckOptions::default(), extras);
+    let consistency = "read-committed".parse().expect("a level");
+    let weaker = judge_with(&files, &CheckOptions { consistency, ..CheckOptions::default() });
     assert_eq!([judge(&files).verdict, weaker.verdict], [No, Yes]);
 }
 

@@ -3,7 +3,7 @@
 
 use serde_json::json;
 use synod_check::workloads::{Folder, judge_folder};
-use synod_check::{Answer, CheckOptions, Extras, Judgement, judge_file};
+use synod_check::{Answer, CheckOptions, Judgement, judge_file};
 
 /// A process, a type, an operation and a value.
 type Event = (u32, &'static str, &'static str, String);
@@ -65,7 +65,7 @@ fn forms(events: &[Event]) -> Vec<Vec<u8>> {
 fn in_folder(files: &[(&str, &str)]) -> Judgement {
     let mut folder = Folder::new("copy");
     files.iter().for_each(|(path, text)| folder.insert(path, text.as_bytes()));
-    judge_folder(folder, &CheckOptions::default(), Extras::default(), &|_| {}).expect("a history")
+    judge_folder(folder, &CheckOptions::default()).expect("a history")
 }
 
 const VALID: &str = r#"[[:poll {"k" [[0 1] [1 2]]}]]"#;

@@ -17,7 +17,7 @@ use std::time::Duration;
 use synod::base::InvalidValue;
 use synod::check::transactions::ElleResult;
 use synod::check::workloads::{Folder, examine_folder};
-use synod::check::{CheckOptions, Examination, Extras, FORMS, Kind, Limits, examine_file};
+use synod::check::{CheckOptions, Examination, FORMS, Kind, Limits, examine_file};
 use synod_harness::{recording, shell};
 
 /// The default limits of a search.
@@ -164,9 +164,7 @@ fn check_file(
         Content::Both => Some(logs.check_states(args, (file, bytes.clone()), later)?),
         Content::History => None,
     };
-    let mut extras = Extras::default();
-    extras.long_excerpts = args.contains_id("explain");
-    let result = judge(args, bytes.into(), folder.as_ref(), extras);
+    let result = judge(args, bytes.into(), folder.as_ref(), args.contains_id("explain"));
     let outcome = report(args, file, inputs, result, states.as_ref(), is_stdout_taken)?;
     match states {
         Some(states) => states.join(args, outcome, is_stdout_taken),
@@ -293,7 +291,7 @@ pub fn judge(
     args: &ArgMatches,
     bytes: Cow<'_, [u8]>,
     folder: Option<&Surroundings>,
-    mut extras: Extras,
+    long_excerpts: bool,
 ) -> Result<Examination, InvalidValue> {
     let initial: Value = match args.get_one::<String>("initial") {
         None => Value::Null,
@@ -316,6 +314,10 @@ pub fn judge(
             });
             progress.start.elapsed() < timeout
         },
+        on_progress: &|done| progress.update(|time| format!("{time} s: {:.0} %", 100.0 * done)),
+        has_initial: args.contains_id("initial"),
+        brief_sequential: !args.get_flag("sequential"),
+        long_excerpts,
         ..CheckOptions::default()
     };
     terms.budget.linear = Limits { steps: u64::MAX, bytes: memory << 20 };
@@ -323,14 +325,10 @@ pub fn judge(
     if number_of(args, "memory").is_some() {
         terms.budget.sequential.bytes = memory << 20;
     }
-    extras.has_initial = args.contains_id("initial");
-    extras.brief_sequential = !args.get_flag("sequential");
-    isolation::apply(args, &mut extras)?;
-    let on_progress =
-        |done: f64| progress.update(|time| format!("{time} s: {:.0} %", 100.0 * done));
+    isolation::apply(args, &mut terms)?;
     let result = match folder {
-        Some(folder) => examine_folder(folder.with_history(bytes), &terms, extras, &on_progress),
-        None => examine_file(bytes, &terms, extras, &on_progress),
+        Some(folder) => examine_folder(folder.with_history(bytes), &terms),
+        None => examine_file(bytes, &terms),
     };
     progress.clear();
     result

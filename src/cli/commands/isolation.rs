@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use synod::base::InvalidValue;
 use synod::check::transactions::{Consistency, Workload};
-use synod::check::{Answer, Examination, Extras, Judgement};
+use synod::check::{Answer, CheckOptions, Examination, Judgement};
 
 const EXPLANATION: &str = "explanation.txt";
 
@@ -60,19 +60,19 @@ fn with_names(option: Arg, parse: fn(&str) -> Result<Consistency, InvalidValue>)
 }
 
 /// Applies the options. They replace what the folder of a test says.
-pub fn apply(args: &ArgMatches, extras: &mut Extras) -> Result<(), InvalidValue> {
+pub fn apply(args: &ArgMatches, terms: &mut CheckOptions<'_>) -> Result<(), InvalidValue> {
     let names = |option| Some(Vec::from_iter(args.get_many::<String>(option)?.cloned()).join(","));
     if let Some(levels) = names("consistency") {
-        extras.consistency = levels.parse()?;
+        terms.consistency = levels.parse()?;
     }
     if let Some(anomalies) = names("anomalies") {
-        extras.consistency = extras.consistency.forbidding(&anomalies)?;
+        terms.consistency = terms.consistency.forbidding(&anomalies)?;
     }
     if let Some(anomalies) = names("allow") {
-        extras.consistency = extras.consistency.allowing(&anomalies)?;
+        terms.consistency = terms.consistency.allowing(&anomalies)?;
     }
     if let Some(model) = args.get_one::<String>("model") {
-        extras.transactions = Workload::named(model);
+        terms.transactions = Workload::named(model);
     }
     Ok(())
 }

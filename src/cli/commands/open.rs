@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::thread;
 use synod::base::{InvalidValue, Micros};
-use synod::check::{Examination, Extras};
+use synod::check::Examination;
 use synod::scenario::{self, Scenario, Verdict};
 use synod_harness::recording;
 
@@ -87,7 +87,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     }
     let name = name_of(file);
     let folder = Surroundings::of(&path);
-    let judged = check::judge(args, bytes.as_slice().into(), folder.as_ref(), Extras::default());
+    let judged = check::judge(args, bytes.as_slice().into(), folder.as_ref(), false);
     let (page, private) = match judged {
         Ok(judgement) => {
             print(&verdict::describe(&name, &judgement))?;

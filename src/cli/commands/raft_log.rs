@@ -13,7 +13,6 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::path::Path;
 use synod::base::InvalidValue;
-use synod::check::Extras;
 use synod::check::raft::{self, Logs, Refusal, Report, decode, nodes_in};
 use synod_harness::report;
 
@@ -48,8 +47,7 @@ pub fn content_of(args: &ArgMatches, bytes: &[u8]) -> Content {
     let Some(text) = decode("", bytes).ok().filter(|text| raft::is_log(text)) else {
         return Content::History;
     };
-    let is_history =
-        has_invocation(&text) || check::judge(args, bytes.into(), None, Extras::default()).is_ok();
+    let is_history = has_invocation(&text) || check::judge(args, bytes.into(), None, false).is_ok();
     match is_history {
         true if raft::has_whole_state(&text) => Content::Both,
         false if model.is_none() => Content::Log,

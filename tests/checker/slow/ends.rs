@@ -1,10 +1,11 @@
 //! What the end of an operation says, and what it leaves open.
 
 use serde_json::{Value, json};
-use synod::check::{Answer, Budget, Judgement, Status, judge_text};
+use synod::check::{Answer, CheckOptions, Judgement, Status, judge_file};
 
 fn judge(text: &str) -> Judgement {
-    judge_text(text, Budget::default()).unwrap_or_else(|invalid| panic!("{invalid}\n{text}"))
+    judge_file(text.as_bytes(), &CheckOptions::default())
+        .unwrap_or_else(|invalid| panic!("{invalid}\n{text}"))
 }
 
 fn is_linearizable(text: &str) -> bool {

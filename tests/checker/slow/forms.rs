@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 use synod::base::InvalidValue;
 use synod::base::{Chance, Draws};
-use synod::check::{Answer, Budget, Judgement, Limits, judge_text};
+use synod::check::{Answer, Budget, CheckOptions, Judgement, Limits, judge_file};
 
 fn judge(value: &Value) -> Result<Judgement, InvalidValue> {
-    judge_text(&value.to_string(), Budget::default())
+    judge_file(value.to_string().as_bytes(), &CheckOptions::default())
 }
 
 fn document(model: &str, operations: Value) -> Value {
@@ -179,7 +179,9 @@ fn what_is_not_known_of_real_time_is_not_said_to_be_broken() {
         (Budget::default(), Answer::Yes, "Every linearizable history"),
         (little, Answer::Unknown, "is not known"),
     ] {
-        let judged = judge_text(&text, budget).expect("a history");
+        let judged =
+            judge_file(text.as_bytes(), &CheckOptions { budget, ..CheckOptions::default() })
+                .expect("a history");
         assert_eq!(judged.linearizable, Some(linearizable));
         let sequential = judged.sequential.expect("there is a model");
         assert_eq!(sequential.verdict, Answer::Yes);
@@ -192,7 +194,7 @@ fn a_byte_order_mark_does_no_harm_and_long_errors_are_cut() {
     let operations =
         json!([{ "process": 0, "op": "read", "call": 0, "return": 1, "result": null }]);
     let sound = format!("\u{feff}{}", document("register", operations));
-    assert!(judge_text(&sound, Budget::default()).is_ok());
+    assert!(judge_file(sound.as_bytes(), &CheckOptions::default()).is_ok());
     let long = json!({ "version": 1, "model": "m".repeat(100_000), "operations": [] });
     let invalid = judge(&long).expect_err("no model");
     assert!(invalid.to_string().len() < 600, "{invalid}");
@@ -213,7 +215,7 @@ fn blamed_answers_that_read_the_same_are_distinguished() {
     );
     back["unit"] = json!("ms");
     let blame = |text: &str| {
-        let judged = judge_text(text, Budget::default()).expect("a history");
+        let judged = judge_file(text.as_bytes(), &CheckOptions::default()).expect("a history");
         let blame = judged.keys[0].blame.clone().expect("it goes back");
         (blame.against, blame.text)
     };
@@ -327,7 +329,8 @@ fn an_error_in_json_names_its_line() {
             }
             for line_end in ["\n", "\r\n", "\r"] {
                 let text = text.replace(right, wrong).replace('\n', line_end);
-                let invalid = judge_text(&text, Budget::default()).expect_err(wrong);
+                let invalid =
+                    judge_file(text.as_bytes(), &CheckOptions::default()).expect_err(wrong);
                 assert_eq!(invalid.found, format!("{found} (line {line})"), "{text}");
             }
         }
@@ -339,7 +342,7 @@ fn objects_keep_their_fields_in_every_form() {
     let log = |read: &str| {
         let write = "0 :invoke :write [7 {:a 1}]\n0 :ok :write [7 {:a 1}]\n";
         let text = format!("{write}1 :invoke :read [7 nil]\n1 :ok :read [7 {read}]\n");
-        judge_text(&text, Budget::default()).expect("a log").linearizable
+        judge_file(text.as_bytes(), &CheckOptions::default()).expect("a log").linearizable
     };
     assert_eq!([log("{:a 1}"), log("{:a 2}")], [Some(Answer::Yes), Some(Answer::No)]);
     for (read, expected) in [(json!({ "a": "é" }), BOTH), (json!({ "a": "è" }), NEITHER)] {
@@ -381,7 +384,7 @@ fn operations_of_different_models_are_refused() {
 #[test]
 fn texts_that_are_nothing_are_refused() {
     for text in ["{", "{:process", "INFO x", "\u{0}", "[[[[[[", "nul", "{\"operations\": 1e999}"] {
-        assert!(judge_text(text, Budget::default()).is_err(), "{text}");
+        assert!(judge_file(text.as_bytes(), &CheckOptions::default()).is_err(), "{text}");
     }
 }
 
@@ -450,9 +453,9 @@ fn no_text_does_harm() {
             }
         }
         let text = String::from_utf8_lossy(&bytes);
-        judged += u32::from(judge_text(&text, Budget::default()).is_ok());
+        judged += u32::from(judge_file(text.as_bytes(), &CheckOptions::default()).is_ok());
     }
     assert!((300..19_000).contains(&judged), "{judged}");
     let deep = "[".repeat(1_000_000);
-    assert!(judge_text(&deep, Budget::default()).is_err());
+    assert!(judge_file(deep.as_bytes(), &CheckOptions::default()).is_err());
 }

@@ -3,7 +3,7 @@
 use super::files::{done, edn, judged, refused, says, txt};
 use serde_json::{Value, json};
 use synod::check::Answer::{No, Unknown, Yes};
-use synod::check::{CheckOptions, Extras, judge_file, judge_file_with};
+use synod::check::{CheckOptions, judge_file};
 
 const FORMS: [fn(&str) -> String; 2] = [edn, txt];
 
@@ -224,12 +224,9 @@ fn other_skips_and_assumptions_are_named() {
 
 #[test]
 fn a_test_may_have_set_an_initial_value() {
-    let mut extras = Extras::default();
-    extras.may_have_initial = true;
-    let with = |operations: &str| {
-        judge_file_with(txt(&done(operations)).as_bytes(), &CheckOptions::default(), extras)
-            .expect("a log")
-    };
+    let terms = CheckOptions { may_have_initial: true, ..CheckOptions::default() };
+    let with =
+        |operations: &str| judge_file(txt(&done(operations)).as_bytes(), &terms).expect("a log");
     says(&with("0 read nil 0 | 0 write 1 1"), Unknown, "linearizable if a register starts with 0");
     assert_eq!(with("0 read nil 0").linearizable, Some(Unknown));
     says(&with("0 cas [0,1] [0,1]"), Unknown, "starts with 0");
@@ -246,9 +243,9 @@ fn the_search_after_a_violation_is_brief() {
     operations.push("10 read nil 1".to_owned());
     let text = txt(&done(&operations.join(" | ")));
     let steps = |is_brief: bool| {
-        let (mut extras, mut terms) = (Extras::default(), CheckOptions::default());
-        (extras.brief_sequential, terms.budget.sequential.steps) = (is_brief, 100_000);
-        let judged = judge_file_with(text.as_bytes(), &terms, extras).expect("a log");
+        let mut terms = CheckOptions { brief_sequential: is_brief, ..CheckOptions::default() };
+        terms.budget.sequential.steps = 100_000;
+        let judged = judge_file(text.as_bytes(), &terms).expect("a log");
         assert_eq!(judged.verdict, No);
         judged.sequential.expect("it was searched").work.steps
     };

@@ -1,7 +1,7 @@
 //! Runs of Synod's own protocols, judged from their reports alone.
 
 use serde_json::{Value, json};
-use synod::check::{Answer, Budget, Judgement, judge_text};
+use synod::check::{Answer, CheckOptions, Judgement, judge_file};
 use synod::scenario::{BUDGET, Report, Scenario, run};
 
 fn report(scenario: Value) -> Report {
@@ -11,7 +11,7 @@ fn report(scenario: Value) -> Report {
 
 fn judged(report: &Report) -> Judgement {
     let text = serde_json::to_string(report).expect("JSON");
-    judge_text(&text, Budget::default()).expect("a report is a history")
+    judge_file(text.as_bytes(), &CheckOptions::default()).expect("a report is a history")
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn a_single_decision_is_a_consensus_object() {
 }
 
 fn judged_text(history: Value) -> Judgement {
-    judge_text(&history.to_string(), Budget::default()).expect("a history")
+    judge_file(history.to_string().as_bytes(), &CheckOptions::default()).expect("a history")
 }
 
 /// A replicated text, whose clients are promised no single copy.
@@ -78,7 +78,7 @@ fn what_a_report_says_of_its_model_counts() {
         assert_eq!(judged.model, reported);
     }
     let named = json!({ "history": history, "model": "heap" }).to_string();
-    let said = judge_text(&named, Budget::default()).expect_err("no such model");
+    let said = judge_file(named.as_bytes(), &CheckOptions::default()).expect_err("no such model");
     assert!(
         said.to_string()
             .starts_with("model: found \"heap\" (line 1), expected key_value or consensus"),
@@ -175,7 +175,7 @@ fn an_answer_that_is_none_is_refused_with_its_place() {
         (get(json!({ "context": context })), "history[0].result.found"),
     ] {
         let text = json!({ "history": history }).to_string();
-        let invalid = judge_text(&text, Budget::default()).expect_err("no answer");
+        let invalid = judge_file(text.as_bytes(), &CheckOptions::default()).expect_err("no answer");
         assert!(invalid.path.starts_with(expected), "{invalid}");
     }
     let sound = get(json!({ "context": context, "versions": [] }));

@@ -4,7 +4,7 @@ use super::files::{Logs, decode, has_whole_state};
 use crate::read::gzip::unpacked;
 use crate::read::notes::Note;
 use crate::report::examination::Examination;
-use crate::report::judge::{CheckOptions, Extras};
+use crate::report::judge::CheckOptions;
 use crate::report::judgement::Answer;
 use crate::workloads::file::examine_file;
 use std::borrow::Cow;
@@ -17,12 +17,10 @@ use synod_types::InvalidValue;
 pub fn examine_with_states(
     bytes: Cow<'_, [u8]>,
     options: &CheckOptions<'_>,
-    extras: Extras,
-    on_progress: &dyn Fn(f64),
 ) -> Result<Examination, InvalidValue> {
     let bytes = unpacked(bytes)?;
     let objection = objection_to(&bytes);
-    let mut examination = examine_file(bytes, options, extras, on_progress)?;
+    let mut examination = examine_file(bytes, options)?;
     if let Some(objection) = objection {
         let judgement = &mut examination.judgement;
         judgement.notes.push(Note::not_judged(format!(

@@ -63,24 +63,9 @@ pub struct CheckOptions<'a> {
     pub budget: Budget,
     /// Called regularly with the work done so far. It returns false to stop all searches.
     pub go_on: OnProgress<'a>,
-}
-
-impl Default for CheckOptions<'_> {
-    fn default() -> Self {
-        CheckOptions {
-            model: None,
-            initial: &Value::Null,
-            linearizable_only: false,
-            budget: Budget::default(),
-            go_on: &|_| true,
-        }
-    }
-}
-
-/// Further options, for [`judge_file_with`](crate::judge_file_with).
-#[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
-pub struct Extras {
+    /// Gets the part of the work that is done, from 0 to 1. It covers reading, and the check of transactions. The length of a
+    /// search is not known before its end, so a search calls `go_on` instead.
+    pub on_progress: &'a dyn Fn(f64),
     /// The model of the test's workload. It applies to a log whose operations fit it, unless [`CheckOptions::model`] is set.
     pub workload: Option<Kind>,
     /// Whether the test may have given its registers an initial value that the history does not record. A history that
@@ -98,17 +83,35 @@ pub struct Extras {
     pub long_excerpts: bool,
 }
 
-/// Reads a history of operations or of transactions, and judges it. `on_progress` gets the part of the work that is done.
+impl Default for CheckOptions<'_> {
+    fn default() -> Self {
+        CheckOptions {
+            model: None,
+            initial: &Value::Null,
+            linearizable_only: false,
+            budget: Budget::default(),
+            go_on: &|_| true,
+            on_progress: &|_| {},
+            workload: None,
+            may_have_initial: false,
+            has_initial: false,
+            brief_sequential: false,
+            consistency: Consistency::default(),
+            transactions: None,
+            long_excerpts: false,
+        }
+    }
+}
+
+/// Reads a history of operations or of transactions, and judges it.
 pub(crate) fn judge_history(
     bytes: Cow<'_, [u8]>,
     options: &CheckOptions<'_>,
-    extras: Extras,
-    on_progress: &dyn Fn(f64),
 ) -> Result<Examination, InvalidValue> {
     /// Reading takes about this part of the time.
     const READING: f64 = 0.7;
-    let CheckOptions { model, initial, .. } = *options;
-    let Extras { workload, transactions, consistency, long_excerpts, .. } = extras;
+    let CheckOptions { model, initial, workload, transactions, on_progress, .. } = *options;
+    let CheckOptions { consistency, long_excerpts, .. } = *options;
     let on_read =
         |done: usize, total: usize| on_progress(READING * done as f64 / total.max(1) as f64);
     let overrides = Overrides {
@@ -125,7 +128,7 @@ pub(crate) fn judge_history(
         unread => unread,
     };
     let mut examination = match parsed {
-        Parsed::Operations(record) => judge_operations(record, options, extras),
+        Parsed::Operations(record) => judge_operations(record, options),
         Parsed::Transactions(history) => {
             let on_checked = |done| on_progress(READING + (1.0 - READING) * done);
             isolation::judgement(history, Request { consistency, long_excerpts }, &on_checked)
@@ -139,16 +142,16 @@ pub(crate) fn judge_history(
     Ok(examination)
 }
 
-fn judge_operations(mut record: Record, options: &CheckOptions<'_>, extras: Extras) -> Examination {
+fn judge_operations(mut record: Record, options: &CheckOptions<'_>) -> Examination {
     let text = "No isolation level was checked: the history has no transactions.";
-    if extras.consistency.is_demanded() {
+    if options.consistency.is_demanded() {
         record
             .notes
             .push(Note::not_judged(format!("{text} Leave out the level and the anomalies.")));
-    } else if extras.consistency != Consistency::default() {
+    } else if options.consistency != Consistency::default() {
         record.notes.push(Note::unchecked(text));
     }
-    let checker = Checker { record: &record, options, extras };
+    let checker = Checker { record: &record, options };
     let mut found = checker.check_all();
     checker.note_coverage(&mut found);
     let evidence = checker.evidence(&mut found);
@@ -224,7 +227,6 @@ impl Found {
 struct Checker<'a> {
     record: &'a Record,
     options: &'a CheckOptions<'a>,
-    extras: Extras,
 }
 
 impl Checker<'_> {
@@ -291,7 +293,7 @@ impl Checker<'_> {
         let found = self.check(&model, calls, value);
         let blamed = found.keys.iter().filter_map(|key| Some(key.blame.as_ref()?.operation));
         let mut first =
-            blamed.filter(|place| self.extras.may_have_initial && self.may_be_initial(*place));
+            blamed.filter(|place| self.options.may_have_initial && self.may_be_initial(*place));
         let initial = first.find_map(|place| {
             let Call { op, returned, .. } =
                 &calls[self.record.places.binary_search(&place).ok()?];
@@ -368,7 +370,7 @@ impl Checker<'_> {
             })
             .collect();
         let sequential = (!self.options.linearizable_only).then(|| {
-            let effort = match self.extras.brief_sequential && linearizable == Answer::No {
+            let effort = match self.options.brief_sequential && linearizable == Answer::No {
                 true => brief_effort(calls.len(), work),
                 false => u64::MAX,
             };

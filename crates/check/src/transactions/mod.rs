@@ -1,6 +1,6 @@
 //! Checks histories of transactions for isolation anomalies, with the names of Jepsen's Elle.
 //!
-//! [`judge_file`](crate::judge_file) recognises such a history. [`Extras`](crate::Extras) chooses the level.
+//! [`judge_file`](crate::judge_file) recognises such a history. [`CheckOptions`](crate::CheckOptions) chooses the level.
 //!
 //! Trying every order of the transactions takes exponential time. But what they read proves parts of the order. The graph has an
 //! edge from T to U if U overwrites T's write (ww), reads it (wr), or overwrites what T has read (rw). A cycle rules out every
@@ -14,16 +14,15 @@
 //!
 //! ```
 //! use synod_check::transactions::Level;
-//! use synod_check::{Answer, CheckOptions, Extras, judge_file_with};
+//! use synod_check::{Answer, CheckOptions, judge_file};
 //!
 //! let history = b"
 //!     {:process 0, :type :invoke, :value [[:r :x nil] [:append :y 1]]}
 //!     {:process 1, :type :invoke, :value [[:r :y nil] [:append :x 1]]}
 //!     {:process 0, :type :ok, :value [[:r :x []] [:append :y 1]]}
 //!     {:process 1, :type :ok, :value [[:r :y []] [:append :x 1]]}";
-//! let mut extras = Extras::default();
-//! extras.consistency = Level::Serializable.into();
-//! let judgement = judge_file_with(history, &CheckOptions::default(), extras).unwrap();
+//! let options = CheckOptions { consistency: Level::Serializable.into(), ..Default::default() };
+//! let judgement = judge_file(history, &options).unwrap();
 //! assert_eq!(judgement.verdict, Answer::No);
 //!
 //! let found = judgement.transactions.unwrap();

@@ -13,7 +13,7 @@ use crate::read::gzip::{unpacked, unpacked_start};
 use crate::read::notes::Note;
 use crate::read::overrides::Overrides;
 use crate::report::examination::Examination;
-use crate::report::judge::{CheckOptions, Extras, judge_history};
+use crate::report::judge::{CheckOptions, judge_history};
 use crate::report::judgement::Judgement;
 use crate::transactions::Consistency;
 use std::borrow::Cow;
@@ -137,14 +137,14 @@ impl<'a> Folder<'a> {
 ///
 /// ```
 /// use synod_check::workloads::{Folder, judge_folder};
-/// use synod_check::{Answer, CheckOptions, Extras};
+/// use synod_check::{Answer, CheckOptions};
 ///
 /// let history = "0 :invoke :add 1\n0 :ok :add 1
 ///                1 :invoke :read nil\n1 :ok :read []
 ///                1 :invoke :read nil\n1 :ok :read [1]";
 /// let mut folder = Folder::new("g-set/1");
 /// folder.insert("history.txt", history.as_bytes());
-/// let judgement = judge_folder(folder, &CheckOptions::default(), Extras::default(), &|_| {})?;
+/// let judgement = judge_folder(folder, &CheckOptions::default())?;
 /// assert_eq!((judgement.verdict, &*judgement.model), (Answer::Yes, "eventual_set"));
 /// # Ok::<(), synod_check::InvalidValue>(())
 /// ```
@@ -154,10 +154,8 @@ impl<'a> Folder<'a> {
 pub fn judge_folder(
     folder: Folder<'_>,
     options: &CheckOptions<'_>,
-    extras: Extras,
-    on_progress: &dyn Fn(f64),
 ) -> Result<Judgement, InvalidValue> {
-    examine_folder(folder, options, extras, on_progress).map(|it| it.judgement)
+    examine_folder(folder, options).map(|it| it.judgement)
 }
 
 /// Like [`judge_folder`], and adds the few operations that prove each violation, and the test's faults.
@@ -167,9 +165,8 @@ pub fn judge_folder(
 pub fn examine_folder(
     mut folder: Folder<'_>,
     options: &CheckOptions<'_>,
-    mut extras: Extras,
-    on_progress: &dyn Fn(f64),
 ) -> Result<Examination, InvalidValue> {
+    let mut options = *options;
     let path = folder.history_path()?;
     let place = path.rfind('/').map_or("", |end| &path[..=end]);
     let [log, results] = [LOG, RESULTS].map(|name| folder.start_of(&format!("{place}{name}")));
@@ -180,8 +177,8 @@ pub fn examine_folder(
     let is_bare = log.is_empty() && results.is_empty();
     let by_name = folder.names(place).into_iter().take(2).find_map(Workload::named);
     let by_results = FIELDS.into_iter().find(|(field, _)| is_maelstrom && results.contains(field));
-    let has_initial = extras.has_initial || !options.initial.is_null();
-    let takes_test = leaves_choice(options, extras);
+    let has_initial = options.has_initial || !options.initial.is_null();
+    let takes_test = leaves_choice(&options);
     let by_operations = recorded::is_history(&bytes).then_some(Workload::Kafka);
     let may_infer = takes_test && is_bare && by_name.is_none() && folder.hides_workload(place);
     let inferred = may_infer.then(|| infer_workload(&bytes)).flatten();
@@ -189,16 +186,16 @@ pub fn examine_folder(
         by_operations.or(by_name).or(by_results.map(|(_, workload)| workload)).or(inferred);
 
     let (logged, levels) = (Test::from_log(&log), consistency_in_log(&log));
-    let needs_levels = !extras.consistency.names_levels();
+    let needs_levels = !options.consistency.names_levels();
     let tested = logged.as_ref().map_or(levels.clone().unwrap_or_default(), |it| it.consistency);
-    extras.consistency = extras.consistency.or_levels_of(tested);
+    options.consistency = options.consistency.or_levels_of(tested);
     let mut test = logged.or(workload.map(Test::new));
-    extras.workload = extras.workload.or(test.as_ref().and_then(|it| model_of(it.workload)));
+    options.workload = options.workload.or(test.as_ref().and_then(|it| model_of(it.workload)));
     // Maelstrom's registers start empty.
-    extras.may_have_initial |= test.is_none() && !is_maelstrom && !is_bare && !has_initial;
+    options.may_have_initial |= test.is_none() && !is_maelstrom && !is_bare && !has_initial;
 
     // Transactions that failed at the level of their test may pass at the level that the caller asks for.
-    let has_other_level = extras.consistency != Consistency::default().or_levels_of(tested)
+    let has_other_level = options.consistency != Consistency::default().or_levels_of(tested)
         && results.contains(":anomaly-types")
         && !log.contains(" --raft ");
     let ending = Ending::read(&results, test.as_ref().is_some_and(|it| it.is_by_synod));
@@ -210,10 +207,10 @@ pub fn examine_folder(
             let others =
                 HISTORIES.iter().filter_map(|name| folder.files.get(&format!("{place}{name}")));
             let others: Vec<&[u8]> = others.map(|bytes| &**bytes).collect();
-            judge_kafka(bytes, &others, test, options, extras, on_progress)
+            judge_kafka(bytes, &others, test, &options)
         }
-        Some(test) => examine_test(bytes, test, options, extras, on_progress),
-        None => judge_history(bytes, options, extras, on_progress),
+        Some(test) => examine_test(bytes, test, &options),
+        None => judge_history(bytes, &options),
     }?;
     if let Some((ending, bytes)) = ending {
         examination = with_ending(examination, ending, &bytes, test);

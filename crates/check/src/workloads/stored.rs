@@ -13,7 +13,7 @@ use crate::read::formats::{TEXT_MAX, cleaned};
 use crate::read::notes::Note;
 use crate::read::record::{Form, Moment, Shown};
 use crate::report::examination::Examination;
-use crate::report::judge::{CheckOptions, Extras, judge_history};
+use crate::report::judge::{CheckOptions, judge_history};
 use crate::report::judgement::{Answer, BlameRecord, Judgement, KeyJudgement, WorkRecord};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -29,15 +29,13 @@ pub(super) fn examine_test(
     bytes: Cow<'_, [u8]>,
     test: &Test,
     options: &CheckOptions<'_>,
-    extras: Extras,
-    on_progress: &dyn Fn(f64),
 ) -> Result<Examination, InvalidValue> {
     if test.workload == Workload::Kafka {
-        return judge_kafka(bytes, &[], test, options, extras, on_progress);
+        return judge_kafka(bytes, &[], test, options);
     }
-    let general = judge_history(Cow::Borrowed(&bytes), options, extras, on_progress);
+    let general = judge_history(Cow::Borrowed(&bytes), options);
     let Decoded { text, bad_line } = decode(&*bytes);
-    let test = Test { consistency: extras.consistency, ..test.clone() };
+    let test = Test { consistency: options.consistency, ..test.clone() };
     let text = cleaned(text);
     let (history, unread) = History::read_start(&text, &test);
     // The model passes a history whose last line was cut off, so these rules must see that history too.
@@ -108,10 +106,8 @@ pub(super) fn judge_kafka(
     others: &[&[u8]],
     test: &Test,
     options: &CheckOptions<'_>,
-    extras: Extras,
-    on_progress: &dyn Fn(f64),
 ) -> Result<Examination, InvalidValue> {
-    let general = || judge_history(Cow::Borrowed(&bytes), options, extras, on_progress);
+    let general = || judge_history(Cow::Borrowed(&bytes), options);
     let Decoded { text, mut bad_line } = decode(&bytes[..bytes.len().min(TEXT_MAX)]);
     let text = cleaned(text);
     let mut history = match History::read(&text, test) {
@@ -130,7 +126,7 @@ pub(super) fn judge_kafka(
         refuse_bad_bytes(&history)?;
     }
     let judgement = own_judgement(&history, &analyse_history(&history, options)?);
-    on_progress(1.0);
+    (options.on_progress)(1.0);
     Ok(judgement.into())
 }
 

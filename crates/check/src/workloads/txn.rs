@@ -6,7 +6,7 @@ use super::test::Workload;
 use super::values::{Item, brief, edn, elements, key_name, keywords, map};
 use crate::read::notes::NoteKind;
 use crate::read::transactions::Workload as Steps;
-use crate::report::judge::{CheckOptions, Extras, judge_history};
+use crate::report::judge::{CheckOptions, judge_history};
 use crate::report::judgement::Answer;
 use crate::transactions::{AnomalyRecord, TransactionJudgement, example_lines};
 use serde_json::Value;
@@ -25,14 +25,14 @@ pub(super) fn check(
         return Ok(found);
     }
     let consistency = history.test.consistency;
-    let extras = Extras {
+    let options = CheckOptions {
         consistency,
         transactions: Steps::named(history.test.workload.name()),
-        ..Extras::default()
+        budget: options.budget,
+        go_on: options.go_on,
+        ..CheckOptions::default()
     };
-    let options = CheckOptions { model: None, initial: &Value::Null, ..*options };
-    let judgement =
-        judge_history(history.text.as_bytes().into(), &options, extras, &|_| {})?.judgement;
+    let judgement = judge_history(history.text.as_bytes().into(), &options)?.judgement;
     let promise = format!("The transactions must be {}.", listed(consistency.levels()));
     if let Some(result) = &judgement.transactions {
         add_anomalies(history, result, &promise, &mut found);

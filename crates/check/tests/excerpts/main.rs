@@ -7,12 +7,12 @@ mod store;
 
 use fastrand::Rng;
 use store::{Calls, Shape, Store};
-use synod_check::{Answer, CheckOptions, Examination, Extras, Kind, Limits};
+use synod_check::{Answer, CheckOptions, Examination, Kind, Limits};
 use synod_check::{examine_file, is_linearizable};
 
 fn examined(text: &str) -> Examination {
     let options = CheckOptions { linearizable_only: true, ..CheckOptions::default() };
-    let examined = examine_file(text.as_bytes().into(), &options, Extras::default(), &|_| {});
+    let examined = examine_file(text.as_bytes().into(), &options);
     examined.unwrap_or_else(|invalid| panic!("{invalid}\n{text}"))
 }
 

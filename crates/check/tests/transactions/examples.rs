@@ -4,7 +4,7 @@ use crate::{assert_excerpts, forbidden, history, judge, judgement};
 use serde_json::json;
 use std::cell::RefCell;
 use synod_check::transactions::{Consistency, Level};
-use synod_check::{Answer, CheckOptions, Extras, judge_file_with_progress};
+use synod_check::{Answer, CheckOptions, judge_file};
 
 const WRITE_SKEW: &str = "x?[] y+1 | y?[] x+1";
 
@@ -191,13 +191,8 @@ fn a_level_is_parsed_or_refused_by_name() {
 fn progress_rises_to_one() {
     let (bytes, reported) = (history(WRITE_SKEW).into_bytes(), RefCell::new(Vec::new()));
     let on_progress = |done| reported.borrow_mut().push(done);
-    judge_file_with_progress(
-        bytes.into(),
-        &CheckOptions::default(),
-        Extras::default(),
-        &on_progress,
-    )
-    .expect("a history");
+    let options = CheckOptions { on_progress: &on_progress, ..CheckOptions::default() };
+    judge_file(&bytes, &options).expect("a history");
     let reported = reported.into_inner();
     assert!(
         reported.len() > 3 && reported.is_sorted() && reported.ends_with(&[1.0]),

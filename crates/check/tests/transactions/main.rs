@@ -12,12 +12,10 @@ mod traps;
 mod variants;
 
 use synod_check::transactions::{Consistency, TransactionJudgement};
-use synod_check::{Answer, CheckOptions, Extras, Judgement, judge_file_with};
+use synod_check::{Answer, CheckOptions, Judgement, judge_file};
 
 fn judgement(edn: &str, consistency: Consistency) -> Judgement {
-    let mut extras = Extras::default();
-    extras.consistency = consistency;
-    judge_file_with(edn.as_bytes(), &CheckOptions::default(), extras)
+    judge_file(edn.as_bytes(), &CheckOptions { consistency, ..CheckOptions::default() })
         .unwrap_or_else(|error| panic!("{error:?}\n{edn}"))
 }
 

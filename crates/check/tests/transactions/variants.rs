@@ -6,7 +6,7 @@ use crate::{assert_excerpts, forbidden, history, judge, judgement, sample};
 use fastrand::Rng;
 use serde_json::json;
 use synod_check::transactions::{Dependency, Level, TransactionJudgement};
-use synod_check::{Answer, CheckOptions, Extras, Judgement, judge_file_with};
+use synod_check::{Answer, CheckOptions, Judgement, judge_file};
 
 const STRICT: &str = "strict-serializable";
 
@@ -102,7 +102,7 @@ fn each_independent_key_is_a_history_of_its_own() {
 
 fn judge_from(edn: &str, initial: u32) -> Judgement {
     let options = CheckOptions { initial: &json!(initial), ..CheckOptions::default() };
-    judge_file_with(edn.as_bytes(), &options, Extras::default()).expect(edn)
+    judge_file(edn.as_bytes(), &options).expect(edn)
 }
 
 #[test]

@@ -3,7 +3,7 @@
 //! JSON Lines can name the model and the initial value, and keep the original times. Values come from the record's table of
 //! them. This module checks that the result is still not linearizable.
 
-use super::{CheckOptions, Checker, Extras};
+use super::{CheckOptions, Checker};
 use crate::model::grow_only::GrowOnly;
 use crate::model::register::KvCall;
 use crate::read::formats::{Parsed, read_any};
@@ -142,6 +142,6 @@ fn is_violated(text: &str) -> bool {
         return false;
     };
     let options = CheckOptions { linearizable_only: true, ..CheckOptions::default() };
-    let checker = Checker { record: &record, options: &options, extras: Extras::default() };
+    let checker = Checker { record: &record, options: &options };
     checker.check_all().linearizable == Some(Answer::No)
 }
