@@ -19,6 +19,8 @@ import {
 } from "../../www/features/editor/model/merges/conflicts.js";
 import { followSelection, holdSelection } from "../../www/features/editor/codemirror/follow-moves.js";
 import { editWithMoves } from "../../www/features/editor/model/merges/moves.js";
+import { applyEdit } from "../../www/features/editor/codemirror/editor-view.js";
+import { conflictMarks } from "../../www/features/editor/codemirror/marks/merges.js";
 import { narrowed } from "../../www/features/editor/codemirror/narrow-paste.js";
 import { reviewOf } from "../../www/features/editor/model/merges/review.js";
 import { passageOf } from "../../www/features/editor/model/passages.js";
@@ -359,6 +361,27 @@ test("a paste over a selection changes only the lines that differ, or the words 
   replace(bob, "100", "150");
   meet(ann, bob);
   assert.deepEqual([ann.replica.text(), wordings(ann)], ["The fee is 150 euros.\nLunch is at one.", []]);
+});
+
+test("a comment stays on its words when a paste replaces their line", () => {
+  const old = "Budget is 100 euros.\nWe leave on Monday.\nBring boots.";
+  const corrected = "Budget is 250 euros.\nWe all leave on Monday.\nBring warm boots.";
+  for (const [passage, insert, expected] of [
+    ["Monday", corrected, ["Monday"]],
+    ["Budget is 100 euros", corrected, ["Budget is 250 euros"]],
+    ["euros.\nWe leave", corrected, ["euros.\nWe all leave"]],
+    ["boots", "Take boots!\nBudget is 250 euros.\nWe leave on Friday.", ["boots"]],
+    ["100", corrected, []],
+    ["We leave on Monday", "Order the food.\nBook a hall on time.", []],
+  ]) {
+    const [ann, bob] = pair(old, passage);
+    const state = EditorState.create({ doc: old, extensions: conflictMarks.field });
+    applyEdit(ann, state.update({ changes: { from: 0, to: old.length, insert } }));
+    mergeFile(ann, bob);
+    assert.deepEqual([marked(ann), marked(bob)], [expected, expected], passage);
+    ann.goBack("undo");
+    assert.deepEqual([ann.replica.text(), marked(ann)], [old, [passage]], passage);
+  }
 });
 
 test("one click settles all equal replacements, as one undo step, and leaves the other conflicts", () => {

@@ -41,6 +41,26 @@ test("a missing text says so, and nothing is stored until somebody types", async
   await expect.poll(() => page.evaluate(countRows)).toBeGreaterThan(0);
 });
 
+test("an added text stays while it is empty, and “Editor” opens the last text", async ({ context }) => {
+  const page = await openTab(context, "memo");
+  await put(page, 0, "Buy stamps.");
+  await page.locator("#editor form:has(button:text-is('Add')) input").fill("later");
+  await page.getByRole("button", { name: "Add", exact: true }).click();
+  await opened(page, "later");
+  await stored(page);
+  await turnTo(page, "memo");
+  await reload(page);
+  await expect(page.locator(".docs a")).toHaveText(["memo", "later"]);
+  await page.getByRole("link", { name: "Course", exact: true }).click();
+  await page.getByRole("link", { name: "Editor", exact: true }).click();
+  await expect(page).toHaveURL(/doc=memo/);
+  await page.close();
+  const next = await context.newPage();
+  await next.goto("./#/editor");
+  await opened(next, "memo");
+  expect(await textOf(next)).toBe("Buy stamps.");
+});
+
 test("a title keeps every character", async ({ context }) => {
   const title = `👩\u200d💻 می\u200cخواهم ${"long ".repeat(20)}end`;
   const page = await openTab(context);

@@ -58,13 +58,13 @@ import { Outbox } from "./relay/outbox.js";
 import { askToRestore } from "./restore/dialog.js";
 import { reportLosses, reportRestore } from "./restore/notices.js";
 import { SharedText } from "./shared-text.js";
-import { cleanDoc, cleanTitle, recordUse } from "./storage/catalog.js";
+import { cleanDoc, cleanTitle, listTexts, recordUse, storedDocs } from "./storage/catalog.js";
 import { claimDrafts } from "./storage/offline/switch.js";
-import { SAMPLE_DOC, hasOnlySample, sampleFile } from "./storage/sample.js";
+import { SAMPLE_DOC, sampleFile } from "./storage/sample.js";
 import { onShareChange } from "./storage/shares.js";
 import { CAN_SYNC } from "./tabs/wire.js";
 
-/** The text that opens if the address names none, unless it is the first visit. */
+/** The text that opens if the address names none, and the user has deleted all texts. */
 const DEFAULT_DOC = "notes";
 /** The shortest interval between updates of the word count and the authors' colours. */
 const UPDATE_MS = 200;
@@ -191,21 +191,22 @@ export class EditorPage {
     }
   }
 
-  /** Opens the sample if the user has no other text, and otherwise the default text. @param {Route} route */
+  /** Opens the last text, or the sample if the user has never had one. @param {Route} route */
   async openUnnamed(route) {
-    // A text that this page has opened may not be stored yet. A deleted sample must not come straight back.
-    const isNew = this.doc === "" || (this.doc === SAMPLE_DOC && this.text !== null);
-    if (!isNew || !CAN_SYNC) return this.open(route);
+    // A text that this page has opened may not be stored yet.
+    if (this.current?.isBlank === false) return this.open(route, this.doc);
     const { hash } = location;
-    const isFirstVisit = await hasOnlySample();
+    const texts = await storedDocs().then(listTexts, () => null);
     if (location.hash !== hash) return;
-    return this.open(isFirstVisit ? { ...route, doc: SAMPLE_DOC } : route);
+    // A deleted sample must not come straight back.
+    const isFirstVisit = texts?.length === 0 && this.doc === "" && CAN_SYNC;
+    return this.open(route, isFirstVisit ? SAMPLE_DOC : texts?.[0]?.doc);
   }
 
-  /** @param {Route} route */
-  async open({ doc, beside }) {
+  /** @param {Route} route @param {string} [unnamed] the text that opens if the route names none */
+  async open({ doc, beside }, unnamed = DEFAULT_DOC) {
     const { texts } = this;
-    const name = cleanDoc(doc ?? DEFAULT_DOC) || DEFAULT_DOC;
+    const name = cleanDoc(doc ?? unnamed) || DEFAULT_DOC;
     writeAddress(name);
     if (this.text && name === this.doc) {
       for (const each of [this.current, this.secondPage?.current]) {

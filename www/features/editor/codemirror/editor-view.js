@@ -6,6 +6,7 @@ import { search } from "@codemirror/search";
 import { EditorState, Transaction } from "@codemirror/state";
 import { EditorView, drawSelection, dropCursor, keymap, placeholder, tooltips } from "@codemirror/view";
 import { SEARCH_LABELS } from "../../../lib/search-labels.js";
+import { carryComments } from "../model/comments/carry.js";
 import { noteDeletion } from "../model/merges/conflicts.js";
 import { editWithMoves } from "../model/merges/moves.js";
 import { resolveAnchor } from "../model/passages.js";
@@ -152,9 +153,12 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
 /** @param {SharedText} text @param {Transaction} transaction */
 export function applyEdit(text, transaction) {
   const hasSelection = !transaction.startState.selection.main.empty;
-  const edits = editsOf(narrowed(transaction.changes, transaction.startState.doc));
+  const changes = narrowed(transaction.changes, transaction.startState.doc);
+  const edits = editsOf(changes);
+  const placeComments = carryComments(text, changes, transaction.startState.doc);
   noteDeletion(text, edits, touchesConflict(transaction));
   editWithMoves(text, edits, { isTyped: isTyping(transaction), hasSelection });
+  placeComments();
 }
 
 /** Whether a transaction is typing, which may join the last undo step. @param {Transaction} transaction */

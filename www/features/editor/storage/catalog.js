@@ -2,7 +2,10 @@
 // so links and other tabs still find it after it is renamed.
 
 import { openAnnotations } from "./annotations.js";
-import { isShared, shareOf } from "./shares.js";
+import { docOfKey } from "./offline/drafts.js";
+import { rescuedKeys } from "./rescue.js";
+import { isShared, shareOf, sharedDocs } from "./shares.js";
+import { TextStore } from "./text-store.js";
 import { reader, transaction } from "./transaction.js";
 
 /** @typedef {{ doc: string, title: string, usedAt: number, identity?: string, readOnly?: boolean, isShared?: boolean }} ListedText */
@@ -32,6 +35,27 @@ export function cleanDoc(name) {
   const letters = name.toWellFormed().normalize("NFC");
   const whole = letters.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "").trim();
   return [...whole].slice(0, NAME_MAX).join("").trim();
+}
+
+/** The addresses of all texts in this browser. Rejects if the storage cannot be read. */
+export async function storedDocs() {
+  const store = new TextStore("", () => {});
+  const writers = await store.readWriters().finally(() => void store.close());
+  const all = [...writers.map(([doc]) => doc), ...rescuedKeys().map(docOfKey), ...sharedDocs()];
+  return [...new Set([...all, ...(await titledDocs())])];
+}
+
+/** The texts that have a title. One that is still empty is stored nowhere else. */
+export async function titledDocs() {
+  /** @type {string[]} */
+  const docs = [];
+  await withAnnotations(async (db) => {
+    const entries = reader(db, "entries");
+    let cursor = await entries.index("doc").openKeyCursor(null, "nextunique");
+    for (; cursor; cursor = await cursor.continue())
+      if (await entries.getKey([cursor.key, "title"])) docs.push(docOfKey(String(cursor.key)));
+  });
+  return docs;
 }
 
 /**

@@ -62,7 +62,6 @@ export function migrateUnsent(mark) {
   }
 }
 
-const PLACE = "comment-place/";
 const CONFLICT = "conflict/";
 const SETTLED = "conflict-settled/";
 
@@ -71,11 +70,6 @@ export class EarlierAnnotations {
   /** @param {import("./annotations.js").Annotations} annotations */
   constructor(annotations) {
     this.annotations = annotations;
-  }
-
-  /** The places to which commented passages were moved. @returns {[comment: string, passage: unknown][]} */
-  movedPassages() {
-    return this.annotations.under(PLACE).map(([key, passage]) => [key.split("/")[0], passage]);
   }
 
   /** @param {TextReplica} replica @returns {StoredConflict[]} */

@@ -2,10 +2,6 @@
 // saves what the user types into it.
 
 import { textReplica } from "../../../wasm/text.js";
-import { docOfKey } from "./offline/drafts.js";
-import { rescuedKeys } from "./rescue.js";
-import { sharedDocs } from "./shares.js";
-import { TextStore } from "./text-store.js";
 
 /** The sample's address. The digits keep it apart from the names that users choose. */
 export const SAMPLE_DOC = "sample-5e1d70c4";
@@ -45,16 +41,3 @@ export function sampleFile() {
 export const isUnedited = ({ replica }) =>
   replica.historyLength <= SAMPLE_TEXT.length ||
   (replica.length === SAMPLE_TEXT.length && replica.text() === SAMPLE_TEXT);
-
-/** Whether this browser stores no text except the sample. Returns false if the storage cannot be read. */
-export async function hasOnlySample() {
-  const store = new TextStore(SAMPLE_DOC, () => {});
-  try {
-    const docs = (await store.readWriters()).map(([doc]) => doc);
-    return [...docs, ...rescuedKeys().map(docOfKey), ...sharedDocs()].every((doc) => doc === SAMPLE_DOC);
-  } catch {
-    return false;
-  } finally {
-    void store.close();
-  }
-}

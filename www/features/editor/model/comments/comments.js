@@ -28,6 +28,7 @@ const COMMENT = "comment/";
 const REPLY = "comment-reply/";
 const EDIT = "comment-edit/";
 const DELETED = "comment-deleted/";
+const PLACE = "comment-place/";
 const RESOLVED = "comment-resolved/";
 export const COMMENT_MAX = 4000;
 const QUOTE_MAX = 200;
@@ -45,6 +46,10 @@ export function addComment(shared, passage, quote, words) {
   const value = { ...passage, quote: quote.slice(0, QUOTE_MAX).toWellFormed(), ...signed(shared, words) };
   shared.annotations.set(COMMENT + freshId(), value);
 }
+
+/** Gives a comment one more passage. @param {SharedText} shared @param {string} id @param {Passage} passage */
+export const addPlace = (shared, id, passage) =>
+  shared.annotations.set(`${PLACE}${id}/${freshId()}`, passage);
 
 /** @param {SharedText} shared @param {Comment} comment @param {string} words */
 export function addReply(shared, { id, replies }, words) {
@@ -136,10 +141,10 @@ export function commentsOf(shared) {
   const [allReplies, edits] = [REPLY, EDIT].map((prefix) => childrenOf(shared, prefix));
   const deleted = annotations.under(DELETED).filter(([id]) => allReplies.has(id) || edits.has(id));
   const comments = [...new Map([...deleted, ...annotations.under(COMMENT)])];
-  const moved = annotations.earlier.movedPassages();
+  const places = childrenOf(shared, PLACE);
   const passagesOf = (/** @type {[string, unknown]} */ [id, value]) => [
     value,
-    ...moved.filter(([comment]) => comment === id).map(([, passage]) => passage),
+    ...(places.get(id) ?? []).map(([, passage]) => passage),
   ];
   const rangesOf = followPassages(replica, comments.flatMap(passagesOf));
   return comments

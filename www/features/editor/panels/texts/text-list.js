@@ -1,7 +1,7 @@
 // The texts of this browser as the page lists them, and the ways to add or open one.
 
 import { routeHash } from "../../../../run/links/route.js";
-import { freeName, freeTitle, isSameTitle, listTexts } from "../../storage/catalog.js";
+import { freeName, freeTitle, isSameTitle, listTexts, titledDocs } from "../../storage/catalog.js";
 import { withoutTitle } from "../../storage/files/synod-file.js";
 import { sharedDocs } from "../../storage/shares.js";
 import { addressOf } from "./address.js";
@@ -39,9 +39,8 @@ export class TextList {
     const open = this.current;
     if (!open) return;
     const writers = await open.text.shelf.writers();
-    const all = await listTexts([
-      ...new Set([open.doc, ...writers.map(([each]) => each), ...this.background.keys(), ...sharedDocs()]),
-    ]);
+    const stored = [...writers.map(([each]) => each), ...(await titledDocs()), ...sharedDocs()];
+    const all = await listTexts([...new Set([open.doc, ...stored, ...this.background.keys()])]);
     if (!open.isCurrent) return;
     this.all = all;
     this.onChange();
@@ -58,7 +57,8 @@ export class TextList {
     const doc = freeName(title, this.all);
     this.arriving.set(doc, {
       file: file && withoutTitle(file),
-      title: title === doc ? undefined : title,
+      // A new text has nothing else by which the list would find it.
+      title: title === doc && file ? undefined : title,
       onOpen,
     });
     location.hash = routeHash("editor", { doc });

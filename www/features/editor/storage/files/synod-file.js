@@ -22,7 +22,7 @@
 //   comment-edit/POST/ID      the new `text` of a comment or reply
 //   comment-deleted/ID        a deleted comment with an empty `text`. It gives a place to later replies and edits
 //   comment-resolved/COMMENT  the IDs of the comment, replies and edits that were resolved
-//   comment-place/COMMENT/ID  from earlier releases: `from` and `to` of a place to which the passage was moved
+//   comment-place/COMMENT/ID  `from` and `to` of a further place of the passage, after a paste over it
 //   conflict/ID               from earlier releases: `from`, `to`, the wording `before`, a hash of the `merged` wording,
 //                             and `sides`, each with `words`, `isWhole` and `writers`
 //   conflict-settled/ID       "kept" or "replaced"
