@@ -120,3 +120,21 @@ test("a question on the screen is printed without its seed", async ({ page }) =>
   expect(await printedMargins(page)).not.toContain("seed");
   await expect(page).toHaveURL(address);
 });
+
+test("one click prints the number of sheets that was just typed", async ({ page }) => {
+  await page.goto("./#/quiz?protocol=paxos&seed=987654&sheets=1");
+  await expect(page.locator(".quiz-sheet")).toHaveCount(1);
+  await page.evaluate(() => {
+    window.printed = [];
+    window.print = () => window.printed.push(document.querySelectorAll(".quiz-sheet").length);
+  });
+  for (const [count, delay] of [
+    ["3", 100],
+    ["5", 0],
+    ["2", 0],
+  ]) {
+    await page.getByLabel("Sheets").fill(count);
+    await page.getByRole("button", { name: "Print the sheets" }).click({ delay });
+    await expect.poll(() => page.evaluate(() => window.printed.splice(0))).toEqual([Number(count)]);
+  }
+});

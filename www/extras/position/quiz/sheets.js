@@ -22,6 +22,10 @@ export class SheetsView {
     this.engine = engine;
     /** The sheets that were made last, and the address of their quiz. @type {{ id: string, sheets: Task[][] }} */
     this.made = { id: "", sheets: [] };
+    /** What the user has asked for last. A click can follow a typed number before the page has drawn that. @type {Address | null} */
+    this.asked = null;
+    /** The address of the sheets that are ready on the page, and of those that the user wants to print. */
+    this.ready = this.toPrint = "";
   }
 
   /**
@@ -31,6 +35,8 @@ export class SheetsView {
    * @param {() => boolean} isShown whether the page still shows this address
    */
   async show(look, address, isShown) {
+    this.asked = address;
+    if (this.toPrint !== quizHash(address)) this.toPrint = "";
     const order = { ...address.order, sheet: 0 };
     const id = quizHash({ order });
     if (this.made.id !== id) this.made = { id, sheets: [] };
@@ -44,6 +50,13 @@ export class SheetsView {
       sheets.push(tasks);
     }
     this.draw(look, address);
+    this.printIfReady();
+  }
+
+  printIfReady() {
+    if (this.toPrint !== this.ready) return;
+    this.toPrint = "";
+    print();
   }
 
   /**
@@ -70,6 +83,7 @@ export class SheetsView {
     const { order, isKey } = address;
     const sheets = this.made.sheets.slice(0, address.sheets);
     const isReady = sheets.length === address.sheets;
+    this.ready = isReady ? quizHash(address) : "";
     const pages = () =>
       isKey ? drawKey(look, order, sheets) : sheets.map((tasks, k) => drawSheet(look, tasks, k + 1));
     render(
@@ -82,7 +96,7 @@ export class SheetsView {
             again, copy the link and keep it. This page’s address works only in this browser.
           </p>
         </div>
-        ${drawControls(address, isReady)}
+        ${drawControls(this, address)}
         <p class="soft" role="status">${isReady ? nothing : `Making sheet ${sheets.length + 1}…`}</p>
         <div class="quiz-pile">${isReady ? guard([quizHash(address)], pages) : nothing}</div>
       </main>`,
@@ -91,18 +105,23 @@ export class SheetsView {
   }
 }
 
-/** @param {Address} address @param {boolean} isReady */
-function drawControls(address, isReady) {
+/** @param {SheetsView} view @param {Address} address */
+function drawControls(view, address) {
   const { order, sheets, isKey } = address;
+  const asked = () => view.asked ?? address;
   // These changes replace the address, so that Back leads to the quiz.
   const change = (/** @type {Partial<Address>} */ fields) =>
-    location.replace(quizHash({ ...address, ...fields }));
+    location.replace(quizHash((view.asked = { ...asked(), ...fields })));
+  const printAll = () => {
+    view.toPrint = quizHash(asked());
+    view.printIfReady();
+  };
   const count = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.currentTarget);
     if (field.reportValidity()) change({ sheets: Number(valueOf(event)) });
   };
   const copy = async () => {
-    if (await copyText(pageAddress() + quizHash(address)))
+    if (await copyText(pageAddress() + quizHash(asked())))
       notice("The link is copied. It also opens the answer key, so keep it from the class.");
   };
   return html`<div class="quiz-controls">
@@ -121,9 +140,7 @@ function drawControls(address, isReady) {
       <button aria-pressed=${!isKey} @click=${() => change({ isKey: false })}>Questions</button>
       <button aria-pressed=${isKey} @click=${() => change({ isKey: true })}>Answer key</button>
     </div>
-    <button class="primary" ?disabled=${!isReady} @click=${() => print()}>
-      ${isKey ? "Print the key" : "Print the sheets"}
-    </button>
+    <button class="primary" @click=${printAll}>${isKey ? "Print the key" : "Print the sheets"}</button>
     <button @click=${copy}>Copy the link</button>
     <button @click=${() => change({ order: { ...order, seed: newSeed() } })}>Other positions</button>
     <a href=${quizHash({ order })}>Quiz me</a>
