@@ -156,7 +156,9 @@ test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
   expect(svg).not.toContain("var(--");
   const [head, ...runs] = (await saved("Runs as CSV")).trim().split("\r\n");
-  expect(head).toBe("series,requests,seed,granted,excess,latency,slowest,error");
+  expect(head).toBe(
+    "series,requests,seed,granted,excess,latency (ms),slowest (ms),error,limit,time between requests (ms),network",
+  );
   expect(runs).toHaveLength(2 * 8 * 3);
   // Node comes to the same numbers.
   const modules = { CRDT: await started("crdt"), Raft: await started("raft") };
@@ -167,7 +169,13 @@ test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
     const spot = { series: name.toLowerCase(), x: Number(x), seed: Number(seed) };
     const figures = playSpot((scenario) => new Simulation(scenario), rules, settings, spot);
     expect(cells).toEqual(
-      [...[figures.granted, figures.excess, figures.latency, figures.slowest].map(rounded), ""].map(String),
+      [
+        ...[figures.granted, figures.excess, figures.latency, figures.slowest].map(rounded),
+        "",
+        "balance",
+        0,
+        "whole",
+      ].map(String),
     );
   }
 });

@@ -253,7 +253,10 @@ test("a cell and a percentage open their worst run, and the CSV file has all num
   }
   const { verdict, link } = matrix.cell("raft", 0);
   assert.deepEqual([verdict?.tone, link], ["warn", matrix.linkTo({ series: "raft", x: 0, seed: 2 })]);
-  assert.match(csvOfRuns(faults, matrix.settings, matrix.results), /^series,.*,stopped,error/);
+  const [head, ...rows] = csvOfRuns(matrix).trim().split("\r\n");
+  assert.match(head, /^series,.*,stopped,error,./);
+  assert.equal(rows.length, matrix.order.length);
+  assert.equal(rows.filter((row) => !/Unfinished: only 3 of \d+ runs/.test(row)).length, 3);
   for (const shown of consistency.measures.filter(({ key }) => ["stale", "served"].includes(key)))
     assert.equal(lines.results.point("raft", 0, shown)?.seed, 2, shown.key);
 });

@@ -265,8 +265,8 @@ export class ExperimentsPage {
   }
 
   get fileName() {
-    const { experiment } = /** @type {Study} */ (this.study);
-    return `synod-${experiment.id}-${this.measure?.key}`;
+    const { experiment, unfinished } = /** @type {Study} */ (this.study);
+    return `synod-${experiment.id}-${this.measure?.key}${unfinished && "-unfinished"}`;
   }
 
   saveSvg() {
@@ -277,9 +277,7 @@ export class ExperimentsPage {
   }
 
   saveCsv() {
-    if (!this.study) return;
-    const { experiment, settings, results } = this.study;
-    saveFile(`${this.fileName}.csv`, csvOfRuns(experiment, settings, results), "text/csv");
+    if (this.study) saveFile(`${this.fileName}.csv`, csvOfRuns(this.study), "text/csv");
   }
 }
 
