@@ -16,6 +16,7 @@ import { SIZES, paintFigure } from "../../../www/extras/course/article/verify.js
 import { resolveAddress } from "../../../www/extras/course/chapters.js";
 import { DataFile } from "../../../www/lib/data/file.js";
 import { answersOf, recordAnswer, stepsDone } from "../../../www/extras/course/progress.js";
+import { answersWithPuzzles } from "../../../www/extras/course/puzzle/solved.js";
 import { earlierWords, isFinished, standingWords } from "../../../www/extras/course/standing.js";
 import { readWorks } from "../../../www/exercises/workbench/work.js";
 import { resultsFile } from "../../../www/lib/results.js";
@@ -351,4 +352,14 @@ test("a chapter leads to the cluster of its protocol, and a cluster or a quiz to
   for (const protocol of protocols) assertThere(`#/exercises?lesson=${PROTOCOLS[protocol].exercise}`);
   for (const protocol of POSITION_PROTOCOLS)
     assert.ok(leadsTo(PROTOCOLS[protocol].chapter, protocol), protocol);
+});
+
+test("a puzzle that was solved from the list counts for its chapter", () => {
+  const chapter = chapterFile("one-server").value;
+  const words = (solved) => {
+    const all = { Puzzles: { [solved]: { done: true } } };
+    return standingWords(chapter, answersWithPuzzles("one-server", chapter, all));
+  };
+  assert.equal(words("done-twice"), "0 of 3 predictions, 1 of 1 puzzle");
+  assert.equal(words("typo"), "3 predictions, 1 puzzle");
 });

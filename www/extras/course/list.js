@@ -8,6 +8,7 @@ import { addressOf } from "./chapters.js";
 import { fileButton } from "./own-file.js";
 import { answersOf, stepsDone } from "./progress.js";
 import { puzzleAddress } from "./puzzle/files.js";
+import { answersWithPuzzles } from "./puzzle/solved.js";
 import { exportResults } from "./results.js";
 import { earlierWords, isFinished, standingWords } from "./standing.js";
 
@@ -15,9 +16,9 @@ import { earlierWords, isFinished, standingWords } from "./standing.js";
 
 /** @param {Listed} listed */
 function progressOf({ name, chapter }) {
-  const answers = answersOf(name);
+  const [own, answers] = [answersOf(name), answersWithPuzzles(name, chapter)];
   const earlier = earlierWords(chapter, stepsDone);
-  const last = chapter.steps.findLastIndex((step) => answers[step.name]?.done);
+  const last = chapter.steps.findLastIndex((step) => own[step.name]?.done);
   const next = chapter.steps[last + 1] ?? requiredSteps(chapter).find((step) => !answers[step.name]?.done);
   return {
     words: [standingWords(chapter, answers), earlier].filter(Boolean).join(" · "),

@@ -5,7 +5,7 @@ import { counted } from "../../lib/format.js";
 import { resultsFile } from "../../lib/results.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 import { allAnswers, answersOf, keepAnswers, recordDone } from "./progress.js";
-import { shortestKey } from "./puzzle/solved.js";
+import { answersWithPuzzles, shortestKey } from "./puzzle/solved.js";
 import { earlierWords, standingWords } from "./standing.js";
 
 /** A file that a learner has exported. Its fields are unchecked. @typedef {{ name: string, value: Record<string, unknown> }} Results */
@@ -34,7 +34,7 @@ function missesWords(answers) {
 function rowsOf(results, listed) {
   const all = fieldsOf(results.value.chapters);
   const known = listed.map(({ name, chapter }) => {
-    const answers = answersOf(name, all);
+    const answers = answersWithPuzzles(name, chapter, all);
     const now = Object.keys(answers).length > 0 ? standingWords(chapter, answers) : "not begun";
     const earlier = earlierWords(chapter, (old) => earlierIn(results, old));
     return [chapter.title, [now, earlier].filter(Boolean).join(". "), missesWords(answers)];

@@ -6,7 +6,7 @@ import { html, nothing, render } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { errorWords, notice } from "../../../lib/notices.js";
 import { routeHash } from "../../../run/links/route.js";
-import { answersOf } from "../progress.js";
+import { answersWithPuzzles } from "../puzzle/solved.js";
 import { drawEnding } from "./ending.js";
 import { requiredSteps, sectionOf, stepsInSight } from "./parts.js";
 import { inline } from "./prose.js";
@@ -131,7 +131,7 @@ export class ArticleView {
   drawContents() {
     const { name, source, addressOf } = this.context;
     const { chapter } = source;
-    const answers = answersOf(name);
+    const answers = answersWithPuzzles(name, chapter);
     const items = chapter.steps.flatMap(({ name: step, title }) => {
       const own = requiredSteps(chapter).filter((each) => sectionOf(chapter, each) === title);
       const isDone = own.length > 0 && own.every((each) => answers[each.name]?.done);

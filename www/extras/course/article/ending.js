@@ -3,7 +3,7 @@
 import { Check } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
-import { answersOf } from "../progress.js";
+import { answersWithPuzzles } from "../puzzle/solved.js";
 import { isFinished } from "../standing.js";
 import { requiredSteps, rulesAt, sectionOf } from "./parts.js";
 import { inline } from "./prose.js";
@@ -48,7 +48,7 @@ function nounOf({ puzzle, story }) {
 
 /** @param {StepContext} context */
 function drawStanding({ name, source: { chapter }, addressOf }) {
-  const answers = answersOf(name);
+  const answers = answersWithPuzzles(name, chapter);
   const required = requiredSteps(chapter);
   const open = required.filter((step) => !answers[step.name]?.done);
   if (required.length === 0) return nothing;
@@ -66,7 +66,7 @@ function drawStanding({ name, source: { chapter }, addressOf }) {
 export function drawEnding(context, after, isReached) {
   const { chapter } = context.source;
   const { next = [], paper } = chapter;
-  if (!isReached && !isFinished(chapter, answersOf(context.name))) return nothing;
+  if (!isReached && !isFinished(chapter, answersWithPuzzles(context.name, chapter))) return nothing;
   return html`${drawSummary(context)} ${drawTerms(context)}
     <div class="article-onward">
       <h2>Where to go from here</h2>

@@ -4,6 +4,7 @@ import { Check, Link } from "lucide";
 import { html, nothing, render } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { answersOf, recordAnswer } from "../progress.js";
+import { answersWithPuzzles } from "../puzzle/solved.js";
 import { rulesAt } from "./parts.js";
 import { inline, paragraphs } from "./prose.js";
 
@@ -34,9 +35,15 @@ export class StepView {
     return answersOf(this.context.name)[this.step.name]?.done === true;
   }
 
+  /** Whether it counts for the chapter. A puzzle may be solved elsewhere, before the reader has come this far. */
+  get isCounted() {
+    const { name, source } = this.context;
+    return answersWithPuzzles(name, source.chapter)[this.step.name]?.done === true;
+  }
+
   /** Whether the text after the figure is visible. It would give an answer away. */
   get isOpen() {
-    return this.isDone || this.isRevealed;
+    return this.isCounted || this.isRevealed;
   }
 
   /** Starts the figure, once. */
@@ -84,7 +91,9 @@ export class StepView {
   /** @param {string} kind a word for what the reader does @param {string} task */
   drawTask(kind, task) {
     return html`<p class="article-task">
-      <span class=${this.isDone ? "is-done" : ""}>${this.isDone ? html`${icon(Check)} Done` : kind}</span>
+      <span class=${this.isCounted ? "is-done" : ""}
+        >${this.isCounted ? html`${icon(Check)} Done` : kind}</span
+      >
       ${inline(task)}
     </p>`;
   }

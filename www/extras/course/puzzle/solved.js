@@ -19,3 +19,16 @@ export function standingOf(name) {
   const answers = answersOf(CHAPTER);
   return { isSolved: answers[name]?.done === true, isShortest: answers[shortestKey(name)]?.done === true };
 }
+
+/**
+ * The answers of a chapter, in which a puzzle counts wherever it was solved.
+ * @param {string} name
+ * @param {Article} chapter
+ * @param {unknown} [all] by default, the reader's own
+ * @returns {import("../progress.js").Answers}
+ */
+export function answersWithPuzzles(name, { steps }, all) {
+  const solved = answersOf(CHAPTER, all);
+  const done = steps.filter(({ puzzle }) => typeof puzzle === "string" && solved[puzzle]?.done);
+  return { ...answersOf(name, all), ...Object.fromEntries(done.map((step) => [step.name, DONE])) };
+}
