@@ -35,6 +35,7 @@ import { isServedByOpen } from "../run/links/served-file.js";
 import { keepOffline, noteFailedLink } from "./offline/offline.js";
 import { reload } from "./reload.js";
 import { panicForTest } from "../wasm/simulator.js";
+import { hasFailed, onFailure, openWork } from "../lib/work/store.js";
 import { PAGES, hooks } from "./pages.js";
 import "./extras.js";
 
@@ -62,6 +63,14 @@ byId("theme").addEventListener("click", () => {
   const { dataset } = document.documentElement;
   dataset.theme = dataset.theme === "dark" ? "light" : "dark";
   prefer("theme", dataset.theme);
+});
+
+let failure = new AbortController();
+onFailure(() => {
+  failure.abort();
+  failure = new AbortController();
+  const words = "This browser's storage is full or blocked. Your latest work may get lost when you leave.";
+  if (hasFailed()) notice(words, { bad: true, stays: true, signal: failure.signal });
 });
 
 /** The storage key of the run that was open before a reload. */
@@ -102,6 +111,7 @@ export class Shell {
     closeDialog();
     if (mayBeDamaged(location.hash)) route = await repaired(route);
     await hooks.opening().catch(noticeError);
+    if (!["", FRONT_DOOR, "embed"].includes(route.page)) await openWork();
     if (turn !== this.turns) return;
     const presentedOn = this.presenter?.now.presents && this.shown;
     const wrong = wrongIn(route) || (await this.open(route).catch(wordsOf));
@@ -326,6 +336,7 @@ function faceOf(shell) {
       if (wrong) throw new Error(wrong);
     },
     link: () => shell.run?.link(),
+    kept: () => import("../lib/work/backup.js"),
     panicForTest: () => {
       const page = shell.run;
       page?.player.guard(() => panicForTest(page.info.name));

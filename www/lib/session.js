@@ -26,3 +26,12 @@ export function remember(key, value, place = "sessionStorage") {
     return false; // Storage is full or blocked.
   }
 }
+
+/** The stored keys that begin in some way. @param {string} start @param {Place} [place] */
+export function storedKeys(start, place = "localStorage") {
+  try {
+    return Object.keys(globalThis[place]).filter((key) => key.startsWith(start));
+  } catch {
+    return [];
+  }
+}

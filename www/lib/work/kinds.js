@@ -1,0 +1,7 @@
+// The kinds of work that this build has. Their code is fetched only for a list, a backup or an export.
+
+/** @type {Record<string, () => Promise<import("./shelf.js").Shelf<any> | import("./backup.js").OwnStore>>} */
+export const KINDS = {};
+
+/** @param {typeof KINDS} kinds by their names */
+export const addKinds = (kinds) => void Object.assign(KINDS, kinds);

@@ -1,0 +1,169 @@
+// One kind of work in the store, such as code or playlists. The kind says how its values are read, described and merged.
+
+import { hashOf } from "../text.js";
+import { fieldsOf } from "../unchecked.js";
+import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.js";
+
+/** What "Your work" shows of a value. `href` opens it. @typedef {{ title: string, detail?: string, href: string }} Description */
+/**
+ * The keys in which earlier releases have stored a kind. One of their tabs may still be open, so the keys stay.
+ * @template T
+ * @typedef {object} OldKeys
+ * @property {string} key how they begin, in `localStorage`
+ * @property {() => [string, unknown][]} read their ids and values, the latest first
+ * @property {(id: string) => unknown} remove
+ * @property {(value: T) => unknown} [gist] the part of a value whose change counts; by default, all
+ */
+/**
+ * @template T
+ * @typedef {object} Kind
+ * @property {string} name in the database and in backups
+ * @property {string} title
+ * @property {(value: unknown, id: string) => T | null} read throws or returns null for a damaged value
+ * @property {(value: T, id: string) => Description | Promise<Description>} describe
+ * @property {(id: string) => unknown} [open] prepares its `href`
+ * @property {(newer: T, older: T, keep: (lost: T) => void) => T} [merge] for two values of which neither was made from
+ *   the other. It passes to `keep` what its result lacks. By default, the older one becomes an earlier version
+ * @property {OldKeys<T>} [old]
+ * @property {OldKeys<Earlier<T>>} [oldEarlier] the same for earlier versions, whose ids `earlierId` makes
+ * @property {boolean} [isSecret] whether it stays out of lists and backups
+ */
+/** `cause` says what replaced the value, such as "opening raft.py". @template T @typedef {{ of: string, value: T, cause: string }} Earlier */
+
+const CONCURRENT = "a change in another tab";
+
+/** Equal versions get the same id, so none is kept twice. @param {string} id @param {unknown} value */
+export const earlierId = (id, value) => `${id} ${hashOf(JSON.stringify(value))}`;
+
+/** @template T */
+export class Shelf {
+  /** Why values are being merged. */
+  cause = CONCURRENT;
+
+  /** @param {Kind<T>} kind @param {boolean} [hasVersions] */
+  constructor(kind, hasVersions = true) {
+    this.kind = kind;
+    /** The values that were replaced. They are work like any other. @type {Shelf<Earlier<T>> | null} */
+    this.versions = hasVersions ? new Shelf(versionsOf(this), false) : null;
+    shelves.set(kind.name, this);
+  }
+
+  /** Returns a copy, or null. @param {string} id */
+  get(id) {
+    return this.parse(id, itemOf(this.kind.name, id)?.json);
+  }
+
+  /** The latest comes first. A time below 1 is unknown. @returns {{ id: string, value: T, time: number }[]} */
+  list() {
+    return itemsOf(this.kind.name)
+      .sort((a, b) => b.time - a.time)
+      .flatMap(({ id, json, time }) => {
+        const value = this.parse(id, json);
+        return value === null ? [] : [{ id, value, time }];
+      });
+  }
+
+  /** Stores an edit. @param {string} id @param {T | null} value */
+  put(id, value, isEdit = true) {
+    const here = itemOf(this.kind.name, id);
+    const json = value === null ? null : JSON.stringify(value);
+    if (json !== (here?.json ?? null)) store(newItem(this.kind.name, id, json, here), isEdit);
+  }
+
+  /** Stores a value, and keeps the one that was there. @param {string} id @param {T | null} value @param {string} cause */
+  replace(id, value, cause, isEdit = true) {
+    const here = this.get(id);
+    if (here !== null && JSON.stringify(here) !== JSON.stringify(value)) this.keepEarlier(id, here, cause);
+    this.put(id, value, isEdit);
+  }
+
+  /** Merges a value from elsewhere. @param {string} id @param {T} value @param {string} cause @param {number} [time] of its last change */
+  mergeIn(id, value, cause, time) {
+    const here = itemOf(this.kind.name, id);
+    const item = newItem(this.kind.name, id, JSON.stringify(value));
+    if (item.json === here?.json) return;
+    this.cause = cause;
+    store({ ...item, time: time ?? Math.max(item.time, here?.time ?? 0) });
+    this.cause = CONCURRENT;
+  }
+
+  /** Deletes a value for good. @param {string} id */
+  remove(id) {
+    for (const version of this.earlier(id)) this.versions?.remove(version.id);
+    this.put(id, null, false);
+    this.kind.old?.remove(id);
+  }
+
+  /** The versions that were replaced, the latest first. @param {string} id */
+  earlier(id) {
+    const own = (this.versions?.list() ?? []).filter(({ value }) => value.of === id);
+    return own.map(({ value, ...rest }) => ({ ...rest, ...value }));
+  }
+
+  /** @param {string} id @param {T} value @param {string} cause */
+  keepEarlier(id, value, cause) {
+    this.versions?.put(earlierId(id, value), { of: id, value, cause }, false);
+  }
+
+  /** @param {(id: string) => void} listener called for all changes but this tab's `put` and `replace` */
+  onChange(listener) {
+    onAnyChange(({ kind, id }) => kind === this.kind.name && listener(id));
+  }
+
+  /** @param {string} id @param {string | null | undefined} json @returns {T | null} */
+  parse(id, json) {
+    try {
+      return json ? this.kind.read(JSON.parse(json), id) : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** For the store. @param {string} id @param {string | null} newer @param {string | null} older */
+  mergeJson(id, newer, older) {
+    const [a, b] = [this.parse(id, newer), this.parse(id, older)];
+    if (b === null || JSON.stringify(a) === JSON.stringify(b)) return newer;
+    if (a === null) return older;
+    const keep = (/** @type {T} */ lost) => this.keepEarlier(id, lost, this.cause);
+    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep));
+    keep(b);
+    return newer;
+  }
+
+  /** For the store: merges what has changed under the old keys. A hash of the value is its stamp, so all tabs agree on it. */
+  takeOld() {
+    const { name, old } = this.kind;
+    for (const [place, [id, found]] of (old?.read() ?? []).entries()) {
+      const value = this.parse(id, JSON.stringify(found));
+      if (value === null) continue;
+      const stamp = hashOf(JSON.stringify(old?.gist?.(value) ?? value));
+      const here = itemOf(name, id);
+      if (here?.old === stamp) continue;
+      const item = newItem(name, id, JSON.stringify(value), here?.stamp === here?.old ? here : undefined);
+      store({ ...item, stamp, old: stamp, time: here ? item.time : -place });
+    }
+  }
+}
+
+/** @template T @param {Shelf<T>} shelf @returns {Kind<Earlier<T>>} */
+function versionsOf(shelf) {
+  const { name, title, read, describe, open, oldEarlier, isSecret } = shelf.kind;
+  return {
+    name: `${name}-earlier`,
+    title: `${title}: earlier versions`,
+    isSecret,
+    old: oldEarlier,
+    read(stored) {
+      const { of, value, cause } = fieldsOf(stored);
+      const earlier = typeof of === "string" ? read(value, of) : null;
+      return earlier === null ? null : { of: String(of), value: earlier, cause: String(cause) };
+    },
+    describe: async ({ of, value, cause }) => ({ ...(await describe(value, of)), detail: `Before ${cause}` }),
+    open(id) {
+      const version = shelf.versions?.get(id);
+      if (!version) return;
+      shelf.replace(version.of, version.value, "bringing back an earlier version", false);
+      return open?.(version.of);
+    },
+  };
+}
