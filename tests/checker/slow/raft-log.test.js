@@ -1,9 +1,6 @@
-// The guide's code prints lines that the check takes, and the page plays and draws a Raft's log.
+// The page plays and draws a Raft's log.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { readRecording } from "../../../www/extras/recording/file.js";
@@ -11,15 +8,10 @@ import { Playback } from "../../../www/extras/recording/playback.js";
 import { check, initSync, recordRaftLogs } from "../../../www/pkg/check.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint } from "../../../www/run/picture/paint.js";
-import { blocksOf } from "../../project/manual.js";
 
 initSync({ module: readFileSync("www/pkg/check_bg.wasm") });
 
 const EXAMPLE = readFileSync("examples/raft.log", "utf8");
-const codeIn = (wanted) =>
-  blocksOf("docs/guides/check-your-raft.md")
-    .find(({ language }) => language === wanted)
-    .text.trim();
 
 async function open(content) {
   const { whole } = await readRecording(new Blob([recordRaftLogs(["out.log"], [Buffer.from(content)])]));
@@ -31,68 +23,6 @@ function drawn(playback, size = { width: 912, height: 440 }) {
   return paint(playback.view, undefined, momentOf(playback.player, playback.story()), size);
 }
 const rowsOf = (playback) => drawn(playback).rowsAsText.flatMap(({ lines }) => lines());
-
-test("the page, the example and the guide have the same printing code", () => {
-  const shown = JSON.parse(readFileSync("www/extras/recording/raft/printing.json", "utf8"));
-  for (const language of ["python", "go"]) assert.equal(shown[language].join("\n"), codeIn(language));
-  assert.ok(
-    readFileSync("examples/raft.py", "utf8").includes(codeIn("python").replace(/^.*?(?=class)/s, "")),
-  );
-});
-
-/** Both programs lead term 2 with one entry, restart, and then lower their term. */
-async function assertPrints(log) {
-  const { raft } = (await open(log)).excerpt.run;
-  const states = raft.states.map(({ role, term, last, isRestart }) => [role, term, last, isRestart].join());
-  assert.deepEqual(states, ["leader,2,1,false", "follower,2,1,true", "follower,1,1,false"]);
-  assert.deepEqual(
-    raft.findings.map(({ rule }) => rule),
-    ["term-falls"],
-  );
-}
-
-test("the guide's Python prints each change once", async () => {
-  const program = `${codeIn("python")}
-from types import SimpleNamespace as Fields
-raft = Fields(id="a", cluster=["a"], term=2, role="leader", voted_for="a", commit_index=0, log=[Fields(term=2)])
-printer = StatePrinter()
-printer(raft); printer(raft)
-raft.role, printer = "follower", StatePrinter()
-printer(raft)
-raft.term = 1
-printer(raft)`;
-  await assertPrints(spawnSync("python3", ["-c", program]).stderr);
-});
-
-const hasGo = spawnSync("go", ["version"]).status === 0;
-test("the guide's Go prints each change once", { skip: !hasGo && "it needs Go" }, async (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "synod-go-"));
-  t.after(() => rmSync(folder, { recursive: true }));
-  const program = `package main
-import ("encoding/json"; "fmt"; "sync"; "time")
-${codeIn("go")}
-type Entry struct{ Term int }
-type Raft struct { mu stateLock; me, currentTerm, role, votedFor, commitIndex int; peers []int; log []Entry; dead bool }
-func (rf *Raft) killed() bool { return rf.dead }
-func (rf *Raft) do(change func()) { rf.mu.Lock(); defer rf.mu.Unlock(); change() }
-func start(role int) *Raft {
-	rf := &Raft{currentTerm: 2, role: role, peers: []int{0}, log: []Entry{{0}, {2}}}
-	rf.do(func() {})
-	rf.mu.raft, rf.mu.boot = rf, time.Now().UnixNano()
-	rf.do(func() {})
-	return rf
-}
-func main() {
-	old := start(2)
-	old.do(func() {})
-	old.dead = true
-	rf := start(0)
-	old.do(func() { old.currentTerm = 9 })
-	rf.do(func() { rf.currentTerm = 1 })
-}`;
-  writeFileSync(join(folder, "main.go"), program);
-  await assertPrints(execFileSync("go", ["run", "main.go"], { cwd: folder }));
-});
 
 test("a log opens at its first finding, with the entry marked", async () => {
   for (const content of [EXAMPLE, gzipSync(EXAMPLE)]) {

@@ -40,8 +40,9 @@ fn a_finding_fails_the_run_only_with_the_flag_and_is_shrunk_and_replayed() {
             &run["raft"]["states"][run["raft"]["findings"][0]["state"].as_u64().unwrap() as usize];
         let line = &run["logs"][state[0].as_u64().unwrap() as usize];
         let printed: Value = serde_json::from_str(line[2].as_str().unwrap()).unwrap();
+        let kept = printed["from"].as_u64().map_or(0, |from| from as usize - 1);
         assert_eq!(
-            (&line[1], printed["log"].as_array().unwrap().len()),
+            (&line[1], kept + printed["log"].as_array().unwrap().len()),
             (&state[2], state[8].as_u64().unwrap() as usize)
         );
     }
