@@ -36,6 +36,7 @@ mod rules;
 mod run;
 mod slips;
 mod survey;
+mod tester;
 mod unread;
 mod whole;
 
@@ -45,3 +46,4 @@ pub use read::Reader;
 pub use refusal::Refusal;
 pub use report::{Finding, Report};
 pub use run::Run;
+pub use tester::{Ending, Quote, Test};

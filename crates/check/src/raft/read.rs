@@ -5,6 +5,7 @@ use super::line::{Found, lines_of, objects_in};
 use super::refusal::Refusal;
 use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Unread, Vote};
 use super::slips::{self, Sorting};
+use super::tester::{Detail, Kind, Quote, Said};
 use super::whole::{
     SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_test,
 };
@@ -139,6 +140,14 @@ impl Reader {
         let objects = objects_in(text);
         if objects.is_empty() && !self.run.is_test && text.contains("=== RUN") {
             self.files[file].tests[0] = Some(number);
+        }
+        if let Some(Said { kind, text }) = Said::in_line(text).filter(|_| !self.run.is_test) {
+            let quote = Quote { file: self.run.files[file].clone(), line: number, text };
+            match (kind, self.run.test.result) {
+                (Kind::Verdict(ending, detail), _) => self.run.test.end(ending, detail, &quote),
+                (Kind::Message, Some(ending)) => self.run.test.end(ending, Detail::Message, &quote),
+                _ => {}
+            }
         }
         self.sorting.is_refuted |= objects.len() > 1;
         for object in objects {

@@ -3,6 +3,7 @@
 use super::rules::{Breach, Kind, NOTES, RULES, Rule};
 use super::run::{Index, Line, LineId, Role, Run, Term};
 use super::survey::Survey;
+use super::tester::{Quote, Test};
 use crate::report::judgement::Answer;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -20,6 +21,9 @@ pub struct Report {
     pub verdict: Answer,
     /// The verdict as a sentence.
     pub summary: String,
+    /// What the tester says about the run.
+    #[serde(skip_serializing_if = "Test::is_silent")]
+    pub test: Test,
     /// The first line that breaks each rule, the earliest first.
     pub findings: Vec<Finding>,
     /// The lines below the first finding: its rule, the logs, and the usual cause.
@@ -84,6 +88,7 @@ impl Report {
         let below_first = lines.len().min(1);
         lines.splice(below_first..below_first, self.explanation.iter().map(|it| format!("  {it}")));
         lines.push(self.summary.clone());
+        lines.extend(self.test.failure.iter().filter(|_| !self.findings.is_empty()).map(failed));
         lines.extend(self.notes.iter().map(|note| format!("Note: {note}")));
         [lines, self.facts.clone()].concat()
     }
@@ -125,6 +130,7 @@ impl Run {
         Report {
             verdict,
             summary,
+            test: self.test.clone(),
             findings: broken.iter().map(|(rule, breach)| self.finding(rule, breach)).collect(),
             explanation: broken
                 .first()
@@ -276,6 +282,10 @@ fn left_open(survey: &Survey, guessed: Option<&Survey>) -> Option<String> {
     ))
 }
 
+pub(super) fn failed(Quote { line, text, .. }: &Quote) -> String {
+    format!("The test failed at line {line}: \"{text}\".")
+}
+
 fn verdict(
     survey: &Survey,
     guessed: Option<&Survey>,
@@ -284,9 +294,16 @@ fn verdict(
     let (nodes, lines) = (survey.members().len(), counted(survey.lines.len(), "state line"));
     let size = format!("{lines} of {}", counted(nodes, "node"));
     match broken.len() {
-        0 => match left_open(survey, guessed) {
-            Some(why) => (Answer::Unknown, format!("No verdict on {size}: {why}")),
-            None => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
+        0 => match (&survey.test.failure, left_open(survey, guessed)) {
+            (Some(quote), Some(why)) => {
+                (Answer::Unknown, format!("{} No verdict on {size}: {why}", failed(quote)))
+            }
+            (Some(quote), None) => (
+                Answer::Unknown,
+                format!("{} No broken rule explains it, in {size}.", failed(quote)),
+            ),
+            (None, Some(why)) => (Answer::Unknown, format!("No verdict on {size}: {why}")),
+            (None, None) => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
         },
         count => {
             // Missing lines can hide a broken property.

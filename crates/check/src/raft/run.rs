@@ -5,6 +5,7 @@
 //! take little memory, and each of them can still be looked at.
 
 use super::refusal::Refusal;
+use super::tester::Test;
 use crate::read::values::shortened;
 use serde::Serialize;
 
@@ -117,6 +118,8 @@ pub struct Run {
     pub(super) shows_restarts: bool,
     /// Whether `synod test` ran the nodes. Then each has a file, and their restarts and the order of lines are known.
     pub(super) is_test: bool,
+    /// What the tester says about the run.
+    pub(super) test: Test,
     /// What the reader has left out or guessed.
     pub(super) notes: Vec<String>,
     /// The first line of each file that could not be read.

@@ -1,0 +1,175 @@
+//! The lines of the program that ran the test: its headings, its verdicts, and why it failed.
+
+use crate::read::formats::cleaned;
+use serde::Serialize;
+use serde_json::Value;
+
+/// A quote or a name has at most so many characters.
+const WORDS_MAX: usize = 300;
+
+/// What the tester says about a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Test {
+    /// The name of the test's function, such as `TestBasicAgree3B`.
+    pub name: Option<String>,
+    /// Its heading, such as `Test (3B): basic agreement`.
+    pub title: Option<String>,
+    /// Its verdict. A failure outranks a pass.
+    pub result: Option<Ending>,
+    /// The line that says best why it failed.
+    pub failure: Option<Quote>,
+    #[serde(skip)]
+    detail: Detail,
+}
+
+/// How a test has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Ending {
+    /// The tester found nothing wrong.
+    Passed,
+    /// A check of the tester failed, or the time ran out.
+    Failed,
+    /// A panic or an `apply error` has stopped the run, so its last states are no stall.
+    Crashed,
+}
+
+/// A line of the tester.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Quote {
+    /// The name of the file.
+    pub file: String,
+    /// The number of the line.
+    pub line: u32,
+    /// The line, without the space around it.
+    pub text: String,
+}
+
+/// How much a failure's line says, with the least first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Detail {
+    /// `FAIL`, which may be about an earlier test.
+    #[default]
+    Total,
+    /// `--- FAIL: TestAgree`, or `... Passed`.
+    Test,
+    /// `config.go:600: one(7) failed to reach agreement`
+    Message,
+    /// `Fatal: …` or `panic: …`
+    Cause,
+}
+
+/// What a line of the tester is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// `=== RUN   TestAgree`
+    Start,
+    /// `Test (3B): basic agreement ...`
+    Title,
+    /// What a test has logged. If it fails, the last such line is the reason.
+    Message,
+    Verdict(Ending, Detail),
+}
+
+pub struct Said {
+    pub kind: Kind,
+    pub text: String,
+}
+
+impl Said {
+    /// Recognises a line of the tester. The unmistakable ones may have a prefix, such as a time.
+    pub fn in_line(line: &str) -> Option<Said> {
+        // `go test -json` wraps each line.
+        if line.starts_with("{\"Time\":") {
+            return Said::in_line(serde_json::from_str::<Value>(line).ok()?["Output"].as_str()?);
+        }
+        let line = cleaned(line.trim_end().into());
+        let text = line.trim_start();
+        let from = |mark: &str| text.contains(mark).then(|| &text[text.find(mark).unwrap_or(0)..]);
+        let marked = MARKS.iter().find_map(|(mark, kind)| Some((*kind, from(mark)?)));
+        let is_indented = text.len() < line.len();
+        let (kind, text) = match marked.filter(|it| it.0 != Kind::Title || is_title(it.1)) {
+            Some(marked) => marked,
+            None => (kind_by_start(text, is_indented)?, text),
+        };
+        Some(Said { kind, text: text.chars().take(WORDS_MAX).collect() })
+    }
+
+    pub fn is_heading(&self) -> bool {
+        matches!(self.kind, Kind::Start | Kind::Title)
+    }
+
+    /// The test that `=== RUN`, `--- PASS` or `--- FAIL` names.
+    pub fn name(&self) -> Option<&str> {
+        let names = self.text.starts_with("===") || self.text.starts_with("---");
+        self.text.split_whitespace().nth(2).filter(|_| names)
+    }
+}
+
+const MARKS: [(&str, Kind); 7] = [
+    ("=== RUN", Kind::Start),
+    ("--- PASS", Kind::Verdict(Ending::Passed, Detail::Test)),
+    ("--- FAIL", Kind::Verdict(Ending::Failed, Detail::Test)),
+    ("... Passed", Kind::Verdict(Ending::Passed, Detail::Test)),
+    ("panic: test timed out", Kind::Verdict(Ending::Failed, Detail::Cause)),
+    ("apply error:", Kind::Verdict(Ending::Crashed, Detail::Cause)),
+    ("Test (", Kind::Title),
+];
+
+fn kind_by_start(text: &str, is_indented: bool) -> Option<Kind> {
+    let starts = |marks: &[&str]| marks.iter().any(|mark| text.starts_with(mark));
+    // A program's own "FAIL to send" is no verdict. Go's has a tab, or spaces after a copy, before the package.
+    let is_total = text == "FAIL"
+        || starts(&["FAIL\t", "FAIL  ", "FAIL: ", "FAILED (", "test result: FAILED"])
+        || text.starts_with("FAILED ") && text.contains(".py::");
+    Some(match text {
+        "PASS" => Kind::Verdict(Ending::Passed, Detail::Total),
+        _ if is_total => Kind::Verdict(Ending::Failed, Detail::Total),
+        _ if starts(&["Fatal:"]) => Kind::Verdict(Ending::Failed, Detail::Cause),
+        _ if starts(&["panic:", "fatal error:", "apply error"]) => {
+            Kind::Verdict(Ending::Crashed, Detail::Cause)
+        }
+        _ if is_title(text) => Kind::Title,
+        _ if is_indented && is_message(text) => Kind::Message,
+        _ => return None,
+    })
+}
+
+/// `Test (3B): …`, `Test: …` or `TestBackup: …`, but not `Tester: …`.
+fn is_title(text: &str) -> bool {
+    let Some((part, _)) = text.strip_prefix("Test").and_then(|it| it.split_once(':')) else {
+        return false;
+    };
+    let part = part.strip_prefix(" (").and_then(|it| it.strip_suffix(')')).unwrap_or(part);
+    !part.starts_with(char::is_lowercase) && !part.contains(' ')
+}
+
+fn is_message(text: &str) -> bool {
+    let place = text.split_once(": ").and_then(|(place, _)| place.split_once(".go:"));
+    place.is_some_and(|(file, line)| !file.contains(' ') && line.parse::<u32>().is_ok())
+}
+
+impl Test {
+    /// The name and the title, as far as they are known.
+    pub fn label(&self) -> Option<String> {
+        let about = self.title.as_deref().and_then(|it| Some(it.split_once(": ")?.1));
+        match (&self.name, about) {
+            (Some(name), Some(about)) => Some(format!("{name}: {about}")),
+            _ => self.name.clone().or(self.title.clone()),
+        }
+    }
+
+    pub(super) fn is_silent(&self) -> bool {
+        *self == Test::default()
+    }
+
+    /// Takes a verdict. The first failure stays, unless a later line says more.
+    pub(super) fn end(&mut self, ending: Ending, detail: Detail, quote: &Quote) {
+        let says_more = detail > self.detail || (detail, self.detail) == (Detail::Message, detail);
+        if ending == Ending::Passed {
+            self.result.get_or_insert(ending);
+        } else if self.failure.is_none() || says_more {
+            (self.result, self.failure, self.detail) = (Some(ending), Some(quote.clone()), detail);
+        }
+    }
+}
