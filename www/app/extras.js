@@ -6,7 +6,7 @@ import { noticeError } from "../lib/notices.js";
 import { recall } from "../lib/session.js";
 import { presented } from "../run/links/playlist.js";
 import { setOwnCodeLoader } from "../wasm/simulator.js";
-import { GROUPS, addPages, hooks } from "./pages.js";
+import { FILE_KINDS, GROUPS, addPages, hooks } from "./pages.js";
 import { OWN_VIEWS } from "./views.js";
 
 addPages({
@@ -87,6 +87,11 @@ addPages({
     load: async () => (await import("../extras/cluster/page.js")).ClusterPage,
   },
 });
+
+FILE_KINDS.push(
+  async () => (await import("../exercises/workbench/file-kinds.js")).KINDS,
+  async () => (await import("../extras/file-kinds.js")).KINDS,
+);
 
 // A run whose nodes have a student's code.
 setOwnCodeLoader(() => import("../exercises/runtime/known.js"));

@@ -5,6 +5,7 @@ import { byId, html, render } from "../lib/dom.js";
 import { drawNow, frames } from "../lib/frames.js";
 import { once } from "../lib/once.js";
 import { recall, remember } from "../lib/session.js";
+import { listenForFiles } from "./files/listen.js";
 import { drawNav, titleOf } from "./nav.js";
 import { loadFonts } from "../lib/fonts.js";
 import { icon } from "../lib/icons.js";
@@ -259,7 +260,7 @@ export class Shell {
 
 async function start() {
   const shell = new Shell();
-  Object.assign(window, { synod: faceOf(shell) });
+  Object.assign(window, { synod: Object.assign(faceOf(shell), { openFiles: listenForFiles(shell) }) });
   const keep = once(() => keepOffline(() => shell.link()));
   // A phone that only follows a lecture may pay for its data, so it fetches only what it shows.
   const storePage = () => {

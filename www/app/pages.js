@@ -20,6 +20,9 @@ export const GROUPS = { students: "For students", lecturers: "For lecturers", en
 /** By the name in the address. @type {Record<string, PageEntry>} */
 export const PAGES = {};
 
+/** Each loads kinds of files, when the user first opens a file. @type {(() => Promise<import("../lib/files").FileKind[]>)[]} */
+export const FILE_KINDS = [];
+
 /**
  * The shell calls these at its start, and before and after it opens a route.
  * @type {{

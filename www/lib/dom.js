@@ -69,31 +69,6 @@ export function selectField(event) {
   /** @type {HTMLInputElement} */ (event.currentTarget).select();
 }
 
-/** A listener for the `change` of a file input. @param {(...files: File[]) => unknown} take */
-export const onFile = (take) => (/** @type {Event} */ event) => {
-  const input = /** @type {HTMLInputElement} */ (event.currentTarget);
-  const files = [...(input.files ?? [])];
-  input.value = ""; // So that the same file can be chosen again.
-  if (files.length > 0) take(...files);
-};
-
-/**
- * Takes the files that the user drops while a page is shown. It listens on the whole window, because the browser would
- * leave the page for a file that is dropped beside it.
- * @param {HTMLElement} host the page
- * @param {(data: DataTransfer, event: DragEvent) => unknown} take
- * @param {(isOver: boolean) => void} [onDrag]
- */
-export function onFileDrop(host, take, onDrag) {
-  for (const type of /** @type {const} */ (["dragover", "dragleave", "drop"]))
-    addEventListener(type, (event) => {
-      if (host.hidden || !event.dataTransfer?.types.includes("Files")) return;
-      event.preventDefault();
-      if (type === "drop") take(event.dataTransfer, event);
-      onDrag?.(type === "dragover");
-    });
-}
-
 /**
  * A listener for the `submit` of a form. It prevents the browser's navigation.
  * @param {(event: SubmitEvent) => unknown} [submit]

@@ -60,3 +60,11 @@ export const toggle = (words, pressed, press, { kind, title } = {}) =>
   >
     ${words}
   </button>`;
+
+/** @param {Event} event */
+const chooseFiles = ({ currentTarget }) =>
+  /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (currentTarget).nextElementSibling).click();
+
+/** The shell opens the chosen files (www/app/files). */
+export const fileButton = () =>
+  html`<button @click=${chooseFiles}>Open a file</button> <input type="file" multiple hidden />`;

@@ -239,7 +239,7 @@ test("a teacher's file opens without a build, its text stays text, and a mistake
 }) => {
   await page.goto("./#/learn");
   await openFile(page, EXAMPLE.replace('"part": "node 4"', '"part": 7'));
-  await expect(page.locator(".course-mistake")).toContainText(
+  await expect(page.locator("#notices")).toContainText(
     /mine\.json, line \d+, column \d+, at steps\[1\]\.predict/,
   );
   const markup = "<img src=x onerror=alert(1)>";

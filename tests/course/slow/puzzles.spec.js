@@ -101,9 +101,7 @@ test("a teacher's puzzle opens from a file, and a mistake has its place", async 
   const text = textOf("typo").replace("The letter that stays", "My own puzzle");
   await page.goto("/#/learn?puzzle");
   await choose(text.replace("strong eventual consistency", "peace"));
-  await expect(page.locator(".puzzle-mistake")).toContainText(
-    /own\.json, line \d+, column \d+, at goal\.breaks/,
-  );
+  await expect(page.locator("#notices")).toContainText(/own\.json, line \d+, column \d+, at goal\.breaks/);
   await choose(text);
   await expect(page.getByRole("heading", { name: "My own puzzle" })).toBeVisible();
   await page.reload();

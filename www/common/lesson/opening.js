@@ -1,6 +1,6 @@
 // Opens lessons on the page of a run.
 
-import { errorWords, notice } from "../../lib/notices.js";
+import { notice } from "../../lib/notices.js";
 import { navigate } from "../../run/links/address-bar.js";
 import { goToPlace } from "../../run/links/place.js";
 import { lessonHash, lessonOfLink } from "./format.js";
@@ -42,15 +42,10 @@ export function saveAndOpen({ scenario, source: { packed } }, replaced) {
   return id;
 }
 
-/** Returns an error message, or "". @param {string} name @param {Blob} content */
+/** Throws if the file has a mistake. @param {string} name @param {Blob} content */
 export async function openLessonFile(name, content) {
-  try {
-    const { checkMarks, lessonOfFile } = await import("./file.js");
-    const lesson = await lessonOfFile(name, content);
-    saveAndOpen(lesson);
-    await checkMarks(lesson);
-    return "";
-  } catch (error) {
-    return errorWords(error);
-  }
+  const { checkMarks, lessonOfFile } = await import("./file.js");
+  const lesson = await lessonOfFile(name, content);
+  saveAndOpen(lesson);
+  await checkMarks(lesson);
 }

@@ -1,6 +1,6 @@
 // Opens and saves the learner's files: code, and exports of all work.
 
-import { html, nothing, onFileDrop, saveFile } from "../../lib/dom.js";
+import { html, nothing, saveFile } from "../../lib/dom.js";
 import { fileText } from "../../lib/encoding.js";
 import { counted, listed } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
@@ -8,7 +8,7 @@ import { errorWords, notice } from "../../lib/notices.js";
 import { lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
 import { classIn } from "../runtime/classes.js";
 import { earlierCode, keepEarlier } from "./earlier-code.js";
-import { filesOf, isExport, readCode, worksIn } from "./opened-files.js";
+import { filesOf, readCode, worksIn } from "./opened-files.js";
 import { offerOwnEditor } from "./own-editor.js";
 import { recognise } from "../judge/recognise.js";
 import { inStyle, starterWork, styleOf } from "./styles.js";
@@ -17,56 +17,38 @@ import { readWorks } from "./work.js";
 /** @typedef {import("./opened-files.js").CodeFile} CodeFile */
 
 export class Files {
-  /** Whether files are being dragged over the page. */
-  isDropping = false;
-
   /** @param {import("./page.js").ExercisesPage} page */
   constructor(page) {
     this.page = page;
-    onFileDrop(
-      page.host,
-      ({ files }) => this.open([...files]),
-      (isOver) => {
-        if (this.isDropping === isOver) return;
-        this.isDropping = isOver;
-        page.draw();
-      },
-    );
   }
 
-  /** @param {File[]} chosen */
-  async open(chosen) {
-    await this.page.arrival;
+  /**
+   * Opens files of code, and returns the words for that.
+   * @param {File[]} chosen
+   * @param {import("../../lib/files").Opening} opening
+   */
+  async open(chosen, { from, refuse }) {
     /** @type {CodeFile[]} */
     const files = [];
-    const left = [];
     for (const file of chosen)
       try {
-        if (await isExport(file)) await this.import(file);
-        else files.push(...(await readCode(file)));
+        files.push(...(await readCode(file)));
       } catch (error) {
-        left.push(`${file.name} was not opened. ${errorWords(error)}`);
+        refuse(`${file.name} was not opened. ${errorWords(error)}`);
       }
-    try {
-      if (files.length > 0) left.push(...(await this.openCode(files)));
-    } catch (error) {
-      left.push(`The code was not opened. ${errorWords(error)}`);
-    }
-    if (left.length > 0) notice(left.join(" "), { bad: true, stays: true, signal: this.page.leaving.signal });
-  }
-
-  /** Returns a message for each file that is left out. @param {CodeFile[]} files */
-  async openCode(files) {
+    if (files.length === 0) return "";
     const { page } = this;
     // A class names its exercise. Other code is compared with all exercises that can be read.
     const compared = files.every(({ code }) => classIn(code)) ? [] : page.list;
     const read = await Promise.allSettled(compared.map(({ id }) => page.read(id)));
     const exercises = read.flatMap((it) => (it.status === "fulfilled" ? [it.value] : []));
     const { works, left } = worksIn(files, {
-      current: page.wanted,
+      // On another page, the user has chosen no exercise for code that fits none.
+      current: from === "exercises" ? page.wanted : "",
       recognise: ({ name, language, code }) => recognise(exercises, { path: name, language, code })?.id,
       pythonOf: (id) => page.shelf.workOn(id, "python")?.code ?? "",
     });
+    left.forEach(refuse);
     const placed = [];
     for (const work of works) {
       const exercise = await page.read(work.id);
@@ -74,13 +56,12 @@ export class Files {
       if (outcome !== "refused") placed.push({ ...work, title: exercise.title, outcome });
     }
     const shown = placed.find(({ id }) => id === page.wanted) ?? placed.at(-1);
-    if (!shown) return left;
+    if (!shown) return "";
     await page.visit(shown.id, shown.language);
     const words = placed.map(({ names, title }) => `Opened ${listed(names)} in “${title}”.`);
     if (placed.some(({ outcome }) => outcome === "replaced"))
       words.push("“Earlier code” brings back what was there.");
-    notice(words.join(" "));
-    return left;
+    return words.join(" ");
   }
 
   /**
@@ -167,21 +148,10 @@ export class Files {
   }
 
   drawButtons() {
-    const choose = (/** @type {Event} */ { currentTarget }) => {
-      const input = /** @type {HTMLInputElement} */ (currentTarget);
-      const files = [...(input.files ?? [])];
-      input.value = ""; // So that the same file can be chosen again.
-      void this.open(files);
-    };
     return html`<label
         class="pick file"
         title="Open your code, with its modules, or an export. You can also drop files."
-        >Open a file<input
-          class="hidden"
-          type="file"
-          multiple
-          accept=".py,.pyw,.ipynb,.js,.mjs,.json"
-          @change=${choose}
+        >Open a file<input class="hidden" type="file" multiple
       /></label>
       <button class="quiet" title="Save this code as a file" @click=${() => this.save()}>
         Save .${this.page.language === "python" ? "py" : "js"}

@@ -1,19 +1,18 @@
 // Turns the files of code that a learner opens together into one work for each exercise.
 
-import { decodeText, lossyText, withUnixLines } from "../../lib/encoding.js";
+import { decodeText, withUnixLines } from "../../lib/encoding.js";
 import { megabytes } from "../../lib/format.js";
 import { joinFiles, splitFiles } from "../runtime/bundle.js";
 import { CLASSES, classIn, classesIn } from "../runtime/classes.js";
 import { withoutComments } from "../runtime/comments.js";
 import { importedBy, missingRaft } from "../runtime/imports.js";
 import { readNotebook } from "../runtime/notebook.js";
+import { LANGUAGES } from "./file-kinds.js";
 
 /** @typedef {import("../runtime/bundle.js").SourceFile} SourceFile */
 /** @typedef {SourceFile & { language: Language }} CodeFile */
 /** `names` are those of the opened files in it. @typedef {{ id: string, language: Language, code: string, names: string[] }} OpenedWork */
 
-/** By the end of a file's name. @type {Record<string, Language>} */
-const LANGUAGES = { py: "python", pyw: "python", ipynb: "python", js: "javascript", mjs: "javascript" };
 export const CODE_BYTES_MAX = 2 ** 20;
 /** A notebook also holds its pictures. */
 const NOTEBOOK_BYTES_MAX = 30 * 2 ** 20;
@@ -21,20 +20,10 @@ const NOTEBOOK_BYTES_MAX = 30 * 2 ** 20;
 /** @param {string} name */
 const endingOf = (name) => /\.(\w+)$/.exec(name)?.[1].toLowerCase() ?? "";
 
-/** An export may have lost the end of its name. @param {File} file */
-export async function isExport(file) {
-  const ending = endingOf(file.name);
-  if (Object.hasOwn(LANGUAGES, ending)) return false;
-  return (
-    ending === "json" || /^\s*\{/.test(lossyText(new Uint8Array(await file.slice(0, 100).arrayBuffer())))
-  );
-}
-
 /** Throws a sentence if the file holds no code. A notebook can give several files. @param {File} file @returns {Promise<CodeFile[]>} */
 export async function readCode(file) {
   const ending = endingOf(file.name);
-  if (!Object.hasOwn(LANGUAGES, ending))
-    throw new Error("The page opens code (.py, .ipynb, .js) and exports (.json).");
+  if (!Object.hasOwn(LANGUAGES, ending)) throw new Error("Code is in a .py, .ipynb or .js file.");
   const limit = ending === "ipynb" ? NOTEBOOK_BYTES_MAX : CODE_BYTES_MAX;
   if (file.size > limit) throw new Error(`It is larger than ${megabytes(limit)}.`);
   const filesIn = (/** @type {string} */ text) =>
@@ -116,7 +105,9 @@ export function worksIn(files, { current, recognise, pythonOf }) {
       .map((file) => {
         const cause = homes.get(file)
           ? "Another file is for the same exercise."
-          : "No opened code imports it.";
+          : homes.get(file) === ""
+            ? "Choose its exercise, and open it there."
+            : "No opened code imports it.";
         return `${file.name} was not opened. ${cause}`;
       });
   }

@@ -475,7 +475,6 @@ export class ExercisesPage {
   draw() {
     const { exercise, change, panes, panel } = this;
     const { syntaxError } = this.grader;
-    const looks = [panes.isRunApart && "run-apart", this.files.isDropping && "dropping"].filter(Boolean);
     const drawPanes = (/** @type {Exercise} */ it) => [
       panes.drawPane("checks", () => [
         change ? drawChange(change, this) : nothing,
@@ -485,7 +484,10 @@ export class ExercisesPage {
       panes.drawPane("about", () => drawAbout(it, this.language)),
     ];
     render(
-      html`<main class="exercises ${looks.join(" ")}" style="--editor-share: ${panes.divider.share}%">
+      html`<main
+        class="exercises ${panes.isRunApart ? "run-apart" : ""}"
+        style="--editor-share: ${panes.divider.share}%"
+      >
         ${this.drawHead()}
         <section
           class="exercise-task ${panes.current === "checks" ? "" : "covered"}"

@@ -1,11 +1,11 @@
 // The list of chapters, with the reader's progress.
 
 import { html, nothing } from "../../lib/dom.js";
+import { fileButton } from "../../lib/fields.js";
 import { mayBeDeleted } from "../../lib/persistence.js";
 import { requiredSteps } from "./article/parts.js";
 import { chapterThumbnail } from "./chapter-thumbnail.js";
 import { addressOf } from "./chapters.js";
-import { fileButton } from "./own-file.js";
 import { answersOf, stepsDone } from "./progress.js";
 import { puzzleAddress } from "./puzzle/files.js";
 import { answersWithPuzzles } from "./puzzle/solved.js";
@@ -30,9 +30,9 @@ function progressOf({ name, chapter }) {
 
 /**
  * @param {Listed[]} chapters
- * @param {{ open: (file: File) => unknown, mistake: string, results: unknown }} files
+ * @param {unknown} results those of an opened export
  */
-export function drawList(chapters, { open, mistake, results }) {
+export function drawList(chapters, results) {
   const progress = chapters.map(progressOf);
   const unfinished = progress.find(({ isDone }) => !isDone);
   const isBegun = progress.some((each) => each.isBegun);
@@ -60,13 +60,12 @@ export function drawList(chapters, { open, mistake, results }) {
     ${isBegun && mayBeDeleted() ? html`<p class="note">The browser may delete your progress if you stay away for a week or more. An export keeps it.</p>` : nothing}
     <p class="course-files">
       <button @click=${exportResults}>Export</button>
-      ${fileButton(open)}
+      ${fileButton()}
     </p>
     <p class="soft">
       The export is for a lecturer, and includes your exercises. You can open such an export, or a chapter or
       a puzzle that a lecturer has written.
     </p>
-    <p class="course-mistake" role="alert">${mistake || nothing}</p>
     ${results}
   </main>`;
 }

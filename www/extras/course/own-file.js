@@ -1,7 +1,6 @@
 // A lecturer's file with a chapter or a puzzle. The tab keeps it, so that a reload and the links between steps work.
 
 import { DataFile } from "../../lib/data/file.js";
-import { html, onFile } from "../../lib/dom.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 
@@ -20,11 +19,5 @@ export function keptFile(kind) {
   throw new Error(`This link needs a ${kind}'s file. Open the file below the list of ${kind}s.`);
 }
 
-/** @param {Event} event */
-const chooseFile = ({ currentTarget }) =>
-  /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (currentTarget).nextElementSibling).click();
-
-/** @param {(file: File) => unknown} open */
-export const fileButton = (open) =>
-  html`<button @click=${chooseFile}>Open a file</button>
-    <input type="file" accept=".json,application/json" hidden @change=${onFile(open)} />`;
+/** @param {File} file */
+export const dataFileOf = async (file) => new DataFile(file.name, new Uint8Array(await file.arrayBuffer()));

@@ -13,11 +13,10 @@ import { ArticleView } from "./article/article.js";
 import { loadTextFont } from "./article/font.js";
 import { scenariosOf } from "./article/parts.js";
 import { addressOf, loadProtocolsOf, readChapters, resolveAddress } from "./chapters.js";
-import { DataFile } from "../../lib/data/file.js";
-import { writeRoute } from "../../run/links/address-bar.js";
+import { navigate, writeRoute } from "../../run/links/address-bar.js";
 import { drawList } from "./list.js";
 import { readOwnChapter } from "./own-chapter.js";
-import { OWN, keptFile } from "./own-file.js";
+import { OWN, dataFileOf, keptFile } from "./own-file.js";
 import { PuzzlePages, openOwnPuzzle } from "./puzzle/page.js";
 import { drawResults, takeResults } from "./results.js";
 
@@ -38,9 +37,7 @@ export class LearnPage {
     this.shown = null;
     /** Counts changes of the address. */
     this.turns = 0;
-    /** The last file that the reader opened: its mistake, or a learner's results. */
-    this.mistake = "";
-    /** @type {import("./results.js").Results | null} */
+    /** The export that the reader has opened. @type {import("./results.js").Results | null} */
     this.results = null;
     followPersistence(() => this.chapters.length > 0 && !this.shown && this.draw());
     onPrint(
@@ -130,36 +127,37 @@ export class LearnPage {
   }
 
   draw() {
-    const { chapters, results, mistake } = this;
+    const { chapters, results } = this;
     const take = () => {
       if (results) takeResults(results);
       this.results = null;
       notice("The progress in the file is now part of yours.");
       this.draw();
     };
-    const open = (/** @type {File} */ file) => this.openFile(file);
-    const files = { open, mistake, results: results ? drawResults(results, chapters, take) : nothing };
-    render(this.shown?.host ?? drawList(chapters, files), this.host);
+    render(
+      this.shown?.host ?? drawList(chapters, results ? drawResults(results, chapters, take) : nothing),
+      this.host,
+    );
   }
 
-  /** Opens a chapter, a puzzle or a learner's results. @param {File} chosen */
-  async openFile(chosen) {
-    [this.mistake, this.results] = ["", null];
-    try {
-      const file = new DataFile(chosen.name, new Uint8Array(await chosen.arrayBuffer()));
-      const value = fieldsOf(file.value);
-      if (value.synod_exercises === FILE_VERSION) this.results = { name: file.name, value };
-      else if ("synod_puzzle" in value) await openOwnPuzzle(file);
-      else {
-        this.own = await readOwnChapter(file);
-        location.hash = addressOf(OWN);
-      }
-    } catch (error) {
-      this.mistake = errorWords(error);
-    }
-    this.draw();
-    this.host
-      .querySelector(this.mistake ? ".course-mistake" : ".course-results")
-      ?.scrollIntoView({ block: "nearest" });
+  /** @param {File} file */
+  async openChapter(file) {
+    this.own = await readOwnChapter(await dataFileOf(file));
+    navigate(addressOf(OWN));
+  }
+
+  /** @param {File} file */
+  async openPuzzle(file) {
+    await openOwnPuzzle(await dataFileOf(file));
+  }
+
+  /** @param {File} file */
+  async showExport(file) {
+    const value = fieldsOf((await dataFileOf(file)).value);
+    if (value.synod_exercises !== FILE_VERSION) throw new Error("It comes from a later version of Synod.");
+    this.results = { name: file.name, value };
+    writeRoute(routeHash("learn"), { addsEntry: this.shown !== null });
+    this.show(null);
+    this.host.querySelector(".course-results")?.scrollIntoView({ block: "nearest" });
   }
 }

@@ -3,36 +3,16 @@
 import { folderFiles, historyInFolder, started } from "../../wasm/check.js";
 import { NOT_LOADED } from "./judge.js";
 
-/** @typedef {{ name: string, file: (path: string) => Promise<File | undefined> }} Folder */
+/** @import { Folder } from "../../lib/files" */
 /**
  * The folder that holds a history: its name, the path of the history, and the starts of the other files.
  * @typedef {{ name: string, history: string, files: Record<string, Uint8Array> }} Surroundings
  */
 
-/** Lets the user choose a folder. @param {(folder: Folder) => unknown} take */
-export function chooseFolder(take) {
+export function chooseFolder() {
   const input = Object.assign(document.createElement("input"), { type: "file", webkitdirectory: true });
-  input.onchange = () => {
-    const files = [...(input.files ?? [])];
-    const name = files[0]?.webkitRelativePath.split("/")[0] ?? "";
-    take({ name, file: async (path) => files.find((each) => each.webkitRelativePath === `${name}/${path}`) });
-  };
+  input.onchange = () => window.synod.openFiles([...(input.files ?? [])]);
   input.click();
-}
-
-/** The folder that the user has dropped, if it is one. @param {DragEvent} event @returns {Folder | null} */
-export function droppedFolder({ dataTransfer }) {
-  const entry = dataTransfer?.items[0]?.webkitGetAsEntry();
-  if (!entry?.isDirectory) return null;
-  /** @type {Folder["file"]} */
-  const file = (path) =>
-    new Promise((resolve) => {
-      const missing = () => resolve(undefined);
-      /** @type {FileSystemEntryCallback} */
-      const read = (found) => /** @type {FileSystemFileEntry} */ (found).file(resolve, missing);
-      /** @type {FileSystemDirectoryEntry} */ (entry).getFile(path, {}, read, missing);
-    });
-  return { name: entry.name, file };
 }
 
 /** @param {File} file @param {number} size */

@@ -1,6 +1,6 @@
 // The layout of the histories page: the menus, the verdict, the drawing, and the form for the user's own history.
 
-import { html, nothing, onFile, onSubmit, valueOf } from "../../lib/dom.js";
+import { html, nothing, onSubmit, valueOf } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
@@ -57,16 +57,11 @@ export function drawPage(page) {
 }
 
 /** @param {HistoriesPage} page @returns {[headline: string, sentence: string, tone?: string]} */
-function headlineOf({ busy, judgement, wrong, stopped, file }) {
+function headlineOf({ busy, judgement, wrong, stopped }) {
   if (busy)
     return [
       "Checking …",
       "The checker searches for an order that explains every response. By default, a search for linearizability gives up after half a minute.",
-    ];
-  if (wrong && file?.name.endsWith("recording.json.gz"))
-    return [
-      "This is a recording",
-      "Open it with Tools → Replay a test. The test’s history is history.edn, in the same folder.",
     ];
   if (wrong) {
     const where = `${wrong.path ? `${wrong.path}: found` : "Found"} ${wrong.found}, expected ${wrong.expected}.`;
@@ -101,7 +96,7 @@ function drawMenus(page) {
   const { done } = page.judge;
   const own = () => [
     { label: "Open a file", run: () => partOf(page, "input[type=file]").click() },
-    { label: "Open the folder of a test", run: () => chooseFolder((folder) => page.openFolder(folder)) },
+    { label: "Open the folder of a test", run: chooseFolder },
     { label: "Paste or edit text", run: () => openForm(page) },
   ];
   const next = all[(at + 1) % all.length];
@@ -109,7 +104,7 @@ function drawMenus(page) {
     ${menu("Examples", EXAMPLES, "history-examples")}
     ${menu("Transactions", TRANSACTION_EXAMPLES, "transaction-examples")}
     ${menuButton("Your history", own, { kind: "quiet" })}
-    <input type="file" hidden @change=${onFile((file) => page.openFile(file))} />
+    <input type="file" multiple hidden />
     ${found ? drawLevelChoice(page, found) : nothing}
     ${busy ? html`<progress aria-label="Checking" value=${done > 0 && done < 1 ? done : nothing}></progress>` : nothing}
     ${busy ? html`<button @click=${() => page.stop()}>Stop</button>` : nothing}

@@ -1,15 +1,16 @@
 // The histories page: checks a history of client operations and draws it.
 
 import { isGzip } from "../../lib/bytes.js";
-import { onFileDrop, render } from "../../lib/dom.js";
+import { render } from "../../lib/dom.js";
 import { encodingProblem, lossyText } from "../../lib/encoding.js";
+import { listed } from "../../lib/format.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { customHistory, customScenarioIn } from "./custom.js";
 import { Drawing } from "./drawing.js";
 import { EXAMPLES } from "./examples.js";
-import { droppedFolder, readFolder } from "./folder.js";
+import { readFolder } from "./folder.js";
 import { Judge, NOT_LOADED } from "./judge.js";
 import { drawPage } from "./layout.js";
 import { optionNotes, readOptions } from "./options.js";
@@ -30,7 +31,7 @@ import { startRuns } from "../../wasm/simulator.js";
 
 /** A text longer than this is not shown in the text field. */
 const SHOWN_MAX = 200_000;
-/** The storage key of the text that the user has typed or pasted. It survives a reload of the tab. */
+/** The storage key of the text that the user has typed, or of the open file. It survives a reload of the tab. */
 const DRAFT = "synod-history-draft";
 
 export class HistoriesPage {
@@ -81,18 +82,19 @@ export class HistoriesPage {
       this.chosen = place;
       this.redraw();
     });
-    onFileDrop(host, ({ files }, event) => {
-      if (files.length > 1) return this.refuseSeveral(files.length);
-      const folder = droppedFolder(event);
-      void (folder ? this.openFolder(folder) : this.openFile(files[0]));
-    });
   }
 
   /** @param {Route} route */
   async go(route) {
+    // A file is on its way, so no other verdict may show.
+    if (new URLSearchParams(route.query).has("opening")) return void this.beginOpening();
     const draft = fieldsOf(this.requests === 0 && recall(DRAFT));
-    if ("text" in draft && (route.query === "" || draft.address === location.hash)) {
-      this.pasted = String(draft.text);
+    if (Object.keys(draft).length > 0 && (route.query === "" || draft.address === location.hash)) {
+      const [name, text] = [String(draft.name), String(draft.text)];
+      if (!("text" in draft))
+        return this.fail({ message: `The page has not kept ${printable(name)}. Open it again.` });
+      if ("name" in draft) return this.openFile(new File([text], name));
+      this.pasted = text;
       return this.judgeInput();
     }
     const linked = new URLSearchParams(route.query).get("history");
@@ -138,7 +140,15 @@ export class HistoriesPage {
     );
   }
 
-  /** @param {import("./folder.js").Folder} chosen */
+  /** @param {File[]} files @param {import("../../lib/files").Folder} [folder] that of a test */
+  async openFiles(files, folder) {
+    this.leaveExample();
+    remember(DRAFT, { name: folder?.name ?? listed(files.map(({ name }) => name)) });
+    if (folder) return this.openFolder(folder);
+    return files.length > 1 ? this.refuseSeveral(files) : this.openFile(files[0]);
+  }
+
+  /** @param {import("../../lib/files").Folder} chosen */
   async openFolder(chosen) {
     const request = this.beginOpening();
     try {
@@ -153,12 +163,12 @@ export class HistoriesPage {
     }
   }
 
-  /** A verdict on one of several files would pass for a verdict on all. @param {number} count */
-  refuseSeveral(count) {
+  /** A verdict on one of several files would pass for a verdict on all. @param {File[]} files */
+  refuseSeveral(files) {
     this.beginOpening();
-    this.leaveExample();
+    const names = printable(listed(files.map(({ name }) => name)));
     this.fail({
-      message: `You dropped ${count} files, and none was checked. Drop one file, or the folder of one test. If the files are parts of one history, join them first.`,
+      message: `You dropped ${files.length} files, and none was checked: ${names}. Drop one file, or the folder of one test. If the files are parts of one history, join them first.`,
     });
   }
 
@@ -244,6 +254,8 @@ export class HistoriesPage {
     this.leaveExample();
     const { options } = this;
     const { name = "Your history", text = this.pasted, bytes } = this.file ?? {};
+    // After a reload, a text without its folder or its bytes could get another verdict.
+    if (this.file) remember(DRAFT, { name, ...(text && !this.tooLong && !this.folder && { text }) });
     const heading = { title: name, about: "" };
     const scenario = customScenarioIn(text);
     if (!scenario) return this.ask({ text, bytes, folder: this.folder, options }, heading);

@@ -1,7 +1,7 @@
 // The playlist page. The user collects links, orders them, saves them as a file or a link, and presents them.
 
 import { ArrowDown, ArrowUp, Trash2 } from "lucide";
-import { html, nothing, onFile, onSubmit, render, saveFile, valueOf } from "../../lib/dom.js";
+import { html, nothing, onSubmit, render, saveFile, valueOf } from "../../lib/dom.js";
 import { fileText } from "../../lib/encoding.js";
 import { counted, fileName } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
@@ -18,7 +18,7 @@ import {
 import { copyText } from "../../lib/copying.js";
 import { EXAMPLE } from "./example.js";
 import { stepTo } from "./lecture.js";
-import { errorWords, notice } from "../../lib/notices.js";
+import { notice } from "../../lib/notices.js";
 import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { ITEMS_MAX, nameOfItem, packPlaylist, present, presented } from "../../run/links/playlist.js";
 import { itemsOf, parsePlaylist, playlistText, unpackPlaylist } from "./input.js";
@@ -43,7 +43,7 @@ export class PlaylistPage {
     /** The playlist's id in storage. A playlist from a link has none until the user changes it. */
     this.id = "";
     this.pasted = "";
-    /** The error messages about pasted links or an opened file. @type {string[]} */
+    /** The error messages about pasted links. @type {string[]} */
     this.wrong = [];
     followPersistence(() => this.draw());
     followPlaylists(() => {
@@ -158,17 +158,13 @@ export class PlaylistPage {
     field.value = text;
   }
 
-  /** Opens a file as a new playlist. @param {File} file */
+  /** Opens a file as a new playlist, unless the browser has the same one. @param {File} file */
   async openFile(file) {
-    try {
-      const read = parsePlaylist(await fileText(file));
-      this.wrong = [];
-      this.id = "";
-      this.change(read);
-    } catch (error) {
-      this.wrong = [errorWords(error)];
-      this.draw();
-    }
+    const read = parsePlaylist(await fileText(file));
+    const same = keptPlaylists().find(
+      ({ title, items }) => playlistText({ title, items }) === playlistText(read),
+    );
+    this.choose(same ?? { ...newPlaylist(), ...read });
   }
 
   /** The browser keeps the example only once the user changes it. */
@@ -251,14 +247,7 @@ export class PlaylistPage {
       html`<button class="quiet" @click=${run}>${label}</button>`;
     return html`<div class="playlist-tools">
       ${playlist.items.length > 0 ? [button("Copy the link", () => this.copy()), button("Save as a file", () => this.save())] : nothing}
-      <label class="playlist-file"
-        >Open a file
-        <input
-          class="hidden"
-          type="file"
-          accept=".json,application/json"
-          @change=${onFile((file) => this.openFile(file))}
-      /></label>
+      <label class="playlist-file">Open a file <input class="hidden" type="file" multiple /></label>
       ${id && !isEmpty(playlist) ? button("Delete", () => this.remove()) : nothing}
     </div>`;
   }

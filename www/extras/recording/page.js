@@ -1,7 +1,7 @@
 // The page that plays a recording of `synod test`: one that `synod open` serves, one that the user chooses or drops, or the example.
 
 import { drawCommand } from "../../lib/command.js";
-import { html, onFile, onFileDrop, render } from "../../lib/dom.js";
+import { html, render } from "../../lib/dom.js";
 import { errorWords } from "../../lib/notices.js";
 import { writeRoute } from "../../run/links/address-bar.js";
 import { routeHash } from "../../run/links/route.js";
@@ -32,19 +32,14 @@ export class RecordingPage {
 
   /**
    * @param {HTMLElement} host
-   * @param {{ page: string, status: string, hasSeveral?: boolean }} [kind] for a page that plays other files
+   * @param {{ page: string, status: string }} [kind] for a page that plays other files
    */
   constructor(host, kind = { page: "recording", status: "Reading the recording…" }) {
     this.kind = kind;
     render(
       html`<main class="recording-start"></main>
         <div class="recording-host" hidden></div>
-        <input
-          type="file"
-          hidden
-          ?multiple=${kind.hasSeveral}
-          @change=${onFile((...files) => this.openFiles(files))}
-        />`,
+        <input type="file" multiple hidden />`,
       host,
     );
     const [start, viewer, input] = /** @type {HTMLElement[]} */ ([...host.children]);
@@ -52,7 +47,6 @@ export class RecordingPage {
     this.choose = () => input.click();
     this.viewer = new Viewer(viewer, html`<button class="quiet" @click=${this.choose}>Open a file</button>`);
     this.drawStart({});
-    onFileDrop(host, ({ files }) => this.openFiles([...files]));
   }
 
   /** @param {Route} route */

@@ -36,9 +36,8 @@ export class OpenText {
    * @param {object} hooks
    * @param {() => void} hooks.settle updates the marks and draws the page at once
    * @param {(view: import("@codemirror/view").EditorView) => void} hooks.uncover closes a preview that covers the view
-   * @param {(files: FileList, at: number) => void} hooks.onFiles called when files are dropped on the text
    */
-  constructor(text, { settle, uncover, onFiles }) {
+  constructor(text, { settle, uncover }) {
     this.text = text;
     this.doc = text.doc;
     this.sharing = sharingOf(text);
@@ -46,7 +45,6 @@ export class OpenText {
     this.defaultTitle = this.sharing.state ? "Shared text" : text.doc;
     this.settle = settle;
     this.uncover = uncover;
-    this.onFiles = onFiles;
   }
 
   get title() {
@@ -81,7 +79,6 @@ export class OpenText {
     this.view?.destroy();
     this.view = createEditor(byId("editor-text"), this.text, {
       onRefused: noticeError,
-      onFiles: this.onFiles,
     });
   }
 

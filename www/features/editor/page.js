@@ -39,7 +39,6 @@ import { drawPage } from "./page/layout.js";
 import { Panes } from "./page/panes.js";
 import { listenToTab } from "./page/tab-events.js";
 import { reportOverruled } from "./panels/conflicts/notices.js";
-import { importDropped, listenForDrops } from "./panels/files/open.js";
 import { printWhole } from "./panels/files/print.js";
 import { SampleGuide } from "./panels/headline/guide.js";
 import { History } from "./panels/history/history.js";
@@ -114,7 +113,6 @@ export class EditorPage {
       onChange: () => drawSoon(this.draw),
     });
     this.outbox.start();
-    listenForDrops(this.texts);
     printWhole(() => this.paper());
   }
 
@@ -226,7 +224,6 @@ export class EditorPage {
         if (getComputedStyle(view.dom).visibility === "hidden") this.panes.preview = false;
         this.draw();
       },
-      onFiles: (files, at) => importDropped(texts, files, at),
     }));
     open.isExpected = doc !== null && !texts.arriving.has(name);
     this.arrange(open);

@@ -3,7 +3,7 @@
 import { errorWords, notice, noticeError } from "../../lib/notices.js";
 import { prepareRun } from "../../wasm/simulator.js";
 import { readStored, watchOf } from "../../run/catalog/counterexamples.js";
-import { writeRoute } from "../../run/links/address-bar.js";
+import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { goToPlace, lessonFields, ruleIndex } from "../../run/links/place.js";
 import { parseRoute, routeHash, withFields } from "../../run/links/route.js";
@@ -77,6 +77,33 @@ export async function fetchRuns(scenario) {
   const wrong = await prepareRun(scenario ?? {}).then(() => "", errorWords);
   const isLeft = ![page, protocol].includes(parseRoute(location.hash).page);
   return wrong || (isLeft ? "The scenario was not opened, because you went to another page." : "");
+}
+
+/** @param {string} text */
+export function parseScenario(text) {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    throw new Error(`This is not JSON: ${errorWords(error)}`, { cause: error });
+  }
+}
+
+/**
+ * Plays a scenario from a file or a pasted text, or throws. If it has code, the user must agree first.
+ * @param {Scenario} scenario not yet validated
+ * @param {() => Promise<RunPage>} showRun
+ * @param {boolean} keep whether the run that is open stays as a branch
+ */
+export async function openOwnScenario(scenario, showRun, keep) {
+  const missing = await fetchRuns(scenario);
+  if (missing) throw new Error(missing);
+  const run = await showRun();
+  const wrong = openScenario(run, scenario, { keep });
+  if (wrong) throw new Error(wrong);
+  // Otherwise a reload would show the run that the address has named before.
+  const [visit, link] = [currentVisit(), run.link()];
+  run.player.play();
+  writeRoute(await link, { visit });
 }
 
 /** @param {RunPage} run @param {Scenario} scenario @param {How} [options] @returns {string} */

@@ -25,6 +25,12 @@ globalThis.addEventListener?.("hashchange", () => {
 /** A number that changes with each navigation. */
 export const currentVisit = () => visits;
 
+/** Resolves once the router has seen the current address. */
+export const addressSeen = () =>
+  new Promise((seen) =>
+    location.hash === seenHash ? seen(null) : addEventListener("hashchange", seen, { once: true }),
+  );
+
 /** Opens a route, also if the address already names it. @param {string} hash */
 export function navigate(hash) {
   if (location.hash === hash) dispatchEvent(new HashChangeEvent("hashchange"));

@@ -2,11 +2,11 @@
 
 import { Check } from "lucide";
 import { html, nothing } from "../../../lib/dom.js";
+import { fileButton } from "../../../lib/fields.js";
 import { capital, counted } from "../../../lib/format.js";
 import { icon } from "../../../lib/icons.js";
 import { routeHash } from "../../../run/links/route.js";
 import { TITLES } from "../../../run/catalog/titles.js";
-import { fileButton } from "../own-file.js";
 import { puzzleAddress } from "./files.js";
 import { LEVELS, shortestOf } from "./format.js";
 import { standingOf } from "./solved.js";
@@ -33,10 +33,9 @@ function drawCard({ name, puzzle }) {
 
 /**
  * @param {Listed[]} puzzles
- * @param {{ open: (file: File) => unknown, mistake: string }} files
  * @param {string} protocol lists only the puzzles of this one, if it has any
  */
-export function drawPuzzles(puzzles, { open, mistake }, protocol) {
+export function drawPuzzles(puzzles, protocol) {
   const chosen = puzzles.filter(({ puzzle }) => puzzle.run.protocol === protocol);
   const all = chosen.length > 0 ? chosen : puzzles;
   const unsolved = all.filter(({ name }) => !standingOf(name).isSolved);
@@ -62,9 +61,8 @@ export function drawPuzzles(puzzles, { open, mistake }, protocol) {
     </p>
     ${levels}
     <p class="puzzles-row">
-      ${fileButton(open)}
+      ${fileButton()}
       <span class="soft">A lecturer can write a puzzle as a JSON file.</span>
     </p>
-    ${mistake ? html`<p class="puzzle-mistake" role="alert">${mistake}</p>` : nothing}
   </main>`;
 }

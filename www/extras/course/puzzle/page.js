@@ -3,7 +3,7 @@
 import { html, nothing, render } from "../../../lib/dom.js";
 import { errorWords, notice } from "../../../lib/notices.js";
 import { TITLES } from "../../../run/catalog/titles.js";
-import { DataFile } from "../../../lib/data/file.js";
+import { navigate } from "../../../run/links/address-bar.js";
 import { OWN, keepFile, keptFile } from "../own-file.js";
 import { puzzleAddress, puzzleNames, readOwnPuzzle, readPuzzle } from "./files.js";
 import { shortestOf } from "./format.js";
@@ -16,12 +16,12 @@ import { recordSolved, standingOf } from "./solved.js";
 /** @param {string} name @returns {Promise<Listed>} */
 const readListed = async (name) => ({ name, puzzle: await readPuzzle(name) });
 
-/** Checks a teacher's file, and goes to its puzzle. Throws if the file has a mistake. @param {DataFile} file */
+/** Checks a teacher's file, and goes to its puzzle. Throws if the file has a mistake. @param {import("../../../lib/data/file.js").DataFile} file */
 export async function openOwnPuzzle(file) {
   await readOwnPuzzle(file);
   if (!keepFile("puzzle", file))
     throw new Error("The browser does not let this page keep the file, so it cannot show the puzzle.");
-  location.hash = puzzleAddress(OWN);
+  navigate(puzzleAddress(OWN));
 }
 
 export class PuzzlePages {
@@ -38,8 +38,6 @@ export class PuzzlePages {
     /** Holds the open puzzle. */
     this.box = document.createElement("div");
     this.closePuzzle = () => {};
-    /** The mistake in the last file that the learner opened. */
-    this.mistake = "";
   }
 
   /** Loads what an address names. Returns a function that shows it. @param {URLSearchParams} fields */
@@ -65,7 +63,7 @@ export class PuzzlePages {
   /** @param {Listed | null} listed @param {string | null} moves a packed solution */
   show(listed, moves) {
     this.closePuzzle();
-    [this.shown, this.mistake] = [listed, ""];
+    this.shown = listed;
     this.draw();
     for (const scroller of [this.host.parentElement, window]) scroller?.scrollTo(0, 0);
     if (!listed) return;
@@ -82,8 +80,7 @@ export class PuzzlePages {
   }
 
   draw() {
-    const files = { open: (/** @type {File} */ file) => this.openFile(file), mistake: this.mistake };
-    render(this.shown ? this.drawPuzzle(this.shown) : drawPuzzles(this.all, files, this.protocol), this.host);
+    render(this.shown ? this.drawPuzzle(this.shown) : drawPuzzles(this.all, this.protocol), this.host);
   }
 
   /** @param {Listed} listed */
@@ -103,16 +100,5 @@ export class PuzzlePages {
       </header>
       ${this.box}
     </main>`;
-  }
-
-  /** @param {File} chosen */
-  async openFile(chosen) {
-    try {
-      await openOwnPuzzle(new DataFile(chosen.name, new Uint8Array(await chosen.arrayBuffer())));
-    } catch (error) {
-      this.mistake = errorWords(error);
-      this.draw();
-      this.host.querySelector(".puzzle-mistake")?.scrollIntoView({ block: "nearest" });
-    }
   }
 }

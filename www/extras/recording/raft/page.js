@@ -30,7 +30,7 @@ export class RaftLogPage extends RecordingPage {
 
   /** @param {HTMLElement} host */
   constructor(host) {
-    super(host, { page: "raft-log", status: "Checking the log…", hasSeveral: true });
+    super(host, { page: "raft-log", status: "Checking the log…" });
     addEventListener("paste", (event) => {
       const text = event.clipboardData?.getData("text");
       if (host.hidden || !text) return;

@@ -46,10 +46,9 @@ const common = [
 /**
  * @param {HTMLElement} parent
  * @param {SharedText} text
- * @param {{ onRefused: (error: unknown) => void, onFiles: (files: FileList, at: number) => void }} on called
- *   when the replica refuses an edit, and when files are dropped at position `at`
+ * @param {{ onRefused: (error: unknown) => void }} on called when the replica refuses an edit
  */
-export function createEditor(parent, text, { onRefused, onFiles }) {
+export function createEditor(parent, text, { onRefused }) {
   const historyCommand = (/** @type {"undo" | "redo"} */ which) => () => {
     // During an IME composition the browser has letters that the replica does not have yet.
     if (!view.composing) applyPatches(view, text.goBack(which), true);
@@ -76,16 +75,8 @@ export function createEditor(parent, text, { onRefused, onFiles }) {
           compositionupdate: () => text.hold(),
           compositionend: (_, target) => releaseSoon(target, text),
           blur: () => text.release(),
-          drop(event, target) {
-            const files = event.dataTransfer?.files;
-            if (!files?.length) return false;
-            event.preventDefault();
-            onFiles(
-              files,
-              target.posAtCoords({ x: event.clientX, y: event.clientY }) ?? target.state.doc.length,
-            );
-            return true;
-          },
+          // The shell opens a dropped file. CodeMirror would paste it.
+          drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
           // Without a selection, CodeMirror would copy or cut the whole line, as code editors do.
           copy: (_, target) => target.state.selection.ranges.every((range) => range.empty),
           cut: (_, target) => target.state.selection.ranges.every((range) => range.empty),

@@ -2,11 +2,10 @@
 
 import { openSearchPanel } from "@codemirror/search";
 import { Download, MessageSquarePlus, Network, PanelRight, Redo2, Undo2, Users } from "lucide";
-import { byId, html, onFile } from "../../../lib/dom.js";
+import { byId, html } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { menuButton } from "../../../lib/menu.js";
 import { askForComment } from "../panels/comments/dialogs.js";
-import { importFile } from "../panels/files/open.js";
 import { askHowToSave } from "../panels/files/save.js";
 import { copyLink } from "../panels/share/copy-link.js";
 import { openShareDialog } from "../panels/share/dialog.js";
@@ -69,7 +68,7 @@ export function drawBar(open, targets) {
       </button>
       <button class="editor-share" @click=${() => openShareDialog(open, texts)}>${icon(Users)} Share</button>
     </span>
-    <input id="editor-file" type="file" hidden @change=${onFile((file) => importFile(texts, file))} />`;
+    <input id="editor-file" type="file" multiple hidden />`;
 }
 
 /**

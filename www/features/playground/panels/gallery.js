@@ -2,7 +2,7 @@
 
 import { Grid3x3, Vote } from "lucide";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
-import { html, nothing, onFile } from "../../../lib/dom.js";
+import { html, nothing } from "../../../lib/dom.js";
 import { icon } from "../../../lib/icons.js";
 import { errorWords, noticeError } from "../../../lib/notices.js";
 import { savedLessons } from "../../../common/lesson/saved.js";
@@ -28,10 +28,6 @@ export function openGallery(run) {
     redrawDialog();
   };
   if (current.lessons.length === 0) current.read.then(redrawDialog, fail);
-  const openFile = (/** @type {File} */ file) =>
-    import("../../../common/lesson/opening.js")
-      .then(({ openLessonFile }) => openLessonFile(file.name, file))
-      .then(fail, fail);
   openDialog("Scenarios", (close, redraw) => {
     if (!search && savedLessons(info.name).length > 0)
       import("../../../common/lesson/gallery.js").then(({ SavedSection }) => {
@@ -100,13 +96,7 @@ export function openGallery(run) {
       )}
       <p class="lesson-file" ?hidden=${search.isAsked}>
         To add your own, act in any run, and press “Share” and “Make a lesson”, or
-        <label
-          >open a lesson file<input
-            class="hidden"
-            type="file"
-            accept=".json,application/json"
-            @change=${onFile(openFile)} /></label
-        >.
+        <label>open a lesson file<input class="hidden" type="file" multiple /></label>.
       </p>
       ${wrong ? html`<p class="wrong" role="alert">${wrong}</p>` : nothing}
     </div>`;

@@ -1,12 +1,12 @@
-// The dialog that shares a run as a link, a frame or a file, and opens a scenario from a file or text.
+// The dialog that shares a run as a link, a frame or a file, and opens a pasted scenario.
 
-import { html, nothing, onFile, onSubmit, saveFile, valueOf } from "../../../lib/dom.js";
-import { fileText } from "../../../lib/encoding.js";
+import { html, nothing, onSubmit, saveFile, valueOf } from "../../../lib/dom.js";
 import { fileName } from "../../../lib/format.js";
 import { Store } from "../../../lib/store.js";
 import { drawLessonButton } from "../../../common/lesson/button.js";
 import { lessonLink } from "../../../run/links/address.js";
 import { linkSharing } from "../../../run/panels/link-sharing.js";
+import { openOwnScenario, parseScenario } from "../opening.js";
 import { openSaving } from "./saving.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
 import { errorWords, notice } from "../../../lib/notices.js";
@@ -24,16 +24,8 @@ export async function openSharing(run) {
     );
   // `pasted`: the scenario to open.
   const state = new Store({ showsJson: false, pasted: "", error: "" }, redrawDialog);
-  const load = async (/** @type {string} */ text, /** @type {() => void} */ close, name = "The text") => {
-    const error = await openText(run, text, name);
-    if (error) state.set({ error });
-    else close();
-  };
-  const loadFile = (/** @type {File} */ file, /** @type {() => void} */ close) =>
-    fileText(file).then(
-      (text) => load(text, close, file.name),
-      (error) => state.set({ error: `${file.name} was not opened. ${error.message}` }),
-    );
+  const load = (/** @type {() => void} */ close) =>
+    openText(run, state.now.pasted).then(close, (error) => state.set({ error: errorWords(error) }));
   const drawLink = linkSharing(bare, scenario.title ?? "");
   openDialog("Share this run", (close) => {
     const { showsJson, pasted, error } = state.now;
@@ -48,17 +40,12 @@ export async function openSharing(run) {
       <section>
         <h2>Open a scenario or a lesson</h2>
         <div class="actions">
-          <input
-            type="file"
-            accept=".json,application/json"
-            aria-label="Scenario file"
-            @change=${onFile((file) => loadFile(file, close))}
-          />
+          <input type="file" multiple aria-label="Scenario file" />
           <button aria-expanded=${showsJson} @click=${() => state.set({ showsJson: !showsJson, error: "" })}>
             Paste or edit JSON
           </button>
         </div>
-        <form ?hidden=${!showsJson} @submit=${onSubmit(() => load(pasted, close))}>
+        <form ?hidden=${!showsJson} @submit=${onSubmit(() => load(close))}>
           <label for="paste">Scenario as JSON</label>
           <textarea
             id="paste"
@@ -79,20 +66,10 @@ export async function openSharing(run) {
   });
 }
 
-/** Opens a scenario or a lesson. Returns an error message, or "". @param {RunPage} run @param {string} text @param {string} name of its file */
-async function openText(run, text, name) {
-  let scenario;
-  try {
-    scenario = JSON.parse(text);
-  } catch (error) {
-    return `This is not JSON: ${errorWords(error)}`;
-  }
-  if (scenario?.lesson !== undefined)
-    return import("../../../common/lesson/opening.js").then(
-      ({ openLessonFile }) => openLessonFile(name, new Blob([text])),
-      errorWords,
-    );
-  const wrong = (await run.fetchRuns(scenario)) || run.open(scenario, { keep: true });
-  if (!wrong) run.player.play();
-  return wrong;
+/** Opens a scenario or a lesson, or throws. @param {RunPage} run @param {string} text */
+async function openText(run, text) {
+  const scenario = parseScenario(text);
+  if (scenario?.lesson === undefined) return openOwnScenario(scenario, async () => run, true);
+  const { openLessonFile } = await import("../../../common/lesson/opening.js");
+  await openLessonFile("The text", new Blob([text]));
 }

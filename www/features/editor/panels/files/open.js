@@ -1,7 +1,6 @@
-// Opens a file: merges a .synod file or adds it as a text, and inserts any other file at the cursor.
+// Opens a file: merges a .synod file or adds it as a text, and inserts any other file or adds it as a text.
 
-import { byId, onFileDrop } from "../../../../lib/dom.js";
-import { errorWords, notice } from "../../../../lib/notices.js";
+import { errorWords } from "../../../../lib/notices.js";
 import { textReplica } from "../../../../wasm/text.js";
 import { conflictsOf } from "../../model/merges/conflicts.js";
 import { conflictWords } from "../../model/merges/words.js";
@@ -15,23 +14,36 @@ import { SAMPLE_REPLICA } from "../../storage/sample.js";
 /** @typedef {import("../texts/text-list.js").TextList} TextList */
 
 /**
- * Opens a .synod file. Inserts any other file's text at `at`, or at the cursor.
+ * Returns what it has done, or throws.
  * @param {TextList} texts
  * @param {File} file
- * @param {number} [at]
+ * @param {DragEvent | "cursor"} [place] where plain text goes. Without a place, it becomes a new text
  */
-export async function importFile(texts, file, at) {
+export async function importFile(texts, file, place) {
   const open = texts.current;
-  const into = open?.text;
+  if (!open) throw new Error("Open one of your texts first.");
+  const into = open.text;
+  const at = place && place !== "cursor" ? offsetOf(place, open.view) : undefined;
   // Others may edit the text while the file is read.
-  const anchor = at === undefined ? undefined : into?.replica.anchor(at, false);
+  const anchor = at === undefined ? undefined : into.replica.anchor(at, false);
   const read = await readFile(file);
-  if (read.kind === "refused") return notice(read.why, { bad: read.bad });
-  if (read.kind === "synod") return openText(texts, read.file);
-  if (into?.readOnly) return notice("You can only read this text. Nothing was opened.", { bad: true });
-  if (!open?.view)
-    return notice(`Another text was opened before ${file.name} was read. Nothing was opened.`, { bad: true });
-  insert(open, read.text, read.lineEnd, anchor && into?.replica.resolve(anchor));
+  if (read.kind === "refused") throw new Error(read.why);
+  if (read.kind === "synod") return `${file.name}: ${await openText(texts, read.file)}`;
+  if (!place) {
+    const fill = () => texts.current && insert(texts.current, read.text, read.lineEnd);
+    texts.add(file.name.replace(/\.\w+$/, ""), undefined, fill);
+    return `Opened ${file.name} as a new text.`;
+  }
+  if (into.readOnly) throw new Error("You can only read this text.");
+  if (!open.view) throw new Error("Another text was opened before it was read.");
+  insert(open, read.text, read.lineEnd, anchor && into.replica.resolve(anchor));
+  return `Inserted ${file.name}.`;
+}
+
+/** The place of a drop in the text, if it was on the text. @param {DragEvent} drop @param {OpenText["view"]} [view] */
+function offsetOf({ target, clientX: x, clientY: y }, view) {
+  if (!(target instanceof Node) || !view?.contentDOM.contains(target)) return undefined;
+  return view.posAtCoords({ x, y }) ?? view.state.doc.length;
 }
 
 /**
@@ -73,14 +85,14 @@ async function openText(texts, file) {
       .filter(([name, count]) => count > 0 && name !== SAMPLE_REPLICA)
       .map(([name]) => name);
   } catch (error) {
-    return notice(`The file was not opened: ${errorWords(error)}.`, { bad: true });
+    throw new Error(`Its text cannot be read: ${errorWords(error)}.`, { cause: error });
   } finally {
     trial.free();
   }
   await texts.refresh();
   const writers = (await texts.current?.text.shelf.writers()) ?? [];
   const open = texts.current;
-  if (!open) return;
+  if (!open) throw new Error("The text was closed meanwhile.");
   const { text } = open;
   const identity = file.annotations.find(({ key }) => key === IDENTITY)?.value;
   /**
@@ -103,30 +115,10 @@ async function openText(texts, file) {
       text.replica.historyLength === 0 && text.annotations.entries.size === 0 && text.shelf.wasRead;
     if (isUnused && !text.sync && open.title === file.title) text.takeFile(withoutTitle(file));
     else texts.add(file.title, file);
-    return notice(`“${cleanTitle(file.title)}” was opened.`);
+    return `“${cleanTitle(file.title)}” was opened.`;
   }
   if (doc === open.doc) text.takeFile(withoutTitle(file));
   else texts.openWith(doc, file);
   const conflicts = doc === open.doc ? conflictsOf(text).length : 0;
-  notice(
-    `The file was merged into “${texts.titleOf(doc)}”.${conflicts > 0 ? ` ${conflictWords(conflicts)}` : ""}`,
-  );
-}
-
-/**
- * @param {TextList} texts
- * @param {FileList} files
- * @param {number} [at]
- */
-export function importDropped(texts, files, at) {
-  if (files.length > 1) notice("Drop one file at a time. Nothing was opened.", { bad: true });
-  else if (files.length === 1) void importFile(texts, files[0], at);
-}
-
-/** Lets the user drop files anywhere on the editor's page. @param {TextList} texts */
-export function listenForDrops(texts) {
-  onFileDrop(byId("editor"), ({ files }, { target }) => {
-    // The editor handles drops on its own text, and knows their position.
-    if (!texts.current?.view?.contentDOM.contains(/** @type {Node} */ (target))) importDropped(texts, files);
-  });
+  return `The file was merged into “${texts.titleOf(doc)}”.${conflicts > 0 ? ` ${conflictWords(conflicts)}` : ""}`;
 }

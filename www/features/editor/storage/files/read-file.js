@@ -13,13 +13,13 @@ const SYNOD_BYTES_MAX = 64 * 1024 * 1024;
  * The contents of a file, or the reason why it cannot be read.
  * @typedef {{ kind: "text", text: string, lineEnd: string }
  *   | { kind: "synod", file: import("./synod-file.js").TextFile }
- *   | { kind: "refused", why: string, bad: boolean }} ReadResult
+ *   | { kind: "refused", why: string }} ReadResult
  */
 
 /** @param {File} file @returns {Promise<ReadResult>} */
 export async function readFile(file) {
-  const refused = (/** @type {string} */ why, bad = true) =>
-    /** @type {const} */ ({ kind: "refused", why: `${file.name} ${why}`, bad });
+  const refused = (/** @type {string} */ why) =>
+    /** @type {const} */ ({ kind: "refused", why: `${file.name} ${why}` });
   const tooLarge = (/** @type {number} */ limit) =>
     refused(`is too large: ${megabytes(file.size)}. The limit is ${megabytes(limit)}.`);
   try {
@@ -40,7 +40,7 @@ export async function readFile(file) {
     const problem = encodingProblem(bytes);
     if (problem) return refused(`was not opened. ${problem}`);
     const text = lossyText(bytes);
-    if (text === "") return refused("is empty. Nothing was opened.", false);
+    if (text === "") return refused("is empty. Nothing was opened.");
     return { kind: "text", ...withLineEnd(text) };
   } catch {
     return refused("could not be read.");

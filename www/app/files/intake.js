@@ -1,0 +1,52 @@
+// The one way in for files. Each file that the user drops or chooses, on any page, is used or refused by name.
+
+import { closeDialog } from "../../lib/dialog.js";
+import { dropOfAddress, notice } from "../../lib/notices.js";
+import { addressSeen, navigate } from "../../run/links/address-bar.js";
+import { parseRoute, routeHash } from "../../run/links/route.js";
+import { FILE_KINDS } from "../pages.js";
+import { filesAndFolders } from "./folders.js";
+import { CORE_KINDS } from "./kinds.js";
+import { Sorting, namesOf } from "./sorting.js";
+
+/** @import { Opening } from "../../lib/files" */
+
+/**
+ * @param {import("../main.js").Shell} shell
+ * @param {(File | FileSystemDirectoryEntry)[]} given
+ * @param {DragEvent} [drop]
+ */
+export async function openFiles(shell, given, drop) {
+  const settled = () => addressSeen().then(() => shell.opening);
+  const kinds = [...(await Promise.all(FILE_KINDS.map((load) => load()))).flat(), ...CORE_KINDS];
+  const sorting = new Sorting(kinds, shell.shown);
+  const groups = await sorting.sort(filesAndFolders(given));
+  // The second editor is a frame, and shows only texts.
+  if (parseRoute(location.hash).beside && parent !== window && groups.some((it) => it.kind.page !== "editor"))
+    return parent.synod.openFiles(given);
+  closeDialog();
+  dropOfAddress();
+  /** @type {[string[], string[]]} */
+  const [opened, refused] = [[], []];
+  /** @type {Opening["show"]} */
+  const show = async (page, hash = routeHash(page)) => {
+    if (shell.shown !== page) navigate(hash);
+    await settled();
+    const shown = shell.shown === page && (page === "run" ? shell.run : window.synod[page]);
+    return shown || Promise.reject(new Error("Its page did not open."));
+  };
+  const refuse = (/** @type {string} */ words) => void refused.push(words);
+  for (const { kind, files, folder } of groups) {
+    const named = folder ? [folder] : files;
+    const opening = { from: sorting.page, isAlone: groups.length === 1, drop, folder, show, refuse };
+    try {
+      opened.push((await kind.open(files, opening)) ?? `Opened ${namesOf(named)} as ${kind.what}.`);
+    } catch (error) {
+      sorting.refuse(named, error);
+    }
+    await settled();
+  }
+  refused.push(...sorting.refusals);
+  if (opened.some(Boolean)) notice(opened.join(" ").trim(), { stays: opened.length > 1 });
+  if (refused.length > 0) notice(refused.join(" "), { bad: true, stays: true });
+}

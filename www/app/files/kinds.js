@@ -1,0 +1,51 @@
+// The kinds of files that the core opens. www/app/extras.js registers the others.
+
+import { fileText } from "../../lib/encoding.js";
+import { TITLES } from "../../run/catalog/titles.js";
+import { routeHash } from "../../run/links/route.js";
+
+const editorFiles = () => import("../../features/editor/panels/files/open.js");
+
+/** @type {import("../../lib/files").FileKind[]} */
+export const CORE_KINDS = [
+  {
+    what: "a lesson",
+    page: "run",
+    keys: ["lesson"],
+    isKept: true,
+    open: async ([file]) => (await import("../../common/lesson/opening.js")).openLessonFile(file.name, file),
+  },
+  {
+    what: "a scenario",
+    page: "run",
+    keys: ["protocol"],
+    // A scenario without a protocol has that of the page.
+    claims: ({ ending }, found) => !found && ending === "json",
+    async open([file], { from, show }) {
+      const { openOwnScenario, parseScenario } = await import("../../features/playground/opening.js");
+      const scenario = parseScenario(await fileText(file));
+      const address = routeHash(Object.hasOwn(TITLES, scenario?.protocol) ? scenario.protocol : "raft");
+      await openOwnScenario(scenario, () => show("run", address), from === "run");
+    },
+  },
+  {
+    what: "a text",
+    page: "editor",
+    keys: ["synod"],
+    is: ({ ending }) => ending === "synod",
+    isKept: true,
+    open: async ([file], { show }) => (await editorFiles()).importFile((await show("editor")).texts, file),
+  },
+  {
+    what: "a text",
+    page: "editor",
+    is: ({ ending }) => ["md", "markdown", "txt"].includes(ending),
+    // Code, logs and histories are plain text too. Only a document in one of Synod's formats is never inserted.
+    claims: ({ isText, keys }, found) => !found || (isText && !found.keys?.some((key) => keys.has(key))),
+    isKept: true,
+    async open([file], { from, isAlone, drop, show }) {
+      const place = from === "editor" && isAlone ? (drop ?? "cursor") : undefined;
+      return (await editorFiles()).importFile((await show("editor")).texts, file, place);
+    },
+  },
+];
