@@ -243,7 +243,7 @@ const PICTURES = {
   "stale-read.png": still("histories?lesson=stale", "#histories h1"),
   "write-skew.png": still("histories?lesson=write-skew", "#histories h1"),
   "recording.png": still("recording", ".recording-start", { act: openRecording }),
-  "raft-log.png": still("raft-log?example=figure-8", NODE),
+  "raft-log.png": still("raft-log?example=figure-8", ".raft-cell"),
   "share.png": still("editor?doc=trip", ".cm-content", {
     async act(page) {
       await write(page, "Ada", "# The trip\n\nWe meet at the station at nine.");

@@ -14,6 +14,7 @@ const STYLES = [
   "run/stage/stage.css",
   "run/spacetime/spacetime.css",
   "extras/recording/recording.css",
+  "extras/recording/raft/raft.css",
 ];
 const FONT = /\.woff2\?url$/;
 

@@ -47,7 +47,7 @@ test("a pasted log and several files are checked without a request, and their te
     dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
   }, marked);
   await expect(headlineIn(page)).toHaveText(FINDING.replace("0", "<img src=x>"));
-  await expect(page.locator("[aria-current=true] samp").first()).toHaveText("node 0 <img src=y> x=2");
+  await expect(page.locator("[aria-current=true] + li samp")).toHaveText("node 0 <img src=y> x=2");
   await page.getByRole("button", { name: "Details" }).click();
   await expect(page.getByRole("group", { name: "Details" })).toContainText("state-machine-safety");
   await expect(page.locator("#raft-log :is(img, image)")).toHaveCount(0);

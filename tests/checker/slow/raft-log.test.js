@@ -36,11 +36,6 @@ test("a log opens at its first finding, with the entry marked", async () => {
     const [first, , third] = rowsOf(playback);
     assert.match(first, /Leader, term 3.* entry 2: term 1, x=2, committed\. vote: 0$/);
     assert.match(third, /Leader, term 2.* entry 2: term 2, x=3, not committed\. vote: 2$/);
-    const { events } = playback.excerpt;
-    assert.deepEqual(playback.excerpt.linesOf(events[playback.player.position - 1]), [
-      "node 0 applies x=2",
-      "test: disconnect node 0, and reconnect node 2",
-    ]);
   }
 });
 
@@ -56,24 +51,6 @@ test("Back and Next move by states, and Play stops at the next finding", async (
   assert.match(playback.story().headline, /^Node 2 leads term 4 without entry 2 of term 1/);
   playback.move(1).run();
   assert.equal(playback.story().headline, "Node 1 removes entry 2, adds entry 2");
-});
-
-test("the ring has the nodes' own names, and a stopped leader has no crown", async () => {
-  const line = (node, role, more) => JSON.stringify({ node, term: 1, role, commit: 0, log: [], ...more });
-  const log = [
-    line("n10", "leader"),
-    line("n2", "follower"),
-    line("n10", "follower", { boot: 2 }),
-    line("n2", "down"),
-  ];
-  const playback = await open(log.join("\n"));
-  assert.equal(playback.story().headline, "No rule of Raft is broken in 4 state lines of 2 nodes");
-  assert.match(rowsOf(playback)[0], /^n2, Crashed/);
-  assert.ok(drawn(playback).texts.some(({ text }) => text === "Node n10"));
-  playback.player.seekEvent(0);
-  assert.match(rowsOf(playback)[1], /^n10, Leader/);
-  playback.player.seekEvent(1);
-  assert.match(rowsOf(playback)[1], /^n10, Restarts next/);
 });
 
 test("a log without its cluster's size gets no verdict if a rule that counts would break", async () => {

@@ -57,6 +57,7 @@ export function drawHead(viewer) {
   return html`${verdict} ${runs ?? nothing} ${keyed(viewer.playback, drawFilter(viewer))}
     <div class="segments" role="group" aria-label="How the run is shown">
       ${toggle("Cluster", state.now.face === "cluster", () => state.set({ face: "cluster" }))}
+      ${run.raft ? toggle("Logs", state.now.face === "logs", () => state.set({ face: "logs" })) : nothing}
       ${toggle("Timeline", state.now.face === "time", () => state.set({ face: "time" }))}
     </div>
     ${viewer.tools}`;

@@ -1,8 +1,9 @@
 // Puts a run's messages, log lines and faults into one order of events.
 
 import { isLost } from "./bodies.js";
+import { authorsOf } from "./raft/names.js";
 
-/** @import { Run, RunEvent } from "./types" */
+/** @import { RaftLog, Run, RunEvent } from "./types" */
 
 /** A log line belongs to the message that its node received at most this long before, in milliseconds. */
 const HANDLING_MS = { virtual: 2, real: 20 };
@@ -13,6 +14,7 @@ const HANDLING_MS = { virtual: 2, real: 20 };
  *   wrote. All other lines are events.
  */
 export function eventsOf(run) {
+  if (run.isLog && run.raft) return { events: linesOf(run, run.raft), logsOf: new Map() };
   /** @type {RunEvent[]} */
   const events = run.faults.map(({ at, node }, about) => ({ at, kind: "fault", actor: node, about }));
   for (const message of run.messages) {
@@ -23,8 +25,7 @@ export function eventsOf(run) {
   }
   const states = new Set(run.raft?.states.map(({ row }) => row));
   run.logs.forEach(({ at, node }, about) => {
-    // In a plain log, the other lines stand with the state above them.
-    if (!states.has(about) && !run.isLog) events.push({ at, kind: "log", actor: node, about });
+    if (!states.has(about)) events.push({ at, kind: "log", actor: node, about });
   });
   for (const { id, row, node } of run.raft?.states ?? [])
     if (row >= 0) events.push({ at: run.logs[row].at, kind: "state", actor: node, about: id });
@@ -44,6 +45,22 @@ export function eventsOf(run) {
       [events[k - 1], events[k]] = [event, events[k - 1]];
   });
   return attachLogs(events, run.isVirtual ? HANDLING_MS.virtual : HANDLING_MS.real);
+}
+
+/**
+ * In a plain log, each line is an event.
+ * @param {Run} run
+ * @param {RaftLog} raft
+ * @returns {RunEvent[]}
+ */
+function linesOf(run, { states, files }) {
+  const stateIn = new Map(states.map(({ row, id }) => [row, id]));
+  const authorOf = authorsOf(run, files);
+  return run.logs.map((line, row) => {
+    const [{ at, node }, state] = [line, stateIn.get(row)];
+    if (state === undefined) return { at, kind: "log", actor: authorOf(line), about: row };
+    return { at, kind: "state", actor: node, about: state };
+  });
 }
 
 /** @param {RunEvent[]} all @param {number} handling_ms */

@@ -6,12 +6,15 @@ import { endName } from "../../run/picture/routes.js";
 import { WORLD } from "../../run/spacetime/data.js";
 import { oneLine } from "./bodies.js";
 import { eventsOf } from "./events.js";
+import { shortNames } from "./raft/names.js";
 import { evidenceOf, patternOf, withPartners, wordPattern } from "./subject.js";
 
 /** @import { Fault, Run, RunEvent, Subject } from "./types" */
 
 /** More clients than this share one place. */
 const CLIENTS_MAX = 6;
+/** The most letters of a name in a Raft's log: of a node, and of a file. */
+const [NODE_NAME_MAX, FILE_NAME_MAX] = [16, 24];
 /** The event of a message that is filtered out or never ends. */
 export const NEVER = 2 ** 31 - 1;
 
@@ -26,6 +29,12 @@ export class Excerpt {
     this.run = run;
     this.subject = subject;
     this.logsOf = all.logsOf;
+    const names = run.actors.map(({ name }) => name);
+    /** By actor. */
+    this.names = run.isLog
+      ? shortNames(names, NODE_NAME_MAX).map((it) => oneLine(it, 200))
+      : names.map((it) => oneLine(it, 24));
+    this.files = shortNames(run.raft?.files ?? [""], FILE_NAME_MAX).map((it) => oneLine(it, 200));
     const own = run.failure?.subject;
     /** The run's failure, unless the filter follows something else. */
     this.failure = !subject || (own?.kind === subject.kind && own.text === subject.text) ? run.failure : null;
@@ -70,12 +79,14 @@ export class Excerpt {
     if (kind === "send") this.sentBy[about] = id;
     if (kind === "deliver" || kind === "lose") this.endedBy[about] = id;
     if (kind === "deliver") this.deliveries[actor].push(id);
-    if (kind === "log" || (kind === "deliver" && this.logsOf.has(about))) this.logged[actor].push(id);
+    if (kind === "log" || (kind === "deliver" && this.logsOf.has(about))) this.logged[actor]?.push(id);
     if (kind === "state") this.stated[actor].push(id);
     if (kind === "fault") this.faults.push({ ...this.run.faults[about], event: id });
   }
 
-  nameOf = (/** @type {number} */ actor) => oneLine(this.run.actors[actor].name, 24);
+  nameOf = (/** @type {number} */ actor) => this.names[actor];
+  /** A name as a heading. A number alone would look like a term. */
+  titleOf = (/** @type {number} */ actor) => this.names[actor].replace(/^\d+$/, "Node $&");
   placeOf = (/** @type {number} */ actor) => this.places[actor] ?? WORLD;
   nameAt = (/** @type {number} */ place) =>
     place < 0 ? this.others[-place - 1].name : this.nameOf(this.nodes[place]);
@@ -93,16 +104,24 @@ export class Excerpt {
     return event?.kind === "state" ? this.run.raft?.states[event.about] : undefined;
   }
 
+  /**
+   * The event that prints a state, or the node's first one if the recording begins later.
+   * @param {number} node
+   * @param {number} state its id
+   */
+  eventOf(node, state) {
+    const ids = this.stated[node];
+    return ids[firstWhere(ids.length, (k) => this.events[ids[k]].about >= state)] ?? 0;
+  }
+
+  /** The line of a state, or of the user's own. @param {RunEvent | undefined} event @returns {Run["logs"][number] | undefined} */
+  lineOf(event) {
+    return this.run.logs[event?.kind === "log" ? event.about : (this.stateOf(event)?.row ?? -1)];
+  }
+
   /** The log lines that an event wrote, apart from its state. @param {RunEvent} event */
-  linesOf({ kind, about, at }) {
-    const { logs, raft, isLog } = this.run;
-    if (isLog) {
-      const from = firstWhere(logs.length, (row) => logs[row].at >= at);
-      const to = firstWhere(logs.length, (row) => logs[row].at > at);
-      return logs
-        .slice(from, to)
-        .flatMap(({ text }, k) => (from + k === raft?.states[about].row ? [] : text));
-    }
+  linesOf({ kind, about }) {
+    const { logs } = this.run;
     const lines = kind === "log" ? [about] : kind === "deliver" ? (this.logsOf.get(about) ?? []) : [];
     return lines.map((line) => logs[line].text);
   }

@@ -90,6 +90,7 @@ function runOf(run) {
     at: time(row[0], "a log line's time"),
     node: node(row[1], actors, "a log line's node"),
     text: text(row[2], "a log line's text"),
+    line: count(row[3] ?? 0, "a log line's number"),
   }));
   const raft = run.raft == null ? null : raftOf(run.raft, { actors, logs });
   return {
@@ -121,28 +122,33 @@ function raftOf(raft, run) {
   /** @type {RaftLog["entries"]} */
   const entries = run.actors.map(() => new Map());
   const [earlier, latest] = /** @type {RaftState[][]} */ ([[], []]);
+  const files = run.actors.map(() => "");
   for (const state of states) {
     state.before = latest[state.node];
     latest[state.node] = state;
     if (state.before) state.before.restartsNext = state.isRestart;
+    const [, file = "", line] = /^(?:line |(.*):)(\d+)$/s.exec(state.place) ?? [];
+    files[state.node] = file;
     if (state.row < 0) earlier[state.node] = state;
+    else run.logs[state.row].line = Number(line ?? 0);
     const own = entries[state.node];
     for (const entry of state.added) own.get(entry.index)?.push(entry) ?? own.set(entry.index, [entry]);
   }
-  const findings = list(raft.findings, what).map((finding) => {
+  const findingOf = (/** @type {any} */ finding) => {
     const [rule, headline, why, cause] = texts(
-      [finding.rule, finding.headline, finding.why, finding.cause],
+      [finding.rule ?? finding.kind, finding.headline, finding.why, finding.cause],
       what,
     );
     const state = itemAt(finding.state, states, what);
-    return state.row < 0
+    return state.row < 0 && finding.rule
       ? refuse(what)
       : { state, rule, entry: count(finding.entry ?? 0, what), headline, why, cause };
-  });
+  };
+  const [findings, stalls] = [raft.findings, raft.stalls ?? []].map((it) => list(it, what).map(findingOf));
   const hasCommands = states.some(({ added }) => added.some(({ command }) => command !== null));
   const digits = String(states.reduce((most, { last }) => Math.max(most, last), 0)).length;
   const [summary, report] = [text(raft.summary, what), texts(raft.report, what)];
-  return { states, earlier, entries, hasCommands, digits, findings, summary, report };
+  return { states, earlier, entries, hasCommands, digits, files, findings, stalls, summary, report };
 }
 
 /**

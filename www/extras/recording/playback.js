@@ -33,7 +33,7 @@ export class Playback {
     this.excerpt = new Excerpt(run, subject);
     this.trail = trailOf(this.excerpt);
     const findings = findingSteps(this.excerpt);
-    /** The findings in a Raft's states are moments of the run. Back and Next then move by events, to show what led there. */
+    /** The findings in a Raft's states, and the notes on its stall, are moments of the run. Back and Next then move by events, to show what led there. */
     this.hasFindings = findings.length > 0;
     this.steps = this.hasFindings ? findings : stepsOf(this.excerpt, this.trail);
     this.isGuided = this.steps.length > 1 && !this.hasFindings;
@@ -51,7 +51,9 @@ export class Playback {
     /** The first event of the workload, or of the subject. */
     this.first = this.excerpt.events.findIndex(({ kind, at }) => kind === "send" && at >= from);
     // Without steps, the only stop is the opening moment. That of a plain log is its end.
-    const opening = run.isLog ? this.excerpt.events.length - 1 : this.first;
+    const opening = run.isLog
+      ? this.excerpt.events.findLastIndex(({ kind }) => kind === "state")
+      : this.first;
     const events = this.steps.length > 0 ? this.steps.map(({ event }) => event) : [opening];
     // The overview shows the failure, but it counts as earlier than every event.
     const stops = events.map((event, k) => ({
@@ -85,8 +87,18 @@ export class Playback {
   /** @param {1 | -1} way */
   eventMove(way) {
     const { player } = this;
-    const isPossible = way > 0 ? player.position < player.length : player.position > 0;
-    return { isPossible, run: () => player.seekEvent(player.position - 1 + way) };
+    const { events, run } = this.excerpt;
+    let id = player.position - 1 + way;
+    // The user's own lines do not change the picture of a log.
+    while (run.isLog && events[id]?.kind === "log") id += way;
+    return { isPossible: id >= -1 && id < player.length, run: () => player.seekEvent(id) };
+  }
+
+  /** Goes to an event. In a plain log, it goes to the last state up to there. @param {number} id */
+  seekState(id) {
+    const { events, run } = this.excerpt;
+    while (run.isLog && id > 0 && events[id].kind === "log") id--;
+    this.player.seekEvent(id);
   }
 
   /** Moves by a step, or by an event if the run has no steps. @param {1 | -1} way */
@@ -128,10 +140,11 @@ export class Playback {
     return { speed: Math.max(idle, 10) / IDLE_MS, stop_ms };
   }
 
-  /** The words and marks of the current moment. @returns {{ headline: string, why: string, mark: Mark, isStep: boolean, broken: boolean }} */
+  /** The words and marks of the current moment. @returns {{ headline: string, why: string, mark: Mark, isStep: boolean, broken: boolean, cause?: string, source?: number }} */
   story() {
     const step = this.steps[this.index];
-    if (step) return { ...step, isStep: true, broken: this.index === 0 || Boolean(step.mark.wrong?.length) };
+    const isOverview = this.index === 0 && !this.hasFindings;
+    if (step) return { ...step, isStep: true, broken: isOverview || Boolean(step.mark.wrong?.length) };
     const { excerpt, player } = this;
     const event = excerpt.events[player.position - 1];
     const plain = { mark: {}, isStep: false, broken: false };

@@ -5,9 +5,13 @@ import { html, nothing } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
+import { firstWhere } from "../../lib/search.js";
 import { oneLine } from "./bodies.js";
+import { drawSearch, fromMatch, withMatches } from "./raft/search.js";
 import { eventWords, leftOutWords, sizeWords, whenWords } from "./words.js";
 
+/** @import { Playback } from "./playback.js" */
+/** @import { RaftLog } from "./types" */
 /** @import { Viewer } from "./viewer.js" */
 
 /** The list has this many events before the current moment, and as many after it. */
@@ -37,81 +41,94 @@ export function drawSide(viewer) {
       ${move(-1, "Previous event")} ${move(1, "Next event")}
     </div>
     ${leftOut ? html`<p class="note">${leftOut}</p>` : nothing}
-    ${side === "events" ? drawEvents(viewer) : drawDetails(playback.excerpt)}`;
-}
-
-/** The nearest events in one direction from the current moment, at the selected place. @param {Viewer} viewer @param {1 | -1} way */
-export function nearEvents({ playback: { excerpt, player }, state }, way) {
-  const { only } = state.now;
-  const ids = [];
-  for (let id = player.position - Number(way < 0); id in excerpt.events && ids.length < AROUND; id += way)
-    if (only === null || excerpt.placeOf(excerpt.events[id].actor) === only) ids.push(id);
-  return ids;
+    ${side === "events" ? drawEvents(viewer) : drawDetails(playback)}`;
 }
 
 /** @param {Viewer} viewer */
 function drawEvents(viewer) {
-  const { playback, state } = viewer;
+  const { playback, state, listed } = viewer;
+  const { excerpt, player } = playback;
   const { only } = state.now;
-  const past = nearEvents(viewer, -1);
-  const ids = [...past.toReversed(), ...nearEvents(viewer, 1)];
+  const next = firstWhere(listed.length, (k) => listed[k] >= player.position);
+  const [from, to] = [Math.max(0, next - AROUND), next + AROUND];
+  const more = (/** @type {string} */ label, /** @type {number | undefined} */ id) =>
+    id === undefined
+      ? nothing
+      : html`<li><button class="soft" @click=${() => viewer.openEvent(id)}>${label}</button></li>`;
   const selection =
     only !== null &&
     html`<p class="note">
-      Only the events at ${playback.excerpt.nameAt(only)}.
-      <button class="link" @click=${() => state.set({ only: null, marked: -1 })}>Show all events</button>
+      Only the events at ${excerpt.nameAt(only)}.
+      <button class="link" @click=${() => viewer.select(null)}>Show all events</button>
     </p>`;
-  return html`${selection || nothing}
+  return html`${excerpt.run.raft ? drawSearch(viewer) : selection || nothing}
     <ol class="recording-events" aria-label="Events" tabindex="0">
-      ${ids.map((id) => drawEvent(viewer, id, id === past[0]))}
+      ${more("Earlier events", listed[from - 1])}
+      ${listed.slice(from, to).map((id) => drawEvent(viewer, id, id === listed[next - 1]))}
+      ${more("Later events", listed[to])}
     </ol>`;
 }
 
 /** @param {Viewer} viewer @param {number} id @param {boolean} isCurrent */
 function drawEvent(viewer, id, isCurrent) {
   const { excerpt, player } = viewer.playback;
+  const { query } = viewer.state.now;
   const event = excerpt.events[id];
   const isOpen = isCurrent && !player.playing;
   const most = isOpen ? LIMITS.current : LIMITS.other;
-  const lines = excerpt.linesOf(event);
-  const { logs, raft } = excerpt.run;
+  const { raft, isLog } = excerpt.run;
+  const sample = (/** @type {string} */ line) =>
+    html`<samp>${withMatches(oneLine(isOpen ? line : fromMatch(line, query), most.length), query)}</samp>`;
+  const all = excerpt.linesOf(event);
+  // In a plain log, a line of the user's own is all that its event has to say.
+  const [own, lines] = isLog ? [all[0], []] : [undefined, all];
   const state = excerpt.stateOf(event);
-  const body = isOpen && (state ? logs[state.row].text : excerpt.messageOf(event)?.body);
-  const finding = raft?.findings.find((it) => it.state === state);
+  const body = isOpen && (state ? excerpt.lineOf(event)?.text : excerpt.messageOf(event)?.body);
+  const isFinding = raft?.findings.some((it) => it.state === state);
+  const when = whenWords(excerpt, event);
+  const author = own && excerpt.files[event.actor] ? `${excerpt.titleOf(event.actor)}: ` : "";
   return html`<li
-    data-kind=${finding ? "failure" : event.kind}
+    data-kind=${isFinding ? "failure" : event.kind}
     class=${id < player.position ? "" : "soft"}
     aria-current=${isCurrent}
   >
     <button tabindex="-1" @click=${() => viewer.openEvent(id)}>
-      <time>${whenWords(excerpt, event)}</time> <span>${eventWords(excerpt, event)}</span>
+      <time title=${isLog ? when : nothing}>${isLog ? excerpt.lineOf(event)?.line || "" : when}</time>
+      <span>${author}${own ? sample(own) : withMatches(eventWords(excerpt, event), query)}</span>
     </button>
-    ${body ? html`<code>${oneLine(body, most.length)}</code>` : nothing}
-    ${isOpen && finding ? html`<p class="note">The usual cause: ${finding.cause}</p>` : nothing}
-    ${lines.slice(0, most.lines).map((line) => html`<samp>${oneLine(line, most.length)}</samp>`)}
+    ${body ? html`<code tabindex=${state ? 0 : nothing}>${oneLine(body, most.length)}</code>` : nothing}
+    ${lines.slice(0, most.lines).map(sample)}
     ${lines.length > most.lines ? html`<p class="note">${counted(lines.length - most.lines, "more line")}</p>` : nothing}
   </li>`;
 }
 
-/** The rows of a table must not break. @param {string[]} lines */
-const drawReport = (lines) =>
-  lines
-    .map((line) => oneLine(line, LIMITS.current.length))
-    .join("\n")
-    .split(/((?:^.* \| (?:entry|term)\b.*$\n?)+)/m)
-    .flatMap((part, k) =>
-      k % 2 === 1
-        ? html`<pre tabindex="0" role="group" aria-label="The nodes’ states">${part}</pre>`
-        : part
-            .trim()
-            .split("\n")
-            .map((line) => html`<p>${line}</p>`),
-    );
+/**
+ * What the check of a Raft says, apart from what the headline and the picture show.
+ * @param {Playback} playback
+ * @param {RaftLog} raft
+ */
+function drawReport({ excerpt, hasFindings, index }, { findings, stalls, summary, report }) {
+  const others = [...findings, ...stalls].filter((_, k) => !hasFindings || k !== index);
+  const isHeadline = excerpt.run.isLog && !hasFindings;
+  const notes = report.filter(
+    (it) => it.startsWith("Note: ") && !stalls.some((stall) => it.includes(stall.headline)),
+  );
+  return html`${isHeadline ? nothing : html`<p>${summary}</p>`}
+  ${others.map(
+    ({ rule, state, headline, why, cause }) =>
+      html`<p>
+        <b>${rule}, ${state.place}:</b> ${headline.replace(/\.?$/, ".")} ${why} The usual cause: ${cause}
+      </p>`,
+  )}
+  ${notes.map((line) => html`<p>${oneLine(line, LIMITS.current.length)}</p>`)}
+  ${isHeadline && notes.length === 0 ? html`<p>The check has no notes on this run.</p>` : nothing}`;
+}
 
-/** @param {import("./excerpt.js").Excerpt} excerpt */
-function drawDetails(excerpt) {
+/** @param {Playback} playback */
+function drawDetails(playback) {
+  const { excerpt } = playback;
   const { warnings, command, isVirtual, end, workload, raft, isLog } = excerpt.run;
-  const report = raft ? drawReport(raft.report) : nothing;
+  const report = raft ? drawReport(playback, raft) : nothing;
   if (isLog)
     return html`<div class="recording-details" role="group" aria-label="Details" tabindex="0">
       ${report}

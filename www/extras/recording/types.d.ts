@@ -17,7 +17,8 @@ export interface Run {
   leftOut: { messages: number; logs: number; bodies: number };
   actors: { name: string; role: "node" | "service" | "client" }[];
   messages: Message[];
-  logs: { at: number; node: number; text: string }[];
+  /** `line` is its number in its file, or 0 if that is not known. */
+  logs: { at: number; node: number; text: string; line: number }[];
   faults: Fault[];
   operations: Operation[];
   raft: RaftLog | null;
@@ -35,10 +36,23 @@ export interface RaftLog {
   hasCommands: boolean;
   /** Those of the highest index. */
   digits: number;
-  findings: { state: RaftState; rule: string; entry: number; headline: string; why: string; cause: string }[];
+  /** By node: the name of its file, or "" if the run has only one. */
+  files: string[];
+  findings: RaftFinding[];
+  /** Notes on why the run may have stalled. They have their kind as `rule`. */
+  stalls: RaftFinding[];
   summary: string;
   /** The lines that `synod check` prints. */
   report: string[];
+}
+
+export interface RaftFinding {
+  state: RaftState;
+  rule: string;
+  entry: number;
+  headline: string;
+  why: string;
+  cause: string;
 }
 
 export interface RaftState {
@@ -134,4 +148,7 @@ export interface FailureStep {
   headline: string;
   why: string;
   mark: Mark;
+  /** For a Raft: the usual cause, and the event of the line that the step is about. */
+  cause?: string;
+  source?: number;
 }

@@ -3,6 +3,7 @@
 import { html, nothing, render } from "../../lib/dom.js";
 import { drawNow, drawSoon } from "../../lib/frames.js";
 import { COMMON, listenForKeys } from "../../lib/keys.js";
+import { memoizeLast } from "../../lib/memo.js";
 import { Store } from "../../lib/store.js";
 import { Stage } from "../../run/stage/stage.js";
 import { Timeline } from "../../run/stage/timeline.js";
@@ -10,22 +11,34 @@ import { drawHead, drawMoves, drawZoom } from "./bars.js";
 import { RecordingDiagram } from "./diagram.js";
 import { NEVER } from "./excerpt.js";
 import { Playback } from "./playback.js";
-import { drawSide, nearEvents } from "./side.js";
+import { Lanes } from "./raft/lanes.js";
+import { drawLogs } from "./raft/logs.js";
+import { matchingEvents } from "./raft/search.js";
+import { drawSide } from "./side.js";
 import { whenWords } from "./words.js";
 
-/** @import { Recording, Run, Subject } from "./types" */
+/** @import { RaftLog, Recording, Run, Subject } from "./types" */
 
 /** The interval between updates of the words during playback, in real milliseconds. */
 const WORDS_MS = 200;
 /** A headline with more characters gets a smaller font. */
 const HEADLINE_MAX = 64;
-/** `only`: the place whose events the list shows. The diagram reads the other fields. */
-const NO_SELECTION = { only: /** @type {number | null} */ (null), marked: -1, message: -1, cursor: -1 };
+/** `only`, `kind` and `query` choose the events that the list shows. The diagram reads the other fields. */
+const NO_SELECTION = {
+  only: /** @type {number | null} */ (null),
+  kind: "",
+  query: "",
+  marked: -1,
+  message: -1,
+  cursor: -1,
+};
 
 const LAYOUT = html`<main class="recording-viewer">
   <div class="recording-head"></div>
   <div class="story" aria-live="polite" aria-atomic="true"></div>
   <div class="recording-picture">
+    <div class="raft-lanes"></div>
+    <div class="raft-logs"></div>
     <div class="stage"></div>
     <div class="recording-diagram">
       <div class="actions" role="group" aria-label="Space-time diagram"></div>
@@ -39,6 +52,9 @@ const LAYOUT = html`<main class="recording-viewer">
   </div>
 </main>`;
 
+/** The checker's sentences have names from programs in backticks. @param {string} text */
+const withCode = (text) => text.split("`").map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
+
 export class Viewer {
   /** `show` sets these two. @type {Recording} */
   recording = /** @type {never} */ (null);
@@ -46,6 +62,10 @@ export class Viewer {
   playback = /** @type {never} */ (null);
   /** When the words were last drawn, and for which state. */
   written = { at: 0, version: -1, list: "" };
+  /** @type {Lanes | null} */
+  lanes = null;
+  /** @type {ReturnType<typeof memoizeLast<number[]>>} */
+  matches = memoizeLast();
 
   /** @param {HTMLElement} host @param {unknown} [tools] more controls for the top bar */
   constructor(host, tools = nothing) {
@@ -69,6 +89,7 @@ export class Viewer {
     const go = (/** @type {number} */ id) => this.openEvent(id);
     this.diagram = new RecordingDiagram(this.part(".spacetime-diagram"), this.state, { go, seek, redraw });
     this.timeline = new Timeline(this.part(".timeline"), { seek, redraw });
+    new ResizeObserver(() => this.playback?.player.changed()).observe(this.part(".recording-picture"));
     listenForKeys(() => (this.isSeen ? this.commands() : []));
   }
 
@@ -81,21 +102,30 @@ export class Viewer {
     return this.playback !== null && this.host.offsetParent !== null;
   }
 
+  /** The events of the list. */
+  get listed() {
+    const { excerpt } = this.playback;
+    const { only, kind, query } = this.state.now;
+    return this.matches([only, kind, query].join(), () => matchingEvents(excerpt, this.state.now));
+  }
+
   /** Shows the shrunk run if there is one. @param {Recording} recording */
   show(recording) {
     this.recording = recording;
     this.play(/** @type {Run} */ (recording.shrunk ?? recording.whole));
     // No single message explains an anomaly of transactions.
-    const { workload, failure, isLog } = this.playback.excerpt.run;
-    // A log without a finding ends with facts.
-    const hasDetails = isLog ? !this.playback.hasFindings : failure && workload.startsWith("txn");
-    this.state.set({ side: hasDetails ? "details" : "events", ...(isLog && { face: "cluster", speed: 0 }) });
+    const { workload, failure, isLog, raft } = this.playback.excerpt.run;
+    this.state.set({ side: failure && workload.startsWith("txn") ? "details" : "events" });
+    // A plain log has no messages, so it has no ring.
+    if (isLog) this.state.set({ face: "logs", speed: 0 });
+    else if (!raft && this.state.now.face === "logs") this.state.set({ face: "cluster" });
   }
 
   /** @param {Run} run @param {Subject | null} [subject] */
   play(run, subject = run.failure?.subject ?? null) {
     this.playback = new Playback(run, subject, () => drawSoon(this.draw));
-    this.written.version = -1;
+    this.written = { at: 0, version: -1, list: "" };
+    this.matches = memoizeLast();
     this.state.set(NO_SELECTION);
     this.stage.motion.forget();
   }
@@ -110,7 +140,7 @@ export class Viewer {
     this.part(".recording-filter button").focus();
   }
 
-  /** Lists only the events at a place, or all events again. @param {number} place */
+  /** Lists only the events at a place, or all events again. @param {number | null} place */
   select(place) {
     const only = this.state.now.only === place ? null : place;
     this.state.set({ only, marked: Math.max(-1, only ?? -1), side: "events" });
@@ -131,7 +161,9 @@ export class Viewer {
 
   /** Goes to the next or the previous event of the list. @param {1 | -1} way */
   moveByEvent(way) {
-    const id = nearEvents(this, way).at(way > 0 ? 0 : 1);
+    const { position } = this.playback.player;
+    const id =
+      way > 0 ? this.listed.find((it) => it >= position) : this.listed.findLast((it) => it < position - 1);
     if (id !== undefined) this.openEvent(id);
   }
 
@@ -167,36 +199,68 @@ export class Viewer {
       this.drawWords(story);
     }
     if (face === "time") this.diagram.drawPlayback(playback);
-    else this.stage.draw(playback, story, realNow, { node: marked });
+    if (face === "cluster") this.stage.draw(playback, story, realNow, { node: marked });
     this.timeline.draw(player, null);
-    const { excerpt } = playback;
-    if (excerpt.run.isLog)
-      this.timeline.slider.setAttribute(
-        "aria-valuetext",
-        whenWords(excerpt, excerpt.events[player.position - 1]),
-      );
     if (player.playing || (face === "cluster" && this.stage.isMoving)) drawSoon(this.draw);
   };
 
   /** @param {ReturnType<Playback["story"]>} story */
-  drawWords({ headline, why, broken }) {
-    const { face, side, only } = this.state.now;
-    this.part(".stage").hidden = face === "time";
+  drawWords(story) {
+    const { face, side, only, kind, query } = this.state.now;
+    const { raft, isLog } = this.playback.excerpt.run;
+    this.part(".stage").hidden = face !== "cluster";
     this.part(".recording-diagram").hidden = face !== "time";
+    this.part(".raft-logs").hidden = face !== "logs";
+    this.part(".raft-lanes").hidden = !raft;
+    this.part(".timeline").hidden = isLog;
+    this.part(".recording-viewer").classList.toggle("has-raft", raft !== null);
     render(drawHead(this), this.part(".recording-head"));
-    render(
-      html`<h1 class=${broken ? "broken" : ""} ?data-long=${headline.length > HEADLINE_MAX}>${headline}</h1>
-        <p>${why}</p>`,
-      this.part(".story"),
-    );
+    this.drawStory(story);
+    if (raft) this.drawRaft(raft, story.mark);
     render(drawZoom(this), this.part(".actions"));
     render(drawMoves(this), this.part(".recording-moves"));
     render(drawSide(this), this.part(".recording-side"));
     const { histories, position } = this.playback.player;
-    const list = [histories, position, side, only].join();
+    const list = [histories, position, side, only, kind, query].join();
     const row = this.part('.recording-events [aria-current="true"]');
     if (row?.parentElement && list !== this.written.list)
       row.parentElement.scrollTop = row.offsetTop - row.parentElement.clientHeight / 2;
     this.written.list = list;
+  }
+
+  /** @param {ReturnType<Playback["story"]>} story */
+  drawStory({ headline, why, broken, cause, source }) {
+    const { excerpt, player, index } = this.playback;
+    const line =
+      source !== undefined &&
+      source !== player.position - 1 &&
+      html`<button class="link" @click=${() => this.openEvent(source)}>
+        Go to ${whenWords(excerpt, excerpt.events[source])}
+      </button>`;
+    const band = this.part(".story");
+    // The band keeps the height of a finding's words. Otherwise the lanes would move away under the pointer.
+    band.style.minHeight = excerpt.run.raft && index < 0 ? `${band.offsetHeight}px` : "";
+    render(
+      html`<h1 class=${broken ? "broken" : ""} ?data-long=${headline.length > HEADLINE_MAX}>${headline}</h1>
+        <p>${why} ${line || nothing}</p>
+        ${cause ? html`<div class="raft-cause"><b>The usual cause:</b> ${withCode(cause)}</div>` : nothing}`,
+      band,
+    );
+  }
+
+  /**
+   * @param {RaftLog} raft
+   * @param {Mark} mark
+   */
+  drawRaft(raft, mark) {
+    const [lanes, logs] = [this.part(".raft-lanes"), this.part(".raft-logs")];
+    const width = lanes.clientWidth;
+    if (this.lanes?.playback !== this.playback || this.lanes.width !== width)
+      this.lanes = new Lanes(this.playback, width);
+    render(this.lanes.draw(), lanes);
+    if (logs.hidden) return;
+    render(drawLogs(this, raft, mark, width), logs);
+    const [table, focus] = [this.part(".raft-table"), this.part(".raft-table [data-focus]")];
+    table.scrollLeft = (focus?.offsetLeft ?? 0) - 0.55 * width;
   }
 }

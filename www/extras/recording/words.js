@@ -20,8 +20,12 @@ export const inSeconds = (ms) => `${(ms / 1000).toFixed(4)} s`;
  * @param {Excerpt} excerpt
  * @param {RunEvent | undefined} event
  */
-export const whenWords = (excerpt, event, ms = event?.at ?? 0) =>
-  excerpt.run.isLog ? oneLine(excerpt.stateOf(event)?.place ?? "the start", 40) : inSeconds(ms);
+export function whenWords(excerpt, event, ms = event?.at ?? 0) {
+  if (!excerpt.run.isLog) return inSeconds(ms);
+  const { node, line } = excerpt.lineOf(event) ?? { node: -1 };
+  if (!line) return event ? "a line of your own" : "the start";
+  return excerpt.files[node] ? `${excerpt.files[node]}:${line}` : `line ${line}`;
+}
 
 /** A time of day with or without its date, or the seconds since 1970, with the field name and brackets around it. */
 const TIME_STAMP =
@@ -67,6 +71,7 @@ export function eventWords(excerpt, { kind, actor, about }) {
   if (kind === "fault") return faultWords(excerpt, run.faults[about]);
   if (kind === "failure") return run.failure?.headline ?? "";
   if (kind === "state" && run.raft) return stateWords(excerpt, run.raft.states[about]);
+  if (kind === "log" && run.isLog) return oneLine(run.logs[about].text.trim(), 120);
   if (kind === "log") return `${nameOf(actor)} writes to its log`;
   const message = run.messages[about];
   const [from, to, what] = [nameOf(message.from), nameOf(message.to), oneLine(summaryOf(message), 44)];

@@ -4,6 +4,7 @@ import { capital } from "../../../lib/format.js";
 import { colourOf } from "../../../run/picture/drawing.js";
 import { drawRing } from "../../../run/ring/ring.js";
 import { oneLine } from "../bodies.js";
+import { compareLogs } from "./logs.js";
 import { entryOf, stateAt } from "./states.js";
 
 /** @import { Cell, Disc } from "../../../run/ring/types" */
@@ -22,7 +23,9 @@ const LETTERS = { term: 4.4, command: 7, margin: 2 };
 export function drawStates(drawing, moment, excerpt, raft) {
   const states = excerpt.nodes.map((node) => stateAt(excerpt, node, moment.position));
   const current = excerpt.stateOf(excerpt.events[moment.position - 1]);
-  const entry = moment.mark.focus?.entry;
+  const known = states.filter((it) => it !== undefined);
+  // Without a finding, the rows show where the logs part.
+  const entry = moment.mark.focus?.entry || compareLogs(raft, known).partings[0];
   const cell = (/** @type {number} */ id, /** @type {number} */ index) => ({
     ...cellOf(raft, states[id], index),
     part: `node ${id} entry ${index}`,
@@ -32,7 +35,7 @@ export function drawStates(drawing, moment, excerpt, raft) {
   drawing.key.push({ look: "dashed", colour: "soft", text: "not committed" });
   if (!raft.hasCommands) drawing.key.push({ look: "empty", colour: "ink", sign: "1", text: "term" });
   drawRing(drawing, moment, {
-    disc: ({ id }) => discOf(states[id], excerpt.run.isLog && states[id] !== current),
+    disc: ({ id }) => discOf(states[id]),
     hasClients: false,
     first: [...(current ? [excerpt.placeOf(current.node)] : []), ...leaders],
     columns: [
@@ -59,16 +62,13 @@ export function drawStates(drawing, moment, excerpt, raft) {
 }
 
 /**
- * A log need not say when a node has crashed. If its next line is a restart, it may be down already.
  * @param {RaftState | undefined} state
- * @param {boolean} mayBeDown
  * @returns {Disc}
  */
-function discOf(state, mayBeDown) {
+function discOf(state) {
   if (!state) return { colour: "soft" };
-  const { role, term, restartsNext } = state;
+  const { role, term } = state;
   const epoch = [`term ${term}`, `t${term}`];
-  if (restartsNext && mayBeDown) return { role: ["Restarts next", "Restarts"], epoch, colour: "soft" };
   const [leads, active] = [role === "leader", role.endsWith("candidate")];
   return { role: capital(role), epoch, colour: colourOf(term), leads, active };
 }

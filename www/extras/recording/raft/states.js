@@ -3,7 +3,7 @@
 import { oneLine } from "../bodies.js";
 
 /** @import { Excerpt } from "../excerpt.js" */
-/** @import { FailureStep, RaftLog, RaftState } from "../types" */
+/** @import { FailureStep, RaftFinding, RaftLog, RaftState } from "../types" */
 
 const ARRIVAL_MS = 1;
 
@@ -36,7 +36,7 @@ export function entryOf({ entries }, { id, node, snapshot, last }, index) {
  * @param {Excerpt} excerpt
  * @param {RaftState} state
  */
-export function stateWords({ nameOf }, state) {
+export function stateWords({ nameOf, run }, state) {
   const { node, before, role, term, vote, commit, snapshot, last, added, isRestart } = state;
   const name = `Node ${nameOf(node)}`;
   if (role === "down") return `${name} stops`;
@@ -44,9 +44,12 @@ export function stateWords({ nameOf }, state) {
   const entries = (/** @type {number} */ from, /** @type {number} */ to) =>
     from === to ? `entry ${from}` : `entries ${from} to ${to}`;
   const kept = Math.min(last, (added[0]?.index ?? Infinity) - 1);
+  const voted = run.actors.findIndex(({ name }) => name === vote);
   const changes = [
     (role !== before.role || term !== before.term) && `is ${role} in term ${term}`,
-    vote !== null && (vote !== before.vote || term !== before.term) && `votes for ${oneLine(vote, 24)}`,
+    vote !== null &&
+      (vote !== before.vote || term !== before.term) &&
+      `votes for ${nameOf(voted) ?? oneLine(vote, 24)}`,
     vote === null && before.vote !== null && term === before.term && "clears its vote",
     snapshot !== before.snapshot && `has a snapshot up to ${snapshot}`,
     kept < before.last && `removes ${entries(kept + 1, before.last)}`,
@@ -62,10 +65,12 @@ export function stateWords({ nameOf }, state) {
  * @returns {FailureStep[]}
  */
 export function findingSteps(excerpt) {
-  const { run, events, stated, deliveries } = excerpt;
-  return (run.raft?.findings ?? []).map(({ state, rule, entry, headline, why }) => {
+  const { run, events, deliveries } = excerpt;
+  if (run.isLog && run.raft?.findings.length === 0)
+    return run.raft.stalls.map((it) => stallStep(excerpt, it));
+  return (run.raft?.findings ?? []).map(({ state, rule, entry, headline, why, cause }) => {
     const node = excerpt.partOf(state.node);
-    const event = stated[state.node].find((id) => events[id].about === state.id) ?? 0;
+    const event = excerpt.eventOf(state.node, state.id);
     // The messages of other nodes that have just arrived.
     const arrivals = deliveries[state.node].filter(
       (id) => id < event && events[event].at - events[id].at < ARRIVAL_MS,
@@ -76,9 +81,30 @@ export function findingSteps(excerpt) {
     return {
       name: rule,
       event,
+      source: event,
+      cause,
       headline: oneLine(headline, 400),
       why: `At ${oneLine(state.place)}. ${why}`,
       mark: { outline: [], wrong: [entry ? `${node} entry ${entry}` : node], messages, focus: { entry } },
     };
   });
+}
+
+/**
+ * A note on a stall compares the nodes' last states. So its step shows the end of the run, and not the line that it names.
+ * @param {Excerpt} excerpt
+ * @param {RaftFinding} stall
+ * @returns {FailureStep}
+ */
+function stallStep(excerpt, { state, rule, entry, headline, why, cause }) {
+  const node = excerpt.partOf(state.node);
+  return {
+    name: rule,
+    event: excerpt.events.findLastIndex(({ kind }) => kind === "state"),
+    source: state.row < 0 ? undefined : excerpt.eventOf(state.node, state.id),
+    headline: oneLine(headline.replace(/\.$/, ""), 400),
+    why,
+    cause,
+    mark: { outline: [entry ? `${node} entry ${entry}` : node], focus: { entry } },
+  };
 }
