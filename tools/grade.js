@@ -11,7 +11,7 @@ import { readCourse } from "../www/exercises/grader/command.js";
 import { languageOf, readText } from "../www/exercises/grader/files.js";
 import { requireWorks } from "../www/exercises/grader/neighbours.js";
 import { gradeAll, searchDepth } from "../www/exercises/grader/pool.js";
-import { exportedCode } from "../www/exercises/grader/works.js";
+import { exportedCodes } from "../www/exercises/grader/works.js";
 import { counted } from "../www/lib/format.js";
 import { escapeControls } from "../www/lib/text.js";
 import { withPlaces } from "../www/exercises/runtime/bundle.js";
@@ -34,10 +34,13 @@ async function worksIn(path, id) {
   );
   if (id && !works[id]) throw new Error(`This file has no code for “${id}”.`);
   const found = (id ? course.wanted : course.exercises).flatMap((exercise) =>
-    /** @type {Language[]} */ (Object.keys(works[exercise.id] ?? {})).map((language) => {
-      const code = exportedCode(works, exercise, language);
-      return { exercise: exerciseFor(exercise, language, code), language, code };
-    }),
+    /** @type {Language[]} */ (Object.keys(works[exercise.id] ?? {})).flatMap((language) =>
+      exportedCodes(works, exercise, language).map((code) => ({
+        exercise: exerciseFor(exercise, language, code),
+        language,
+        code,
+      })),
+    ),
   );
   return { found, left };
 }

@@ -3,6 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { forgetWork } from "../../www/lib/work/store.js";
 
 export const pathOf = (release, name) => join("tests/data/released", release, name);
 export const read = (release, name) => readFileSync(pathOf(release, name), "utf8");
@@ -19,6 +20,7 @@ export function useStorage(items) {
   // As in a browser, the items are the storage's own keys.
   const value = Object.setPrototypeOf(items, methods);
   Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
+  forgetWork();
 }
 
 /** Returns a copy of a release's files for a program that writes beside them. The copy ends with the test. */

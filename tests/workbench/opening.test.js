@@ -1,7 +1,6 @@
 // The files of code that a learner opens and saves in the page.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { earlierCode, keepEarlier } from "../../www/exercises/workbench/earlier-code.js";
 import { filesOf, readCode, worksIn } from "../../www/exercises/workbench/opened-files.js";
 import { lineInRaft, ownRaftFor } from "../../www/exercises/workbench/own-raft.js";
 import { joinFiles, splitFiles } from "../../www/exercises/runtime/bundle.js";
@@ -90,14 +89,4 @@ test("a Raft goes to its own exercise, and the lock manager's lines lead back in
     assert.equal(lineInRaft(raft, edited, lineOf(raft.code, text)), lineOf(stored, text));
   assert.equal(lineInRaft(raft, edited, lineOf(raft.code, "z = 1")), null);
   assert.deepEqual(ownRaftFor(LOCKS, { workOn: () => null }), { module: "raft", stored: "", code: LOCKS });
-});
-
-test("opening one file again and again keeps the code from before the first time", () => {
-  const items = new Map();
-  const value = { getItem: (key) => items.get(key), setItem: (key, text) => items.set(key, text) };
-  Object.defineProperty(globalThis, "localStorage", { value, configurable: true });
-  for (let version = 0; version < 30; version++)
-    keepEarlier("raft", "python", `v${version}`, "opening raft.py");
-  const codes = earlierCode("raft", "python").map(({ code }) => code);
-  assert.deepEqual([codes.length, codes[0], codes.at(-1)], [8, "v29", "v0"]);
 });

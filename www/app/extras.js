@@ -4,6 +4,7 @@
 import { INVITE, LED_LECTURE, onInvite } from "../common/lecture/controls.js";
 import { noticeError } from "../lib/notices.js";
 import { recall } from "../lib/session.js";
+import { addKinds } from "../lib/work/kinds.js";
 import { presented } from "../run/links/playlist.js";
 import { setOwnCodeLoader } from "../wasm/simulator.js";
 import { FILE_KINDS, GROUPS, addPages, hooks } from "./pages.js";
@@ -92,6 +93,12 @@ FILE_KINDS.push(
   async () => (await import("../exercises/workbench/file-kinds.js")).KINDS,
   async () => (await import("../extras/file-kinds.js")).KINDS,
 );
+
+addKinds({
+  code: async () => (await import("../exercises/workbench/kept-code.js")).keptCode,
+  chapters: async () => (await import("../extras/course/progress.js")).keptChapters,
+  "first-course": async () => (await import("../extras/course/progress.js")).keptFirstCourse,
+});
 
 // A run whose nodes have a student's code.
 setOwnCodeLoader(() => import("../exercises/runtime/known.js"));

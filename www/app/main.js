@@ -36,6 +36,7 @@ import { isServedByOpen } from "../run/links/served-file.js";
 import { keepOffline, noteFailedLink } from "./offline/offline.js";
 import { reload } from "./reload.js";
 import { panicForTest } from "../wasm/simulator.js";
+import { followErasure } from "../lib/work/erase.js";
 import { hasFailed, onFailure, openWork } from "../lib/work/store.js";
 import { PAGES, hooks } from "./pages.js";
 import "./extras.js";
@@ -59,6 +60,7 @@ setViews({ loadView, viewOf, loadLook });
 allowTranslation();
 showDefinitions(byId("definition"));
 loadFonts();
+followErasure();
 render(icon(SunMoon), byId("theme"));
 byId("theme").addEventListener("click", () => {
   const { dataset } = document.documentElement;

@@ -2,6 +2,7 @@
 // extras.js adds the side pages, so that the core names none of them.
 
 import { byId } from "../lib/dom.js";
+import { addKinds } from "../lib/work/kinds.js";
 
 /**
  * @typedef {object} PageEntry
@@ -71,3 +72,5 @@ addPages({
     load: async () => (await import("../features/lab/page.js")).LabPage,
   },
 });
+
+addKinds({ texts: async () => (await import("../features/editor/storage/backup.js")).texts });

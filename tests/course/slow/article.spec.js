@@ -1,5 +1,6 @@
 // A chapter as an article, used as a student and a teacher would.
 import { expect, test } from "@playwright/test";
+import { deleteEverything, keptOf } from "../../work/kept.js";
 import { readFileSync } from "node:fs";
 import { requiredSteps } from "../../../www/extras/course/article/parts.js";
 import { barriersIn } from "../../common/barriers.js";
@@ -124,7 +125,7 @@ for (const name of read("index")) {
       const attack = await visit(page, name, steps.find((step) => step.attack ?? step.story?.goal).name);
       await button(attack, "Show me").click();
       await attack.getByText("That is one way.").waitFor();
-      expect(await page.evaluate(() => localStorage.getItem("synod.chapters"))).toBe(null);
+      expect(await keptOf(page, "chapters")).toEqual([]);
       for (const rest of await button(page, "Show the whole chapter").all()) await rest.click();
       await expect(page.locator(".article-standing li")).toHaveCount(required.length);
     },
@@ -210,6 +211,7 @@ test("links and progress of the earlier course are kept, and an export shows a t
   const { works } = JSON.parse(readFileSync("tests/data/released/27b35a5c/exercises.json", "utf8"));
   const stored = { "synod-course": '{"no-leader":[0,1]}', "synod.exercises": JSON.stringify(works) };
   await page.evaluate((items) => Object.assign(localStorage, items), stored);
+  await page.reload();
   await page.getByRole("link", { name: "All chapters" }).first().click();
   const entry = page.getByRole("link", { name: paxos.title });
   const words = /1 of 4 predictions.*In the earlier course: 2 of 6 steps/;
@@ -217,13 +219,13 @@ test("links and progress of the earlier course are kept, and an export shows a t
   const saved = page.waitForEvent("download");
   await button(page, "Export").click();
   const path = await (await saved).path();
-  await page.evaluate(() => localStorage.clear());
-  await page.reload();
+  await deleteEverything(page);
+  await page.goto("./#/learn");
   await page.locator("#learn input[type=file]").setInputFiles(path);
   await expect(page.locator(".course-results")).toContainText(words);
   await expect(page.locator(".course-results")).toContainText(`Exercises: ${Object.keys(works)[0]}`);
   await expect(entry).not.toContainText(words);
-  await button(page, "Add this to my progress").click();
+  await button(page, "Add this to my work").click();
   await expect(entry).toContainText(words);
 });
 

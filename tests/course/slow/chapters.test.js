@@ -19,7 +19,9 @@ import { answersOf, recordAnswer, stepsDone } from "../../../www/extras/course/p
 import { answersWithPuzzles } from "../../../www/extras/course/puzzle/solved.js";
 import { earlierWords, isFinished, standingWords } from "../../../www/extras/course/standing.js";
 import { readWorks } from "../../../www/exercises/workbench/work.js";
-import { resultsFile } from "../../../www/lib/results.js";
+import { exportText } from "../../../www/lib/work/hand-in.js";
+import { useStorage } from "../../released/samples.js";
+import "../../work/handed-in.js";
 import { POSITION_PROTOCOLS, ownHash } from "../../../www/run/links/route.js";
 import { PROTOCOLS, hasOwnCluster } from "../../../www/run/catalog/titles.js";
 import { assertThere, chapterFile, playChapter, sourceOf } from "../chapter-player.js";
@@ -321,11 +323,10 @@ test("each step of the earlier course leads to a step of today's", () => {
   assert.equal(resolveAddress(listed, "constructor", "1"), undefined);
 });
 
-test("only predictions and puzzles finish a chapter, and the export has them beside the exercises", () => {
+test("only predictions and puzzles finish a chapter, and the export has them beside the exercises", async () => {
   const released = JSON.parse(readFileSync("tests/data/released/27b35a5c/exercises.json", "utf8"));
   const stored = { "synod-course": '{"no-leader":[0,1]}', "synod.exercises": JSON.stringify(released.works) };
-  const value = { getItem: (key) => stored[key] ?? null, setItem: (key, text) => (stored[key] = text) };
-  Object.defineProperty(globalThis, "localStorage", { value });
+  useStorage(stored);
   const [first, ...others] = requiredSteps(paxos);
   for (const step of paxos.steps) recordAnswer("paxos", step.name, step !== first);
   assert.equal(isFinished(paxos, answersOf("paxos")), false);
@@ -334,13 +335,13 @@ test("only predictions and puzzles finish a chapter, and the export has them bes
   recordAnswer("paxos", others[0].name, false);
   assert.equal(standingWords(paxos, answersOf("paxos")), "✓ done");
   assert.equal(earlierWords(paxos, stepsDone), "In the earlier course: 2 of 6 steps");
-  const { chapters, earlier } = JSON.parse(resultsFile({}));
+  const { chapters, earlier } = JSON.parse(await exportText());
   assert.deepEqual(
     [chapters.paxos[first.name], earlier],
     [{ done: true, misses: 1 }, { "no-leader": [0, 1] }],
   );
   const exercises = Object.keys(released.works);
-  assert.deepEqual(readWorks(resultsFile({}), exercises), readWorks(JSON.stringify(released), exercises));
+  assert.deepEqual(readWorks(await exportText(), exercises), readWorks(JSON.stringify(released), exercises));
 });
 
 test("a chapter leads to the cluster of its protocol, and a cluster or a quiz to an exercise", () => {

@@ -10,11 +10,12 @@ import { played } from "../../../www/extras/course/puzzle/game.js";
 import { unpackSolution } from "../../../www/extras/course/puzzle/solution.js";
 import { standingOf } from "../../../www/extras/course/puzzle/solved.js";
 import { verifyPuzzle } from "../../../www/extras/course/puzzle/verify.js";
-import { takeResults } from "../../../www/extras/course/results.js";
+import { takeExport } from "../../../www/lib/work/hand-in.js";
 import { isFinished } from "../../../www/extras/course/standing.js";
 import { verdictsOf } from "../../../www/exercises/workbench/mark.js";
 import { partsOf } from "../../../www/exercises/workbench/parts.js";
-import { WorkStore, readWorks } from "../../../www/exercises/workbench/work.js";
+import { WorkStore } from "../../../www/exercises/workbench/kept-code.js";
+import { readWorks } from "../../../www/exercises/workbench/work.js";
 import { TRANSACTION_EXAMPLES } from "../../../www/extras/histories/transaction-examples.js";
 import { readRecording } from "../../../www/extras/recording/file.js";
 import { Playback } from "../../../www/extras/recording/playback.js";
@@ -25,6 +26,7 @@ import { parseRoute } from "../../../www/run/links/route.js";
 import { startRuns } from "../../../www/wasm/simulator.js";
 import { chapterFile, playChapter } from "../../course/chapter-player.js";
 import { viewFor } from "../../common/modules.js";
+import "../../work/handed-in.js";
 import { linkOf, pathOf, read, readJson, useStorage } from "../samples.js";
 
 const RELEASE = "d60f3611";
@@ -95,17 +97,14 @@ for (const { file, state_line } of readJson("88185d29", "expected.json").recordi
 
 for (const [source, load] of Object.entries({
   "a browser's storage": () => useStorage(readJson(RELEASE, "storage.json").localStorage),
-  "a learner's export": () => {
+  "a learner's export": async () => {
     useStorage({});
-    const text = read(RELEASE, expected.course.file);
-    takeResults({ name: "results.json", value: JSON.parse(text) });
-    const { works, left } = readWorks(text, [expected.work.id]);
+    const { left } = await takeExport(readJson(RELEASE, expected.course.file), "results.json");
     assert.deepEqual(left, []);
-    new WorkStore().keep(expected.work.id, "python", works[expected.work.id].python);
   },
 }))
-  test(`${source} keeps the answers, the solved puzzle and both styles of the exercise`, () => {
-    load();
+  test(`${source} keeps the answers, the solved puzzle and both styles of the exercise`, async () => {
+    await load();
     const { course, work } = expected;
     assert.deepEqual(answersOf(course.chapter)[course.step], { done: true, misses: 1 });
     assert.ok(standingOf(course.puzzle).isSolved);

@@ -132,7 +132,7 @@ test("work of a release opens, and its stored verdicts are computed again", asyn
   await page.goto("/#/exercises");
   await graded(page);
   await expect(heading(page)).toHaveText("Part 5: Survive a crash");
-  const stored = await page.evaluate(() => JSON.parse(localStorage["synod.exercises"]).paxos.javascript);
+  const stored = await page.evaluate(() => window.synod.exercises.shelf.works.paxos.javascript);
   expect(stored.code).toBe(code);
   expect(stored.passed).toContain("Promise");
   expect(stored.passed).not.toContain("Ballot after a crash");

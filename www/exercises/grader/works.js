@@ -3,7 +3,8 @@
 import { posix } from "node:path";
 import { exerciseFor } from "../judge/format.js";
 import { byFunctions, recognise, sharesFunctions } from "../judge/recognise.js";
-import { readWorks } from "../workbench/work.js";
+import { isStarter } from "../workbench/styles.js";
+import { codesOf, readWorks } from "../workbench/work.js";
 import { withUnixLines } from "../../lib/encoding.js";
 import { joinFiles } from "../runtime/bundle.js";
 import { CLASSES, classIn, classesIn, driving } from "../runtime/classes.js";
@@ -173,27 +174,34 @@ function worksOfExport({ file, exported = "" }, { exercises }, left) {
   return exercises.flatMap((exercise) =>
     Object.entries(read.works[exercise.id] ?? {}).flatMap(([of, work]) => {
       const language = /** @type {Language} */ (of);
-      if (work.code.length > CODE_MB_MAX * 1e6) {
+      if (codesOf(work).some((code) => code.length > CODE_MB_MAX * 1e6)) {
         left.push({ file, exercise, language, problem: `The code is larger than ${CODE_MB_MAX} MB.` });
         return [];
       }
-      return [{ file, exercise, language, code: exportedCode(read.works, exercise, language), modules: [] }];
+      const codes = exportedCodes(read.works, exercise, language);
+      const remark =
+        codes.length > 1 ? "The export has both styles of Python, and the better one counts." : undefined;
+      return codes.map((code) => ({ file, exercise, language, code, modules: [], remark }));
     }),
   );
 }
 
 /**
- * The code of a work in an export, as the page runs it: with the exercise's class driven, and with the learner's Raft.
+ * The code of each style of a work in an export, as the page runs it: with the exercise's class driven, and with the
+ * learner's Raft. A starter beside other code is left out, because the learner has only looked at it.
  * @param {import("../workbench/work.js").Works} works
  * @param {Exercise} exercise
  * @param {Language} language
  */
-export function exportedCode(works, exercise, language) {
-  const code = withUnixLines(works[exercise.id][language]?.code ?? "");
-  if (language !== "python") return code;
+export function exportedCodes(works, exercise, language) {
+  const work = works[exercise.id][language];
+  const all = [...new Set(work ? codesOf(work).map(withUnixLines) : [])];
+  if (language !== "python") return all.slice(0, 1);
+  const edited = all.filter((code) => !isStarter(exercise, language, code));
   const stored = works[CLASSES[RAFT]]?.python;
   const raft = [stored?.code, stored?.set_aside].find((it) => it && classesIn(it).includes(RAFT));
-  return withRaft(driving(code, exercise.class), withUnixLines(raft ?? ""));
+  const codes = edited.length > 0 ? edited : all.slice(0, 1);
+  return codes.map((code) => withRaft(driving(code, exercise.class), withUnixLines(raft ?? "")));
 }
 
 /** A lock manager may import the student's Raft by a name that its file no longer has. @param {Found} work @param {Found[]} works @returns {Found} */

@@ -7,7 +7,7 @@ export const KINDS = [
     page: "exercises",
     keys: ["synod_exercises"],
     isKept: true,
-    open: async ([file], { show }) => (await show("exercises")).files.import(file),
+    open: async ([file], opening) => (await opening.show("exercises")).files.import(file, opening),
   },
   {
     what: "code",

@@ -2,17 +2,18 @@
 
 import { html, nothing, saveFile } from "../../lib/dom.js";
 import { fileText } from "../../lib/encoding.js";
-import { counted, listed } from "../../lib/format.js";
+import { listed } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
-import { errorWords, notice } from "../../lib/notices.js";
-import { lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
+import { errorWords } from "../../lib/notices.js";
+import { lastExport, mayBeDeleted } from "../../lib/persistence.js";
+import { handIn, takeExport } from "../../lib/work/hand-in.js";
+import { parseRoute, routeHash } from "../../run/links/route.js";
 import { classIn } from "../runtime/classes.js";
-import { earlierCode, keepEarlier } from "./earlier-code.js";
+import { keptCode } from "./kept-code.js";
 import { filesOf, readCode, worksIn } from "./opened-files.js";
 import { offerOwnEditor } from "./own-editor.js";
 import { recognise } from "../judge/recognise.js";
 import { inStyle, starterWork, styleOf } from "./styles.js";
-import { readWorks } from "./work.js";
 
 /** @typedef {import("./opened-files.js").CodeFile} CodeFile */
 
@@ -53,7 +54,7 @@ export class Files {
     for (const work of works) {
       const exercise = await page.read(work.id);
       const outcome = this.place(exercise, work.language, work.code, `opening ${work.names[0]}`);
-      if (outcome !== "refused") placed.push({ ...work, title: exercise.title, outcome });
+      placed.push({ ...work, title: exercise.title, outcome });
     }
     const shown = placed.find(({ id }) => id === page.wanted) ?? placed.at(-1);
     if (!shown) return "";
@@ -68,19 +69,15 @@ export class Files {
    * Makes some code the work on an exercise. The learner can bring back the code that was there.
    * @param {Exercise} exercise @param {Language} language @param {string} code
    * @param {string} cause such as "opening raft.py"
-   * @returns {"placed" | "replaced" | "refused"}
+   * @returns {"placed" | "replaced"}
    */
   place(exercise, language, code, cause) {
     const { page } = this;
     const style = styleOf(exercise, language, code);
     const starter = starterWork(exercise, style);
     const there = inStyle(exercise, page.shelf.workOn(exercise.id, language) ?? starter, style);
-    const replaces = ![starter.code, code].includes(there.code);
-    const isKept = replaces && keepEarlier(exercise.id, language, there.code, cause);
-    const question = `This replaces your code for “${exercise.title}”, and the browser cannot keep a copy. Go on?`;
-    if (replaces && !isKept && !confirm(question)) return "refused";
-    page.keep(exercise, language, { ...there, code, shown: false, passed: [] });
-    return isKept ? "replaced" : "placed";
+    const work = { ...there, code, shown: false, passed: [] };
+    return page.replace(exercise, language, work, cause) ? "replaced" : "placed";
   }
 
   /** Downloads the code in the editor, each module as a file of its own. */
@@ -92,43 +89,49 @@ export class Files {
     for (const { name, code } of filesOf(exercise.id, language, work.code)) saveFile(name, code, type);
   }
 
-  export() {
-    const { page } = this;
-    if (page.shelf.isEmpty) return notice("There is nothing to export yet. Write some code first.");
-    saveFile("synod-exercises.json", page.shelf.toFile());
-    noteExport("exercises");
-    page.draw();
+  async export() {
+    await handIn();
+    this.page.draw();
   }
 
-  /** Throws a sentence if the file is no export. @param {File} file */
-  async import(file) {
+  /**
+   * Opens an export, and returns the words for that. Throws a sentence if the file is none.
+   * @param {File} file
+   * @param {import("../../lib/files").Opening} opening
+   */
+  async import(file, { refuse }) {
     const { page } = this;
-    const { list, shelf } = page;
-    const { works, left } = readWorks(
-      await fileText(file),
-      list.map(({ id }) => id),
-    );
-    const replaced = shelf.differing(works).map((id) => list.find((it) => it.id === id)?.title ?? id);
-    if (
-      replaced.length > 0 &&
-      !confirm(`This replaces your code for: ${replaced.join(", ")}. Open the file?`)
-    )
-      return;
-    shelf.take(works);
-    const imported = `${counted(Object.keys(works).length, "exercise")} opened.`;
-    notice([imported, ...left].join(" "), { bad: left.length > 0 });
-    page.turn(page.language);
+    const json = await fileText(file)
+      .then((text) => JSON.parse(text.trimStart()))
+      .catch(() => Promise.reject(new Error("This is not an export of exercises: it is not valid JSON.")));
+    const { words, left, hrefs } = await takeExport(json, file.name);
+    // The page stays with its exercise and its language if the file has code for them.
+    const opened = hrefs.map(parseRoute).filter((route) => route.page === "exercises");
+    const own = opened.filter(({ lesson }) => lesson === page.wanted);
+    const shown = own.find(({ query }) => query.endsWith(page.language)) ?? own[0] ?? opened[0];
+    if (shown)
+      await (page.arrival = page.visit(
+        String(shown.lesson),
+        shown.query.endsWith("python") ? "python" : "javascript",
+      ));
+    if (shown) page.leaveStarter();
+    if (!shown) location.hash = routeHash("learn");
+    left.forEach(refuse);
+    return words;
   }
 
   drawEarlier() {
     const { page } = this;
     const { whole, language } = page;
-    const others = whole ? earlierCode(whole.id, language).filter(({ code }) => code !== page.work.code) : [];
+    const others = whole
+      ? page.shelf.earlier(whole.id, language).filter(({ value }) => value.code !== page.work.code)
+      : [];
     if (!whole || others.length === 0) return nothing;
     const items = () =>
-      others.map(({ code, cause, time }) => ({
+      others.map(({ value: { code }, cause, time }) => ({
         label: `Before ${cause}`,
-        hint: new Date(time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" }),
+        hint:
+          time > 0 ? new Date(time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" }) : "",
         run: () => {
           this.place(whole, language, code, "bringing back earlier code");
           page.turn(language);
@@ -141,7 +144,7 @@ export class Files {
   drawStorage() {
     if (!mayBeDeleted()) return nothing;
     const when = lastExport("exercises");
-    return html`<p class="note exercise-storage ${this.page.shelf.isEmpty ? "unused" : ""}">
+    return html`<p class="note exercise-storage ${keptCode.isEmpty ? "unused" : ""}">
       The browser may delete your work.
       ${when ? `Last exported on ${when}.` : "You have not exported it yet."}
     </p>`;
@@ -156,7 +159,11 @@ export class Files {
       <button class="quiet" title="Save this code as a file" @click=${() => this.save()}>
         Save .${this.page.language === "python" ? "py" : "js"}
       </button>
-      <button class="quiet" title="Save your work on all exercises as a file" @click=${() => this.export()}>
+      <button
+        class="quiet"
+        title="Save your exercises and your progress in the course as a file"
+        @click=${() => this.export()}
+      >
         Export
       </button>
       <button class="quiet" aria-haspopup="dialog" @click=${() => offerOwnEditor(this.page)}>

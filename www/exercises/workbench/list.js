@@ -7,9 +7,10 @@ import { icon } from "../../lib/icons.js";
 import { preference } from "../../lib/preferences.js";
 import { routeHash } from "../../run/links/route.js";
 import { fetched } from "../runtime/python-files.js";
+import { WorkStore } from "./kept-code.js";
 import { verdictsOf } from "./mark.js";
 import { assembled } from "./own-raft.js";
-import { LANGUAGE, WorkStore } from "./work.js";
+import { LANGUAGE } from "./work.js";
 
 /** An entry of index.json. @typedef {{ id: string, title: string, about?: string, group?: string, class?: string }} Listed */
 

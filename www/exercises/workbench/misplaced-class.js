@@ -41,7 +41,8 @@ export class MisplacedClass {
     const { page } = this;
     const { exercise, language, work } = page;
     const home = await page.read(id);
-    if (!exercise || page.files.place(home, "python", work.code, "moving a class here") === "refused") return;
+    if (!exercise) return;
+    page.files.place(home, "python", work.code, "moving a class here");
     page.keep(exercise, language, before);
     await page.visit(id, "python");
   }

@@ -15,7 +15,7 @@ export const RAFT = CLASSES.RaftNode;
  * @property {string} code the lock manager with that class
  */
 
-/** Returns null if the code needs no stored Raft. @param {string} code in Python @param {import("./work.js").WorkStore} shelf @returns {OwnRaft | null} */
+/** Returns null if the code needs no stored Raft. @param {string} code in Python @param {import("./kept-code.js").WorkStore} shelf @returns {OwnRaft | null} */
 export function ownRaftFor(code, shelf) {
   const module = missingRaft(code);
   if (!module) return null;
@@ -29,7 +29,7 @@ export function ownRaftFor(code, shelf) {
  * @param {{ id: string, class?: string }} exercise
  * @param {Language} language
  * @param {string} edited
- * @param {import("./work.js").WorkStore | null} shelf without it, no Raft is added
+ * @param {import("./kept-code.js").WorkStore | null} shelf without it, no Raft is added
  */
 export function assembled(exercise, language, edited, shelf) {
   if (language !== "python") return { code: edited, raft: null };

@@ -28,6 +28,7 @@ import { Grader } from "./grader.js";
 import { Guide } from "./guide.js";
 import { openHomework } from "./homework.js";
 import { Hunter } from "./hunter.js";
+import { WorkStore, keptCode } from "./kept-code.js";
 import { openLinkedFailure } from "./linked-failure.js";
 import { markOf, verdictsOf } from "./mark.js";
 import { Meter } from "./meter.js";
@@ -40,14 +41,15 @@ import { drawRequirements } from "./requirements.js";
 import { drawResults, drawStatus } from "./results.js";
 import { StagePanel } from "./stage-panel.js";
 import { standingOf } from "./standing.js";
-import { hasSolution, inStyle, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
+import { hasSolution, inStyle, isStarter, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
 import { drawSyntaxError } from "./syntax-error.js";
 import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
 import { TestLines } from "./test-lines.js";
-import { LANGUAGE, WorkStore } from "./work.js";
+import { LANGUAGE, LANGUAGES, codesOf } from "./work.js";
 import { describePlace, locate, withPlaces } from "../runtime/bundle.js";
 import { decodeText } from "../../lib/encoding.js";
 import { errorWords, notice } from "../../lib/notices.js";
+import { writeRoute } from "../../run/links/address-bar.js";
 import { onRoute, routeHash } from "../../run/links/route.js";
 
 /** @typedef {import("./work.js").Work} Work */
@@ -107,10 +109,14 @@ export class ExercisesPage {
     addEventListener("keydown", (event) => this.press(event));
     onRoute(() => this.panel.suspend());
     followPersistence(() => this.draw());
-    this.shelf.onChange(() => {
+    keptCode.onChange(() => {
       if (!this.whole) return;
-      if (this.savedWork(this.whole).code !== this.work.code) this.turn(this.language);
-      else if (this.raft && this.assemble()) this.grade(PAUSE_MS);
+      const saved = this.savedWork(this.whole);
+      if (saved.code !== this.work.code) return this.turn(this.language);
+      // The next key stores this object, so it must have the other style as it is now.
+      this.work = saved;
+      if (this.raft && this.assemble()) this.grade(PAUSE_MS);
+      this.draw();
     });
   }
 
@@ -142,14 +148,19 @@ export class ExercisesPage {
         await openChange(this, id, route.change);
         return this.preview();
       }
-      const wantsClass = new URLSearchParams(route.query).get("style") === "class";
-      // Stored work keeps its language.
-      const stored = /** @type {const} */ ([this.language, "python", "javascript"]).find((it) =>
-        this.shelf.workOn(id, it),
-      );
-      if (wantsClass && !stored) this.preferred = "class";
-      if (wantsClass) await this.open(id, stored);
-      else if (id !== this.exercise?.id || this.change) await this.open(id);
+      const fields = new URLSearchParams(route.query);
+      const wantsClass = fields.get("style") === "class";
+      const named = LANGUAGES.find((it) => it === fields.get("language"));
+      // Stored work keeps its language, and finished work comes first.
+      const stored = [this.language, ...LANGUAGES].filter((it) => works[id]?.[it]);
+      if (wantsClass && stored.length === 0) this.preferred = "class";
+      if (wantsClass || named) {
+        await this.open(id, named ?? stored.find((it) => works[id][it]?.mark) ?? stored[0]);
+        this.leaveStarter();
+        // A reload must keep the language that the learner chooses next.
+        if (named && id === this.wanted && !this.host.hidden)
+          writeRoute(routeHash("exercises", { lesson: id }));
+      } else if (id !== this.exercise?.id || this.change) await this.open(id);
       if (route.part !== null && route.lesson === this.exercise?.id) this.openPart(route.part);
       const isSet = new URLSearchParams(route.query).has("homework") && !this.host.hidden;
       if (isSet && this.exercise?.id === route.lesson) openHomework(this.exercise);
@@ -157,6 +168,13 @@ export class ExercisesPage {
     } catch (error) {
       notice(`The exercise cannot be opened. ${errorWords(error)}`, { bad: true, stays: true });
     }
+  }
+
+  /** A look at the other style has left its starter open. This goes back to the learner's own code. */
+  leaveStarter() {
+    const { whole, language, work } = this;
+    if (whole && work.set_aside !== undefined && isStarter(whole, language, work.code))
+      this.chooseStyle(styleOf(whole, language, work.set_aside));
   }
 
   /** @param {string} id */
@@ -224,7 +242,7 @@ export class ExercisesPage {
     if (this.change) return this.showChange(new Change(this.change.original, style));
     const language = languageOf(style);
     const saved = whole && shelf.workOn(whole.id, language);
-    if (saved) shelf.keep(whole.id, language, inStyle(whole, saved, style));
+    if (saved) this.replace(whole, language, inStyle(whole, saved, style), "changing the style");
     this.preferred = style;
     this.turn(language);
   }
@@ -279,8 +297,22 @@ export class ExercisesPage {
     if (work === this.change?.work) {
       if (!this.change.keep())
         notice("This change cannot be saved in this browser. Share it before you leave.", { bad: true });
-    } else if (exercise && !this.shelf.keep(exercise.id, language, work))
-      notice("Your code cannot be saved in this browser. Export it before you leave.", { bad: true });
+    } else if (exercise) this.shelf.keep(exercise.id, language, work);
+  }
+
+  /**
+   * Stores other work. The code that it lacks becomes earlier code, and the result says whether there was any.
+   * @param {Exercise} exercise @param {Language} language @param {Work | null} work
+   * @param {string} cause such as "opening raft.py"
+   */
+  replace(exercise, language, work, cause) {
+    const [saved, staying] = [this.shelf.workOn(exercise.id, language), work ? codesOf(work) : []];
+    const lost = (saved ? codesOf(saved) : []).filter(
+      (it) => !staying.includes(it) && !isStarter(exercise, language, it),
+    );
+    for (const code of lost) this.shelf.keepEarlier(exercise.id, language, code, cause);
+    this.shelf.keep(exercise.id, language, work);
+    return lost.length > 0;
   }
 
   /** @param {number} after_ms */
@@ -415,12 +447,14 @@ export class ExercisesPage {
 
   reset() {
     const { whole, style } = this;
-    if (!whole || this.change || !confirm("Reset this exercise? Your code for it is deleted.")) return;
+    if (!whole || this.change || !confirm("Reset this exercise? “Earlier code” can bring your code back."))
+      return;
     const { set_aside, mark } = this.work;
-    this.shelf.keep(
-      whole.id,
+    this.replace(
+      whole,
       this.language,
       set_aside ? { ...starterWork(whole, style), set_aside, mark } : null,
+      "Reset",
     );
     this.preferred = style;
     this.turn(this.language);

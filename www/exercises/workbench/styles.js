@@ -31,6 +31,10 @@ export function starterWork(exercise, style) {
   return { code, hints: 0, shown: false, passed: [] };
 }
 
+/** @param {Exercise} exercise @param {Language} language @param {string} code */
+export const isStarter = (exercise, language, code) =>
+  code === starterWork(exercise, styleOf(exercise, language, code)).code;
+
 /**
  * Returns Python work in the wanted style. Code in the other style is set aside, so that it can come back.
  * @param {Exercise} exercise @param {Work} work @param {Style} style
@@ -41,5 +45,6 @@ export function inStyle(exercise, work, style) {
   if (fits(work.code)) return work;
   const { set_aside: other } = work;
   const code = other !== undefined && fits(other) ? other : starterWork(exercise, style).code;
-  return { ...work, code, set_aside: work.code, shown: false, passed: [] };
+  const set_aside = isStarter(exercise, languageOf(style), work.code) ? undefined : work.code;
+  return { ...work, code, set_aside, shown: false, passed: [] };
 }

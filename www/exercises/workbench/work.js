@@ -1,9 +1,7 @@
-// Stores the learner's work in the browser, and exports and imports it as a file.
+// The format of a learner's work, in the store and in an export. The grader reads it too.
 
 import { fieldsOf, isRecord } from "../../lib/unchecked.js";
-import { askForPersistence } from "../../lib/persistence.js";
-import { FILE_VERSION, RESULT_KEYS, resultsFile } from "../../lib/results.js";
-import { recall, remember } from "../../lib/session.js";
+import { FILE_VERSION } from "../../lib/results.js";
 import { CHECKS_VERSION, markIn } from "./mark.js";
 
 /**
@@ -22,87 +20,13 @@ import { CHECKS_VERSION, markIn } from "./mark.js";
 
 /** The preference for the style that was chosen last. */
 export const LANGUAGE = "exercises-language";
-const KEY = RESULT_KEYS.works;
-const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
+export const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 
-export class WorkStore {
-  /** Changes that the browser could not store; null for deleted work. They can still be exported. @type {Map<string, [string, Language, Work | null]>} */
-  unsaved = new Map();
-
-  /** Reads the storage on each call, because another tab may have saved work. @returns {Works} */
-  get works() {
-    const works = storedWorks();
-    for (const [exercise, language, work] of this.unsaved.values()) {
-      const { [language]: _, ...others } = works[exercise] ?? {};
-      works[exercise] = work ? { ...others, [language]: work } : others;
-    }
-    return works;
-  }
-
-  /** @param {string} exercise @param {Language} language */
-  workOn(exercise, language) {
-    return this.works[exercise]?.[language] ?? null;
-  }
-
-  /** Returns whether the browser stored the work. @param {string} exercise @param {Language} language @param {Work | null} work */
-  keep(exercise, language, work) {
-    const stamped = work && { ...work, checks_version: CHECKS_VERSION };
-    this.unsaved.set(`${exercise} ${language}`, [exercise, language, stamped]);
-    const isStored = remember(KEY, this.works, "localStorage");
-    if (isStored) this.unsaved.clear();
-    if (isStored && work) void askForPersistence();
-    return isStored;
-  }
-
-  /** @param {() => void} listener called when another tab has saved work */
-  onChange(listener) {
-    addEventListener("storage", ({ key }) => key === KEY && listener());
-  }
-
-  get isEmpty() {
-    return Object.values(this.works).every((languages) => Object.keys(languages).length === 0);
-  }
-
-  toFile() {
-    return resultsFile({ works: this.works });
-  }
-
-  /** Lists the exercises whose saved code an import would replace with different code. @param {Works} works */
-  differing(works) {
-    return Object.keys(works).filter((exercise) =>
-      LANGUAGES.some((language) => {
-        const [own, other] = [this.workOn(exercise, language), works[exercise][language]];
-        return (
-          own && other && (own.code !== other.code || (own.set_aside ?? other.set_aside) !== other.set_aside)
-        );
-      }),
-    );
-  }
-
-  /** Imports work. It replaces saved work on the same exercise in the same language. @param {Works} works */
-  take(works) {
-    for (const [exercise, languages] of Object.entries(works))
-      for (const language of LANGUAGES) {
-        const work = languages[language];
-        if (work) this.keep(exercise, language, work);
-      }
-  }
-}
-
-/** The work in the browser's storage, without damaged entries. */
-function storedWorks() {
-  /** @type {Works} */
-  const works = {};
-  for (const [exercise, languages] of Object.entries(fieldsOf(recall(KEY, "localStorage"))))
-    for (const language of LANGUAGES) {
-      const work = fieldsOf(fieldsOf(languages)[language]);
-      if (typeof work.code === "string") works[exercise] = { ...works[exercise], [language]: workIn(work) };
-    }
-  return works;
-}
+/** The open code, and that of the other style. @param {Work} work */
+export const codesOf = ({ code, set_aside }) => (set_aside === undefined ? [code] : [code, set_aside]);
 
 /**
- * Reads a file that `WorkStore.toFile` wrote.
+ * Reads the code in an export.
  * @param {string} text
  * @param {string[]} exercises the IDs of the existing exercises
  * @returns {{ works: Works, left: string[] }} the work in the file, and a message for each part that was skipped
@@ -149,7 +73,7 @@ export function readWorks(text, exercises) {
 const countIn = (found) => (Number.isInteger(found) ? Math.max(0, Number(found)) : 0);
 
 /** @param {unknown} found @returns {Work} */
-function workIn(found) {
+export function workIn(found) {
   const { code, set_aside, hints, part_hints, shown, passed, checks_version } = fieldsOf(found);
   const mark = markIn(fieldsOf(found).mark);
   if (typeof code !== "string") throw new Error("This file of exercises is damaged: an entry has no code.");

@@ -3,13 +3,13 @@
 import { html, nothing } from "../../lib/dom.js";
 import { fileButton } from "../../lib/fields.js";
 import { mayBeDeleted } from "../../lib/persistence.js";
+import { handIn } from "../../lib/work/hand-in.js";
 import { requiredSteps } from "./article/parts.js";
 import { chapterThumbnail } from "./chapter-thumbnail.js";
 import { addressOf } from "./chapters.js";
 import { answersOf, stepsDone } from "./progress.js";
 import { puzzleAddress } from "./puzzle/files.js";
 import { answersWithPuzzles } from "./puzzle/solved.js";
-import { exportResults } from "./results.js";
 import { earlierWords, isFinished, standingWords } from "./standing.js";
 
 /** @typedef {import("./chapters.js").Listed} Listed */
@@ -59,7 +59,7 @@ export function drawList(chapters, results) {
     </ol>
     ${isBegun && mayBeDeleted() ? html`<p class="note">The browser may delete your progress if you stay away for a week or more. An export keeps it.</p>` : nothing}
     <p class="course-files">
-      <button @click=${exportResults}>Export</button>
+      <button @click=${handIn}>Export</button>
       ${fileButton()}
     </p>
     <p class="soft">

@@ -1,11 +1,12 @@
 // The course's page: the list of chapters, one chapter, or the puzzles.
 
 import { nothing, render } from "../../lib/dom.js";
-import { errorWords, notice } from "../../lib/notices.js";
+import { errorWords, notice, noticeError } from "../../lib/notices.js";
 import { onPrint } from "../../lib/paper.js";
 import { followPersistence } from "../../lib/persistence.js";
 import { FILE_VERSION } from "../../lib/results.js";
 import { fieldsOf } from "../../lib/unchecked.js";
+import { takeExport } from "../../lib/work/hand-in.js";
 import { routeHash } from "../../run/links/route.js";
 import { viewOf } from "../../run/catalog/views.js";
 import { prepareReadyRun } from "../../wasm/simulator.js";
@@ -17,8 +18,9 @@ import { navigate, writeRoute } from "../../run/links/address-bar.js";
 import { drawList } from "./list.js";
 import { readOwnChapter } from "./own-chapter.js";
 import { OWN, dataFileOf, keptFile } from "./own-file.js";
+import { keptChapters } from "./progress.js";
 import { PuzzlePages, openOwnPuzzle } from "./puzzle/page.js";
-import { drawResults, takeResults } from "./results.js";
+import { drawResults } from "./results.js";
 
 /** @typedef {import("./chapters.js").Listed} Listed */
 
@@ -39,7 +41,9 @@ export class LearnPage {
     this.turns = 0;
     /** The export that the reader has opened. @type {import("./results.js").Results | null} */
     this.results = null;
-    followPersistence(() => this.chapters.length > 0 && !this.shown && this.draw());
+    const refresh = () => this.chapters.length > 0 && !this.shown && this.draw();
+    followPersistence(refresh);
+    keptChapters.onChange(refresh);
     onPrint(
       () => !host.hidden && this.shown instanceof ArticleView,
       () => /** @type {ArticleView} */ (this.shown).print(),
@@ -128,10 +132,11 @@ export class LearnPage {
 
   draw() {
     const { chapters, results } = this;
-    const take = () => {
-      if (results) takeResults(results);
+    const take = async () => {
+      const taken = results && (await takeExport(results.value, results.name).catch(noticeError));
+      if (!taken) return;
       this.results = null;
-      notice("The progress in the file is now part of yours.");
+      notice([taken.words, ...taken.left].join(" "), { bad: taken.left.length > 0 });
       this.draw();
     };
     render(

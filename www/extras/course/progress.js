@@ -1,38 +1,82 @@
 // What the reader has answered in each chapter, kept in the browser by the names of the steps. The earlier course
 // stored the numbers of its steps, and they stay.
 
-import { askForPersistence } from "../../lib/persistence.js";
-import { RESULT_KEYS } from "../../lib/results.js";
+import { counted } from "../../lib/format.js";
+import { once } from "../../lib/once.js";
 import { recall, remember } from "../../lib/session.js";
-import { fieldsOf, isInteger } from "../../lib/unchecked.js";
-
-const KEY = RESULT_KEYS.earlier;
+import { fieldsOf, isInteger, isRecord } from "../../lib/unchecked.js";
+import { Shelf } from "../../lib/work/shelf.js";
+import { routeHash } from "../../run/links/route.js";
 
 /** `misses` counts the wrong answers before the right one. @typedef {{ done: boolean, misses: number }} Answer */
 /** By the name of the step. @typedef {Record<string, Answer | undefined>} Answers */
 
-/** All answers, if the browser has failed to store them. @type {Record<string, unknown> | null} */
-let unsaved = null;
+const listedChapters = once(async () => (await import("./chapters.js")).readChapters());
 
-/** The answers of all chapters. It reads the storage on each call, because other tabs write to it too. */
-export const allAnswers = () => unsaved ?? fieldsOf(recall(RESULT_KEYS.chapters, "localStorage"));
+/** Earlier releases stored one object, with a field for each chapter. @param {string} key */
+function oldChapters(key) {
+  const all = () => fieldsOf(recall(key, "localStorage"));
+  const remove = (/** @type {string} */ id) =>
+    id in all() && remember(key, { ...all(), [id]: undefined }, "localStorage");
+  return { key, read: () => Object.entries(all()), remove };
+}
 
-/** @param {string} chapter @param {unknown} [all] by default, the reader's own @returns {Answers} */
-export function answersOf(chapter, all = allAnswers()) {
-  const entries = Object.entries(fieldsOf(fieldsOf(all)[chapter])).map(([step, kept]) => {
+/** @type {Shelf<Answers>} */
+export const keptChapters = new Shelf({
+  name: "chapters",
+  title: "Course",
+  read: (value) => (isRecord(value) ? answersIn(value) : null),
+  async describe(answers, name) {
+    const chapter = (await listedChapters().catch(() => [])).find((each) => each.name === name)?.chapter;
+    if (!chapter) return { title: name, href: name === "Puzzles" ? "#/learn?puzzle" : routeHash("learn") };
+    const detail = (await import("./standing.js")).standingWords(chapter, answers);
+    return { title: chapter.title, detail, href: routeHash("learn", { chapter: name }) };
+  },
+  merge(newer, older) {
+    const both = Object.entries({ ...older, ...newer }).map(([step, answer]) => [
+      step,
+      {
+        done: Boolean(answer?.done || older[step]?.done),
+        misses: Math.max(answer?.misses ?? 0, older[step]?.misses ?? 0),
+      },
+    ]);
+    return Object.fromEntries(both);
+  },
+  old: oldChapters("synod.chapters"),
+});
+
+/** The finished steps of each chapter of the earlier course, counted from 0. @type {Shelf<number[]>} */
+export const keptFirstCourse = new Shelf({
+  name: "first-course",
+  title: "The earlier course",
+  read: (value) => (Array.isArray(value) ? value.filter(isInteger) : null),
+  describe: (steps, chapter) => ({
+    title: chapter,
+    detail: `${counted(steps.length, "step")} done`,
+    href: routeHash("learn", { chapter }),
+  }),
+  merge: (newer, older) => [...new Set([...older, ...newer])].sort((a, b) => a - b),
+  old: oldChapters("synod-course"),
+});
+
+/** @param {unknown} stored @returns {Answers} */
+function answersIn(stored) {
+  const entries = Object.entries(fieldsOf(stored)).map(([step, kept]) => {
     const { done, misses } = fieldsOf(kept);
     return [step, { done: done === true, misses: isInteger(misses) ? Math.max(0, misses) : 0 }];
   });
   return Object.fromEntries(entries);
 }
 
+/** @param {string} chapter @param {unknown} [all] the chapters of an export; by default, the reader's own */
+export const answersOf = (chapter, all) =>
+  all === undefined ? (keptChapters.get(chapter) ?? {}) : answersIn(fieldsOf(all)[chapter]);
+
 /** Stores answers. A step that is done stays as it is. @param {string} chapter @param {Answers} answers */
 export function keepAnswers(chapter, answers) {
   const own = answersOf(chapter);
   const fresh = Object.entries(answers).filter(([step]) => !own[step]?.done);
-  const all = { ...allAnswers(), [chapter]: { ...own, ...Object.fromEntries(fresh) } };
-  unsaved = remember(RESULT_KEYS.chapters, all, "localStorage") ? null : all;
-  void askForPersistence();
+  keptChapters.put(chapter, { ...own, ...Object.fromEntries(fresh) });
 }
 
 /** @param {string} chapter @param {string} step @param {boolean} isRight */
@@ -41,22 +85,5 @@ export function recordAnswer(chapter, step, isRight) {
   keepAnswers(chapter, { [step]: { done: isRight, misses } });
 }
 
-/** The progress in this tab, for browsers that store nothing. @type {Map<string, number[]>} */
-const inTab = new Map();
-
-/** Reads the storage on each call, because other tabs write to it too. */
-const stored = () => fieldsOf(recall(KEY, "localStorage"));
-
-/** The finished steps of an earlier chapter, counted from 0. @param {string} chapter @returns {Set<number>} */
-export function stepsDone(chapter) {
-  const kept = stored()[chapter];
-  return new Set([...(Array.isArray(kept) ? kept : []), ...(inTab.get(chapter) ?? [])]);
-}
-
-/** Keeps a finished step of the earlier course, from an imported file. @param {string} chapter @param {number} step */
-export function recordDone(chapter, step) {
-  const done = [...stepsDone(chapter).add(step)];
-  inTab.set(chapter, done);
-  remember(KEY, { ...stored(), [chapter]: done }, "localStorage");
-  void askForPersistence();
-}
+/** The finished steps of an earlier chapter. @param {string} chapter */
+export const stepsDone = (chapter) => new Set(keptFirstCourse.get(chapter));

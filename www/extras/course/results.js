@@ -1,28 +1,17 @@
-// Saves a learner's results as a file, and shows such a file to a teacher.
+// Shows a learner's export to a teacher.
 
-import { html, nothing, saveFile } from "../../lib/dom.js";
+import { html, nothing } from "../../lib/dom.js";
 import { counted } from "../../lib/format.js";
-import { resultsFile } from "../../lib/results.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
-import { allAnswers, answersOf, keepAnswers, recordDone } from "./progress.js";
+import { answersOf } from "./progress.js";
 import { answersWithPuzzles, shortestKey } from "./puzzle/solved.js";
 import { earlierWords, standingWords } from "./standing.js";
 
 /** A file that a learner has exported. Its fields are unchecked. @typedef {{ name: string, value: Record<string, unknown> }} Results */
 
-export const exportResults = () => saveFile("synod-results.json", resultsFile({ chapters: allAnswers() }));
-
 /** @param {Results} results @param {string} chapter */
 const earlierIn = ({ value }, chapter) =>
   new Set([fieldsOf(value.earlier)[chapter]].flat().filter(isInteger));
-
-/** Adds the file's progress in the course to the reader's own. @param {Results} results */
-export function takeResults(results) {
-  const { chapters, earlier } = results.value;
-  for (const name of Object.keys(fieldsOf(chapters))) keepAnswers(name, answersOf(name, fieldsOf(chapters)));
-  for (const name of Object.keys(fieldsOf(earlier)))
-    for (const step of earlierIn(results, name)) recordDone(name, step);
-}
 
 /** @param {import("./progress.js").Answers} answers */
 function missesWords(answers) {
@@ -82,7 +71,7 @@ export function drawResults(results, listed, take) {
         )}
       </tbody>
     </table>
-    ${exercises.length > 0 ? html`<p>Exercises: ${exercises.join("; ")}. To get their code, open this file on the page of the exercises.</p>` : nothing}
-    <button @click=${take}>Add this to my progress</button>
+    ${exercises.length > 0 ? html`<p>Exercises: ${exercises.join("; ")}.</p>` : nothing}
+    <button @click=${take}>Add this to my work</button>
   </section>`;
 }

@@ -29,7 +29,8 @@
 import { html, nothing, render } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { parseRoute } from "../../run/links/route.js";
+import { navigate } from "../../run/links/address-bar.js";
+import { parseRoute, routeHash } from "../../run/links/route.js";
 import { applyPatches, showCursors } from "./codemirror/editor-view.js";
 import { keepPlace, keepPlaces } from "./codemirror/place.js";
 import { unreadOf } from "./model/comments/unread.js";
@@ -57,7 +58,7 @@ import { Outbox } from "./relay/outbox.js";
 import { askToRestore } from "./restore/dialog.js";
 import { reportLosses, reportRestore } from "./restore/notices.js";
 import { SharedText } from "./shared-text.js";
-import { cleanDoc, cleanTitle, listTexts, recordUse, storedDocs } from "./storage/catalog.js";
+import { cleanDoc, cleanTitle, inMemory, listTexts, recordUse, storedDocs } from "./storage/catalog.js";
 import { claimDrafts } from "./storage/offline/switch.js";
 import { SAMPLE_DOC, sampleFile } from "./storage/sample.js";
 import { onShareChange } from "./storage/shares.js";
@@ -130,10 +131,24 @@ export class EditorPage {
     addEventListener("focus", () => void this.texts.refresh());
     onShareChange(() => this.current?.connect());
     onDeletion((doc) => {
-      if (doc !== this.doc || !this.text?.suspended) return;
+      const { text } = this;
+      if (doc !== this.doc || !text || !(text.suspended || text.online)) return;
       void this.close(false);
       render(nothing, this.host);
+      if (!text.suspended) navigate(routeHash("editor"));
     });
+    inMemory.texts = () => [
+      ...this.outbox.texts.map(({ doc, replica, annotations }) => ({
+        doc,
+        replica,
+        entries: annotations.all(),
+      })),
+      ...[...this.background.unstored].map(([doc, bytes]) => ({
+        doc,
+        replica: { encode: () => bytes },
+        entries: [],
+      })),
+    ];
   }
 
   get current() {

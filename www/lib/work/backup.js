@@ -1,14 +1,132 @@
 // All work at once: its list, its backup, and its deletion.
 
+import { saveFile } from "../dom.js";
+import { counted } from "../format.js";
+import { errorWords } from "../notices.js";
+import { noteExport } from "../persistence.js";
+import { fieldsOf, isRecord } from "../unchecked.js";
 import { KINDS } from "./kinds.js";
-import { openWork } from "./store.js";
+import { Shelf } from "./shelf.js";
+import { hasRead, isStored, openWork } from "./store.js";
 
-export { isStored } from "./store.js";
+export { deleteEverything } from "./erase.js";
+export { isStored };
 
-/** @typedef {never} OwnStore */
+const FORMAT = 1;
+
+/** @typedef {{ id: string, value: any, time: number }} Entry */
+/**
+ * What this file needs of a kind. A `Shelf` has it, and so do the texts, which have their own store.
+ * @typedef {object} Source
+ * @property {Pick<import("./shelf.js").Kind<any>, "name" | "title" | "describe" | "open" | "isSecret">} kind
+ * @property {() => Entry[] | Promise<Entry[]>} list
+ * @property {(entry: Entry) => Promise<unknown>} [pack] its value in a backup, if that is not the listed one
+ * @property {(id: string, value: unknown, cause: string, time: number) => Merged | Promise<Merged>} mergeIn throws for a damaged value
+ * @property {(id: string) => unknown} remove
+ */
+/** @typedef {{ hasChanged: boolean, hasReplaced?: boolean }} Merged */
 
 /** @param {string} name */
 export async function shelfOf(name) {
   await openWork();
   return KINDS[name]();
+}
+
+/** All kinds but the secret ones, each followed by its earlier versions. @param {string[]} left gets those that fail to load */
+export async function sources(left = []) {
+  const load = async (/** @type {string} */ name) => {
+    const source = await shelfOf(name).catch(
+      (error) => void left.push(`The kind “${name}” is left out. ${errorWords(error)}`),
+    );
+    if (!source || source.kind.isSecret) return [];
+    return source instanceof Shelf && source.versions ? [source, source.versions] : [source];
+  };
+  return /** @type {Source[]} */ ((await Promise.all(Object.keys(KINDS).map(load))).flat());
+}
+
+/** Each kind with its things. A kind that cannot be read has a `failure`. */
+export async function listWork() {
+  const listOne = async (/** @type {Source} */ source) => {
+    const { name, title, describe, open } = source.kind;
+    const thingOf = async (/** @type {Entry} */ { id, value, time }) => ({
+      ...(await describe(value, id)),
+      id,
+      time,
+      open: async () => void (await open?.(id)),
+      remove: async () => void (await source.remove(id)),
+    });
+    try {
+      return { name, title, things: await Promise.all((await source.list()).map(thingOf)), failure: "" };
+    } catch (error) {
+      return { name, title, things: [], failure: errorWords(error) };
+    }
+  };
+  /** @type {string[]} */
+  const left = [];
+  const lists = await Promise.all((await sources(left)).map(listOne));
+  return [...lists, ...left.map((failure) => ({ name: "", title: "Other work", things: [], failure }))];
+}
+
+/** Saves all work as one file. Returns a sentence for each part that could not be read. */
+export async function backUp() {
+  /** @type {string[]} */
+  const left = [];
+  /** @type {Record<string, Entry[]>} */
+  const kinds = {};
+  for (const source of await sources(left)) {
+    const { name, title } = source.kind;
+    const miss = (/** @type {string} */ what) => (/** @type {unknown} */ error) =>
+      void left.push(`The backup lacks ${what}. ${errorWords(error)}`);
+    for (const entry of (await (async () => source.list())().catch(miss(`“${title}”`))) ?? []) {
+      const value = source.pack
+        ? await source.pack(entry).catch(miss(`“${entry.value.title}”`))
+        : entry.value;
+      if (value !== undefined) (kinds[name] ??= []).push({ ...entry, value });
+    }
+  }
+  if (!hasRead()) left.push("This browser's storage does not answer, so the backup may lack older work.");
+  saveFile("synod-backup.json", `${JSON.stringify({ synod_backup: FORMAT, kinds })}\n`);
+  if (left.length === 0) noteExport("backup");
+  return { left };
+}
+
+/** @param {unknown} json */
+export const isBackup = (json) => "synod_backup" in fieldsOf(json);
+
+/**
+ * Merges a backup into this browser's work. Throws a sentence if the file is none.
+ * @param {unknown} json
+ * @param {string} file its name
+ * @returns {Promise<{ words: string, left: string[] }>} `left` has a sentence for each part that was refused
+ */
+export async function restore(json, file) {
+  const { synod_backup: format, kinds } = fieldsOf(json);
+  if (Number(format) > FORMAT) throw new Error("This backup comes from a later version of Synod.");
+  if (format !== FORMAT || !isRecord(kinds)) throw new Error("This backup is damaged.");
+  /** @type {string[]} */
+  const left = [];
+  /** @type {Merged[]} */
+  const merged = [];
+  const known = await sources();
+  for (const [name, entries] of Object.entries(kinds)) {
+    const source = known.find(({ kind }) => kind.name === name);
+    if (!source) left.push(`This Synod cannot open work of the kind “${name}”.`);
+    else
+      for (const { id, value, time } of [entries].flat().map(fieldsOf))
+        try {
+          if (typeof id !== "string" || typeof time !== "number") throw new Error("It is damaged.");
+          // Another computer's clock may be ahead.
+          merged.push(await source.mergeIn(id, value, `opening ${file}`, Math.min(time, Date.now())));
+        } catch (error) {
+          left.push(`“${id ?? "An entry"}” of “${source.kind.title}” was not opened. ${errorWords(error)}`);
+        }
+  }
+  if (!(await isStored())) left.push("This browser could not store it, so keep the file.");
+  const count = merged.filter(({ hasChanged }) => hasChanged).length;
+  const words = [
+    `Opened the backup ${file}: ${count > 0 ? `${counted(count, "thing")} added or changed` : "it has nothing new"}.`,
+  ];
+  if (merged.some(({ hasReplaced }) => hasReplaced))
+    words.push("Where two versions differed, the older one is under “Your work”.");
+  return { words: words.join(" "), left };
 }

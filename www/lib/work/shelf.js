@@ -1,18 +1,17 @@
 // One kind of work in the store, such as code or playlists. The kind says how its values are read, described and merged.
 
+import { askForPersistence } from "../persistence.js";
 import { hashOf } from "../text.js";
 import { fieldsOf } from "../unchecked.js";
 import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.js";
 
-/** What "Your work" shows of a value. `href` opens it. @typedef {{ title: string, detail?: string, href: string }} Description */
+/** What "Your work" shows of a value. `href` opens it, and `warning` precedes its deletion. @typedef {{ title: string, detail?: string, href: string, warning?: string }} Description */
 /**
  * The keys in which earlier releases have stored a kind. One of their tabs may still be open, so the keys stay.
- * @template T
  * @typedef {object} OldKeys
  * @property {string} key how they begin, in `localStorage`
  * @property {() => [string, unknown][]} read their ids and values, the latest first
  * @property {(id: string) => unknown} remove
- * @property {(value: T) => unknown} [gist] the part of a value whose change counts; by default, all
  */
 /**
  * @template T
@@ -22,10 +21,15 @@ import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.j
  * @property {(value: unknown, id: string) => T | null} read throws or returns null for a damaged value
  * @property {(value: T, id: string) => Description | Promise<Description>} describe
  * @property {(id: string) => unknown} [open] prepares its `href`
- * @property {(newer: T, older: T, keep: (lost: T) => void) => T} [merge] for two values of which neither was made from
+ * @property {(newer: T, older: T, keep: (lost: T) => void, id: string) => T} [merge] for two values of which neither was made from
  *   the other. It passes to `keep` what its result lacks. By default, the older one becomes an earlier version
- * @property {OldKeys<T>} [old]
- * @property {OldKeys<Earlier<T>>} [oldEarlier] the same for earlier versions, whose ids `earlierId` makes
+ * @property {(value: T) => unknown} [gist] the part that the user has made. A change of the rest, such as a verdict,
+ *   does not make the value newer
+ * @property {boolean} [isPassing] whether it arises by the way, so that no browser should ask the user about keeping it
+ * @property {{ write: () => unknown, read: (file: unknown) => Promise<{ found: [string, unknown][], left: string[] }> }} [handIn]
+ *   its form in an export
+ * @property {OldKeys} [old]
+ * @property {OldKeys} [oldEarlier] the same for earlier versions, whose ids `earlierId` makes
  * @property {boolean} [isSecret] whether it stays out of lists and backups
  */
 /** `cause` says what replaced the value, such as "opening raft.py". @template T @typedef {{ of: string, value: T, cause: string }} Earlier */
@@ -35,10 +39,15 @@ const CONCURRENT = "a change in another tab";
 /** Equal versions get the same id, so none is kept twice. @param {string} id @param {unknown} value */
 export const earlierId = (id, value) => `${id} ${hashOf(JSON.stringify(value))}`;
 
+/** @param {string} cause */
+const mergeFor = (cause) => ({ cause, spare: /** @type {Set<string>} */ (new Set()), hasReplaced: false });
+
 /** @template T */
 export class Shelf {
-  /** Why values are being merged. */
-  cause = CONCURRENT;
+  /** The merge in progress: its cause, the versions that it need not keep, and whether it has kept one. */
+  merging = mergeFor(CONCURRENT);
+  /** What the old keys held at the last look. @type {Map<string, T>} */
+  lastOld = new Map();
 
   /** @param {Kind<T>} kind @param {boolean} [hasVersions] */
   constructor(kind, hasVersions = true) {
@@ -46,6 +55,10 @@ export class Shelf {
     /** The values that were replaced. They are work like any other. @type {Shelf<Earlier<T>> | null} */
     this.versions = hasVersions ? new Shelf(versionsOf(this), false) : null;
     shelves.set(kind.name, this);
+  }
+
+  get isEmpty() {
+    return itemsOf(this.kind.name).length === 0;
   }
 
   /** Returns a copy, or null. @param {string} id */
@@ -67,7 +80,13 @@ export class Shelf {
   put(id, value, isEdit = true) {
     const here = itemOf(this.kind.name, id);
     const json = value === null ? null : JSON.stringify(value);
-    if (json !== (here?.json ?? null)) store(newItem(this.kind.name, id, json, here), isEdit);
+    if (json === (here?.json ?? null)) return;
+    const { name, gist, isPassing } = this.kind;
+    const item = newItem(name, id, json, here);
+    const before = gist && value !== null && this.get(id);
+    const isSame = here && before && JSON.stringify(gist(before)) === JSON.stringify(gist(value));
+    store(isSame ? { ...item, time: here.time } : item, isEdit);
+    if (isEdit && !isPassing) void askForPersistence();
   }
 
   /** Stores a value, and keeps the one that was there. @param {string} id @param {T | null} value @param {string} cause */
@@ -77,14 +96,26 @@ export class Shelf {
     this.put(id, value, isEdit);
   }
 
-  /** Merges a value from elsewhere. @param {string} id @param {T} value @param {string} cause @param {number} [time] of its last change */
-  mergeIn(id, value, cause, time) {
-    const here = itemOf(this.kind.name, id);
+  /**
+   * Merges a value from elsewhere. Throws if it is damaged.
+   * @param {string} id @param {unknown} found @param {string} cause @param {number} [time] of its last change
+   */
+  mergeIn(id, found, cause, time) {
+    const [here, value] = [itemOf(this.kind.name, id), this.parse(id, JSON.stringify(found))];
+    if (value === null) throw new Error("It is damaged.");
     const item = newItem(this.kind.name, id, JSON.stringify(value));
-    if (item.json === here?.json) return;
-    this.cause = cause;
-    store({ ...item, time: time ?? Math.max(item.time, here?.time ?? 0) });
-    this.cause = CONCURRENT;
+    const merging = mergeFor(cause);
+    if (item.json !== here?.json)
+      this.storeMerged({ ...item, time: time ?? Math.max(item.time, here?.time ?? 0) }, merging);
+    const { hasReplaced } = merging;
+    return { hasReplaced, hasChanged: hasReplaced || itemOf(this.kind.name, id)?.json !== here?.json };
+  }
+
+  /** @param {import("./store.js").Item} item @param {Shelf<T>["merging"]} merging */
+  storeMerged(item, merging) {
+    this.merging = merging;
+    store(item);
+    this.merging = mergeFor(CONCURRENT);
   }
 
   /** Deletes a value for good. @param {string} id */
@@ -124,23 +155,40 @@ export class Shelf {
     const [a, b] = [this.parse(id, newer), this.parse(id, older)];
     if (b === null || JSON.stringify(a) === JSON.stringify(b)) return newer;
     if (a === null) return older;
-    const keep = (/** @type {T} */ lost) => this.keepEarlier(id, lost, this.cause);
-    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep));
+    const keep = (/** @type {T} */ lost) => {
+      const [{ merging, versions }, version] = [this, earlierId(id, lost)];
+      if (!versions || versions.get(version) || merging.spare.has(version)) return;
+      merging.hasReplaced = true;
+      this.keepEarlier(id, lost, merging.cause);
+    };
+    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep, id));
     keep(b);
     return newer;
   }
 
   /** For the store: merges what has changed under the old keys. A hash of the value is its stamp, so all tabs agree on it. */
   takeOld() {
-    const { name, old } = this.kind;
+    const { name, old, gist, merge } = this.kind;
     for (const [place, [id, found]] of (old?.read() ?? []).entries()) {
       const value = this.parse(id, JSON.stringify(found));
       if (value === null) continue;
-      const stamp = hashOf(JSON.stringify(old?.gist?.(value) ?? value));
-      const here = itemOf(name, id);
+      const [made, whole] = [gist?.(value) ?? value, value].map((part) => hashOf(JSON.stringify(part)));
+      const stamp = `${made} ${whole}`;
+      const [here, last] = [itemOf(name, id), this.lastOld.get(id)];
+      this.lastOld.set(id, value);
       if (here?.old === stamp) continue;
-      const item = newItem(name, id, JSON.stringify(value), here?.stamp === here?.old ? here : undefined);
-      store({ ...item, stamp, old: stamp, time: here ? item.time : -place });
+      // An old tab that only stores a verdict must not make its stale code the newest, nor bring back deleted code.
+      const isLater = here && !here.old?.startsWith(`${made} `);
+      if (here?.json === null && !isLater) continue;
+      const unedited = here?.stamp === here?.old ? here : undefined;
+      const time = isLater ? Math.max(Date.now(), here.time) : (unedited?.time ?? -place);
+      const merging = mergeFor("a change in an older Synod");
+      // What the old tab itself has overwritten is no earlier version, or each key there would make one.
+      if (last) merge?.(value, last, (lost) => merging.spare.add(earlierId(id, lost)), id);
+      this.storeMerged(
+        { ...newItem(name, id, JSON.stringify(value), unedited), stamp, old: stamp, time },
+        merging,
+      );
     }
   }
 }
@@ -158,11 +206,16 @@ function versionsOf(shelf) {
       const earlier = typeof of === "string" ? read(value, of) : null;
       return earlier === null ? null : { of: String(of), value: earlier, cause: String(cause) };
     },
-    describe: async ({ of, value, cause }) => ({ ...(await describe(value, of)), detail: `Before ${cause}` }),
+    async describe({ of, value, cause }) {
+      const { detail, ...rest } = await describe(value, of);
+      return { ...rest, detail: detail ? `${detail}, before ${cause}` : `Before ${cause}` };
+    },
     open(id) {
       const version = shelf.versions?.get(id);
       if (!version) return;
-      shelf.replace(version.of, version.value, "bringing back an earlier version", false);
+      const cause = "bringing back an earlier version";
+      if (shelf.kind.merge) shelf.mergeIn(version.of, version.value, cause);
+      else shelf.replace(version.of, version.value, cause, false);
       return open?.(version.of);
     },
   };

@@ -11,6 +11,7 @@
 
 import { openDB } from "idb";
 import { recall, remember, storedKeys } from "../session.js";
+import { hashOf } from "../text.js";
 import { fieldsOf } from "../unchecked.js";
 
 /**
@@ -39,7 +40,13 @@ const unwritten = new Map();
 /** The kinds that have taken in what `localStorage` holds for them. @type {Set<string>} */
 const adopted = new Set();
 const events = new EventTarget();
-const state = { isOpen: false, isClosing: false, isStopped: false, hasFailed: false };
+const state = {
+  isOpen: !("indexedDB" in globalThis),
+  hasRead: false,
+  isClosing: false,
+  isStopped: false,
+  hasFailed: false,
+};
 /** @type {Promise<import("idb").IDBPDatabase> | undefined} */
 let database;
 /** @type {Promise<void> | undefined} */
@@ -60,15 +67,13 @@ export const onAnyChange = (listener) =>
   events.addEventListener("change", (event) => listener(/** @type {CustomEvent} */ (event).detail));
 /** Whether the storage has refused the last write, because it is full or blocked. */
 export const hasFailed = () => state.hasFailed;
+/** Whether the disk has answered. */
+export const hasRead = () => state.hasRead;
 /** @param {() => void} listener called when `hasFailed` has changed */
 export const onFailure = (listener) => events.addEventListener("failure", listener);
 
 /** Resolves when the work has been read, or cannot be. */
 export function openWork() {
-  if (!opening && globalThis.indexedDB && globalThis.BroadcastChannel) {
-    channel = new BroadcastChannel(DATABASE);
-    channel.onmessage = ({ data }) => void read(data);
-  }
   return (opening ??= patiently(read()).then(() => void (state.isOpen = true)));
 }
 
@@ -110,14 +115,15 @@ export function store(item, isEdit = false) {
 function settle(here, change) {
   if (here?.stamp === change.stamp) return here;
   if (!here || change.past.includes(here.stamp)) return change;
-  if (here.past.includes(change.stamp)) return here;
+  if (here.past.includes(change.stamp) || here.old === change.stamp) return here;
   // An edit outlives a deletion that has not seen it.
   const wins = here.json === null || (change.json !== null && change.time >= here.time);
   const [newer, older] = wins ? [change, here] : [here, change];
   const json = shelves.get(here.kind)?.mergeJson(here.id, newer.json, older.json) ?? newer.json;
-  const { stamp, past } = json === newer.json ? newer : newItem(here.kind, here.id, json, newer);
-  const both = [older.stamp, ...past].slice(0, PAST_MAX);
-  return { ...newer, json, stamp, past: both, old: change.old ?? here.old };
+  // Tabs that merge the same two values agree on the stamp.
+  const stamp = json === newer.json ? newer.stamp : hashOf(newer.stamp + older.stamp);
+  const past = [older.stamp, newer.stamp, ...newer.past].filter((each) => each !== stamp).slice(0, PAST_MAX);
+  return { ...newer, json, stamp, past, old: change.old ?? here.old };
 }
 
 function connect() {
@@ -128,6 +134,16 @@ function connect() {
   }));
 }
 
+function listen() {
+  try {
+    channel ??= Object.assign(new BroadcastChannel(DATABASE), {
+      onmessage: (/** @type {MessageEvent} */ { data }) => read(data),
+    });
+  } catch {
+    // Without messages between tabs, their changes still meet on the disk.
+  }
+}
+
 function disconnect() {
   database?.then((db) => db.close()).catch(() => {});
   database = undefined;
@@ -136,12 +152,15 @@ function disconnect() {
 /** Reads items from the disk. An unwritten one is left to its write, which merges the two. @param {string[]} [keys] by default, all */
 async function read(keys) {
   try {
-    const { store: disk } = (await connect()).transaction(ITEMS);
+    const db = await connect();
+    listen();
+    const { store: disk } = db.transaction(ITEMS);
     /** @type {Item[]} */
     const found = await (keys ? Promise.all(keys.map((key) => disk.get(key))) : disk.getAll());
     const fresh = found.filter((item) => isItem(item) && !unwritten.has(keyOf(item)));
     const changed = fresh.filter((item) => item.json !== items.get(keyOf(item))?.json);
     for (const item of fresh) items.set(keyOf(item), item);
+    state.hasRead ||= !keys;
     if (state.isOpen) changed.forEach(announce);
   } catch {
     disconnect(); // The user hears of it when a write fails.
@@ -154,11 +173,12 @@ const write = () => (writing ??= writeAll().then(report));
 async function writeAll() {
   try {
     await openWork();
+    if (!state.hasRead && !database) void read();
     while (unwritten.size > 0 && !state.isStopped) {
       const late = setTimeout(report, PATIENCE_MS, false);
       await writeOnce().finally(() => clearTimeout(late));
     }
-    return true;
+    return !state.isStopped;
   } catch {
     disconnect();
     return false;

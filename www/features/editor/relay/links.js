@@ -3,14 +3,12 @@
 import { findRelay } from "../../../lib/relay/address.js";
 import { isSuccessor, readToken, signSuccessor, tokenOf } from "../../../lib/relay/keys.js";
 import { routeHash } from "../../../run/links/route.js";
-import { acceptShare, shareOf, sharedDocs } from "../storage/shares.js";
+import { RANKS, acceptShare, shareOf, sharedDocs } from "../storage/shares.js";
 import { peek } from "./room-actions.js";
 
 /** @typedef {import("../storage/shares.js").Share} Share */
 /** @typedef {import("../storage/shares.js").Role} Role */
 /** @typedef {import("../../../lib/relay/keys.js").Keys} Keys */
-
-const RANKS = { read: 0, edit: 1, owner: 2 };
 
 /** The token in a route; null if the route is not a link to a shared text. @param {Route} route */
 export const tokenIn = ({ query }) => new URLSearchParams(query).get("key");
@@ -72,7 +70,7 @@ export async function resolveLink(token, onProgress) {
   const known = findShare(({ room }) => room === keys.room);
   if (known) {
     const { doc, share } = known;
-    if (RANKS[keys.role] >= RANKS[share.role]) acceptShare(doc, { ...share, ...withKeys(share, keys) });
+    if (RANKS[keys.role] >= RANKS[share.role]) await acceptShare(doc, { ...share, ...withKeys(share, keys) });
     const hasMoreRights = keys.role === "read" && share.role !== "read";
     return {
       doc,
@@ -95,7 +93,7 @@ export async function resolveLink(token, onProgress) {
     return isSuccessor(readToken(share.token), keys.room, proof);
   });
   const doc = earlier?.doc ?? `shared-${keys.room.slice(0, 32)}`;
-  acceptShare(doc, withKeys(earlier?.share ?? null, keys));
+  await acceptShare(doc, withKeys(earlier?.share ?? null, keys));
   return { doc };
 }
 

@@ -157,13 +157,14 @@ class Sharing {
   }
 
   /** Makes the keys, and starts to upload the text. @param {string} title */
-  start(title) {
+  async start(title) {
     // Another tab may have shared the text just now.
     this.connect();
     if (this.state) return;
     const { annotations, doc } = this.text;
     const share = withKeys(this.share, newKeys());
-    storeShare(doc, share);
+    await storeShare(doc, share);
+    if (this.text.closed) return;
     if (!annotations.get("title")) annotations.set("title", title);
     if (!annotations.get(IDENTITY)) annotations.set(IDENTITY, freshReplicaName());
     for (const { key, value } of successorProofs(share)) annotations.set(key, value);
@@ -192,7 +193,7 @@ class Sharing {
     if (!before || before.token !== this.share?.token) return this.connect();
     const keys = before.next ? readToken(before.next) : newKeys();
     const pending = { ...before, next: tokenOf(keys) };
-    if (!before.next) storeShare(doc, pending);
+    if (!before.next) await storeShare(doc, pending);
     this.share = pending;
     const after = withKeys(before, keys);
     const entries = successorProofs(after).map((proof) => ({ ...proof, rev: 1, by: name }));
@@ -200,10 +201,11 @@ class Sharing {
       await replaceRoom(this.relay, readToken(before.token), keys, entries);
     } catch (error) {
       // Another device of the owner was first.
-      if (fieldsOf(error).code === "replaced") storeShare(doc, (this.share = { ...before, next: undefined }));
+      if (fieldsOf(error).code === "replaced")
+        await storeShare(doc, (this.share = { ...before, next: undefined }));
       throw error;
     }
-    if (shareOf(doc)?.token === before.token) storeShare(doc, after);
+    if (shareOf(doc)?.token === before.token) await storeShare(doc, after);
     this.connect();
   }
 

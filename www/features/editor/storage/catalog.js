@@ -37,6 +37,12 @@ export function cleanDoc(name) {
   return [...whole].slice(0, NAME_MAX).join("").trim();
 }
 
+/**
+ * The texts that the editor has open. If the storage is full, a backup finds their latest edits only here.
+ * @type {{ texts: () => { doc: string, replica: { encode(): Uint8Array }, entries: import("./annotations.js").Entry[] }[] }}
+ */
+export const inMemory = { texts: () => [] };
+
 /** The addresses of all texts in this browser. Rejects if the storage cannot be read. */
 export async function storedDocs() {
   const store = new TextStore("", () => {});
@@ -94,7 +100,8 @@ export async function listTexts(docs) {
 export const titleOf = (title, doc) => (typeof title === "string" && cleanTitle(title)) || doc;
 
 /** Records that a text was opened or edited just now. @param {string} doc */
-export const recordUse = (doc) => withAnnotations((db) => db.put("texts", { doc, usedAt: Date.now() }));
+export const recordUse = (doc, usedAt = Date.now()) =>
+  withAnnotations((db) => db.put("texts", { doc, usedAt }));
 
 /** Deletes a text's annotations and its time of last use. @param {string} doc */
 export const deleteAnnotations = (doc) =>

@@ -1,7 +1,9 @@
 // Stores the keys of shared texts. They are apart from the texts, so no file or copy of a text contains them.
 
-import { recall, remember } from "../../../lib/session.js";
+import { recall, remember, storedKeys } from "../../../lib/session.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
+import { Shelf } from "../../../lib/work/shelf.js";
+import { isStored, itemOf } from "../../../lib/work/store.js";
 
 /** @typedef {"owner" | "edit" | "read"} Role */
 /**
@@ -18,17 +20,45 @@ import { fieldsOf } from "../../../lib/unchecked.js";
  * @typedef {{ confirmed?: string, ended?: "replaced" | "deleted" }} RoomState
  */
 
+export const RANKS = { read: 0, edit: 1, owner: 2 };
 const SHARE = "synod-share/";
 const ROOM = "synod-share-room/";
 
-/** The shares that the storage has refused. They last until the page closes. @type {Map<string, Share>} */
-const unstored = new Map();
+/** The texts whose keys the storage has refused. Those last until the page closes. @type {Set<string>} */
+const unstored = new Set();
 
-/** @param {string} doc @returns {Share | null} */
+/** By the text's address. @type {Shelf<Share>} */
+const shares = new Shelf({
+  name: "shares",
+  title: "Keys of shared texts",
+  isSecret: true,
+  read(share) {
+    const { token, former } = fieldsOf(share);
+    return typeof token === "string" && Array.isArray(former) ? /** @type {Share} */ (share) : null;
+  },
+  describe: (_, title) => ({ title, href: "" }),
+  // No key may get lost. If two tabs have shared a text at once, the owner ends the other room like a former one.
+  merge(newer, older) {
+    const isBehind =
+      older.former.includes(newer.token) ||
+      (older.room === newer.room && RANKS[older.role] > RANKS[newer.role]);
+    const [share, other] = isBehind ? [older, newer] : [newer, older];
+    if (share.room === other.room) return { ...share, next: share.next ?? other.next };
+    return { ...share, former: [...new Set([...other.former, other.token, ...share.former])] };
+  },
+  old: {
+    key: SHARE,
+    read: () => storedKeys(SHARE).map((key) => [key.slice(SHARE.length), recall(key, "localStorage")]),
+    remove: (doc) => remember(SHARE + doc, null, "localStorage"),
+  },
+});
+
+/** @param {string} doc */
 export function shareOf(doc) {
-  const share = unstored.get(doc) ?? recall(SHARE + doc, "localStorage");
-  const { token, former } = fieldsOf(share);
-  return typeof token === "string" && Array.isArray(former) ? /** @type {Share} */ (share) : null;
+  // A tab of an earlier release has deleted the text. A new text of the same name must not be sent to its readers.
+  const { stamp, old } = itemOf("shares", doc) ?? {};
+  if (old && stamp === old && recall(SHARE + doc, "localStorage") === null) shares.remove(doc);
+  return shares.get(doc);
 }
 
 /** Whether a text has links that still work, as far as this browser knows. @param {string} doc */
@@ -37,17 +67,23 @@ export function isShared(doc) {
   return share !== null && !roomState(share.room).ended;
 }
 
-/** Throws if the storage fails: keys that exist nowhere else must not get lost. @param {string} doc @param {Share} share */
-export function storeShare(doc, share) {
-  if (!remember(SHARE + doc, share, "localStorage"))
-    throw new Error("This browser cannot store the keys. Its storage is full or blocked.");
-  unstored.delete(doc);
+/**
+ * Resolves once the keys are on the disk, and rejects if that fails: keys that exist nowhere else must not get lost.
+ * @param {string} doc @param {Share} share
+ */
+export async function storeShare(doc, share) {
+  const before = shareOf(doc);
+  shares.put(doc, share);
+  if (await isStored()) return void unstored.delete(doc);
+  shares.put(doc, before);
+  throw new Error("This browser cannot store the keys. Its storage is full or blocked.");
 }
 
 /** Stores keys from a link. The text also opens if the storage fails. @param {string} doc @param {Share} share */
-export function acceptShare(doc, share) {
-  if (remember(SHARE + doc, share, "localStorage")) unstored.delete(doc);
-  else unstored.set(doc, share);
+export async function acceptShare(doc, share) {
+  shares.put(doc, share);
+  if (await isStored()) unstored.delete(doc);
+  else unstored.add(doc);
 }
 
 /** Whether only this page has the keys of a text, because the storage has refused them. @param {string} doc */
@@ -58,22 +94,19 @@ export function deleteShare(doc) {
   const share = shareOf(doc);
   if (!share) return;
   unstored.delete(doc);
-  for (const key of [SHARE + doc, ROOM + share.room]) remember(key, null, "localStorage");
+  shares.remove(doc);
+  remember(ROOM + share.room, null, "localStorage");
 }
 
 /** Returns the addresses of the texts that have keys. */
-export function sharedDocs() {
-  try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith(SHARE));
-    return [...keys.map((key) => key.slice(SHARE.length)), ...unstored.keys()];
-  } catch {
-    return [...unstored.keys()];
-  }
-}
+export const sharedDocs = () =>
+  shares
+    .list()
+    .map(({ id }) => id)
+    .filter(shareOf);
 
 /** Calls the listener when another tab changes a text's keys. @param {() => void} listener */
-export const onShareChange = (listener) =>
-  addEventListener("storage", ({ key }) => key?.startsWith(SHARE) && listener());
+export const onShareChange = (listener) => shares.onChange(listener);
 
 /** @param {string} room */
 export const roomState = (room) => /** @type {RoomState} */ (fieldsOf(recall(ROOM + room, "localStorage")));

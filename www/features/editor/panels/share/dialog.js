@@ -118,13 +118,13 @@ class ShareDialog {
       if (!this.isOpen()) return;
       this.isAsking = !sharing.state && (hasStoredWords || hidesWords(open.text));
       if (this.isAsking) this.focusFirstButton();
-      else sharing.start(open.title);
+      else await sharing.start(open.title);
     });
   }
 
   shareHistory() {
     return this.run(async () => {
-      this.sharing.start(this.open.title);
+      await this.sharing.start(this.open.title);
       this.isAsking = false;
       this.focusFirstButton();
     });

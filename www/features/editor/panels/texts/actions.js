@@ -7,11 +7,13 @@ import { routeHash } from "../../../../run/links/route.js";
 import { forgetRead } from "../../model/comments/unread.js";
 import { forgetSeen } from "../../model/merges/review.js";
 import { freshReplicaName } from "../../model/people/names.js";
+import { Annotations } from "../../storage/annotations.js";
 import { IDENTITY, TITLE_MAX, cleanTitle, deleteAnnotations, isSameTitle } from "../../storage/catalog.js";
 import { cleanFile } from "../../storage/files/clean-copy.js";
 import { publishLeftDrafts } from "../../storage/offline/publish.js";
 import { forgetRescued, rescued } from "../../storage/rescue.js";
 import { deleteShare } from "../../storage/shares.js";
+import { TextStore } from "../../storage/text-store.js";
 import { fileOf, shownVersion } from "../files/save.js";
 import { forgetLinks } from "./address.js";
 import { announceDeletion } from "./background.js";
@@ -168,11 +170,29 @@ async function deleteText(open, discard) {
   }
   await discard();
   announceDeletion(doc);
+  await forgetText(doc);
+  location.hash = routeHash("editor");
+}
+
+/** Deletes a text that this tab does not show. Editors that have it open close it. @param {string} doc */
+export async function deleteStored(doc) {
+  announceDeletion(doc);
+  const [shelf, annotations] = [new TextStore(doc, () => {}), new Annotations(doc, "", () => {})];
+  try {
+    await publishLeftDrafts(/** @type {SharedText} */ ({ doc, shelf, annotations }));
+    await shelf.forget();
+  } finally {
+    await Promise.all([shelf.close(), annotations.close()]);
+  }
+  await forgetText(doc);
+}
+
+/** Deletes all of a text but its history. @param {string} doc */
+async function forgetText(doc) {
   const forgetting = forgetLinks(doc);
   deleteShare(doc);
   forgetRead(doc);
   forgetSeen(doc);
   forgetRescued(rescued(doc).map(([key]) => key));
   await Promise.all([forgetting, deleteAnnotations(doc)]);
-  location.hash = routeHash("editor");
 }

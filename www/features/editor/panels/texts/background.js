@@ -14,6 +14,8 @@ const DELETED = "synod-deleted-text";
 export function announceDeletion(doc) {
   remember(DELETED, doc, "localStorage");
   remember(DELETED, null, "localStorage");
+  // The browser tells only the other tabs.
+  dispatchEvent(new StorageEvent("storage", { key: DELETED, newValue: JSON.stringify(doc) }));
 }
 
 /** Calls the listener when another tab has deleted a text. @param {(doc: string) => void} listener */

@@ -1,0 +1,5 @@
+import { workIn } from "../../../www/exercises/workbench/work.js";
+
+export const sample = (n) => ({ id: "echo javascript", value: workIn({ code: `// version ${n}` }) });
+
+export const holds = (merged, { code }) => [merged.code, merged.set_aside].includes(code);

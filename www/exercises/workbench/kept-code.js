@@ -1,0 +1,134 @@
+// The learner's code as a kind of the store: one item for each exercise and language, with the code that was replaced.
+
+import { once } from "../../lib/once.js";
+import { recall, remember } from "../../lib/session.js";
+import { fieldsOf } from "../../lib/unchecked.js";
+import { Shelf, earlierId } from "../../lib/work/shelf.js";
+import { routeHash } from "../../run/links/route.js";
+import { CLASSES, classIn } from "../runtime/classes.js";
+import { fetched } from "../runtime/python-files.js";
+import { CHECKS_VERSION } from "./mark.js";
+import { LANGUAGES, codesOf, readWorks, workIn } from "./work.js";
+
+/** @import { Work, Works } from "./work.js" */
+
+const [OLD_WORKS, OLD_EARLIER] = ["synod.exercises", "synod.exercises-earlier"];
+const oldFields = (/** @type {string} */ key) => fieldsOf(recall(key, "localStorage"));
+
+/** An id is "paxos python". @param {string} id */
+const partsOf = (id) => /** @type {[string, Language]} */ (id.split(/ (?=\w+$)/));
+/** An earlier version has only its code. @param {unknown} code */
+const bare = (code) => workIn({ code });
+
+/** @type {() => Promise<{ id: string, title: string }[]>} */
+const exercises = once(async () => (await fetched("exercises/index.json")).json());
+
+/** @type {Shelf<Work>} */
+export const keptCode = new Shelf({
+  name: "code",
+  title: "Exercises",
+  read: (value, id) => (LANGUAGES.includes(partsOf(id)[1]) ? workIn(value) : null),
+  gist: (work) => codesOf(work).sort(),
+  async describe(_, id) {
+    const [lesson, language] = partsOf(id);
+    const title = (await exercises().catch(() => [])).find((it) => it.id === lesson)?.title ?? lesson;
+    const detail = language === "python" ? "Python" : "JavaScript";
+    return { title, detail, href: `${routeHash("exercises", { lesson })}&language=${language}` };
+  },
+  merge,
+  handIn: {
+    write: () => new WorkStore().works,
+    async read(file) {
+      const ids = (await exercises()).map(({ id }) => id);
+      const { works, left } = readWorks(JSON.stringify(file), ids);
+      return { found: entriesOf(works), left };
+    },
+  },
+  old: {
+    key: OLD_WORKS,
+    read: () => entriesOf(oldFields(OLD_WORKS)),
+    remove(id) {
+      const [all, [exercise, language]] = [oldFields(OLD_WORKS), partsOf(id)];
+      if (language in fieldsOf(all[exercise]) && delete fieldsOf(all[exercise])[language])
+        remember(OLD_WORKS, all, "localStorage");
+    },
+  },
+  oldEarlier: {
+    key: OLD_EARLIER,
+    read: () => oldVersions().map(({ id, of, code, cause }) => [id, { of, value: bare(code), cause }]),
+    remove(id) {
+      /** @type {Record<string, unknown[]>} */
+      const all = {};
+      for (const { id: own, of, ...version } of oldVersions()) if (own !== id) (all[of] ??= []).push(version);
+      remember(OLD_EARLIER, Object.keys(all).length > 0 ? all : null, "localStorage");
+    },
+  },
+});
+
+/** @param {Record<string, unknown>} works @returns {[string, unknown][]} */
+function entriesOf(works) {
+  return Object.entries(works).flatMap(([exercise, languages]) =>
+    LANGUAGES.map((it) => /** @type {[string, unknown]} */ ([`${exercise} ${it}`, fieldsOf(languages)[it]])),
+  );
+}
+
+/** @returns {{ id: string, of: string, code: string, cause: unknown }[]} */
+function oldVersions() {
+  return Object.entries(oldFields(OLD_EARLIER)).flatMap(([of, list]) =>
+    (Array.isArray(list) ? list : [])
+      .filter((it) => typeof it?.code === "string")
+      .map((it) => ({ ...it, of, id: earlierId(of, bare(it.code)) })),
+  );
+}
+
+/**
+ * The newer code stays open. The older work fills the style of Python that the newer one lacks, and the rest of its code
+ * becomes earlier versions.
+ * @param {Work} newer @param {Work} older @param {(lost: Work) => void} keep @param {string} id
+ */
+function merge(newer, older, keep, id) {
+  const [exercise, language] = partsOf(id);
+  const isClass = (/** @type {string} */ code) =>
+    language === "python" && CLASSES[classIn(code) ?? ""] === exercise;
+  const set_aside = newer.set_aside ?? codesOf(older).find((code) => isClass(code) !== isClass(newer.code));
+  for (const code of codesOf(older)) if (code !== newer.code && code !== set_aside) keep(bare(code));
+  const part_hints = { ...older.part_hints };
+  for (const [part, count] of Object.entries(newer.part_hints ?? {}))
+    part_hints[part] = Math.max(count, part_hints[part] ?? 0);
+  const hints = Math.max(newer.hints, older.hints);
+  return workIn({ ...newer, set_aside, hints, part_hints, mark: newer.mark ?? older.mark });
+}
+
+/** The same work, by exercise and language. */
+export class WorkStore {
+  /** @returns {Works} */
+  get works() {
+    /** @type {Works} */
+    const works = {};
+    for (const { id, value } of keptCode.list().sort((a, b) => a.id.localeCompare(b.id))) {
+      const [exercise, language] = partsOf(id);
+      works[exercise] = { ...works[exercise], [language]: value };
+    }
+    return works;
+  }
+
+  /** @param {string} exercise @param {Language} language */
+  workOn(exercise, language) {
+    return keptCode.get(`${exercise} ${language}`);
+  }
+
+  /** @param {string} exercise @param {Language} language @param {Work | null} work */
+  keep(exercise, language, work) {
+    keptCode.put(`${exercise} ${language}`, work && workIn({ ...work, checks_version: CHECKS_VERSION }));
+  }
+
+  /** The latest comes first. @param {string} exercise @param {Language} language */
+  earlier(exercise, language) {
+    return keptCode.earlier(`${exercise} ${language}`);
+  }
+
+  /** @param {string} exercise @param {Language} language @param {string} code @param {string} cause what replaces it */
+  keepEarlier(exercise, language, code, cause) {
+    keptCode.keepEarlier(`${exercise} ${language}`, bare(code), cause);
+  }
+}
