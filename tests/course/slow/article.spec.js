@@ -297,7 +297,7 @@ test("the code in a teacher's file runs only after the reader agrees", async ({ 
   await openFile(page, file);
   await expect(page.getByRole("dialog")).toContainText(code);
   await button(page, "Do not run it").click();
-  await expect(page.locator(".course-mistake")).toContainText("was not started");
+  await expect(page.locator("#notices")).toContainText("was not started");
   expect(page.frames()).toHaveLength(1);
   await openFile(page, file);
   await button(page, "Run the code").click();
