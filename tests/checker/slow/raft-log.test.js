@@ -29,7 +29,7 @@ test("a log opens at its first finding, with the entry marked", async () => {
     const playback = await open(content);
     const { headline, why, mark, broken } = playback.story();
     assert.equal(headline, "Node 0 leads term 3, and commits entry 2 of term 1 by counting copies");
-    assert.match(why, /^At line 29\. A leader counts copies .* A file must hold one run\.$/);
+    assert.match(why, /^At line 29\. A leader counts copies .* Missing lines can look like this too\.$/);
     assert.deepEqual([mark.wrong, broken], [["node 0 entry 2"], true]);
     for (const size of [undefined, { width: 366, height: 420 }])
       assert.ok(drawn(playback, size).parts.has("node 0 entry 2"));

@@ -165,7 +165,6 @@ fn notes_change_no_verdict_and_caveats_are_said() {
     let counted = report("0 2 L 0 1 [1]");
     assert!(counted.findings[0].text.ends_with(", unless lines are missing"));
     assert!(counted.summary.contains("No harm was done"));
-    assert!(counted.lines().concat().contains("A file must hold one run"));
     assert!(!report("0 1 L 0 1 []").summary.contains("No harm"));
     let partial = check(&lines("2 2 F 1 0 []; 2 1 F - 0 []")).expect("a report").summary;
     assert_eq!(partial, "The run breaks 1 rule of Raft, in 2 state lines of 1 node.");

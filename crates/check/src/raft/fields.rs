@@ -38,6 +38,8 @@ pub struct Fields {
     values: [Option<Value>; FIELDS.len()],
     /// The other keys that may be a field under a wrong name. They are never read as that field.
     lookalikes: Vec<(String, Value)>,
+    /// A program's own messages have this key too, with any value. So it is not among the fields that mark a state.
+    applied: Option<Index>,
     has_others: bool,
     has_message: bool,
     /// A field with two different values.
@@ -67,6 +69,7 @@ pub struct State {
     pub role: Role,
     pub term: Term,
     pub commit: Index,
+    pub applied: Option<Index>,
     pub log: Vec<Item>,
     /// The empty name is no vote.
     pub vote: Option<String>,
@@ -194,6 +197,7 @@ impl Fields {
             role,
             term: count("term", &term, "the current term as a whole number")?,
             commit: count("commit", &commit, commits)?,
+            applied: self.applied,
             log: log_of(log.unwrap_or_default())?,
             vote: vote.map(|name| if name == "-1" { String::new() } else { name }),
             nodes,
@@ -299,7 +303,9 @@ impl<'de> Visitor<'de> for Fields {
             self.has_others = true;
             self.has_message |= MESSAGE_KEYS.iter().any(|key| key.eq_ignore_ascii_case(&name));
             let mut fields = FIELDS[..NEEDED].iter().chain(&["vote", "snapshot", "boot"]);
-            if fields.any(|field| resembles(&name, field)) {
+            if name.eq_ignore_ascii_case("applied") {
+                self.applied = number_of(&map.next_value()?);
+            } else if fields.any(|field| resembles(&name, field)) {
                 self.lookalikes.push((name, map.next_value()?));
             } else {
                 map.next_value::<IgnoredAny>()?;

@@ -16,10 +16,11 @@
 //!   that first shows in term 3 may have been acknowledged in term 1.
 //!
 //! **A pass means that every state was read, and every rule has run.** A line that cannot be read leaves only the findings
-//! before it (`unread`). Lines that show a slip in the printing get no verdict at all (`slips`).
+//! before it (`unread`). Lines that show a slip in the printing get no verdict at all (`slips`, `overrun`).
 //!
 //! `files` decodes a log, `line` and `fields` find its states, and `read` and `whole` turn them into a `run`. `survey` collects
-//! the facts, and `rules` judges the lines. `report` puts the result into words, and `recording` into the page's format.
+//! the facts, `rules` judges the lines, and `stalls` says why a run made no progress. `report` and `table` put the result
+//! into words, and `recording` into the page's format.
 //! docs/reference/raft-log.md is the manual.
 //!
 //! Source: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014.
@@ -28,6 +29,7 @@ mod fields;
 mod files;
 mod in_history;
 mod line;
+mod overrun;
 mod read;
 mod recording;
 mod refusal;
@@ -35,7 +37,9 @@ mod report;
 mod rules;
 mod run;
 mod slips;
+mod stalls;
 mod survey;
+mod table;
 mod tester;
 mod unread;
 mod whole;
@@ -46,4 +50,5 @@ pub use read::Reader;
 pub use refusal::Refusal;
 pub use report::{Finding, Report};
 pub use run::Run;
+pub use stalls::{NO_NETWORK, Stall};
 pub use tester::{Ending, Quote, Test};

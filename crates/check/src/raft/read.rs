@@ -2,6 +2,7 @@
 
 use super::fields::{EXAMPLE, NEEDED, Problem, Size, State};
 use super::line::{Found, lines_of, objects_in};
+use super::overrun;
 use super::refusal::Refusal;
 use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Unread, Vote};
 use super::slips::{self, Sorting};
@@ -403,7 +404,7 @@ impl Reader {
     /// Why the lines as a whole would mislead the check.
     fn doubt(&self) -> Option<(LineId, Problem)> {
         let run = &self.run;
-        if let Some(slip) = slips::in_fields(run) {
+        if let Some(slip) = overrun::doubt(run).or_else(|| slips::in_fields(run)) {
             return Some(slip);
         }
         if run.is_test {
@@ -489,13 +490,9 @@ fn set_bounds(line: &mut Line, state: &State, before: &Line) -> Result<Index, Re
         let problem = format!("`snapshot` was {}, and this state has none", before.snapshot);
         return refuse(problem, "Once a log is compacted, print `snapshot` on each line.");
     }
-    // A commit index that stays while the log shrinks is for the rules to judge.
-    if state.commit > last.max(before.commit) {
-        let problem = format!("`commit` moves to {}, and the log ends at {last}", state.commit);
-        let advice = "If the log is compacted, print `snapshot`. If there is a `from`, it must be the index of the first item. \
-            If the line is right, the node commits entries that it lacks.";
-        return refuse(problem, advice);
-    }
+    let is_placeholder = state.log.first().is_some_and(|(term, _)| *term == 0);
+    (line.applied, line.has_odd_from) =
+        (state.applied, from < snapshot || from == 0 && !is_placeholder);
     (line.term, line.commit, line.snapshot, line.last) = (state.term, state.commit, snapshot, last);
     Ok(from)
 }

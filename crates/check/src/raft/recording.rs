@@ -3,13 +3,12 @@
 
 use super::files::Logs;
 use super::line::lines_of;
-use super::report::{Finding, ONE_RUN, Report};
+use super::report::{Finding, Report};
 use super::run::{Line, NodeId, Replica, Run};
 use crate::read::formats::cleaned;
 use crate::report::judgement::Answer;
 use serde_json::{Value, json};
 use std::borrow::Cow;
-use synod_types::words::flag;
 
 /// The recording of a longer log has only so many states, around the first finding or else at the end.
 const STATES_MAX: usize = 120_000;
@@ -54,17 +53,30 @@ impl Run {
         let findings = in_rows.map(|finding| {
             let Finding { rule, entry, headline, demand, doubt, cause, .. } = finding;
             let state = lines.iter().position(|line| line.id == finding.state);
-            let why = format!("{demand}{doubt}{}", flag(!self.is_test, ONE_RUN));
+            let why = format!("{demand}{doubt}");
             json!({
                 "state": state, "rule": rule, "entry": entry, "headline": headline, "why": why, "cause": cause,
             })
         });
-        json!({
+        // A node's last line may be far above the rows. It is then among the earlier states.
+        let stalls = Vec::from_iter(report.stalls.iter().filter_map(|it| {
+            let node = self.line(it.state).node;
+            let state = lines.iter().position(|line| line.node == node && line.id >= it.state)?;
+            Some(json!({
+                "state": state, "kind": it.kind, "entry": it.entry, "headline": it.text, "why": report.stall_caveat,
+                "cause": it.cause,
+            }))
+        }));
+        let mut raft = json!({
             "states": Vec::from_iter(lines.iter().map(state)),
             "findings": Vec::from_iter(findings),
             "summary": report.summary,
             "report": report.lines(),
-        })
+        });
+        if !stalls.is_empty() {
+            raft["stalls"] = stalls.into();
+        }
+        raft
     }
 }
 

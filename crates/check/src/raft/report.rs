@@ -2,17 +2,13 @@
 
 use super::rules::{Breach, Kind, NOTES, RULES, Rule};
 use super::run::{Index, Line, LineId, Role, Run, Term};
+use super::stalls::{self, CUT_OFF, NO_NETWORK, Stall};
 use super::survey::Survey;
 use super::tester::{Quote, Test};
 use crate::report::judgement::Answer;
 use serde::Serialize;
 use std::collections::BTreeSet;
-use synod_types::words::{counted, joined, listed};
-
-/// The table of logs has so many entries.
-const COLUMNS: Index = 9;
-
-pub(super) const ONE_RUN: &str = "A file must hold one run.";
+use synod_types::words::{counted, listed};
 
 /// What the state lines of a run show.
 #[derive(Debug, Serialize)]
@@ -28,6 +24,12 @@ pub struct Report {
     pub findings: Vec<Finding>,
     /// The lines below the first finding: its rule, the logs, and the usual cause.
     pub explanation: Vec<String>,
+    /// Why the run may have stalled, the most telling first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub stalls: Vec<Stall>,
+    /// What to say once, before the usual causes of the stalls.
+    #[serde(skip)]
+    pub(super) stall_caveat: &'static str,
     /// Sentences on what breaks no rule, and on what was not checked.
     pub notes: Vec<String>,
     /// The next four fields, as lines.
@@ -89,8 +91,20 @@ impl Report {
         lines.splice(below_first..below_first, self.explanation.iter().map(|it| format!("  {it}")));
         lines.push(self.summary.clone());
         lines.extend(self.test.failure.iter().filter(|_| !self.findings.is_empty()).map(failed));
+        lines.extend(self.stall_lines());
         lines.extend(self.notes.iter().map(|note| format!("Note: {note}")));
         [lines, self.facts.clone()].concat()
+    }
+
+    /// The lines on the stalls: the facts of each, and then its usual cause.
+    pub fn stall_lines(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for (at, stall) in self.stalls.iter().enumerate() {
+            lines.push(format!("Note: {}", stall.text));
+            lines.extend((at == 0).then(|| format!("  {}", self.stall_caveat)));
+            lines.push(format!("  The usual cause: {}", stall.cause));
+        }
+        lines
     }
 }
 
@@ -105,8 +119,7 @@ impl Run {
     pub fn check(&self) -> Report {
         let survey = Survey::of(self);
         let mut broken = Vec::from_iter(breaches(&survey));
-        broken
-            .sort_by_cached_key(|(_, breach)| self.order.iter().position(|id| *id == breach.line));
+        broken.sort_by_cached_key(|(_, breach)| self.position(breach.line));
         let guessed = broken.is_empty().then(|| survey.guessed()).flatten();
         let (verdict, summary) = verdict(&survey, guessed.as_ref(), &broken);
         let has_risen = |line: &&Line| line.commit > self.before(line).commit;
@@ -115,18 +128,20 @@ impl Run {
         let higher: BTreeSet<Term> =
             self.lines.iter().map(|it| it.term).filter(|it| *it > base).collect();
         let led = higher.iter().filter(|term| !survey.reigns(**term..=**term).is_empty()).count();
-        let last_of = |node| self.node(node).lines.last().map(|id| self.line(*id));
-        let ends = Vec::from_iter(self.members().into_iter().filter_map(last_of));
-        let commit = match last_commit {
-            Some(line) => format!(
-                "A commit index last rose at {}, in term {base}. Higher terms",
-                self.place(line)
+        let ends = self.last_lines();
+        let (commit, terms) = match last_commit {
+            Some(line) => (
+                format!("A commit index last rose at {}, in term {base}.", self.place(line)),
+                "Higher terms",
             ),
-            None => "No commit index ever rose. Terms".to_owned(),
+            None => ("No commit index ever rose.".to_owned(), "Terms"),
         };
         let mut facts = vec!["The last state of each node:".to_owned()];
         facts.extend(self.table(&ends, None).iter().map(|row| format!("  {row}")));
-        facts.push(format!("{commit}: {}, of which {led} had a leader.", higher.len()));
+        facts.push(match higher.len() {
+            0 => commit,
+            count => format!("{commit} {terms}: {count}, of which {led} had a leader."),
+        });
         Report {
             verdict,
             summary,
@@ -136,6 +151,8 @@ impl Run {
                 .first()
                 .map(|(rule, it)| self.explanation(rule, it))
                 .unwrap_or_default(),
+            stalls: stalls::find(&survey),
+            stall_caveat: if self.is_test { CUT_OFF } else { NO_NETWORK },
             notes: notes(&survey, guessed.as_ref()),
             facts,
             has_too_few_lines: survey.lacks_nodes || survey.reigns(..).is_empty(),
@@ -204,44 +221,7 @@ impl Run {
         let mut text = vec![format!("The rule: {}", rule.demand)];
         text.extend(self.table(&lines, Some(breach)));
         text.push(format!("The usual cause: {}", rule.cause));
-        if !self.is_test {
-            text.push(format!("{ONE_RUN} The lines of several tests can look like this too."));
-        }
         text
-    }
-
-    /// A row for each line, with the terms of the entries around the breach, or else of the newest ones.
-    fn table(&self, lines: &[&Line], breach: Option<&Breach>) -> Vec<String> {
-        let entry = breach.and_then(|it| it.entry);
-        let newest = lines.iter().map(|line| line.last).max().unwrap_or(0);
-        let end = entry.map_or(newest, |index| newest.clamp(index, index + COLUMNS / 2));
-        let indexes = end.saturating_sub(COLUMNS) + 1..=end;
-        let heads = ["", "", "node", "role", "term", "vote", "commit", "last", "| entry"];
-        let mut rows = vec![heads.map(str::to_owned).to_vec()];
-        rows[0].extend(indexes.clone().map(|index| index.to_string()));
-        for line in lines {
-            let is_blamed = breach.is_some_and(|it| it.line == line.id);
-            let mut row = vec![if is_blamed { ">" } else { "" }.to_owned(), self.place(line)];
-            row.extend([self.name(line.node), line.role.name().to_owned(), line.term.to_string()]);
-            row.push(self.vote(line).unwrap_or("-".to_owned()));
-            row.extend([line.commit.to_string(), line.last.to_string(), "| term".to_owned()]);
-            row.extend(indexes.clone().map(|index| {
-                let absent = if index <= line.snapshot { "snap" } else { "." };
-                let cell =
-                    self.entry(line, index).map_or(absent.to_owned(), |it| it.term.to_string());
-                if is_blamed && entry == Some(index) { format!("[{cell}]") } else { cell }
-            }));
-            rows.push(row);
-        }
-        let width =
-            |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-        let columns =
-            (0..rows[0].len() - usize::from(end == 0)).filter(|column| width(*column) > 0);
-        let widths = Vec::from_iter(columns.map(|column| (column, width(column))));
-        let aligned = |row: &Vec<String>| {
-            joined(widths.iter().map(|&(at, width)| format!("{:width$}", row[at])), "  ")
-        };
-        rows.iter().map(|row| aligned(row).trim_end().to_owned()).collect()
     }
 }
 
@@ -271,8 +251,7 @@ fn left_open(survey: &Survey, guessed: Option<&Survey>) -> Option<String> {
         ));
     }
     let (guessed, why) = guessed.zip(survey.majority.err())?;
-    let (rule, breach) = breaches(guessed)
-        .min_by_key(|(_, it)| survey.order.iter().position(|id| *id == it.line))?;
+    let (rule, breach) = breaches(guessed).min_by_key(|(_, it)| survey.position(it.line))?;
     let (voters, place) = (counted(guessed.size?, "voter"), survey.place(survey.line(breach.line)));
     Some(format!(
         "the majority is not known, because {why}. With {voters}, {place} breaks {}: {}. \

@@ -69,8 +69,11 @@ pub struct Line {
     pub is_restart: bool,
     /// Whether the node printed term 0 and an empty log just before. That line is not kept.
     pub follows_blank: bool,
+    /// Whether `from` looks wrong: it lies inside the snapshot, or puts a real entry at index 0.
+    pub has_odd_from: bool,
     pub term: Term,
     pub commit: Index,
+    pub applied: Option<Index>,
     pub snapshot: Index,
     /// Where the log ends.
     pub last: Index,
@@ -155,6 +158,20 @@ impl Run {
         ids
     }
 
+    pub(super) fn lines_of(&self, node: NodeId) -> impl DoubleEndedIterator<Item = &Line> {
+        self.node(node).lines.iter().map(|id| self.line(*id))
+    }
+
+    /// The last line of each of the members.
+    pub(super) fn last_lines(&self) -> Vec<&Line> {
+        self.members().into_iter().filter_map(|node| self.lines_of(node).next_back()).collect()
+    }
+
+    /// A line's place in the order of time. This searches, so call it for few lines.
+    pub(super) fn position(&self, id: LineId) -> Option<usize> {
+        self.order.iter().rposition(|it| *it == id)
+    }
+
     /// The lines of a line's node: those before it, and the others.
     pub(super) fn around(&self, line: &Line) -> (&[LineId], &[LineId]) {
         let lines = &self.node(line.node).lines;
@@ -164,6 +181,21 @@ impl Run {
     /// Looks up an entry in the log of a state line. Returns `None` if a snapshot has replaced it.
     pub(super) fn entry(&self, line: &Line, index: Index) -> Option<&Replica> {
         self.compacted_entry(line, index).filter(|_| index > line.snapshot)
+    }
+
+    pub(super) fn term_at(&self, line: &Line, index: Index) -> Option<Term> {
+        Some(self.entry(line, index)?.term)
+    }
+
+    /// The first index at which two logs show different terms.
+    pub(super) fn first_difference(&self, one: &Line, other: &Line) -> Option<Index> {
+        let mut shared = one.snapshot.max(other.snapshot) + 1..=one.last.min(other.last);
+        shared.find(|index| self.term_at(one, *index) != self.term_at(other, *index))
+    }
+
+    /// Whether a line moves its commit index past its log. One that stays while the log shrinks is another matter.
+    pub(super) fn overruns(&self, line: &Line) -> bool {
+        line.commit > line.last.max(self.before(line).commit)
     }
 
     /// Like [`Run::entry`], but in the snapshot it finds the last entry that the node showed there. A snapshot from another

@@ -240,12 +240,32 @@ impl<'a> Survey<'a> {
     }
 
     /// The nodes that may have held an entry by the end of a term.
-    pub fn holders(&self, (index, of): (Index, Term), term: Term) -> Nodes {
+    pub fn holders(&self, entry: (Index, Term), term: Term) -> Nodes {
+        self.all_holders(entry, term) & self.counted
+    }
+
+    fn all_holders(&self, (index, of): (Index, Term), term: Term) -> Nodes {
         let shown = self.entries.get(&(index, of)).into_iter().flat_map(|it| &it.holders).copied();
         let covered =
             (0..).zip(&self.snapshots).filter_map(|(node, it)| Some((node, it.at(index)?)));
         let in_time = shown.chain(covered).filter(|(_, since)| *since <= term);
-        in_time.fold(0, |nodes, (node, _)| nodes | 1 << node) & self.counted
+        in_time.fold(0, |nodes, (node, _)| nodes | 1 << node)
+    }
+
+    /// The entries that the only leader of their term shows on no line, in any role, and that no snapshot of it covers.
+    pub fn strays(&self) -> BTreeMap<(Index, Term), &Reign<'a>> {
+        let stray = |&(index, term): &(Index, Term)| {
+            let [reign] = self.reigns(term..=term) else { return None };
+            let holders = self.all_holders((index, term), Term::MAX);
+            (holders & 1 << reign.first.node == 0).then_some(((index, term), reign))
+        };
+        self.entries.keys().filter_map(stray).collect()
+    }
+
+    /// Whether two nodes lead a term, and this node is one of them.
+    pub fn is_rival(&self, node: NodeId, term: Term) -> bool {
+        let mut leaders = self.reigns(term..=term).iter();
+        self.reign(node, term).is_some() && leaders.any(|it| it.first.node != node)
     }
 
     /// Whether these nodes are known to be no majority.

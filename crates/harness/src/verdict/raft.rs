@@ -4,14 +4,14 @@ use super::{Problem, Tested};
 use crate::recording::{ActorId, Failure, LOG_LINES_MAX, Verdict};
 use serde_json::Value;
 use synod_check::Answer;
-use synod_check::raft::Finding;
+use synod_check::raft::{Finding, Report, Run};
 
 impl Tested {
     /// A broken rule is the likely cause of any wrong answer, so its problems come first.
     pub(super) fn add_raft(&mut self) {
         let report = match &self.run.raft {
             None => return,
-            Some(Ok((run, _))) => run.check(),
+            Some(Ok((run, _))) => self.report_on(run),
             Some(Err(refusal)) => return self.leave_undecided(refusal.to_string()),
         };
         let nodes = &self.run.plan.settings.nodes;
@@ -40,6 +40,16 @@ impl Tested {
         self.figures.extend(report.lines().into_iter().skip_while(|line| *line != report.summary));
     }
 
+    /// Faults make a correct Raft stall too. So a run with faults gets those notes only if it has not passed.
+    fn report_on(&self, run: &Run) -> Report {
+        let (mut report, recording) = (run.check(), &self.run.recording);
+        let has_passed = recording.verdict == Verdict::Valid && report.verdict == Answer::Yes;
+        if has_passed && !recording.faults.is_empty() {
+            report.stalls.clear();
+        }
+        report
+    }
+
     /// The user has asked for this check, so a run does not pass without it. Beside another failure, it is only a warning.
     fn leave_undecided(&mut self, headline: String) {
         let failure = Failure { headline, ..Failure::default() };
@@ -54,6 +64,6 @@ impl Tested {
     pub fn states(&self) -> Option<Value> {
         let (run, rows) = self.run.raft.as_ref()?.as_ref().ok()?;
         let in_file = Vec::from_iter(rows.iter().map(|row| row.filter(|row| *row < LOG_LINES_MAX)));
-        Some(run.states(&run.check(), &in_file))
+        Some(run.states(&self.report_on(run), &in_file))
     }
 }

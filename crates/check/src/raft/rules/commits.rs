@@ -73,6 +73,14 @@ pub fn commits_unchecked(survey: &Survey) -> Option<Breach> {
     })
 }
 
+/// Figure 2. The reader has refused the lines that may only lack `snapshot` (`overrun.rs`).
+pub fn commits_past_log(survey: &Survey) -> Option<Breach> {
+    let line = survey.in_order().find(|line| survey.overruns(line))?;
+    let text =
+        format!("moves its commit index to {}, and its log ends at {}", line.commit, line.last);
+    Some(Breach::at(line, text).about(line.last + 1))
+}
+
 /// A leader may commit and step down in one batch, so the line after its reign counts too.
 fn may_commit(survey: &Survey, reign: &Reign, entry: &Replica) -> bool {
     let mut lines = survey.around(reign.last).1.iter().take(2);

@@ -36,17 +36,31 @@ pub fn leads_without_votes(survey: &Survey) -> Option<Breach> {
 
 /// Section 5.2.
 pub fn two_votes(survey: &Survey) -> Option<Breach> {
-    let (line, first) = second_votes(survey).find(|(_, first)| !may_take_back(survey, first))?;
+    let plain = second_votes(survey, new_vote).find(|(_, first)| !may_take_back(survey, first));
+    let both = plain.into_iter().chain(second_votes(survey, vote_for_rival).next());
+    let (line, first) = both.min_by_key(|(line, _)| survey.position(line.id))?;
     let (second, earlier) = (survey.vote(line)?, survey.vote(first)?);
     let text = format!("votes for {second} in term {}, after its vote for {earlier}", line.term);
     Some(Breach::at(line, text).beside(survey, first))
 }
 
 pub fn takes_back_own_vote(survey: &Survey) -> Option<Breach> {
-    let (line, _) = second_votes(survey).find(|(_, first)| may_take_back(survey, first))?;
+    let (line, _) =
+        second_votes(survey, new_vote).find(|(_, first)| may_take_back(survey, first))?;
     let text =
         "takes back its vote for itself. That is safe only if it can no longer win that term";
     Some(Breach::at(line, text.to_owned()))
+}
+
+pub fn clears_vote(survey: &Survey) -> Option<Breach> {
+    survey.in_order().filter(|it| it.vote == Vote::Nobody && !it.is_restart).find_map(|line| {
+        let (before, term) = (survey.before(line), line.term);
+        let name = survey.vote(before).filter(|_| before.term == term && term > 0)?;
+        let text = format!(
+            "clears its vote for {name} within term {term}. That allows a second vote in that term"
+        );
+        Some(Breach::at(line, text))
+    })
 }
 
 fn may_take_back(survey: &Survey, vote: &Line) -> bool {
@@ -54,12 +68,15 @@ fn may_take_back(survey: &Survey, vote: &Line) -> bool {
 }
 
 /// Each vote that follows another one in the same term, with no restart between, and the line of that other one.
-fn second_votes<'a>(survey: &'a Survey) -> impl Iterator<Item = (&'a Line, &'a Line)> {
+fn second_votes<'a>(
+    survey: &'a Survey,
+    vote_of: fn(&Survey, &Line) -> Option<NodeId>,
+) -> impl Iterator<Item = (&'a Line, &'a Line)> {
     let mut votes: Vec<Option<&Line>> = vec![None; survey.nodes.len()];
     survey.in_order().filter_map(move |line| {
         let vote = &mut votes[usize::from(line.node)];
         vote.take_if(|it| line.is_restart || it.term != line.term);
-        new_vote(survey, line).filter(|_| vote.is_none_or(|it| it.vote != line.vote))?;
+        vote_of(survey, line).filter(|_| vote.is_none_or(|it| it.vote != line.vote))?;
         Some((line, vote.replace(line)?))
     })
 }
@@ -96,12 +113,25 @@ pub fn vote_for_behind(survey: &Survey) -> Option<Breach> {
     })
 }
 
-/// The candidate that a line votes for, if the line before does not. Some programs store their leader as their vote.
-/// So a vote for a leader counts only if that leader needed it.
-fn new_vote(survey: &Survey, line: &Line) -> Option<NodeId> {
+/// The candidate that a line votes for, if the line before does not.
+fn changed_vote(survey: &Survey, line: &Line) -> Option<NodeId> {
     let before = survey.before(line);
     let is_new = line.is_restart || (before.term, before.vote) != (line.term, line.vote);
     let (Vote::For(candidate), true) = (line.vote, is_new) else { return None };
+    Some(candidate)
+}
+
+/// A new vote for one of two leaders of a term. Their majorities overlap, so a node with a vote for each is the likely
+/// cause, whoever else may have voted. But a vote that comes with entries or a commit only notes who sent them.
+pub fn vote_for_rival(survey: &Survey, line: &Line) -> Option<NodeId> {
+    let before = survey.before(line);
+    let is_bare = line.is_restart || (line.kept, line.commit) == (line.last, before.commit);
+    changed_vote(survey, line).filter(|it| is_bare && survey.is_rival(*it, line.term))
+}
+
+/// Some programs store their leader as their vote. So a vote for a leader counts only if that leader needed it.
+fn new_vote(survey: &Survey, line: &Line) -> Option<NodeId> {
+    let candidate = changed_vote(survey, line)?;
     let is_vote = match survey.reign(candidate, line.term) {
         _ if candidate == line.node => true,
         Some(reign) => survey.are_too_few(reign.voters & !(1 << line.node)),

@@ -2,7 +2,7 @@
 
 use super::Breach;
 use crate::raft::run::{Line, Replica, Role};
-use crate::raft::survey::Survey;
+use crate::raft::survey::{Reign, Survey};
 use crate::read::values::shortened;
 use std::collections::BTreeMap;
 
@@ -100,4 +100,53 @@ pub fn log_matching(survey: &Survey) -> Option<Breach> {
         );
         Some(Breach::at(survey.line(new.added), text).about(new.index).beside(survey, other))
     })
+}
+
+/// Section 5.3.
+pub fn entry_without_leader(survey: &Survey) -> Option<Breach> {
+    stray_copies(survey).find_map(|(entry, reign)| {
+        let later = line_after_term(survey, reign, entry)?;
+        let (own, name) = (entry.words(), survey.name(later.node));
+        let text =
+            format!("has {own}. The leader of that term, node {name}, leaves the term without it");
+        Some(Breach::at(survey.line(entry.added), text).about(entry.index).beside(survey, later))
+    })
+}
+
+/// The same, where the leader may have sent the entry and not printed it.
+pub fn entry_not_printed_by_leader(survey: &Survey) -> Option<Breach> {
+    let (entry, reign) =
+        stray_copies(survey).next().filter(|_| entry_without_leader(survey).is_none())?;
+    let (own, name) = (entry.words(), survey.name(reign.first.node));
+    let text = format!(
+        "has {own}, which the leader of that term, node {name}, never printed. Either the leader's last lines are lost, \
+        or a follower stores entries twice or at a wrong index"
+    );
+    Some(Breach::at(survey.line(entry.added), text))
+}
+
+/// Each copy of an entry that the leader of its term never shows, with that leader.
+fn stray_copies<'a>(survey: &'a Survey) -> impl Iterator<Item = (&'a Replica, &'a Reign<'a>)> {
+    let strays = survey.strays();
+    let lines = survey.in_order().take(if strays.is_empty() { 0 } else { usize::MAX });
+    let copies = lines.flat_map(|line| survey.added_by(line));
+    copies.filter_map(move |it| Some((it, *strays.get(&(it.index, it.term))?)))
+}
+
+/// A leader's first line in a higher term, if that proves that it never had an entry.
+///
+/// A leader may send an entry before it prints it. Its next line then shows the entry, unless it crashes first, or a later
+/// leader's request removes the entry first.
+fn line_after_term<'a>(survey: &'a Survey, reign: &Reign, entry: &Replica) -> Option<&'a Line> {
+    // A commit index that falls gives away a restart without `boot`.
+    let goes_on = |it: &&Line| {
+        let before = survey.before(it);
+        !it.is_restart && it.commit >= before.commit && it.kept == before.last
+    };
+    let lines = survey.around(reign.last).1[1..].iter().map(|id| survey.line(*id));
+    let line = lines.take_while(goes_on).find(|it| it.term > entry.term)?;
+    let conflicts = |it: &Line| survey.term_at(it, entry.index.min(it.last)) > Some(entry.term);
+    let mut successors = survey.reigns(entry.term + 1..=line.term).iter().map(|it| it.first);
+    let may_be_cut = conflicts(line) || successors.any(conflicts);
+    (!may_be_cut || !line.role.follows()).then_some(line)
 }

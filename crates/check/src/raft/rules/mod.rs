@@ -1,5 +1,6 @@
 //! The rules. Each is a function that returns the first line that breaks it.
 
+mod applying;
 mod commits;
 mod elections;
 mod logs;
@@ -55,7 +56,7 @@ pub enum Kind {
 }
 
 /// Where one line breaks several rules, a cause comes before its effect.
-pub const RULES: [Rule; 15] = [
+pub const RULES: [Rule; 17] = [
     Rule {
         name: "term-falls",
         find: elections::term_falls,
@@ -89,7 +90,7 @@ pub const RULES: [Rule; 15] = [
         find: elections::election_safety,
         kind: Kind::Property,
         demand: "Election Safety: a term has at most one leader (Figure 3, section 5.2).",
-        cause: "A candidate counts a vote twice or from an older term, or a leader takes over a higher term and does not step down.",
+        cause: "A candidate counts a vote twice or from an older term, or a leader takes over a higher term and does not step down. Or a node votes twice.",
     },
     Rule {
         name: "leader-completeness",
@@ -134,6 +135,20 @@ pub const RULES: [Rule; 15] = [
         cause: "The follower skips the check of the previous entry, or stores entries at the wrong index.",
     },
     Rule {
+        name: "entry-without-leader",
+        find: logs::entry_without_leader,
+        kind: Kind::UnlessRestarted,
+        demand: "Only the leader of a term creates its entries, each at one index (section 5.3).",
+        cause: "The follower appends the entries of a repeated request again, or gives them its own term. Or a node that no longer leads takes a command.",
+    },
+    Rule {
+        name: "commits-past-log",
+        find: commits::commits_past_log,
+        kind: Kind::Plain,
+        demand: "A node commits only entries that it has (Figure 2, section 5.3).",
+        cause: "A follower takes the leader's commit index, and does not limit it to its last new entry. Or a leader's `matchIndex` is too high.",
+    },
+    Rule {
         name: "commits-unchecked",
         find: commits::commits_unchecked,
         kind: Kind::Plain,
@@ -164,9 +179,15 @@ pub const RULES: [Rule; 15] = [
 ];
 
 /// What is unusual, and breaks no rule.
-pub const NOTES: [fn(&Survey) -> Option<Breach>; 4] = [
+pub const NOTES: [fn(&Survey) -> Option<Breach>; 10] = [
     commits::commit_falls,
     commits::commits_in_steps,
     elections::takes_back_own_vote,
+    elections::clears_vote,
     logs::snapshot_drops_matching,
+    logs::entry_not_printed_by_leader,
+    applying::applied_falls,
+    applying::applies_uncommitted,
+    applying::snapshot_falls,
+    applying::snapshot_past_commit,
 ];

@@ -5,6 +5,7 @@
 //! Then only that may have counted, unless the node knew the result before its crash.
 
 use super::Breach;
+use super::elections::vote_for_rival;
 use crate::raft::run::{Line, Replica, Role, Vote};
 use crate::raft::survey::Survey;
 
@@ -25,6 +26,14 @@ fn lost_vote(survey: &Survey, line: &Line) -> Option<Breach> {
         let (leader, term) = (reign.first.node, last.term);
         let is_kept = line.term > term || line.term == term && survey.may_vote(line, reign);
         let is_needed = leader == line.node || survey.are_too_few(reign.voters & !(1 << line.node));
+        let elects_rival = || {
+            let mut lines =
+                later.iter().map(|id| survey.line(*id)).take_while(|it| it.term <= term);
+            lines.any(|it| {
+                it.term == term && vote_for_rival(survey, it).is_some_and(|it| it != leader)
+            })
+        };
+        let is_needed = is_needed || last.vote == Vote::For(leader) && elects_rival();
         if is_kept || !is_needed || line.term == term && last.vote == Vote::NotPrinted {
             return None;
         }

@@ -1,0 +1,69 @@
+//! A commit index that moves past the end of the log: a bug, or a slip in the printing?
+//!
+//! A correct node prints that too, if it compacts its log and leaves out `snapshot`. Its entries 7 and 8 then look like
+//! entries 1 and 2, beside a commit index of 8. So the rule `commits-past-log` applies only if nothing in the run allows
+//! that reading. Otherwise the log is refused, because every other rule would get wrong indexes too.
+
+use super::fields::Problem;
+use super::run::{Line, LineId, NO_LINE, Role, Run};
+use super::survey::Survey;
+
+/// The first line whose commit index moves past its log, unless the run shows that the line is right.
+pub fn doubt(run: &Run) -> Option<(LineId, Problem)> {
+    let line = run.lines.iter().find(|line| run.overruns(line))?;
+    let survey = Survey::of(run);
+    // A node's later lines may count from the snapshot that its first one has hidden.
+    let first_of = |node| run.lines_of(node).find(|line| run.overruns(line));
+    let firsts = Vec::from_iter(run.members().into_iter().filter_map(first_of));
+    if shows_whole_logs(&survey) && firsts.iter().all(|line| is_right(run, line, &firsts)) {
+        return None;
+    }
+    let problem = format!("`commit` moves to {}, and the log ends at {}", line.commit, line.last);
+    let advice = "If the log is compacted, print `snapshot`. If there is a `from`, it must be the index of the first item. \
+        If the line is right, the node commits entries that it lacks.";
+    Some((line.id, (problem, advice.to_owned())))
+}
+
+/// Whether all nodes print from the first election on, and none seems to drop or renumber entries.
+fn shows_whole_logs(survey: &Survey) -> bool {
+    let has_start = survey.lines.iter().any(|it| it.term <= 1 && !it.role.follows());
+    let drops = |line: &Line| {
+        let before = survey.before(line);
+        line.kept < before.committed || line.kept < before.last && line.commit > line.last
+    };
+    // A node that is alone can add, commit and compact an entry between two lines.
+    let has_all_nodes = !survey.lacks_nodes && survey.members().len() > 1;
+    has_start
+        && has_all_nodes
+        && !survey.lines.iter().any(|line| line.has_odd_from || drops(line))
+        && survey.strays().is_empty()
+}
+
+/// Whether a node's first such line shows its true log. `firsts` has that line of each node.
+fn is_right(run: &Run, line: &Line, firsts: &[&Line]) -> bool {
+    let before = run.before(line);
+    if line.previous == NO_LINE || line.is_restart {
+        return false;
+    }
+    // A node that prints only its newest entries has a log of the same length while its commit index goes on.
+    let is_window = run.lines.iter().all(|it| it.last <= line.last)
+        && run.lines_of(line.node).any(|it| it.commit > line.commit);
+    if line.role == Role::Leader {
+        // If the very first commit is off, the log and the commit index may count differently.
+        return before.commit > 0 && !is_window;
+    }
+    // Some programs move the commit index when a snapshot arrives, and replace the log in a later step.
+    let may_install = run.lines.iter().any(|it| it.snapshot > line.last);
+    // A snapshot from the leader would have emptied the log. If it was empty already, only the next entry can tell.
+    !may_install && !is_window && (line.last > line.snapshot || goes_on_in_place(run, line, firsts))
+}
+
+/// Whether a node's next entry is the one behind its printed log, and not the one behind its commit index.
+fn goes_on_in_place(run: &Run, line: &Line, firsts: &[&Line]) -> bool {
+    let mut later = run.around(line).1.iter().map(|id| run.line(*id));
+    let Some(next) = later.find_map(|it| run.entry(it, line.last + 1)) else { return false };
+    let equal = run.replicas.iter().filter(|it| !it.differs(next.term, next.command.as_deref()));
+    let is_trusted = |id| firsts.iter().all(|first| first.node != run.line(id).node);
+    equal.clone().any(|it| it.index == next.index && is_trusted(it.added))
+        && !equal.clone().any(|it| it.index == line.commit + 1 && is_trusted(it.added))
+}

@@ -1,0 +1,212 @@
+//! Elections that nobody wins. These notes count the terms without a leader that show the same pattern.
+
+use super::{End, Kind, Stall};
+use crate::raft::run::{Index, Line, NodeId, Role, Term, Vote};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// A note needs so many terms. If the test failed and they all follow the last leader, the lower number is enough.
+const TERMS_MIN: usize = 5;
+const TERMS_MIN_AFTER_FAILURE: usize = 3;
+
+const VOTES_NOT_COUNTED: Kind = (
+    "votes-not-counted",
+    "The candidate leaves out its own vote, needs more than a majority, or waits for all replies before it counts.",
+);
+const OLD_VOTE: Kind =
+    ("old-vote", "A node takes over a higher term, and keeps its vote of the old one.");
+const NO_VOTE: Kind = (
+    "no-vote",
+    "The voter compares the logs wrongly. The last terms decide, then the lengths, and an equal log gets the vote.",
+);
+const NEVER_STANDS: Kind = (
+    "never-stands",
+    "Each RequestVote or each new term resets the election timer. Only a granted vote or the leader's message should.",
+);
+const SPLIT_VOTES: Kind = (
+    "split-votes",
+    "The election timeouts are equal or too close. Draw a new random one for each election.",
+);
+
+/// What a node printed in one term.
+struct Part<'a> {
+    first: &'a Line,
+    /// Its first line with a vote. Many programs clear the vote later.
+    vote: Option<&'a Line>,
+    /// Its first line as a candidate, and the place of that in the run's order.
+    stands: Option<(&'a Line, usize)>,
+}
+
+/// A term without a leader.
+type Election<'a> = BTreeMap<NodeId, Part<'a>>;
+
+/// The elections, and which of them count.
+struct Tally<'a> {
+    end: &'a End<'a>,
+    elections: BTreeMap<Term, Election<'a>>,
+    /// Each is a term, and how many later terms a note needs. The first one that has enough counts.
+    windows: Vec<(Term, usize)>,
+}
+
+pub fn find(end: &End) -> Vec<Stall> {
+    let Some(tally) = Tally::of(end) else { return Vec::new() };
+    let is_open = |it: &&Election| tally.majority_vote(it).is_none();
+    let open = Vec::from_iter(tally.elections.values().filter(is_open));
+    let by_node = |kind,
+                   shows: for<'a> fn(&End, &Election<'a>, &Part<'a>) -> Option<&'a Line>,
+                   words: fn(usize, &str) -> String| {
+        let of_node = |last: &&Line| {
+            let lines = open.iter().filter_map(|it| shows(end, it, it.get(&last.node)?));
+            tally.count(&Vec::from_iter(lines))
+        };
+        let mut counts = Vec::from_iter(end.lasts.iter().filter_map(of_node));
+        counts.sort_by_key(|(terms, _)| Reverse(*terms));
+        let stall = |(terms, line): (usize, &Line)| {
+            tally.stall(kind, line, &words(terms, &end.survey.name(line.node)))
+        };
+        end.first_of(counts.into_iter().map(stall).collect())
+    };
+    let stalls = [
+        tally.votes_not_counted(),
+        by_node(OLD_VOTE, old_vote, |terms, name| {
+            format!(
+                "In {terms} terms node {name} had a vote for a node that did not stand in that term."
+            )
+        }),
+        by_node(NO_VOTE, no_vote, |terms, name| {
+            format!(
+                "In {terms} terms node {name} printed no vote, although a candidate's log was as up to date as its own."
+            )
+        }),
+        by_node(NEVER_STANDS, never_stands, |terms, name| {
+            format!(
+                "Node {name} entered {terms} terms, and never stood in them. Its log is ahead of each candidate's."
+            )
+        }),
+        tally.split_votes(&open),
+    ];
+    stalls.into_iter().flatten().collect()
+}
+
+impl<'a> Tally<'a> {
+    fn of(end: &'a End) -> Option<Tally<'a>> {
+        let survey = end.survey;
+        let led = survey.reigns(..).last().map_or(0, |it| it.first.term);
+        let needed = if end.has_failed { TERMS_MIN_AFTER_FAILURE } else { TERMS_MIN };
+        let since_commit = end.has_failed.then_some((end.commit_term(), TERMS_MIN));
+        let since_leader = end.leader.is_none().then_some((led, needed));
+        let windows = Vec::from_iter(since_commit.into_iter().chain(since_leader));
+        let start = windows.iter().map(|it| it.0).min()?;
+        // An entry of a term shows that it had a leader, also if no line does.
+        let is_led = |term| {
+            !survey.reigns(term..=term).is_empty() || survey.first_of_term.contains_key(&term)
+        };
+        let mut elections: BTreeMap<Term, Election> = BTreeMap::new();
+        for (at, line) in survey.in_order().enumerate() {
+            if line.term <= start || is_led(line.term) {
+                continue;
+            }
+            let new = Part { first: line, vote: None, stands: None };
+            let part = elections.entry(line.term).or_default().entry(line.node).or_insert(new);
+            part.vote = part.vote.or(matches!(line.vote, Vote::For(_)).then_some(line));
+            part.stands = part.stands.or((line.role == Role::Candidate).then_some((line, at)));
+        }
+        Some(Tally { end, elections, windows })
+    }
+
+    /// `lines` has one line for each term that shows a pattern. Returns how many count, and the last one, if they are enough.
+    fn count(&self, lines: &[&'a Line]) -> Option<(usize, &'a Line)> {
+        let terms = self.windows.iter().find_map(|window| Self::within(lines, *window));
+        terms.zip(lines.last().copied())
+    }
+
+    fn within(lines: &[&Line], (start, needed): (Term, usize)) -> Option<usize> {
+        Some(lines.iter().filter(|line| line.term > start).count()).filter(|terms| *terms >= needed)
+    }
+
+    fn stall(&self, kind: Kind, line: &Line, facts: &str) -> Stall {
+        self.end.stall(kind, line, None, format!("{facts} {}", self.end.last_of_them(line)))
+    }
+
+    /// The line of the candidate that has a majority of the printed votes.
+    fn majority_vote(&self, election: &Election<'a>) -> Option<&'a Line> {
+        let majority = self.end.majority?;
+        let votes = || election.values().filter_map(|it| it.vote);
+        candidates(election)
+            .find(|it| votes().filter(|line| line.vote == Vote::For(it.node)).count() >= majority)
+    }
+
+    fn votes_not_counted(&self) -> Option<Stall> {
+        let lines = self.elections.values().filter_map(|it| self.majority_vote(it));
+        let (terms, line) = self.count(&Vec::from_iter(lines))?;
+        let facts = format!(
+            "In {terms} terms a majority printed votes for one candidate, and it did not lead."
+        );
+        Some(self.stall(VOTES_NOT_COUNTED, line, &facts))
+    }
+
+    /// Nodes that are cut off from each other also stand in the same terms, but each at its own pace. So the last terms
+    /// must be *in step*: a second node stands in a term before any stands in a later one.
+    fn split_votes(&self, open: &[&Election<'a>]) -> Option<Stall> {
+        let survey = self.end.survey;
+        self.end.majority.filter(|_| survey.files.len() == 1 || survey.is_test)?;
+        let lines = Vec::from_iter(open.iter().filter_map(|it| Some(second_candidate(it)?.0)));
+        let mut last = self.elections.iter().rev().peekable();
+        // The run may end before the second node of its last term has stood.
+        let unfinished = last.next_if(|(_, it)| candidates(it).count() < 2);
+        let first_stands = |it: &Election| it.values().filter_map(|it| Some(it.stands?.1)).min();
+        let mut next = unfinished.and_then(|(_, it)| first_stands(it)).unwrap_or(usize::MAX);
+        let in_step = Vec::from_iter(last.map_while(|(_, election)| {
+            let (line, at) = second_candidate(election)?;
+            (at < next && self.majority_vote(election).is_none()).then_some(())?;
+            next = next.min(first_stands(election)?);
+            Some(line)
+        }));
+        let window = self.windows.iter().find(|it| Self::within(&in_step, **it).is_some())?;
+        let terms = Self::within(&lines, *window)?;
+        let facts = format!(
+            "In {terms} terms several nodes stood, and each voted for itself. None has a majority of the printed votes."
+        );
+        Some(self.stall(SPLIT_VOTES, in_step[0], &facts))
+    }
+}
+
+fn candidates<'a>(election: &Election<'a>) -> impl Iterator<Item = &'a Line> {
+    election.values().filter_map(|part| Some(part.stands?.0))
+}
+
+/// The second node that stood, if each candidate voted for itself.
+fn second_candidate<'a>(election: &Election<'a>) -> Option<(&'a Line, usize)> {
+    let is_own =
+        |it: &Line| election[&it.node].vote.is_some_and(|line| line.vote == Vote::For(it.node));
+    let mut stands = Vec::from_iter(election.values().filter_map(|part| part.stands));
+    stands.sort_unstable_by_key(|(_, at)| *at);
+    stands.get(1).copied().filter(|_| candidates(election).all(is_own))
+}
+
+fn old_vote<'a>(end: &End, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
+    let line = part.vote?;
+    let Vote::For(node) = line.vote else { return None };
+    let has_stood = election.get(&node).is_some_and(|it| it.stands.is_some());
+    (!has_stood && !end.survey.node(node).lines.is_empty()).then_some(line)
+}
+
+fn no_vote<'a>(end: &End, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
+    let has_no_vote = part.vote.is_none() && part.first.vote == Vote::Nobody;
+    (has_no_vote && !is_ahead(end, election, part)?).then_some(part.first)
+}
+
+fn never_stands<'a>(end: &End, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
+    is_ahead(end, election, part)?.then_some(part.first)
+}
+
+/// Whether a voter's log is ahead of each candidate's. `None` if it stood, if nobody did, or if a snapshot hides a last term.
+fn is_ahead(end: &End, election: &Election, part: &Part) -> Option<bool> {
+    let end_of = |line: &Line| -> Option<(Term, Index)> {
+        let term = if line.last == 0 { 0 } else { end.survey.term_at(line, line.last)? };
+        Some((term, line.last))
+    };
+    let ends: Option<Vec<_>> = candidates(election).map(end_of).collect();
+    let best = ends?.into_iter().max().filter(|_| part.stands.is_none())?;
+    Some(end_of(part.first)? > best)
+}
