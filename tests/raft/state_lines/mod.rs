@@ -6,9 +6,13 @@ mod findings;
 mod raft_logs;
 
 mod forms;
+mod notes;
+mod overruns;
 mod rules;
 mod simulated;
 mod slips;
+mod stalls;
+mod table;
 mod unread;
 
 use crate::common::seeds::seeds;

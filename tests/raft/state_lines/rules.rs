@@ -86,6 +86,37 @@ fn logs() {
 }
 
 #[test]
+fn an_entry_that_its_leader_never_had() {
+    expect(&[
+        ("1 1 F 0 0 [1,1]; 0 2 F - 1 [1]", "entry-without-leader:10"),
+        ("1 1 F 0 0 [1,1]; 0 1 F 0 1 [1]; 0 2 C 0 1 [1]", "entry-without-leader:10"),
+        // The follower gives an entry its own term.
+        (
+            "0 2 C 0 1 [1]; 2 2 F 0 0 []; 0 2 L 0 1 [1]; 2 2 F 0 0 [2]; 0 3 F - 1 [1]",
+            "entry-without-leader:13",
+        ),
+        // The leader has restarted, and does not print `boot`.
+        ("1 1 F 0 0 [1,1]; 0 1 F 0 0 [1]; 0 2 F - 0 [1]", "ok"),
+    ]);
+    let report = check(&lines(&format!("{START}; 1 1 F 0 0 [1,1]; 0 2 F - 1 [1]")));
+    assert!(report.expect("a report").notes.is_empty());
+}
+
+#[test]
+fn a_vote_for_each_of_two_leaders_is_their_cause() {
+    // Nodes 0 and 2 may have voted between two lines, so neither leader is known to need node 1.
+    let rivals = |vote: &str| {
+        let start = "0 1 C 0 0 [] nodes=3; 2 1 C 2 0 []; 1 1 F 0 0 []; 0 1 L 0 0 []";
+        let end = "2 1 L 2 0 [1]; 0 1 F - 0 []; 2 1 F - 0 [1]; 0 2 F - 0 [1]; 2 2 F - 0 [1]";
+        outcome(&check(&lines(&format!("{start}; {vote}; {end}"))))
+    };
+    assert_eq!(rivals("1 1 F 2 0 []"), "two-votes:5 election-safety:6");
+    assert!(rivals("1 1 F - 0 [] boot=2; 1 1 F 2 0 []").starts_with("restart-loses:5 "));
+    // The node only notes who has sent the entry.
+    assert_eq!(rivals("1 1 F 2 0 [1]"), "election-safety:6");
+}
+
+#[test]
 fn a_leader_that_a_batch_hides_may_have_cut_a_log() {
     // Node 1 had entry 2, which the leaders of terms 1 and 3 have too. No line shows the leader of term 2.
     let states =
@@ -177,6 +208,8 @@ fn a_run_that_stalls_ends_with_facts() {
     let last =
         "A commit index last rose at line 9, in term 1. Higher terms: 3, of which 1 had a leader.";
     assert_eq!(report.lines().last().expect("a line"), last);
+    let plain = check(&lines(START)).expect("a report").lines();
+    assert_eq!(plain.last().expect("a line"), "A commit index last rose at line 9, in term 1.");
     let data = json!(report);
     assert_eq!([&data["higher_terms"], &data["higher_terms_with_leader"]], [3, 1]);
     let ends = data["nodes"].as_array().expect("a list").iter();

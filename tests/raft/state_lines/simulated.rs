@@ -1,10 +1,10 @@
 //! Our own Raft prints its states. The real one is never accused, and most mutants are.
 
-use super::{check_files, outcome};
+use super::{check, check_files, outcome};
 use crate::common::raft::scenario;
 use crate::common::seeds::seeds;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use synod::base::{Chance, Draws, NodeId};
 use synod::scenario::{BUDGET, Scenario, build};
 
@@ -76,8 +76,41 @@ fn outcomes(lines: &[(usize, String)], seed: u64) -> [String; 4] {
 fn accuses_nobody(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
         let document = scenario(seed);
-        assert_eq!(outcomes(&printed(&document), seed), ["ok"; 4], "seed {seed}: {document}");
+        let lines = printed(&document);
+        assert_eq!(outcomes(&lines, seed), ["ok"; 4], "seed {seed}: {document}");
+        for (slip, text) in with_slips(&lines, seed) {
+            let found = outcome(&check(&text));
+            let mut rules = ["commits-past-log", "entry-without-leader"].iter();
+            assert!(rules.all(|rule| !found.contains(rule)), "seed {seed}, {slip}: {found}");
+        }
     }
+}
+
+/// The lines of a careless printer. They can mislead other rules, but not those on a log that is too short or too long.
+fn with_slips(lines: &[(usize, String)], seed: u64) -> [(&'static str, String); 4] {
+    let mut draws = Draws::new(Chance::from_seed(seed));
+    let (node, end) = (draws.between(0, 2) as usize, draws.between(0, lines.len() as u64) as usize);
+    let kept = |keeps: &mut dyn FnMut(usize, &(usize, String)) -> bool| {
+        lines.iter().enumerate().filter(|(at, it)| keeps(*at, it)).map(|(_, it)| &*it.1).collect()
+    };
+    let mut logs = BTreeMap::<usize, Vec<Value>>::new();
+    let without_snapshot = lines.iter().map(|(node, line)| {
+        let mut state: Value = serde_json::from_str(line).expect("JSON");
+        let fields = state.as_object_mut().expect("an object");
+        let [from, snapshot] = ["from", "snapshot"]
+            .map(|key| fields.remove(key).and_then(|it| it.as_u64()).expect("an index") as usize);
+        let log = logs.entry(*node).or_default();
+        log.resize(from - 1, Value::Null);
+        log.extend(state["log"].as_array().expect("a list").iter().map(|it| it[0].clone()));
+        state["log"] = log[snapshot..].into();
+        format!("{state}\n")
+    });
+    [
+        ("no `snapshot`", without_snapshot.collect()),
+        ("a node's last lines are lost", kept(&mut |at, it| it.0 != node || at < end)),
+        ("a node is missing", kept(&mut |_, it| it.0 != node)),
+        ("long batches", kept(&mut |_, it| it.1.contains("down") || draws.between(0, 3) == 0)),
+    ]
 }
 
 #[test]
