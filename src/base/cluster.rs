@@ -4,7 +4,6 @@ use super::core::{Core, NodeId, RequestId};
 use synod_types::{ClientId, Micros};
 
 /// The input of [`Core::cluster_facts`].
-#[non_exhaustive]
 pub struct Cluster<'a, C: Core> {
     /// The true time.
     pub now: Micros,
@@ -29,7 +28,6 @@ impl<'a, C: Core> Cluster<'a, C> {
 }
 
 /// A node of a [`Cluster`].
-#[non_exhaustive]
 pub struct NodeState<'a, C: Core> {
     /// The node's number.
     pub id: NodeId,
@@ -48,7 +46,6 @@ pub struct NodeState<'a, C: Core> {
 }
 
 /// A client of a [`Cluster`].
-#[non_exhaustive]
 pub struct ClientState<'a, Memory> {
     /// The client's number.
     pub id: ClientId,

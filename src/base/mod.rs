@@ -58,7 +58,7 @@ pub use monitor::{Monitor, Violation};
 pub use protocol::{CallId, NoOptions, Node, OneRole, Properties, Protocol};
 pub use setup::{Hardships, Pace, TestSetup};
 #[doc(inline)]
-pub use synod_types::{ActionError, ClientId, Invalid, InvalidValue, Micros, ScenarioError};
+pub use synod_types::{ClientId, InvalidValue, Micros, ScenarioError};
 pub use wire::Wire;
 
 // Only our own crates, the derives and the built-in protocols need these.

@@ -20,7 +20,6 @@ pub fn analyse(protocol: &str, text: &str) -> Result<Analysis, PositionError> {
 /// A position with all its answers. `to_string` gives them in words: how the text was read, the headline, and the findings.
 /// If the text is doubtful, it gives the readings instead.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Analysis {
     /// The position, and how its text was understood.
     #[serde(flatten)]

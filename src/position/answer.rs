@@ -7,7 +7,6 @@ use serde_json::{Map, Value};
 
 /// Answers about a position.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Answers<Summary = Map<String, Value>> {
     /// The answers without their reasons. In JSON, its keys are at the top level.
     #[serde(flatten)]
@@ -32,7 +31,6 @@ impl<Summary> Answers<Summary> {
 
 /// One fact in large letters.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Headline {
     /// The fact, without a full stop.
     pub text: String,
@@ -44,7 +42,6 @@ pub struct Headline {
 
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Finding {
     /// The question.
     pub question: Question,
@@ -80,7 +77,6 @@ impl Finding {
 
 /// Why an answer holds, and what to mark on the board.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Reason {
     /// The reason in a few short sentences.
     pub why: String,
@@ -119,7 +115,6 @@ impl Reason {
 /// A part of a position that one can point at.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Cell {
     /// An entry of a Raft log.
     Entry {

@@ -20,7 +20,6 @@ pub const PROTOCOLS: [&str; 3] = ["raft", "paxos", "kv"];
 /// A position. `to_string` gives its text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "protocol", rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Position {
     /// The logs of Raft.
     Raft(raft::Position),
@@ -32,7 +31,6 @@ pub enum Position {
 
 /// A position, and how its text was understood.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Reading {
     /// The position.
     pub position: Position,

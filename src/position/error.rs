@@ -5,7 +5,6 @@ use std::fmt;
 
 /// A text is not a position, or a position is past a limit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct PositionError {
     /// The line of the text, from 1, if one line is the cause.
     pub line: Option<usize>,
@@ -43,7 +42,6 @@ impl std::error::Error for PositionError {}
 
 /// Why there is no run for a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NoRun {
     /// No run ends in the position, so none continues from it.
     Impossible,

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 /// A question whose answer is yes or no. Nodes count from 0, and entries from 1.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(tag = "ask", rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Question {
     /// Raft and Paxos: does some run end in this position?
     Possible,

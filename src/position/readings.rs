@@ -8,7 +8,6 @@ use std::fmt;
 
 /// One way to read a doubtful text, with its answers.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Alternative {
     /// What it takes the doubtful lines for, without a full stop.
     pub choice: String,

@@ -52,7 +52,6 @@ pub(super) fn registry() -> Registry {
 
 /// A run of the real protocol that passes through a position. It has been replayed and checked.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct BuiltRun {
     /// The run. Its messages are delivered by its script.
     pub scenario: Scenario,
@@ -76,7 +75,6 @@ pub struct BuiltRun {
 
 /// A named moment of a run, as in a scenario's steps file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Step {
     /// Names the step in links.
     pub id: String,

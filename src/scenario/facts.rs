@@ -12,7 +12,6 @@ use std::ops::RangeInclusive;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ExpectFact {
     /// Its kind.
     pub kind: String,

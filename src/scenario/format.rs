@@ -159,7 +159,7 @@ pub fn action_object(action: &Action) -> Map<String, Value> {
 
 /// Reads an action from an object whose `do` names it. `parent` is the path of the object.
 pub fn read_action(parent: &str, object: Map<String, Value>) -> Result<Action, ScenarioError> {
-    Ok(parse_action(parent, object)?)
+    parse_action(parent, object)
 }
 
 fn parse_action(parent: &str, mut object: Map<String, Value>) -> Result<Action, InvalidValue> {

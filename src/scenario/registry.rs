@@ -103,7 +103,7 @@ impl Registry {
     /// # Errors
     /// The value is not a valid scenario. The error names the place.
     pub fn read(&self, document: Value) -> Result<Scenario, ScenarioError> {
-        Ok(Scenario::read_in(self, document)?)
+        Scenario::read_in(self, document)
     }
 
     /// Reads a scenario and builds its run at time zero, like [`Opened::read`].
@@ -123,7 +123,7 @@ impl Registry {
         scenario: &Scenario,
         budget: u32,
     ) -> Result<Box<dyn Simulation>, ScenarioError> {
-        Ok((self.find(&scenario.protocol)?.build)(scenario, budget, &first_invalid)?)
+        (self.find(&scenario.protocol)?.build)(scenario, budget, &first_invalid)
     }
 
     /// Runs a scenario to its end.
@@ -188,7 +188,7 @@ impl Registry {
         scenario: &Scenario,
         budget: u32,
     ) -> Result<Box<dyn Walk>, ScenarioError> {
-        Ok((self.hunting(&scenario.protocol)?.walk)(scenario, budget)?)
+        (self.hunting(&scenario.protocol)?.walk)(scenario, budget)
     }
 
     /// Draws a test setup: see [`Core::ground`].

@@ -38,7 +38,6 @@ const PROTECT_LEADER: ChangedDefault = ChangedDefault {
 
 /// Says that a version 1 scenario has two meanings, and which one Synod plays.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct EarlierDefault {
     /// The option that the scenario does not set.
     pub option: &'static str,

@@ -18,7 +18,7 @@ use super::step::Step;
 use super::trace::{Body, EventKind, Flight, NONE, Peer, Place};
 use super::traffic::Traffic;
 use crate::base::{
-    ActionError, ClientId, Context, Core, Effects, Micros, Milestone, Monitor, NodeId, RequestId,
+    ClientId, Context, Core, Effects, InvalidValue, Micros, Milestone, Monitor, NodeId, RequestId,
     Wire,
 };
 use serde_json::{Map, Value, json};
@@ -58,10 +58,10 @@ impl<C: Core> Simulation for Run<C> {
     fn seek_event(&mut self, id: u32) {
         Run::seek_event(self, id);
     }
-    fn apply(&mut self, action: Action) -> Result<bool, ActionError> {
+    fn apply(&mut self, action: Action) -> Result<bool, InvalidValue> {
         Run::apply(self, action)
     }
-    fn check(&self, action: &Action) -> Result<(), ActionError> {
+    fn check(&self, action: &Action) -> Result<(), InvalidValue> {
         Run::check(self, action)
     }
     fn model(&self) -> Option<&'static str> {
@@ -100,8 +100,8 @@ impl<C: Core> Simulation for Run<C> {
     fn cluster_facts(&self, query: &Value) -> Value {
         exact(C::cluster_facts(&self.world.cluster(), query))
     }
-    fn replace_script(&mut self, from: usize, entries: Vec<Entry>) -> Result<(), ActionError> {
-        Ok(Run::replace_script(self, from, entries)?)
+    fn replace_script(&mut self, from: usize, entries: Vec<Entry>) -> Result<(), InvalidValue> {
+        Run::replace_script(self, from, entries)
     }
     fn event_of_entry(&self, entry: usize) -> Option<u32> {
         self.trace.action_events.get(entry).copied()

@@ -8,7 +8,6 @@ use serde_json::{Map, Value};
 
 /// What an event means, as data.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct EventExplanation {
     /// The rules that the node or client has applied. A milestone or an ignored input has the rules of the input.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -32,7 +31,6 @@ pub struct EventExplanation {
 
 /// The request that a message between a client and a node belongs to.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct MessageRequest {
     /// The client and its serial number.
     #[serde(flatten)]

@@ -33,7 +33,6 @@ mod walk;
 mod words;
 mod world;
 
-pub use crate::base::ActionError;
 pub use action::{Action, Entry, Pick};
 pub use client::{ClientSummary, OpenRequest, RequestRecord, RequestStatus};
 pub use meaning::{EventExplanation, MessageRequest};

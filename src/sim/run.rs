@@ -32,7 +32,7 @@ use super::step::{Step, check_nodes};
 use super::trace::Trace;
 use super::world::World;
 use crate::base::explain::Recording;
-use crate::base::{ActionError, Core, InvalidValue, LATEST_VERSION, Micros};
+use crate::base::{Core, InvalidValue, LATEST_VERSION, Micros};
 use std::fmt;
 use std::sync::Arc;
 
@@ -323,7 +323,7 @@ impl<C: Core> Run<C> {
     ///
     /// # Errors
     /// When the action is impossible; nothing has changed then.
-    pub fn apply(&mut self, action: Action) -> Result<bool, ActionError> {
+    pub fn apply(&mut self, action: Action) -> Result<bool, InvalidValue> {
         let step = Step::parse(&action)?;
         self.world.check(&action, &step, &self.trace)?;
         let cut = self.cut_future();
@@ -426,8 +426,8 @@ impl<C: Core> Run<C> {
     ///
     /// # Errors
     /// Why it is impossible.
-    pub fn check(&self, action: &Action) -> Result<(), ActionError> {
-        Ok(self.world.check(action, &Step::parse(action)?, &self.trace)?)
+    pub fn check(&self, action: &Action) -> Result<(), InvalidValue> {
+        self.world.check(action, &Step::parse(action)?, &self.trace)
     }
 
     /// Roughly how many bytes the trace and the keyframes take.

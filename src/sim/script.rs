@@ -2,7 +2,7 @@
 //!
 //! A scenario holds operations as JSON, because it has the same type for all protocols. Playing, seeking and the list of
 //! events use the typed steps, and read no JSON. `scenario::open` builds its run from this one parse. `Scenario::read`
-//! builds no run, so it checks the steps and drops them. Both report invalid input as `base::Invalid`.
+//! builds no run, so it checks the steps and drops them.
 //!
 //! For example, the entry of a request holds `{"put": ["x", 42]}`, and its step holds that put as the core's own type. A seek
 //! plays the step again, and a link stores the entry. So both lists must always have the same length and order.

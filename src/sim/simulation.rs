@@ -5,7 +5,7 @@ use super::client::{ClientSummary, RequestRecord};
 use super::meaning::{EventExplanation, MessageRequest};
 use super::run::OverBudget;
 use super::traffic::Traffic;
-use crate::base::{ActionError, Class, ClientId, Micros, NodeId};
+use crate::base::{Class, ClientId, InvalidValue, Micros, NodeId};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
@@ -48,12 +48,12 @@ pub trait Simulation {
     ///
     /// # Errors
     /// When the action is impossible; nothing has changed then.
-    fn apply(&mut self, action: Action) -> Result<bool, ActionError>;
+    fn apply(&mut self, action: Action) -> Result<bool, InvalidValue>;
     /// Whether `action` is possible at this moment.
     ///
     /// # Errors
     /// Why it is impossible.
-    fn check(&self, action: &Action) -> Result<(), ActionError>;
+    fn check(&self, action: &Action) -> Result<(), InvalidValue>;
     /// The sequential model for checking the clients' history: see [`Core::model`].
     ///
     /// [`Core::model`]: crate::base::Core::model
@@ -150,7 +150,7 @@ pub trait Simulation {
     ///
     /// # Errors
     /// When an entry is invalid or out of order; nothing has changed then.
-    fn replace_script(&mut self, from: usize, entries: Vec<Entry>) -> Result<(), ActionError>;
+    fn replace_script(&mut self, from: usize, entries: Vec<Entry>) -> Result<(), InvalidValue>;
     /// The event of a script entry, if it is recorded.
     fn event_of_entry(&self, entry: usize) -> Option<u32>;
     /// An action as a sentence, with its operation in the protocol's words.
@@ -169,7 +169,6 @@ pub trait Simulation {
 
 /// How far a run has come at one moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Progress {
     /// How many entries of the script have been played.
     pub played: usize,

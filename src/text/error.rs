@@ -4,7 +4,6 @@ use std::fmt;
 
 /// The reason why an edit or some bytes were refused. The replica is unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Error {
     /// The edit reaches outside the text.
     OutOfRange {

@@ -1,6 +1,6 @@
 //! The judge of histories.
 
-use super::error::{ErrorParts, thrown};
+use super::error::thrown;
 use super::to_js;
 use crate::base::InvalidValue;
 use crate::check::raft::{Logs, examine_with_states};
@@ -118,7 +118,7 @@ pub fn check_folder(
 ) -> Result<JsValue, JsValue> {
     let mut folder = Folder::new(name);
     for path in Folder::paths() {
-        if let Some(bytes) = bytes_in(&files, &path).map_err(|invalid| thrown(&invalid))? {
+        if let Some(bytes) = bytes_in(&files, &path).map_err(history_error)? {
             folder.insert(&path, bytes);
         }
     }
@@ -159,7 +159,7 @@ pub fn history_in_folder(
     #[wasm_bindgen(unchecked_param_type = "Record<string, number>")] sizes: &Object,
 ) -> Result<String, JsValue> {
     let size_of = |path: &str| Some(Reflect::get(sizes, &path.into()).ok()?.as_f64()? as u64);
-    Folder::find_history(size_of).map_err(|invalid| thrown(&invalid))
+    Folder::find_history(size_of).map_err(history_error)
 }
 
 /// Reads the options, calls a judge with them, and converts its result.
@@ -168,7 +168,7 @@ fn judge_with(
     judge: impl FnOnce(&CheckOptions<'_>) -> Result<Examination, InvalidValue>,
 ) -> Result<JsValue, JsValue> {
     let options: Option<Options> = serde_wasm_bindgen::from_value(options)
-        .map_err(|error| thrown(&invalid_options(&error)))?;
+        .map_err(|error| history_error(invalid_options(&error)))?;
     let options = options.unwrap_or_default();
     let mut budget = Budget::default();
     let set = |limits: &mut Limits, steps: Option<u32>| {
@@ -186,7 +186,7 @@ fn judge_with(
         }
     };
     let terms = CheckOptions {
-        model: options.kind().map_err(|invalid| thrown(&invalid))?,
+        model: options.kind().map_err(history_error)?,
         initial: &options.initial,
         linearizable_only: options.linearizable_only,
         budget,
@@ -195,11 +195,11 @@ fn judge_with(
         workload: options.workload,
         may_have_initial: options.may_have_initial && options.initial.is_null(),
         brief_sequential: options.sequential_steps.is_none(),
-        consistency: options.consistency().map_err(|invalid| thrown(&invalid))?,
+        consistency: options.consistency().map_err(history_error)?,
         transactions: options.model.as_deref().and_then(Workload::named),
         ..CheckOptions::default()
     };
-    to_js(&judge(&terms).map_err(|invalid| thrown(&invalid))?)
+    to_js(&judge(&terms).map_err(history_error)?)
 }
 
 /// Checks the logs of one run of a Raft. Returns the recording that the page plays, as JSON.
@@ -223,11 +223,8 @@ pub fn history_formats() -> String {
     FORMS.to_owned()
 }
 
-impl ErrorParts for InvalidValue {
-    fn parts(&self) -> (&str, &str, String, String) {
-        let (found, expected) = (self.found.clone(), self.expected.clone());
-        ("HistoryError", &self.path, found, expected)
-    }
+fn history_error(invalid: InvalidValue) -> JsValue {
+    thrown("HistoryError", &invalid, &invalid)
 }
 
 /// Draws the example of an anomaly of transactions as SVG. A narrow drawing fits a phone.

@@ -1,17 +1,13 @@
 //! Converts errors for JavaScript.
 
+use crate::base::InvalidValue;
 use wasm_bindgen::prelude::{JsError, JsValue};
 
-/// An error that converts to a JavaScript `Error`, with its fields as properties.
-pub(super) trait ErrorParts: ToString {
-    fn parts(&self) -> (&str, &str, String, String);
-}
-
-pub(super) fn thrown(cause: &impl ErrorParts) -> JsValue {
-    let error = JsValue::from(JsError::new(&cause.to_string()));
-    let (name, path, found, expected) = cause.parts();
-    for (key, text) in [("name", name), ("path", path), ("found", &found), ("expected", &expected)]
-    {
+/// A JavaScript `Error` with this name and message, and with the fields of `cause` as properties.
+pub(super) fn thrown(name: &str, message: &impl ToString, cause: &InvalidValue) -> JsValue {
+    let error = JsValue::from(JsError::new(&message.to_string()));
+    let InvalidValue { path, found, expected } = cause;
+    for (key, text) in [("name", name), ("path", path), ("found", found), ("expected", expected)] {
         // An Error is an ordinary object: setting a field of it cannot fail.
         let _ = js_sys::Reflect::set(&error, &key.into(), &text.into());
     }

@@ -1,7 +1,7 @@
 //! The search of every run within bounds, as a worker of the page drives it.
 
-use super::error::thrown;
 use super::hunt::read;
+use super::runs::scenario_error;
 use super::to_js;
 use crate::hunt::explore::{Bounds, Search, presets};
 use js_sys::Function;
@@ -50,7 +50,7 @@ impl WebExploration {
         #[wasm_bindgen(unchecked_param_type = "ExploreBounds")] bounds: JsValue,
         memory_mb: Option<f64>,
     ) -> Result<WebExploration, JsValue> {
-        let mut search = Search::new(&read(bounds)?).map_err(|error| thrown(&error))?;
+        let mut search = Search::new(&read(bounds)?).map_err(scenario_error)?;
         if let Some(limit) = memory_mb {
             search = search.with_memory_mb(limit as usize);
         }
@@ -112,5 +112,5 @@ pub fn explore_presets(protocol: &str) -> Result<JsValue, JsValue> {
 /// When the search does not cover the protocol, or cannot show the mutant.
 #[wasm_bindgen(js_name = suggestedBounds, unchecked_return_type = "ExploreBounds")]
 pub fn suggested_bounds(protocol: &str, mutant: Option<String>) -> Result<JsValue, JsValue> {
-    to_js(&Bounds::suggested(protocol, mutant.as_deref()).map_err(|error| thrown(&error))?)
+    to_js(&Bounds::suggested(protocol, mutant.as_deref()).map_err(scenario_error)?)
 }

@@ -1,6 +1,6 @@
 //! The hunt, as the page's workers drive it.
 
-use super::error::thrown;
+use super::runs::scenario_error;
 use super::{plain, to_js};
 use crate::base::Micros;
 use crate::hunt::{self, Breach, Hunt, Order, Progress};
@@ -62,7 +62,7 @@ impl WebHunt {
         #[wasm_bindgen(unchecked_param_type = "HuntOrder")] order: JsValue,
     ) -> Result<WebHunt, JsValue> {
         let order: Order = read(order)?;
-        let hunt = Hunt::new_in(&registry(), &order).map_err(|error| thrown(&error))?;
+        let hunt = Hunt::new_in(&registry(), &order).map_err(scenario_error)?;
         Ok(WebHunt { hunt })
     }
 
@@ -79,7 +79,7 @@ impl WebHunt {
         let asks = || go_on.call0(&JsValue::NULL).is_ok_and(|on| on.is_truthy());
         while !self.hunt.is_over() {
             let mut within = |_| asks();
-            let found = self.hunt.run(&mut within).map_err(|error| thrown(&error))?;
+            let found = self.hunt.run(&mut within).map_err(scenario_error)?;
             if let Some(found) = found {
                 return to_js(&found);
             }
@@ -162,20 +162,15 @@ pub fn no_return(
     let scenario = read_scenario(scenario)?;
     let breach: Breach = read(breach)?;
     let fate = hunt::no_return_in(&registry(), &scenario, &breach, event, tries, u64::from(seed));
-    to_js(&fate.map_err(|error| thrown(&error))?)
+    to_js(&fate.map_err(scenario_error)?)
 }
 
 pub(super) fn read<T: DeserializeOwned>(value: JsValue) -> Result<T, JsValue> {
     let plain = plain::read(value, "plain objects, lists and values");
-    plain
-        .and_then(|value| {
-            let read = crate::base::InvalidValue::read(value);
-            read.map_err(ScenarioError::from)
-        })
-        .map_err(|error| thrown(&error))
+    plain.and_then(ScenarioError::read).map_err(scenario_error)
 }
 
 fn read_scenario(scenario: JsValue) -> Result<Scenario, JsValue> {
     let document = plain::read(scenario, "plain objects, lists and values");
-    document.and_then(|document| registry().read(document)).map_err(|error| thrown(&error))
+    document.and_then(|document| registry().read(document)).map_err(scenario_error)
 }

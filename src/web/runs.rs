@@ -1,10 +1,10 @@
 //! Lists and describes the protocols, and runs a scenario to its end.
 
-use super::error::{ErrorParts, thrown};
+use super::error::thrown;
 use super::{plain, to_js};
 use crate::registry;
 use crate::scenario::{BUDGET, Opened, ScenarioError};
-use crate::sim::{ActionError, OverBudget};
+use crate::sim::OverBudget;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 #[wasm_bindgen(typescript_custom_section)]
@@ -23,7 +23,7 @@ pub fn protocols() -> Vec<String> {
 /// When there is no protocol of that name.
 #[wasm_bindgen(unchecked_return_type = "ProtocolInfo")]
 pub fn describe(protocol: &str) -> Result<JsValue, JsValue> {
-    to_js(&registry().describe(protocol).map_err(|error| thrown(&error))?)
+    to_js(&registry().describe(protocol).map_err(scenario_error)?)
 }
 
 /// Runs a scenario to its end.
@@ -34,7 +34,7 @@ pub fn describe(protocol: &str) -> Result<JsValue, JsValue> {
 pub fn run(
     #[wasm_bindgen(unchecked_param_type = "Partial<Scenario>")] scenario: JsValue,
 ) -> Result<JsReport, JsValue> {
-    let report = open_scenario(scenario)?.finish().map_err(|error| thrown(&error))?;
+    let report = open_scenario(scenario)?.finish().map_err(scenario_error)?;
     Ok(to_js(&report)?.into())
 }
 
@@ -72,24 +72,20 @@ extern "C" {
 pub(super) fn open_scenario(scenario: JsValue) -> Result<Opened, JsValue> {
     plain::read(scenario, "plain objects, lists and values")
         .and_then(|document| registry().open(document, BUDGET))
-        .map_err(|error| thrown(&error))
+        .map_err(scenario_error)
 }
 
-impl ErrorParts for ScenarioError {
-    fn parts(&self) -> (&str, &str, String, String) {
-        ("ScenarioError", &self.path, self.found.clone(), self.expected.clone())
-    }
+pub(super) fn scenario_error(invalid: ScenarioError) -> JsValue {
+    let place = if invalid.path.is_empty() { "the scenario: " } else { "" };
+    thrown("ScenarioError", &format!("{place}{invalid}"), &invalid)
 }
 
-impl ErrorParts for ActionError {
-    fn parts(&self) -> (&str, &str, String, String) {
-        ("ActionError", &self.path, self.found.clone(), self.expected.clone())
-    }
+/// The error for a valid action that cannot be done at this moment of the run.
+pub(super) fn action_error(invalid: ScenarioError) -> JsValue {
+    thrown("ActionError", &invalid, &invalid)
 }
 
-impl ErrorParts for OverBudget {
-    fn parts(&self) -> (&str, &str, String, String) {
-        let expected = format!("at most {} events and messages", self.budget);
-        ("BudgetError", "", "a longer run".into(), expected)
-    }
+pub(super) fn budget_error(over: OverBudget) -> JsValue {
+    let expected = format!("at most {} events and messages", over.budget);
+    thrown("BudgetError", &over, &ScenarioError::new("", "a longer run", expected))
 }

@@ -3,8 +3,8 @@
 mod export;
 mod play;
 
-use super::error::thrown;
 use super::runs::{JsReport, open_scenario};
+use super::runs::{action_error, budget_error, scenario_error};
 use super::{plain, to_js};
 use crate::base::{Micros, NodeId};
 use crate::scenario::{self, Opened, Scenario, ScriptEntry};
@@ -71,7 +71,7 @@ impl WebSimulation {
     /// A `BudgetError` when the run has become too long; the run stays at the time that it has reached.
     pub fn advance_ms(&mut self, ms: f64) -> Result<(), JsValue> {
         let to = self.run.now() + moment(ms);
-        self.run.advance(to).map_err(|over| thrown(&over))
+        self.run.advance(to).map_err(budget_error)
     }
 
     /// Goes on by one step. False when nothing is left to happen.
@@ -79,7 +79,7 @@ impl WebSimulation {
     /// # Errors
     /// A `BudgetError` when the run has become too long.
     pub fn step(&mut self) -> Result<bool, JsValue> {
-        self.run.step().map_err(|over| thrown(&over))
+        self.run.step().map_err(budget_error)
     }
 
     /// Goes back to just before the last step. False at the start.
@@ -92,7 +92,7 @@ impl WebSimulation {
     /// # Errors
     /// A `BudgetError` when the run became too long on the way.
     pub fn seek_ms(&mut self, ms: f64) -> Result<(), JsValue> {
-        self.run.seek(moment(ms)).map_err(|over| thrown(&over))
+        self.run.seek(moment(ms)).map_err(budget_error)
     }
 
     /// Goes to just after the step that event `id` belongs to.
@@ -111,8 +111,8 @@ impl WebSimulation {
     ) -> Result<bool, JsValue> {
         let action = plain::read::<Map<String, Value>>(action, "an action")
             .and_then(|object| scenario::read_action("", object))
-            .map_err(|error| thrown(&error))?;
-        self.run.apply(action).map_err(|error| thrown(&error))
+            .map_err(scenario_error)?;
+        self.run.apply(action).map_err(action_error)
     }
 
     /// The data for drawing this moment, as one list of numbers; `src/sim/simulation.rs` gives the
@@ -231,7 +231,7 @@ impl WebSimulation {
     #[wasm_bindgen(unchecked_return_type = "unknown")]
     pub fn cluster_facts(&self, query: Option<Object>) -> Result<JsValue, JsValue> {
         let query = query.map_or(JsValue::NULL, JsValue::from);
-        let query = plain::read(query, "a query").map_err(|error| thrown(&error))?;
+        let query = plain::read(query, "a query").map_err(scenario_error)?;
         to_js(&self.run.cluster_facts(&query))
     }
 

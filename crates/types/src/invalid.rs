@@ -12,8 +12,7 @@ use std::fmt;
 /// The error for invalid input: where it is wrong, what was found there, and what was expected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schemas", schemars(rename = "ScenarioError"))]
-pub struct Invalid<const INPUT: u8> {
+pub struct ScenarioError {
     /// The JSON path, such as `script[3].node`; empty for the value itself.
     pub path: String,
     /// What was found there.
@@ -22,30 +21,19 @@ pub struct Invalid<const INPUT: u8> {
     pub expected: String,
 }
 
-// `INPUT` makes these three distinct types, so a program may implement `From` for each of them.
-const VALUE: u8 = 0;
-const SCENARIO: u8 = 1;
-const ACTION: u8 = 2;
+/// The same type, under the name that fits a history, an action or an option.
+pub type InvalidValue = ScenarioError;
 
-/// An invalid value. All checks return this.
-pub type InvalidValue = Invalid<VALUE>;
-/// An invalid value in a scenario.
-pub type ScenarioError = Invalid<SCENARIO>;
-/// An invalid value in an action.
-pub type ActionError = Invalid<ACTION>;
-
-impl<const INPUT: u8> Invalid<INPUT> {
+impl InvalidValue {
     /// The value at `path` is `found`, and `expected` was expected.
     pub fn new(
         path: impl Into<String>,
         found: impl Into<String>,
         expected: impl Into<String>,
     ) -> Self {
-        Invalid { path: path.into(), found: found.into(), expected: expected.into() }
+        InvalidValue { path: path.into(), found: found.into(), expected: expected.into() }
     }
-}
 
-impl InvalidValue {
     /// The error for a whole number at `path` that is less than `least` or more than `greatest`.
     pub fn of_number<N: PartialOrd + fmt::Display>(
         path: &str,
@@ -119,27 +107,15 @@ impl InvalidValue {
 /// Separates the parts of a packed error. No JSON path and no message of serde contains this character.
 const PACKED: char = '\u{1f}';
 
-impl<const INPUT: u8> fmt::Display for Invalid<INPUT> {
+impl fmt::Display for InvalidValue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Invalid { path, found, expected } = self;
-        let place = if INPUT == SCENARIO && path.is_empty() { "the scenario" } else { path };
-        write!(f, "{place}: found {found}, expected {expected}")
+        let InvalidValue { path, found, expected } = self;
+        let colon = if path.is_empty() { "" } else { ": " };
+        write!(f, "{path}{colon}found {found}, expected {expected}")
     }
 }
 
-impl<const INPUT: u8> std::error::Error for Invalid<INPUT> {}
-
-impl From<InvalidValue> for ScenarioError {
-    fn from(Invalid { path, found, expected }: InvalidValue) -> Self {
-        Invalid { path, found, expected }
-    }
-}
-
-impl From<InvalidValue> for ActionError {
-    fn from(Invalid { path, found, expected }: InvalidValue) -> Self {
-        Invalid { path, found, expected }
-    }
-}
+impl std::error::Error for InvalidValue {}
 
 /// Appends `inner` to the JSON path `parent`.
 pub fn join(parent: &str, inner: &str) -> String {
@@ -293,7 +269,7 @@ mod tests {
     #[test]
     fn what_is_wrong_is_said_in_plain_words() {
         for (value, said) in [
-            (json!(5), ": found 5, expected an object"),
+            (json!(5), "found 5, expected an object"),
             (json!({}), "small: found nothing, expected this field"),
             (
                 json!({ "small": 70_000 }),

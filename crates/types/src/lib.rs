@@ -12,7 +12,7 @@ pub mod words;
 
 #[doc(hidden)]
 pub use invalid::join;
-pub use invalid::{ActionError, Invalid, InvalidValue, ScenarioError};
+pub use invalid::{InvalidValue, ScenarioError};
 #[doc(hidden)]
 pub use printable::{escaped_markup, printable, printable_lines};
 #[doc(hidden)]

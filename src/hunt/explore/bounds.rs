@@ -7,7 +7,6 @@ use serde_json::{Map, Value};
 /// Which runs a search covers. A field that is `None` has its default. A field of another protocol is an error.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Bounds {
     /// The protocol's name: `paxos`, `raft`, or any name for [`Search::of`](super::Search::of).
     pub protocol: String,

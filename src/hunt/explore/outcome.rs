@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The verdict.
     pub verdict: Verdict,
@@ -32,7 +31,6 @@ pub struct Outcome {
 /// What a search has shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Verdict {
     /// A run violates a property, and the simulator has replayed it.
     Violated,
@@ -55,7 +53,6 @@ impl Verdict {
 /// Why a search is unfinished.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Cause {
     /// It reached its limit of memory.
     Memory,
@@ -75,7 +72,6 @@ pub enum Cause {
 
 /// A run that violates a property.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Counterexample {
     /// The run, with manual delivery.
     pub scenario: Scenario,
@@ -91,7 +87,6 @@ pub struct Counterexample {
 
 /// A run in which the protocol achieves something. It shows that the bounds leave room for that.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Witness {
     /// The run, with manual delivery.
     pub scenario: Scenario,
@@ -103,7 +98,6 @@ pub struct Witness {
 
 /// How far a search has come. No count depends on the number of threads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Progress {
     /// What the search is doing.
     pub stage: Stage,
@@ -128,7 +122,6 @@ pub struct Progress {
 /// What a search is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Stage {
     /// It expands states.
     Searching,

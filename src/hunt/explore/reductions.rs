@@ -3,7 +3,6 @@
 /// The ways in which the search leaves out states. Every combination reaches the same states of the monitor, and so
 /// the same verdict. Switch them off only to compare counts of states with another tool's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reductions {
     /// Drops a message that its receiver will always ignore.
     pub drop_ignored: bool,

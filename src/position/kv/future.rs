@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 
 /// What a sync and a read do with the versions. Versions are in the order of their names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Future {
     /// The pairs of versions in which neither replaces the other.
     pub concurrent: Vec<[String; 2]>,

@@ -30,7 +30,6 @@ struct Unchecked {
 /// A version, which stands for a set of writes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Version {
     /// The same name is the same version.
     pub name: String,

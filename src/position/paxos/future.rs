@@ -13,7 +13,6 @@ use std::collections::BTreeMap;
 
 /// What later ballots can do in a position of Paxos.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Future {
     /// For each smallest quorum, such as `0 2`, the value that a new ballot must propose. `None` if it is free.
     pub forces: BTreeMap<String, Option<String>>,

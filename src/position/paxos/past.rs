@@ -14,7 +14,6 @@ use serde::Serialize;
 
 /// What the histories of a position of Paxos have in common.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Past {
     /// Whether some run of single-decree Paxos ends in exactly this position.
     pub possible: bool,

@@ -37,7 +37,6 @@ struct Unchecked {
 /// What an acceptor keeps on its disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Acceptor {
     /// Its highest promise.
     pub promise: Option<Promise>,
@@ -48,7 +47,6 @@ pub struct Acceptor {
 /// A promise. `Unknown` is greater than every ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(try_from = "String")]
-#[non_exhaustive]
 pub enum Promise {
     /// A promise for this ballot.
     Ballot(Ballot),
@@ -59,7 +57,6 @@ pub enum Promise {
 /// A vote for a value in a ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Vote {
     /// The value.
     pub value: String,

@@ -24,7 +24,6 @@ enum Purpose {
 /// Names a quiz. The same order gives the same quiz on every machine.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Order {
     /// `raft`, `paxos` or `kv`.
     pub protocol: String,
@@ -40,7 +39,6 @@ pub struct Order {
 
 /// The tasks of an [`Order`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Quiz {
     /// Eight tasks. Four ask for yes or no, and two of those have the answer yes.
     pub tasks: Vec<Task>,

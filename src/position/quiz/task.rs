@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 /// How hard a task is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Level {
     /// Three nodes. The common wrong rules give the right answer, except for the crudest.
     Easy,
@@ -21,7 +20,6 @@ pub enum Level {
 
 /// A position with a question about it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Task {
     /// A short name for the kind of question, such as `winners`.
     pub topic: &'static str,
@@ -50,7 +48,6 @@ pub struct Task {
 
 /// Something that the learner can pick. Without a node and without cells, it is not on the board.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Choice {
     /// The choice in a few words.
     pub label: String,
@@ -67,7 +64,6 @@ pub struct Choice {
 
 /// The right answer to a task.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Solution {
     /// The places of the right choices, from 0.
     pub picked: Vec<usize>,
@@ -79,7 +75,6 @@ pub struct Solution {
 
 /// A true statement about the position, with its proof.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Remark {
     /// The statement, without a full stop.
     pub claim: String,
@@ -92,7 +87,6 @@ pub struct Remark {
 
 /// What Synod says to an answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Verdict {
     /// Whether the answer has all right choices, and no other.
     pub is_right: bool,

@@ -12,7 +12,6 @@ use serde::Serialize;
 
 /// What can happen after a position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Future {
     /// The nodes for which a majority would vote now. A node that is down neither stands nor votes.
     pub can_win: Vec<usize>,
@@ -25,7 +24,6 @@ pub struct Future {
 
 /// What can happen to an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct EntryFate {
     /// The entry's place in the log, from 1.
     pub index: usize,

@@ -13,7 +13,6 @@ use serde::Serialize;
 
 /// What can have happened before a position. It does not matter which nodes are down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Past {
     /// Some run of Raft leads to exactly these logs.
     pub possible: bool,

@@ -263,7 +263,6 @@ pub trait Watch<M: StateMachine>: Clone + Default {
 impl<M: StateMachine> Watch<M> for () {}
 
 /// A replicated state machine and its clients at one moment.
-#[non_exhaustive]
 pub struct Service<'a, M: StateMachine> {
     /// The true time.
     pub now: Micros,

@@ -13,7 +13,6 @@ const LISTED: usize = 8;
 
 /// A client at one moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct ClientSummary {
     /// The client's number.
     pub id: ClientId,
@@ -33,7 +32,6 @@ pub struct ClientSummary {
 
 /// The request for whose response a client waits.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OpenRequest {
     /// The client's serial number for it.
     pub serial: u64,
@@ -49,7 +47,6 @@ pub struct OpenRequest {
 /// How far a request has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum RequestStatus {
     /// The client waits for the response.
     Waiting,
@@ -63,7 +60,6 @@ pub enum RequestStatus {
 
 /// A client's request, with its result if it has one.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct RequestRecord {
     /// The client's serial number for it.
     pub serial: u64,

@@ -5,7 +5,6 @@ use crate::text::{ReplicaId, Version};
 
 /// What a message is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// Announces the sender's `version`. It asks for a heartbeat, and for the operations that the sender lacks. With `to`
     /// it asks only that tab.
@@ -48,7 +47,6 @@ impl Kind {
 
 /// A message to all other tabs. Its [`Kind`] says which of the optional fields it needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Message {
     /// What the message is for.
     pub kind: Kind,

@@ -70,7 +70,6 @@ const PEERS_MAX: usize = 64;
 
 /// The error of a tab that has 64 peers and hears from a further one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TooManyPeers;
 
 impl fmt::Display for TooManyPeers {

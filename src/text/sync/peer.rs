@@ -9,7 +9,6 @@ const QUESTIONS_MAX: u32 = 32;
 
 /// Another tab that has sent a message recently.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Peer {
     /// The peer's replica.
     pub name: ReplicaId,

@@ -1,6 +1,6 @@
 //! What free play needs of a run: changes of the script, the clients, and checks that stay cheap in a long run.
 
-use super::super::error::thrown;
+use super::super::runs::{action_error, scenario_error};
 use super::super::{plain, to_js};
 use super::WebSimulation;
 use crate::scenario::{self, SCRIPT_MAX, ScenarioError, ScriptEntry};
@@ -31,13 +31,13 @@ impl WebSimulation {
     ) -> Result<(), JsValue> {
         let entries = plain::read(entries, "a list of script entries")
             .and_then(scenario::read_entries)
-            .map_err(|error| thrown(&error))?;
+            .map_err(scenario_error)?;
         let length = from.saturating_add(entries.len());
         if length > SCRIPT_MAX {
             let expected = format!("at most {SCRIPT_MAX} entries");
-            return Err(thrown(&ScenarioError::new("script", length.to_string(), expected)));
+            return Err(scenario_error(ScenarioError::new("script", length.to_string(), expected)));
         }
-        self.run.replace_script(from, entries).map_err(|error| thrown(&error))
+        self.run.replace_script(from, entries).map_err(action_error)
     }
 
     /// The event of a script entry; undefined unless it is recorded.
@@ -55,7 +55,7 @@ impl WebSimulation {
     ) -> Result<String, JsValue> {
         let action = plain::read::<Map<String, Value>>(action, "an action")
             .and_then(|object| scenario::read_action("", object))
-            .map_err(|error| thrown(&error))?;
+            .map_err(scenario_error)?;
         Ok(self.run.sentence(&action))
     }
 

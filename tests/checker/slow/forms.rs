@@ -268,7 +268,7 @@ fn an_error_names_its_json_path() {
         (json!({}), "version: found nothing (line 1), expected this field"),
         (version, "version: found 2 (line 1), expected 1"),
         (json!(5), "line 1: found 5, expected a history as JSON"),
-        (json!({ "protocol": "raft" }), ": found a scenario, expected a history: run"),
+        (json!({ "protocol": "raft" }), "found a scenario, expected a history: run"),
         (other("heap"), "model: found `heap` (line 1), expected one of"),
         (other("map"), "operations[0].key: found nothing (line 1), expected a key"),
         (other("fifo_lock"), "operations[0].op: found `read` (line 1), expected join, enter"),

@@ -19,7 +19,6 @@ pub struct Note {
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "HistoryNoteKind"))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum NoteKind {
     /// Why the history cannot pass, although no search reached a limit.
     NotJudged,

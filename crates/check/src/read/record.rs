@@ -197,7 +197,6 @@ pub(crate) struct Record {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "HistoryFault"))]
-#[non_exhaustive]
 pub struct Fault {
     /// The operation that started it, such as `start-partition`.
     pub name: String,

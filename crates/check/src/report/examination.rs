@@ -9,7 +9,6 @@ use std::ops::Deref;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "Judgement"))]
-#[non_exhaustive]
 pub struct Examination {
     /// The verdicts. In JSON, its fields stand beside the others.
     #[serde(flatten)]
@@ -47,7 +46,6 @@ impl Deref for Examination {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "HistoryEvidence"))]
-#[non_exhaustive]
 pub struct Evidence {
     /// The key.
     pub key: String,
@@ -67,7 +65,6 @@ pub struct Evidence {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "HistoryExhibit"))]
-#[non_exhaustive]
 pub struct Exhibit {
     /// Its index among the operations.
     pub operation: usize,

@@ -8,7 +8,6 @@ use std::fmt;
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "TransactionDependency"))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Dependency {
     /// The second wrote a later version than the first.
     Ww,

@@ -12,7 +12,6 @@ use synod_types::words::joined;
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "IsolationLevel"))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Level {
     /// Writes form no cycle.
     ReadUncommitted,

@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 /// The result of checking a history of transactions at all levels.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct TransactionJudgement {
     /// The verdict in a few words: "serializable", "not serializable", "no anomaly found for serializable".
     pub summary: String,
@@ -35,7 +34,6 @@ pub struct TransactionJudgement {
 /// The verdict for one level.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct LevelJudgement {
     /// The level.
     pub level: Level,
@@ -56,7 +54,6 @@ pub struct LevelJudgement {
 /// All cases of one kind of anomaly.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct AnomalyRecord {
     /// The formal name, such as `G2-item`.
     pub name: Anomaly,
@@ -74,7 +71,6 @@ pub struct AnomalyRecord {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "AnomalyExample"))]
-#[non_exhaustive]
 pub struct Example {
     /// What is wrong, in whole sentences.
     pub text: String,
@@ -95,7 +91,6 @@ pub struct Example {
 /// A transaction of an example.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct TransactionRecord {
     /// Its name in the sentences. `T7` is the seventh transaction that the history calls.
     pub name: String,
@@ -117,7 +112,6 @@ pub struct TransactionRecord {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "TransactionStep"))]
-#[non_exhaustive]
 pub struct StepRecord {
     /// `read`, `append` or `write`.
     pub verb: String,
@@ -133,7 +127,6 @@ pub struct StepRecord {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "TransactionEdge"))]
-#[non_exhaustive]
 pub struct EdgeRecord {
     /// The kind of dependency.
     pub kind: Dependency,
@@ -153,7 +146,6 @@ pub struct EdgeRecord {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub struct ElleResult {
     /// `true`, `false` or `"unknown"`.
     #[serde(rename = "valid?")]

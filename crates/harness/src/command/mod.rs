@@ -35,7 +35,6 @@ const CHECK_LIMIT: Duration = Duration::from_secs(60);
 
 /// Maelstrom's exit codes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Exit {
     /// The program passed.
     Valid = 0,
@@ -51,7 +50,6 @@ pub enum Exit {
 
 /// What kind of line the command prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Tone {
     /// Ordinary text.
     Plain,

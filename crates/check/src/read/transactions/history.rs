@@ -20,7 +20,6 @@ pub(crate) type ValueId = u32;
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schemas", schemars(rename = "TransactionWorkload"))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Workload {
     /// They append to lists, and read whole lists.
     ListAppend,
