@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::borrow::Cow;
 use std::fmt;
-use synod_check::{bad_byte, decode};
+use synod_check::{BAD_BYTE, bad_byte, decode};
 use synod_types::InvalidValue;
 
 /// The protocols that have positions.
@@ -73,13 +73,13 @@ pub fn text_of(bytes: &[u8]) -> Result<Cow<'_, str>, InvalidValue> {
     synod_check::text_of(bytes).or_else(|refusal| {
         let text = decode(bytes).text;
         let readings = Vec::from_iter(PROTOCOLS.iter().flat_map(|it| Reading::of(it, &text)));
-        let skips_it = |it: &Reading| it.doubts.is_empty() && !it.text.contains('\u{fffd}');
+        let skips_it = |it: &Reading| it.doubts.is_empty() && !it.text.contains(BAD_BYTE);
         match read::line_with_bad_byte(&text) {
             _ if readings.is_empty() && text.contains('\0') => Err(refusal),
             Some(line) if readings.is_empty() || !readings.iter().all(skips_it) => {
                 Err(bad_byte(format!("line {line}")))
             }
-            _ => Ok(text),
+            _ => Ok(text.replace(BAD_BYTE, "\u{fffd}").into()),
         }
     })
 }

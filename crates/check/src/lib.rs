@@ -64,7 +64,7 @@ pub use {
     model::fenced_resource::{Fenced, FencedCall, FencedResult},
     model::text_store::{TextCall, TextStore},
     model::unique_ids::UniqueIds,
-    read::encoding::{Decoded, bad_byte, decode, text_of},
+    read::encoding::{BAD_BYTE, Decoded, bad_byte, decode, lossy_utf8, text_of},
     read::reported::{ReportedCall, key_value, proposal},
     search::guided::Guided,
     search::linear::{Finding, Summary, check_briefly, check_parts},

@@ -18,8 +18,8 @@ pub struct Event {
 pub enum EventKind {
     /// A line of standard output, without its end. Invalid UTF-8 is replaced.
     Output(String),
-    /// A line of standard error, in the same form.
-    Log(String),
+    /// A line of standard error, without its end. The reader decides what invalid UTF-8 means in it.
+    Log(Vec<u8>),
     /// The node's first process ended.
     Exit(ExitStatus),
     /// The node kept the processor busy, and did not answer.

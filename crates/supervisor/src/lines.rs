@@ -72,12 +72,12 @@ impl Lines {
 
     fn take(&mut self, stream: Stream, time: Duration) -> Event {
         let bytes = &mut self.unfinished[stream as usize];
-        let text = String::from_utf8_lossy(bytes).trim_end_matches(['\r', '\n']).to_owned();
-        bytes.clear();
+        let end = bytes.iter().rposition(|byte| !b"\r\n".contains(byte)).map_or(0, |last| last + 1);
         let kind = match stream {
-            Stream::Output => EventKind::Output(text),
-            Stream::Log => EventKind::Log(text),
+            Stream::Output => EventKind::Output(String::from_utf8_lossy(&bytes[..end]).into()),
+            Stream::Log => EventKind::Log(bytes[..end].to_vec()),
         };
+        bytes.clear();
         Event { time, node: self.node, kind }
     }
 }

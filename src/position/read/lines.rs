@@ -4,6 +4,7 @@ use super::signs::without_pairs;
 use crate::position::error::PositionError;
 use crate::position::limits::TEXT_MAX;
 use crate::position::names::ALL_NODES;
+use synod_check::BAD_BYTE;
 
 /// Ends a cell of a table. A bar between cells becomes a tab too.
 pub(super) const TAB: char = '\t';
@@ -32,10 +33,10 @@ pub(super) enum Kind {
     AllNodes,
 }
 
-/// The number of the first line that has U+FFFD outside its comment.
+/// The number of the first line that has a bad byte outside its comment.
 pub(in crate::position) fn line_with_bad_byte(text: &str) -> Option<usize> {
     let plain: String = text.replace("\r\n", "\n").chars().filter_map(plain_sign).collect();
-    plain.split('\n').position(|line| without_comment(line).contains('\u{fffd}')).map(|at| at + 1)
+    plain.split('\n').position(|line| without_comment(line).contains(BAD_BYTE)).map(|at| at + 1)
 }
 
 /// Returns the lines without comments. A position on one line is split at `/`, or else at `other_separator`.

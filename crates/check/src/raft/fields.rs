@@ -109,7 +109,7 @@ fn fits(field: &str, value: &Value) -> bool {
 
 impl Fields {
     /// Whether the value of a field has this sign.
-    pub fn has(&self, sign: char) -> bool {
+    pub fn has(&self, sign: &str) -> bool {
         self.values.iter().flatten().any(|value| value.to_string().contains(sign))
     }
 

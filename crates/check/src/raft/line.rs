@@ -162,7 +162,7 @@ fn keys_in(text: &str) -> u8 {
 
 /// Whether a line has states in another encoding, or the start of a packed file.
 fn has_other_encoding(line: &str) -> bool {
-    hides_words(line, roles_in) || !line.is_ascii() && line.contains("\u{1f}\u{fffd}\u{8}")
+    hides_words(line, roles_in) || !line.is_ascii() && line.contains("\u{1f}\u{fffd}\u{2063}\u{8}")
 }
 
 /// How often the bytes spell `role"`, in any case. The quote may be escaped.

@@ -10,7 +10,7 @@ use super::tester::{Detail, Kind, Quote, Said};
 use super::whole::{
     SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_test,
 };
-use crate::read::encoding::Decoded;
+use crate::read::encoding::{BAD_BYTE, Decoded};
 use crate::read::values::shortened;
 use serde_json::Value;
 use std::collections::{BTreeSet, VecDeque};
@@ -60,8 +60,6 @@ pub struct Reader {
 struct File {
     lines: u32,
     has_states: bool,
-    /// Whether U+FFFD may stand for a byte that is not UTF-8.
-    has_bad_bytes: bool,
     /// The lines with `=== RUN`: the last one, and the one above the last state.
     tests: [Option<u32>; 2],
     /// A state that ends early. Only the last line may.
@@ -116,9 +114,8 @@ impl Reader {
         self.files.push(File::default());
         self.run.files.push(name.to_owned());
         match decoded {
-            Ok(Decoded { text, bad_line }) => {
-                self.files[file].has_bad_bytes = bad_line.is_some();
-                lines_of(text).try_for_each(|line| self.read_line(file, line))?;
+            Ok(Decoded { text, .. }) => {
+                lines_of(text).try_for_each(|line| self.read_line(file, line))?
             }
             Err(refusal) => self.leave_out(file, refusal.clone()),
         }
@@ -167,13 +164,14 @@ impl Reader {
     }
 
     fn take(&mut self, file: usize, object: Found, text: &str) -> Result<(), Rejection> {
-        let File { lines: number, has_bad_bytes, .. } = self.files[file];
+        let number = self.files[file].lines;
+        let has_bad_bytes = !text.is_ascii() && text.contains(BAD_BYTE);
         let bad_byte =
             || skip("it has a byte of another encoding", "Open the log, and save it as UTF-8.");
         match object {
-            Found::State(fields) if has_bad_bytes && fields.has('\u{fffd}') => return bad_byte(),
+            Found::State(fields) if has_bad_bytes && fields.has(BAD_BYTE) => return bad_byte(),
             Found::Lacking { is_state: true, .. } | Found::Broken { is_cut: false }
-                if has_bad_bytes && text.contains('\u{fffd}') =>
+                if has_bad_bytes =>
             {
                 return bad_byte();
             }

@@ -1,22 +1,23 @@
 //! Turns the bytes of a file into text. A byte order mark chooses UTF-16, and any other file is UTF-8.
 //!
-//! A byte that does not fit becomes U+FFFD, which does no harm in a comment. But `é` and `è` of Windows-1252 both become
-//! that sign, and two keys would be one. So the reader of such a file refuses the sign in all that it uses.
+//! A byte that does not fit becomes [`BAD_BYTE`], which does no harm in a comment. But `é` and `è` of Windows-1252 both become
+//! that, and two keys would be one. So a reader refuses it in all that it uses.
 
 use std::borrow::Cow;
-use std::char::REPLACEMENT_CHARACTER;
 use synod_types::InvalidValue;
 
 const EXPECTED: &str = "a text: save it as UTF-8";
 pub(crate) const ONE_ENCODING: &str = "one encoding in the whole file: save it as UTF-8";
+/// Stands for a bad byte. It looks like U+FFFD, and its invisible second sign tells it from a U+FFFD that a file really has.
+pub const BAD_BYTE: &str = "\u{fffd}\u{2063}";
 const MARK: &str = "\u{feff}";
 
 /// The text of a file, without byte order marks.
 #[derive(Default)]
 pub struct Decoded<'a> {
-    /// It has U+FFFD for each bad byte.
+    /// It has [`BAD_BYTE`] for each bad byte.
     pub text: Cow<'a, str>,
-    /// The line of the first bad byte. Without one, each U+FFFD is the file's own.
+    /// The line of the first bad byte.
     pub bad_line: Option<usize>,
 }
 
@@ -64,10 +65,16 @@ fn from_utf8(bytes: Cow<'_, [u8]>) -> Lossy<'_> {
     };
     match text {
         Ok(text) => (text, None),
-        Err((error, bytes)) => {
-            (String::from_utf8_lossy(&bytes).into_owned().into(), Some(error.valid_up_to()))
-        }
+        Err((error, bytes)) => (lossy_utf8(&bytes).into(), Some(error.valid_up_to())),
     }
+}
+
+/// Decodes a part of a stream of UTF-8, with [`BAD_BYTE`] for each bad byte.
+pub fn lossy_utf8(bytes: &[u8]) -> String {
+    let chunks = bytes.utf8_chunks();
+    chunks
+        .flat_map(|it| [it.valid(), if it.invalid().is_empty() { "" } else { BAD_BYTE }])
+        .collect()
 }
 
 /// Half a unit at the end is left out, because a log may be cut anywhere.
@@ -75,8 +82,13 @@ fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Lossy<'static> {
     let (pairs, half) = bytes.as_chunks();
     let (mut text, mut first_bad) = (String::new(), None);
     for sign in char::decode_utf16(pairs.iter().copied().map(unit)) {
-        first_bad = first_bad.or(sign.is_err().then_some(text.len()));
-        text.push(sign.unwrap_or(REPLACEMENT_CHARACTER));
+        match sign {
+            Ok(sign) => text.push(sign),
+            Err(_) => {
+                first_bad.get_or_insert(text.len());
+                text += BAD_BYTE;
+            }
+        }
     }
     let first_bad = first_bad.or(half.first().map(|_| text.len()));
     (text.into(), first_bad)
@@ -102,9 +114,9 @@ pub fn bad_byte(path: impl Into<String>) -> InvalidValue {
     InvalidValue::new(path, "a byte of another encoding, such as Windows-1252", EXPECTED)
 }
 
-/// Refuses a part of a file with bad bytes, if one of them may be in it.
+/// Refuses a part of a file if it has a bad byte.
 pub(crate) fn refuse_bad_byte(path: &str, text: &str) -> Result<(), InvalidValue> {
-    if text.contains(REPLACEMENT_CHARACTER) { Err(bad_byte(path)) } else { Ok(()) }
+    if text.contains(BAD_BYTE) { Err(bad_byte(path)) } else { Ok(()) }
 }
 
 /// Whether a file has a zero near its start, as programs, archives and UTF-16 without a mark do.
@@ -132,6 +144,27 @@ pub(crate) fn hides_words(line: &str, count: fn(&[u8]) -> usize) -> bool {
         let bytes = line.encode_utf16().flat_map(bytes_of).filter(|byte| *byte != 0);
         count(&Vec::from_iter(bytes)) > count(line.as_bytes())
     })
+}
+
+/// The better error for a line that could not be read because it is in another encoding than its file.
+pub(crate) fn other_encoding(text: &str, error: &InvalidValue) -> Option<InvalidValue> {
+    let number: usize = error.path.strip_prefix("line ")?.parse().ok()?;
+    let line = text.lines().nth(number.checked_sub(1)?)?;
+    let has_zeros = line.as_bytes().windows(5).any(|it| matches!(it, [0, 1..=127, 0, 1..=127, 0]));
+    // A few Chinese signs may also consist of ASCII bytes, but hardly with separators among them.
+    let is_ascii_text = |bytes: &[u8]| {
+        bytes.iter().all(|it| it.is_ascii_graphic() || it.is_ascii_whitespace())
+            && bytes.iter().filter(|it| b" \t,;:|".contains(it)).count() >= 2
+    };
+    let units = Vec::from_iter(line.encode_utf16().map(u16::to_le_bytes));
+    let found = match has_zeros {
+        true => "UTF-16 in a file of UTF-8",
+        false if units.windows(6).any(|it| is_ascii_text(it.as_flattened())) => {
+            "UTF-8 in a file of UTF-16"
+        }
+        false => return None,
+    };
+    Some(InvalidValue::new(&error.path, found, ONE_ENCODING))
 }
 
 #[cfg(test)]

@@ -3,7 +3,9 @@
 use super::bad_line::ONLY_TRANSACTIONS;
 use super::document;
 use super::edn::Reader;
-use super::encoding::{Decoded, bad_byte, binary_data, decode, refuse_bad_byte, starts_with_zeros};
+use super::encoding::{
+    Decoded, bad_byte, binary_data, decode, other_encoding, refuse_bad_byte, starts_with_zeros,
+};
 use super::from_log;
 use super::from_report;
 use super::log::{Log, Written};
@@ -81,15 +83,26 @@ fn read_text(text: Cow<'_, str>, overrides: Overrides<'_>) -> Result<Parsed, Inv
     }
     let short =
         |invalid: InvalidValue| InvalidValue { found: shortened(&invalid.found), ..invalid };
+    // A last line in another encoding is whole, although it may look cut.
+    let explain = |it: Unread| match other_encoding(text, &it.error) {
+        Some(error) => Unread { error, is_cut: false, ..it },
+        None => it,
+    };
     match detect_and_read(text, overrides).map_err(short) {
-        Ok(Content::History(parsed)) => Ok(*parsed),
+        Ok(Content::History(mut parsed)) => {
+            *parsed.unread() = parsed.unread().take().map(explain);
+            Ok(*parsed)
+        }
         Ok(Content::Log(mut log, written)) => {
+            let unread =
+                log.unread.take().map(|it| explain(Unread { error: short(it.error), ..it }));
             drop(whole);
-            let unread = log.unread.take().map(|it| Unread { error: short(it.error), ..it });
             Parsed::up_to(from_log::history(*log, written, overrides).map_err(short), unread)
         }
         Err(invalid) if invalid.path == "initial" && !overrides.initial.is_null() => Err(invalid),
-        Err(invalid) => Err(with_line(text, invalid)),
+        Err(invalid) => {
+            Err(other_encoding(text, &invalid).unwrap_or_else(|| with_line(text, invalid)))
+        }
     }
 }
 

@@ -130,7 +130,7 @@ pub(super) fn judge_kafka(
     Ok(judgement.into())
 }
 
-/// Refuses the history of a file with bad bytes, if one of them may be in a key or a value.
+/// Refuses the history of a file with bad bytes, if one of them is in a key or a value.
 fn refuse_bad_bytes(history: &History<'_>) -> Result<(), InvalidValue> {
     history.operations.iter().try_for_each(|it| {
         refuse_bad_byte(&format!("line {}", it.call.line), &it.request.to_string())?;

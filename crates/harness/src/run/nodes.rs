@@ -209,7 +209,7 @@ impl World<'_> {
         match event {
             EventKind::Output(line) => self.on_output(node, &line),
             EventKind::Log(line) => {
-                self.on_log(node, line);
+                self.on_log(node, synod_check::lossy_utf8(&line));
                 Ok(())
             }
             EventKind::Spinning => self.on_spin(node),

@@ -26,7 +26,10 @@ fn an_exit_comes_after_the_last_log_line() {
             let [EventKind::Log(line), EventKind::Exit(status)] = &last[..] else {
                 panic!("{last:?}")
             };
-            assert_eq!((line.as_str(), (status.code(), status.signal())), ("last words", expected));
+            assert_eq!(
+                (&line[..], (status.code(), status.signal())),
+                (&b"last words"[..], expected)
+            );
         }
     }
 }

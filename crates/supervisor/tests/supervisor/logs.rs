@@ -8,7 +8,7 @@ fn lines(script: &str) -> Vec<String> {
     let mut cluster = shell(Time::Virtual { seed: 1 }, script);
     let lines = events(&mut cluster).map_while(|event| match event {
         EventKind::Output(line) => Some(line),
-        EventKind::Log(line) => Some(format!("!{line}")),
+        EventKind::Log(line) => Some(format!("!{}", String::from_utf8_lossy(&line))),
         _ => None,
     });
     let lines = lines.collect();

@@ -9,6 +9,7 @@ use super::lists;
 use super::steps::{RawStep, key_and_steps, quoted};
 use crate::read::bad_line::{BadLine, Expected};
 use crate::read::compact::{Compact, Store};
+use crate::read::encoding::BAD_BYTE;
 use crate::read::notes::Note;
 use crate::read::record::{Form, Status};
 use serde_json::Value;
@@ -204,8 +205,8 @@ impl Builder {
         value: Compact<'a>,
         line: usize,
     ) -> Result<(Option<Atom>, Compact<'a>), BadLine> {
-        if self.has_bad_bytes && value.to_value().to_string().contains('\u{fffd}') {
-            return Err(BadLine { line, found: "\u{fffd}".into(), expected: "UTF-8" });
+        if self.has_bad_bytes && value.to_value().to_string().contains(BAD_BYTE) {
+            return Err(BadLine { line, found: BAD_BYTE.into(), expected: "UTF-8" });
         }
         let (part, steps) = key_and_steps(value, line)?;
         let is_odd = |first: &Key| first.part.is_some() != part.is_some();
