@@ -12,6 +12,8 @@ mod made;
 mod models;
 #[path = "check/peer.rs"]
 mod peer;
+#[path = "../tests/common/porcupine.rs"]
+mod porcupine;
 #[path = "../tests/common/public_data.rs"]
 mod public_data;
 #[path = "check/whole.rs"]

@@ -1,10 +1,11 @@
 //! Histories for the benchmark: generated ones, and porcupine's public ones.
 
+use super::porcupine::{read_register_log, read_text_store};
 use super::public_data;
 use synod::base::{Chance, Draws, Micros};
 use synod::check::{
     Balances, Bank, BankCall, Call, KeyValue, KvCall, KvResult, ListCall, Model, TextCall,
-    TextStore, read_register_log, read_text_store,
+    TextStore,
 };
 
 /// A history of one of the kinds that are measured.
@@ -89,9 +90,9 @@ pub fn folder() -> Vec<(String, History, bool)> {
     let histories = listed.filter_map(|listed| {
         let text = listed.read().inspect_err(|why| println!("Left out: {why}")).ok()?;
         let history = if listed.file.ends_with(".log") {
-            History::Kv(KeyValue::default(), read_register_log(&text).expect("a log"))
+            History::Kv(KeyValue::default(), read_register_log(&text))
         } else {
-            History::Text(TextStore, read_text_store(&text).expect("a history"))
+            History::Text(TextStore, read_text_store(&text))
         };
         Some((listed.file.replace("histories/", ""), history, listed.verdict == "yes"))
     });

@@ -72,10 +72,8 @@ pub use {
 #[cfg(any(not(synod_module), feature = "gzip"))]
 #[doc(hidden)]
 pub use {
-    read::bad_line::BadLine,
     read::document::OPERATIONS_MAX,
     read::formats::{FORMS, TEXT_MAX},
     read::gzip::{unpacked_start, unpacked_within},
-    read::porcupine::{read_register_log, read_text_store},
     report::judge::EXCERPT_TITLE,
 };

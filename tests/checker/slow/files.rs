@@ -52,3 +52,30 @@ pub fn says(judged: &Judgement, verdict: Answer, words: &str) {
     assert_eq!(judged.verdict, verdict, "{all:?}\n{:?}", judged.operations);
     assert!(all.join("\n").contains(words), "{words}\n{all:?}");
 }
+
+#[test]
+fn a_completion_must_match_its_invocation() {
+    let refuses = |text: String| {
+        let error = judge_file(text.as_bytes(), &CheckOptions::default()).expect_err(&text);
+        assert!(error.path == "line 2" && error.expected.starts_with("the same"), "{error}");
+    };
+    for [call, end] in [
+        [":write 1", ":ok :read 1"],
+        [":write 1", ":ok :write 2"],
+        [":read nil", ":ok :write 2"],
+        [":cas [1 2]", ":ok :read 1"],
+        [":cas [1 2]", ":fail :cas [1 3]"],
+        [":write 1", ":info :cas :timed-out"],
+    ] {
+        refuses(format!("INFO jepsen.util - 0 :invoke {call}\nINFO jepsen.util - 0 {end}\n"));
+    }
+    let call = r#"{:process 0, :type :invoke, :f :put, :key "a", :value "x"}"#;
+    for end in [
+        r#":type :ok, :f :get, :key "a", :value "x""#,
+        r#":type :ok, :f :put, :key "b", :value "x""#,
+        r#":type :ok, :f :put, :key "a", :value "y""#,
+        ":type :fail, :f :append",
+    ] {
+        refuses(format!("{call}\n{{:process 0, {end}}}\n"));
+    }
+}

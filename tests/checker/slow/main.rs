@@ -6,6 +6,8 @@
 mod findings;
 #[path = "../../fuzz/properties/histories.rs"]
 mod histories;
+#[path = "../../common/porcupine.rs"]
+mod porcupine;
 #[path = "../../common/public_data.rs"]
 mod public_data;
 

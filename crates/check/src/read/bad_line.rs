@@ -4,7 +4,7 @@ use synod_types::InvalidValue;
 
 /// An invalid line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadLine {
+pub(crate) struct BadLine {
     /// Its number, from 1.
     pub line: usize,
     /// What the line contains.

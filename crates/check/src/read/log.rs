@@ -92,17 +92,9 @@ pub(crate) struct Log {
 }
 
 /// The error for a completion that does not match its invocation.
-pub(crate) const AS_CALLED: Expected = "the same operation and argument as in the client’s :invoke";
+const AS_CALLED: Expected = "the same operation and argument as in the client’s :invoke";
 
 impl Log {
-    /// Reads a whole log without transactions.
-    pub(crate) fn read(text: &str, written: Written) -> Result<Log, BadLine> {
-        match Log::default().fill(text, written, blocks::BLOCK_BYTES, &|_| {})? {
-            (log, None) => Ok(log),
-            (_, Some(bad)) => Err(bad),
-        }
-    }
-
     /// Reads a log up to its first syntax error. An event that contradicts earlier ones is refused, because one of those may be
     /// the wrong one. `on_progress` gets the number of bytes that are done.
     pub(crate) fn read_start(

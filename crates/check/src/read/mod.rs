@@ -22,7 +22,6 @@ pub(crate) mod numbering;
 pub(crate) mod overrides;
 pub(crate) mod packed;
 pub(crate) mod parsed;
-pub(crate) mod porcupine;
 pub(crate) mod reading;
 pub(crate) mod recognise;
 pub(crate) mod record;
