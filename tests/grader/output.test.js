@@ -65,14 +65,14 @@ test("each option of the grader refuses a download and a submission, and leaves 
   const folder = folderWith(files);
   const input = join(folder, "class");
   for (const [name, content] of Object.entries(files))
-    for (const args of [
-      [input, "--csv"],
-      [input, "--gradescope"],
-      ["--exercise=own", "--autograder"],
-    ]) {
-      await assert.rejects(gradeCommand([...args, join(folder, name)]), /not overwritten/);
+    for (const option of ["csv", "gradescope", "autograder"]) {
+      const options = { exercise: ["own"], [option]: join(folder, name) };
+      await assert.rejects(
+        gradeCommand(option === "autograder" ? undefined : input, options),
+        /not overwritten/,
+      );
       assert.deepEqual(readFileSync(join(folder, name)), content);
     }
-  const both = ["--csv", "--gradescope"].flatMap((option) => [option, join(folder, "out")]);
-  await assert.rejects(gradeCommand([input, ...both]), /name the same file/);
+  const both = { csv: join(folder, "out"), gradescope: join(folder, "out") };
+  await assert.rejects(gradeCommand(input, both), /name the same file/);
 });

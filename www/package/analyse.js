@@ -5,47 +5,33 @@ import { join } from "node:path";
 import { counted } from "../lib/format.js";
 import { escapeControls } from "../lib/text.js";
 import { checkOutput, jsonFormat } from "../system/output.js";
-import { parseOptions } from "../system/script.js";
 import { built } from "./built.js";
 
 /** @import { Finding } from "../wasm/position-types" */
+/** @typedef {{ json?: boolean, reading?: string, run?: string, runs?: string }} Options */
 
-const USAGE =
-  "Usage: synod analyse raft|paxos|kv FILE [--json] [--reading NUMBER] [--runs FOLDER | --run ID]";
 /** `TEXT_MAX` of src/position/limits.rs. */
 const TEXT_KB = 64;
 const SCENARIO = jsonFormat(
   "a scenario",
   ({ protocol, script }) => typeof protocol === "string" && Array.isArray(script),
 );
-const OPTIONS = /** @type {const} */ ({
-  json: { type: "boolean" },
-  reading: { type: "string" },
-  run: { type: "string" },
-  runs: { type: "string" },
-  help: { type: "boolean", short: "h" },
-});
 
-/** Returns the exit code. Throws if the input cannot be read. @param {string[]} args */
-export async function analyseCommand(args) {
+/**
+ * Returns the exit code. Throws if the input cannot be read.
+ * @param {string} protocol @param {string} file @param {Options} options
+ */
+export async function analyseCommand(protocol, file, options) {
   try {
-    return await analyse(args);
+    return await analyse(protocol, file, options);
   } catch (cause) {
     // The message may have the name of a file.
     throw new Error(messageOf(cause).split("\n").map(escapeControls).join("\n"), { cause });
   }
 }
 
-/** @param {string[]} args */
-async function analyse(args) {
-  const { values, positionals } = parseOptions(args, OPTIONS, USAGE);
-  const { json, reading, run, runs, help } = values;
-  if (help) {
-    console.log(USAGE);
-    return 0;
-  }
-  if (positionals.length !== 2 || (run !== undefined && (json || runs))) throw new Error(USAGE);
-  const [protocol, file] = positionals;
+/** @param {string} protocol @param {string} file @param {Options} options */
+async function analyse(protocol, file, { json, reading, run, runs }) {
   const { analysis, words, scenarioOf } = await analyseFile(protocol.toLowerCase(), file, reading);
   if (!analysis.decided) {
     const to = run === undefined ? process.stdout : process.stderr;

@@ -157,7 +157,7 @@ test("the CSV file is not written again for each row", async (t) => {
   for (const name of ["log", "error"]) t.mock.method(console, name, () => {});
   syncBuiltinESMExports();
   process.env.SYNOD_DEPTH = "0.01";
-  assert.equal(await gradeCommand([folder, "--exercise", "own", "--csv", csv]), 0);
+  assert.equal(await gradeCommand(folder, { exercise: ["own"], csv }), 0);
   assert.equal(mock.calls.filter((call) => call.arguments[0] === csv).length, 2);
   assert.equal(fs.readFileSync(csv, "utf8").match(/passes/g).length, 50);
 });

@@ -165,11 +165,12 @@ test("a teacher's exercise is graded, within the time limit", () => {
 test("wrong arguments are refused in a sentence", () => {
   const folder = folderWith({ "own.js": GOOD });
   for (const [args, message] of [
-    [[], /^Usage: synod grade/],
-    [[folder, "--cvs", "a"], /^Unknown option '--cvs'\.\nUsage/],
+    [[], /^Name a folder/],
+    [[folder, "--cvs", "a"], /unknown option '--cvs'\n.*--csv/],
+    [[folder, "--csv", "--json"], /'--csv' has no value/],
     [[join(root, "missing")], /^There is no folder/],
     [[folder, "--exercise", "rafts"], /^There is no exercise “rafts”/],
-    [[folder, "--jobs", "0"], /^--jobs needs a whole number/],
+    [[folder, "--jobs", "0"], /--jobs .* needs a whole number/],
     [[folder, "--layout", "flat"], /^--layout needs/],
     [[folder, "--deadline", "5"], /^--deadline needs --gradescope/],
     [["--autograder", join(root, "a.zip")], /^Name the exercises/],

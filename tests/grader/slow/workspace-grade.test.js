@@ -124,7 +124,7 @@ test("what cannot be graded ends with 2, and a file with --csv still gets the ta
     [[".", "--watch"], /--watch needs one file/],
     [["echo.js", "--watch", "--csv", "marks.csv"], /--watch does not go with --csv/],
     [["echo.js", "--port", "0"], /--port needs --watch/],
-    [["echo.js", "--watch", "--port", "65536"], /--port needs a whole number/],
+    [["echo.js", "--watch", "--port", "65536"], /--port .* needs a whole number/],
     [["echo.js", "--page", "javascript:1"], /--page needs the address/],
   ]) {
     const { status, text } = synod(folder, "grade", ...args);

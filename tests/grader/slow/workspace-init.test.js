@@ -69,7 +69,7 @@ test("a place that cannot take the folder is refused, and stays as it is", () =>
     [["."], /in the way/],
     [["file"], /cannot be written as a folder/],
     [["new", "--exercise", "rafts"], /There is no exercise “rafts”/],
-    [[], /Usage: synod init/],
+    [[], /missing required argument 'FOLDER'/],
   ]) {
     const { status, text } = synod(folder, "init", ...args);
     assert.deepEqual([status, message.test(text)], [2, true], text);

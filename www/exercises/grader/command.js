@@ -5,12 +5,11 @@ import { summaryOf } from "../judge/stages.js";
 import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
 import { checkOutput } from "../../system/output.js";
-import { parseOptions } from "../../system/script.js";
 import { AUTOGRADER_FORMAT, writeAutograder } from "./autograder.js";
 import { Catalogue } from "./catalogue.js";
-import { DEADLINE_SECONDS, GRADESCOPE_FORMAT, gradeInTime, gradescopeOf } from "./gradescope.js";
+import { GRADESCOPE_FORMAT, gradeInTime, gradescopeOf } from "./gradescope.js";
 import { LAYOUTS } from "./layouts.js";
-import { WORK_SECONDS, gradeAll, searchDepth } from "./pool.js";
+import { gradeAll, searchDepth } from "./pool.js";
 import { Progress } from "./progress.js";
 import { CSV_FORMAT, csvOf, jsonOf, tableOf, totalsOf } from "./reports.js";
 import { resultOf, takeVerdicts } from "./results.js";
@@ -18,62 +17,33 @@ import { readSubmissions } from "./submissions.js";
 
 /** @typedef {import("./submissions.js").Row} Row */
 /** @typedef {import("./gradescope.js").WorkRow} WorkRow */
-
-const USAGE = `Usage: synod grade FOLDER [options]
-FOLDER can also be a zip or tar archive, such as the download of Moodle or Canvas. Each file, folder or archive in it belongs to
-one student: an exported .json file, or .py, .ipynb and .js files.
-  --exercise ID         grades only this exercise; can be given several times
-  --exercises FOLDER    adds your own exercises
-  --layout KIND         student, plain, groups, moodle, canvas, or class for any but the first; by default, the names and contents decide
-  --csv FILE            also writes the table as CSV
-  --json                prints each submission with its checks as JSON, in place of the table
-  --gradescope FILE     takes FOLDER as one student's, and writes Gradescope's results.json
-  --deadline SECONDS    with Gradescope, the time limit for all submissions; by default, ${DEADLINE_SECONDS}
-  --autograder FILE     takes no FOLDER, and writes the zip to upload to Gradescope, with the other options in it
-  --jobs NUMBER         how many submissions are graded at once; by default, one for each core, and always one with Gradescope
-  --timeout SECONDS     the time limit for one submission; by default, ${WORK_SECONDS}`;
+/**
+ * @typedef {Partial<Record<"exercises" | "layout" | "csv" | "gradescope" | "autograder", string>
+ *   & Record<"jobs" | "timeout" | "deadline", number> & { exercise: string[], json: boolean }>} Options
+ */
 
 /** The table cuts its notes. */
 const WHOLE_FAILURES =
   "\nTo see a student's failures whole, with links that play them, grade that file alone, without --csv. Unpack an archive first.";
 
-const OPTIONS = /** @type {const} */ ({
-  exercise: { type: "string", multiple: true },
-  exercises: { type: "string" },
-  layout: { type: "string" },
-  csv: { type: "string" },
-  json: { type: "boolean" },
-  gradescope: { type: "string" },
-  deadline: { type: "string" },
-  autograder: { type: "string" },
-  jobs: { type: "string" },
-  timeout: { type: "string" },
-  help: { type: "boolean", short: "h" },
-});
-/** The largest value of `--jobs`, `--timeout` and `--deadline`. */
-const NUMBER_MAX = 100_000;
 /** Writing the CSV file takes longer in a larger class, so the pause before it grows too. */
 const WRITE_PAUSE = { min_ms: 1000, per_row_ms: 1 };
 
-/** Returns the exit status, or throws a sentence. @param {string[]} args */
-export async function gradeCommand(args) {
-  const { values, positionals } = parseOptions(args, OPTIONS, USAGE);
-  if (values.help) {
-    console.log(USAGE);
-    return 0;
-  }
+/** Returns the exit status, or throws a sentence. @param {string | undefined} path @param {Options} values */
+export async function gradeCommand(path, values) {
   const { csv, json, gradescope, autograder } = values;
-  if (positionals.length !== (autograder === undefined ? 1 : 0)) throw new Error(USAGE);
-  const limits = { ...limitsOf(values), deadline: numberOf("deadline", values.deadline) };
+  if ((path === undefined) === (autograder === undefined))
+    throw new Error("Name a folder, an archive or a file to grade. Only --autograder takes none.");
+  const limits = { jobs: values.jobs, seconds: values.timeout, deadline: values.deadline };
   if (limits.deadline && (gradescope ?? autograder) === undefined)
     throw new Error("--deadline needs --gradescope or --autograder. Use --timeout to limit each submission.");
   const layout = layoutOf(values);
   const depth = searchDepth();
   const course = await readCourse(values.exercises, values.exercise ?? []);
-  if (autograder !== undefined) return packAutograder(autograder, values);
-  const outputs = await checkedOutputs(values, positionals);
+  if (path === undefined) return packAutograder(String(autograder), values);
+  const outputs = await checkedOutputs(values, [path]);
   // An earlier run may have written its table among the submissions.
-  const rows = await readSubmissions(positionals[0], course, {
+  const rows = await readSubmissions(path, course, {
     layout,
     onLayout(sentence) {
       if (gradescope === undefined)
@@ -110,19 +80,6 @@ export async function gradeCommand(args) {
   return results.includes("not graded") ? 2 : results.includes("fails") ? 1 : 0;
 }
 
-/** @param {{ jobs?: string, timeout?: string }} values */
-export const limitsOf = ({ jobs, timeout }) => ({
-  jobs: numberOf("jobs", jobs),
-  seconds: numberOf("timeout", timeout),
-});
-
-/** @param {string} name @param {string | undefined} text */
-function numberOf(name, text) {
-  if (text === undefined) return undefined;
-  if (/^[1-9]\d*$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text);
-  throw new Error(`--${name} needs a whole number from 1 to ${NUMBER_MAX}, not “${text}”.`);
-}
-
 /** @param {{ layout?: string, gradescope?: string }} values */
 function layoutOf({ layout, gradescope }) {
   if (layout !== undefined && layout !== "class" && !Object.hasOwn(LAYOUTS, layout))
@@ -141,7 +98,7 @@ export async function readCourse(folder, ids) {
   return { exercises, wanted: exercises.filter(({ id }) => ids.includes(id)) };
 }
 
-/** @param {string} file @param {ReturnType<typeof parseOptions<typeof OPTIONS>>["values"]} values */
+/** @param {string} file @param {Options} values */
 async function packAutograder(
   file,
   { autograder: _, exercises, exercise = [], deadline, timeout, ...others },
@@ -197,7 +154,7 @@ const isPlainFile = (file) => lstatSync(file, { throwIfNoEntry: false })?.isFile
  * Adds the verdicts to the rows, and prints the rows in their order.
  * @param {Row[]} rows
  * @param {WorkRow[]} works those with code
- * @param {ReturnType<typeof limitsOf>} limits
+ * @param {{ jobs?: number, seconds?: number }} limits
  * @param {{ print: (row: Row) => unknown, write: () => void }} output
  */
 async function gradeClass(rows, works, { jobs, seconds }, { print, write }) {

@@ -3,15 +3,14 @@ import { repetitionOf } from "../judge/faults.js";
 import { inStages, isExtra, mayRun, notRun, summaryOf, undecided } from "../judge/stages.js";
 import { version } from "../../system/files.js";
 import { jsonFormat } from "../../system/output.js";
+import { DEADLINE_SECONDS } from "./limits.js";
 import { Grader } from "./pool.js";
 import { WAITS, checksOf, coverageWords, markOf, noteOf, printable, takeVerdicts } from "./results.js";
 
 /** @typedef {import("./submissions.js").Row} Row */
 /** @typedef {Row & import("./pool.js").Work} WorkRow */
 
-/** By default, Gradescope ends an autograder after ten minutes, and then gives no points at all. */
-export const DEADLINE_SECONDS = 540;
-/** It also ends one that needs more than 768 MB. The examiner and the learner's process have a heap each. */
+/** Gradescope ends an autograder that needs more than 768 MB. The examiner and the learner's process have a heap each. */
 const HEAP_MB = 256;
 const TEXT_LENGTH_MAX = 2000;
 

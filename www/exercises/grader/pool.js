@@ -3,6 +3,7 @@ import { availableParallelism } from "node:os";
 import { relayCheck, unfinished } from "../judge/relay.js";
 import { inStages, isExtra, mayRun, notRun, undecided, withDepth } from "../judge/stages.js";
 import { inLanguage } from "../judge/values.js";
+import { WORK_SECONDS } from "./limits.js";
 import { Interrupted, Stopped, Subprocess } from "./subprocess.js";
 import { afterWorking } from "./watchdog.js";
 
@@ -23,9 +24,6 @@ import { afterWorking } from "./watchdog.js";
  * @property {(verdict: Verdict) => unknown} [onVerdict] the next check waits for it
  * @property {(progress: import("../judge/checks.js").Progress) => void} [onProgress]
  */
-
-/** The default time limit for all checks of one work. */
-export const WORK_SECONDS = 300;
 
 /** The share of their budgets that the deep searches get. */
 export function searchDepth() {

@@ -2,11 +2,9 @@
 import { existsSync, statSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { parseArgs } from "node:util";
-import { gradeCommand, limitsOf, readCourse } from "../grader/command.js";
+import { gradeCommand, readCourse } from "../grader/command.js";
 import { Grader } from "../grader/pool.js";
 import { ROOT } from "../../system/files.js";
-import { parseOptions } from "../../system/script.js";
 import { serverOf, servePage } from "./links.js";
 import { PYTHON, quoted } from "./options.js";
 import { listLines } from "./report.js";
@@ -16,72 +14,42 @@ import { readStored, storeIn, writeStored } from "./store.js";
 import { Terminal } from "./terminal.js";
 import { Watcher } from "./watch.js";
 
-const USAGE = `With one .py, .ipynb or .js file in place of FOLDER, it prints each failure whole, and also takes:
-  --watch               checks the file on each save, and serves the links to failing runs
-  --port PORT           with --watch, serves at this port; by default, 8080 or the next free one
-  --check NAME          runs only the check that has this in its name; can be given several times
-  --list                lists the task, its checks and its requirements, and runs nothing
-  --page ADDRESS        lets links name the page at this address, such as that of your course
-  --for-tests           prints each check with its whole failure as JSON, for a test runner such as pytest`;
+/**
+ * @typedef {import("../grader/command.js").Options
+ *   & Partial<Record<"watch" | "list" | "forTests", boolean> & { port: number, check: string[], page: string }>} Options
+ */
 
-const OWN_OPTIONS = /** @type {const} */ ({
-  watch: { type: "boolean" },
-  port: { type: "string" },
-  check: { type: "string", multiple: true },
-  list: { type: "boolean" },
-  page: { type: "string" },
-  "for-tests": { type: "boolean" },
-});
-const OPTIONS = /** @type {const} */ ({
-  ...OWN_OPTIONS,
-  exercise: { type: "string", multiple: true },
-  exercises: { type: "string" },
-  jobs: { type: "string" },
-  timeout: { type: "string" },
-});
+const FOR_FILES = ["--watch", "--port", "--check", "--list", "--page", "--for-tests"];
+const FOR_BOTH = ["--exercise", "--exercises", "--jobs", "--timeout"];
 
-/** Grades a learner's file, or passes the arguments on to the grader of a class. Returns the exit status. @param {string[]} args */
-export async function gradeFileOrFolder(args) {
-  const { values, positionals } = parseArgs({
-    args,
-    options: OPTIONS,
-    allowPositionals: true,
-    strict: false,
-  });
-  const given = Object.keys(values);
-  if (given.includes("help") || given.includes("h")) {
-    await gradeCommand(["--help"]);
-    console.log(USAGE);
-    return 0;
-  }
-  const [path = ""] = positionals;
-  const isCode = positionals.length === 1 && /\.(py|ipynb|js)$/i.test(path) && !isFolder(path);
-  const own = given.find((name) => Object.hasOwn(OWN_OPTIONS, name));
-  if (isCode && given.every((name) => Object.hasOwn(OPTIONS, name))) return gradeFile(args);
-  if (!own) return gradeCommand(args);
-  const other = given.find((name) => !Object.hasOwn(OPTIONS, name));
+/**
+ * Grades a learner's file, or passes the options on to the grader of a class. Returns the exit status.
+ * @param {string | undefined} path @param {Options} values
+ */
+export async function gradeFileOrFolder(path, values) {
+  const given = Object.keys(values).map((name) => `--${name.replace("forTests", "for-tests")}`);
+  const own = given.find((name) => FOR_FILES.includes(name));
+  const other = given.find((name) => ![...FOR_FILES, ...FOR_BOTH].includes(name));
+  if (path && /\.(py|ipynb|js)$/i.test(path) && !isFolder(path) && !other) return gradeFile(path, values);
+  if (!own) return gradeCommand(path, values);
   throw new Error(
-    other ? `--${own} does not go with --${other}.` : `--${own} needs one file, as in: synod grade raft.py`,
+    other ? `${own} does not go with ${other}.` : `${own} needs one file, as in: synod grade raft.py`,
   );
 }
 
 /** @param {string} path */
 const isFolder = (path) => existsSync(path) && statSync(path).isDirectory();
 
-/** @param {string[]} args */
-async function gradeFile(args) {
-  const { values, positionals } = parseOptions(args, OPTIONS, USAGE);
-  const { watch, list, "for-tests": json, check: checks = [] } = values;
-  const [path] = positionals;
+/** @param {string} path @param {Options} values */
+async function gradeFile(path, values) {
+  const { watch, list, forTests: json, check: checks = [] } = values;
   if (watch && (list || json)) throw new Error(`--watch does not go with --${list ? "list" : "for-tests"}.`);
   if (values.port !== undefined) {
     if (!watch || values.page !== undefined)
       throw new Error("--port needs --watch, and does not go with --page.");
-    if (!/^\d+$/.test(values.port) || Number(values.port) > 65535)
-      throw new Error(`--port needs a whole number from 0 to 65535, not “${values.port}”.`);
-    process.env.PORT = values.port;
+    process.env.PORT = String(values.port);
   }
-  const { seconds, jobs = availableParallelism() } = limitsOf(values);
+  const { timeout: seconds, jobs = availableParallelism() } = values;
   const page = values.page === undefined ? undefined : pageAddress(values.page);
   const course = await readCourse(values.exercises, values.exercise ?? []);
   const sources = readSources(path, course);

@@ -6,38 +6,19 @@ import { listed } from "../../lib/format.js";
 import { escapeControls } from "../../lib/text.js";
 import RUNTIME from "../runtime/python-sources.js";
 import { ROOT, filesBelow } from "../../system/files.js";
-import { parseOptions } from "../../system/script.js";
 import { exportedFiles } from "./exported.js";
 import { PYTHON, quoted } from "./options.js";
 import { starterFile } from "./starters.js";
 import { readStored, storeIn, writeStored } from "./store.js";
 
-const USAGE = `Usage: synod init FOLDER [options]
-Writes the starters in Python, the typed module synod, and tests for pytest. It replaces no file.
-  --from FILE           writes your code from an export of the page, in place of starters
-  --handlers            writes starters with handlers, in place of classes
-  --exercise ID         writes only this starter; can be given several times`;
-
-const OPTIONS = /** @type {const} */ ({
-  from: { type: "string" },
-  handlers: { type: "boolean" },
-  exercise: { type: "string", multiple: true },
-  help: { type: "boolean", short: "h" },
-});
 /** An exercise and its main file. @typedef {{ id: string, main: string }} Work */
 
 const HERE = join(ROOT, "www/exercises/workspace");
 const PACKAGE = join(HERE, "python/synod");
 
-/** Returns the exit status, or throws a sentence. @param {string[]} args */
-export async function initCommand(args) {
-  const { values, positionals } = parseOptions(args, OPTIONS, USAGE);
-  if (values.help) {
-    console.log(USAGE);
-    return 0;
-  }
-  const [folder] = positionals;
-  if (positionals.length !== 1 || !folder) throw new Error(USAGE);
+/** @param {string} folder @param {{ from?: string, handlers?: boolean, exercise?: string[] }} values */
+export async function initCommand(folder, values) {
+  if (!folder) throw new Error("The folder needs a name.");
   const catalogue = new Catalogue();
   for (const id of values.exercise ?? []) catalogue.require(id);
   const exported = values.from === undefined ? undefined : exportedFiles(values.from, catalogue.ids);
@@ -71,7 +52,6 @@ export async function initCommand(args) {
     );
   const commands = [`cd ${quoted(folder)}`, `${PYTHON} -m synod grade ${first.main} --watch`];
   console.log(`To begin:\n${commands.map((command) => `  ${escapeControls(command)}`).join("\n")}`);
-  return 0;
 }
 
 /** @param {string} name */
