@@ -1,4 +1,4 @@
-// A Vite plugin for the files that the page fetches as they are. Released addresses stay, so some differ from the folders in www.
+// A Vite plugin for the files that the page fetches as they are. Some addresses differ from the folders in www.
 import { readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import {

@@ -1,5 +1,5 @@
 // Checks the arguments of the text's wasm classes. Their generated bindings check nothing: they read a string as zeros, and an
-// `ArrayBuffer` as no bytes. The Rust methods cannot tell afterwards, and their types are released.
+// `ArrayBuffer` as no bytes. The Rust methods cannot tell afterwards.
 
 import { bytesOf, typeOf } from "./bytes.js";
 

@@ -21,8 +21,8 @@ const UNKNOWN =
   "This server does not know that run. Grade the file again, and serve the page from the file's folder.\n";
 
 /**
- * The part of a link from "#" on. The workbench opens it (features/exercises/linked-failure.js). A page that lacks the
- * exercise, or an earlier release, plays only the run: from its start, up to the failure.
+ * The part of a link from "#" on. The workbench opens it (workbench/linked-failure.js). A page that lacks the
+ * exercise plays only the run: from its start, up to the failure.
  * @param {import("./source.js").Source} source @param {Verdict & { scenario: CodeScenario }} verdict
  * @param {Omit<Failure, "places"> & { places?: object[] }} failure
  * @param {string} text that of the failure

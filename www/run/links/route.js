@@ -14,7 +14,7 @@ export function parseRoute(hash) {
   const fields = new URLSearchParams(query);
   const page = path.replace(/\/$/, "");
   return {
-    // The grader's links name the page "custom", so that earlier releases still play their runs.
+    // The grader's links name the page "custom", so that a page without the exercises still plays their runs.
     page: page === "custom" && fields.has("failure") ? "exercises" : page,
     lesson: fields.get("lesson"), // a ready scenario
     cluster: fields.get("cluster"), // "own" for the user's own cluster
