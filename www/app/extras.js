@@ -5,6 +5,7 @@ import { INVITE, LED_LECTURE, onInvite } from "../common/lecture/controls.js";
 import { noticeError } from "../lib/notices.js";
 import { recall } from "../lib/session.js";
 import { addKinds } from "../lib/work/kinds.js";
+import { playlists } from "../run/links/kept-playlists.js";
 import { presented } from "../run/links/playlist.js";
 import { setOwnCodeLoader } from "../wasm/simulator.js";
 import { FILE_KINDS, GROUPS, addPages, hooks } from "./pages.js";
@@ -98,6 +99,9 @@ addKinds({
   code: async () => (await import("../exercises/workbench/kept-code.js")).keptCode,
   chapters: async () => (await import("../extras/course/progress.js")).keptChapters,
   "first-course": async () => (await import("../extras/course/progress.js")).keptFirstCourse,
+  quizzes: async () => (await import("../extras/position/quiz/answers.js")).quizzes,
+  positions: async () => (await import("../extras/position/stored.js")).positions,
+  playlists: async () => playlists,
 });
 
 // A run whose nodes have a student's code.

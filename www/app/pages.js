@@ -1,8 +1,10 @@
 // The pages other than runs, and what other code may add to the shell. This file has the pages of the core.
 // extras.js adds the side pages, so that the core names none of them.
 
+import { lessons } from "../common/lesson/saved.js";
 import { byId } from "../lib/dom.js";
 import { addKinds } from "../lib/work/kinds.js";
+import { changedRuns, clusters } from "../run/play/stored-runs.js";
 
 /**
  * @typedef {object} PageEntry
@@ -73,4 +75,9 @@ addPages({
   },
 });
 
-addKinds({ texts: async () => (await import("../features/editor/storage/backup.js")).texts });
+addKinds({
+  clusters: async () => clusters,
+  runs: async () => changedRuns,
+  lessons: async () => lessons,
+  texts: async () => (await import("../features/editor/storage/backup.js")).texts,
+});

@@ -22,11 +22,13 @@ export function anything(known = {}) {
 }
 
 function storageOf(items) {
-  return {
+  const methods = {
     getItem: (key) => items.get(key) ?? null,
     setItem: (key, text) => items.set(key, text),
     removeItem: (key) => items.delete(key),
   };
+  const getOwnPropertyDescriptor = () => ({ enumerable: true, configurable: true });
+  return new Proxy(methods, { ownKeys: () => [...items.keys()], getOwnPropertyDescriptor });
 }
 
 /** Listeners that modules add when they are imported. They serve all windows. */
@@ -103,6 +105,8 @@ export class Window {
   /** The page's code sees this window from now on. */
   focus() {
     if (current === this) return;
+    // The store has no database here. It leaves its work in the window's `localStorage`, and reads that of the next one.
+    if (current) lasting.dispatchEvent(new Event("pagehide"));
     current = this;
     const { document, location, events } = this;
     const [localStorage, sessionStorage] = [this.local, this.session].map(storageOf);
@@ -115,6 +119,7 @@ export class Window {
       addEventListener,
     }))
       Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
+    forgetWork();
     lasting.dispatchEvent(new Event("hashchange"));
   }
 
@@ -183,6 +188,8 @@ for (const name of ["Element", "HTMLElement", "HTMLButtonElement", "HTMLTemplate
 for (const name of ["ResizeObserver", "MutationObserver", "DOMRect", "Path2D"]) globalThis[name] = anything();
 performance.now = () => clock;
 performance.getEntriesByType = () => [{ type: current.type }];
+
+const { forgetWork } = await import("../../../www/lib/work/store.js");
 
 /** Lets Node import what only Vite can: the address of a file. This slows down all later imports. */
 export function allowAssets() {

@@ -10,7 +10,9 @@ import { mirrorRun, slideOf } from "../../../www/common/lecture/mirror.js";
 import { Draft } from "../../../www/common/lesson/draft.js";
 import { lessonOfFile } from "../../../www/common/lesson/file.js";
 import { lessonOfLink, readLesson } from "../../../www/common/lesson/format.js";
-import { deleteLesson, saveLesson, savedLessons } from "../../../www/common/lesson/saved.js";
+import { lessons, saveLesson, savedLessons } from "../../../www/common/lesson/saved.js";
+import { updatePlaylists } from "../../../www/common/lesson/playlists.js";
+import { playlists } from "../../../www/run/links/kept-playlists.js";
 import { findStep, ruleIndex } from "../../../www/run/links/place.js";
 import { parsePlaylist, playlistText } from "../../../www/extras/playlist/input.js";
 import { parseRoute } from "../../../www/run/links/route.js";
@@ -24,6 +26,7 @@ import { FREE_SIZES, FreeRun, freePlay } from "../../common/free-play.js";
 import { PROTOCOLS, directorOf, guided, lessonsOf } from "../../common/lessons.js";
 import { randomMove } from "../../common/random-moves.js";
 import { seeded } from "../../common/truth.js";
+import { readJson } from "../../released/samples.js";
 
 setViews({ loadView, viewOf });
 
@@ -323,22 +326,42 @@ test("a file opens from any editor, and a mistake or an excess is named with its
   await assert.rejects(lessonOfLink({ lesson: null, scenario: file.scenario }, ""), /link cannot be opened/);
 });
 
-test("the browser keeps lessons by system, and does not lose what it cannot read", (t) => {
-  const later = { version: 2, id: "later" };
-  let stored = JSON.stringify([later, null]);
-  const storage = { getItem: () => stored, setItem: (_, value) => (stored = value) };
-  Object.defineProperty(globalThis, "localStorage", { value: storage, configurable: true });
-  t.after(() => delete globalThis.localStorage);
+test("the browser keeps lessons by system, each with its earlier forms", () => {
   const save = (protocol, title, replaced) => saveLesson({ protocol, title, packed: title }, replaced);
-  const titles = () => savedLessons("raft").map(({ title }) => title);
-  const [first, second] = [save("raft", "a"), save("raft", "b"), save("pbft", "c")];
+  const titles = () =>
+    savedLessons("raft")
+      .map(({ title }) => title)
+      .sort();
+  const [first, second] = [save("raft", "a"), save("raft", "b"), save("pbft", "c"), save("raft", "b")];
   save("raft", "a2", first);
-  assert.deepEqual(titles(), ["a2", "b"]);
-  deleteLesson(second);
+  assert.deepEqual([titles(), lessons.earlier(first).map(({ value }) => value.title)], [["a2", "b"], ["a"]]);
+  lessons.remove(second);
   assert.deepEqual(titles(), ["a2"]);
-  assert.deepEqual(JSON.parse(stored).slice(-2), [later, null]);
-  storage.setItem = () => assert.fail("full");
-  assert.equal(save("raft", "d"), "");
+});
+
+test("a playlist follows its lesson, also to a step with another name", async () => {
+  await directorOf({ protocol: "raft" });
+  const file = readJson("debd4afc", "week-2.lesson.json");
+  const steps = file.steps.with(1, { ...file.steps[1], id: "renamed" }).slice(1);
+  const [old, edited] = await Promise.all(
+    [file, { ...file, steps, scenario: { ...file.scenario, title: "New" } }].map((each) => readLesson(each)),
+  );
+  const item = ({ source, scenario }, step, title = scenario.title) => ({
+    link: `#/raft?run=${source.packed}&step=${step}`,
+    title,
+    note: "Ask first",
+  });
+  const other = { link: "#/raft?lesson=leader-crash", title: old.scenario.title, note: "" };
+  playlists.put("week", {
+    title: "",
+    items: [item(old, file.steps[1].id), item(old, "recap", "Mine"), other],
+  });
+  await updatePlaylists(old.source.packed, edited);
+  assert.deepEqual(playlists.get("week").items, [
+    item(edited, "renamed"),
+    item(edited, "recap", "Mine"),
+    other,
+  ]);
 });
 
 test("each moment of the example playlist exists", () => {

@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { beforeEach, test } from "node:test";
+import { forgetWork } from "../../../www/lib/work/store.js";
+import { clusters } from "../../../www/run/play/stored-runs.js";
 import { OwnCluster } from "../../../www/run/play/own-cluster.js";
 import { withSimulation } from "../../../www/wasm/simulator.js";
 import { PROTOCOLS, directorOf } from "../../common/lessons.js";
@@ -27,8 +29,8 @@ class Storage extends Map {
 /** Opens the page in a tab. The same storage means a reload. */
 async function visit(session = new Storage(), protocol = "raft", play = PLAY) {
   const { player } = await directorOf({ protocol });
-  const own = new OwnCluster(player, { play });
   globalThis.sessionStorage = session;
+  const own = new OwnCluster(player, { play });
   const notice = own.open();
   const save = () => {
     globalThis.sessionStorage = session;
@@ -44,7 +46,14 @@ const actionsOf = (player) =>
     .filter(({ kind }) => kind === "action")
     .map((event) => [player.originOf(event), event.name, event.at_ms]);
 
-beforeEach(() => void (globalThis.localStorage = new Storage()));
+// Two changes must not have the same time.
+let clock = Date.now();
+Date.now = () => clock++;
+
+beforeEach(() => {
+  globalThis.localStorage = new Storage();
+  forgetWork();
+});
 
 test("each system's cluster is quiet and endless, and its traffic is valid", async () => {
   for (const protocol of PROTOCOLS) {
@@ -148,16 +157,112 @@ test("two tabs keep their own runs, and a new tab gets the latest change", async
   assert.deepEqual([await visit(a.session), await visit(b.session), await visit()].map(valueOf), [0, 1, 1]);
 });
 
-test("there is a warning while only the tab keeps a change", async () => {
-  const { player, own, save } = await visit();
-  const warningAfterWrite = (isFull) => {
-    localStorage.isFull = isFull;
-    player.act(put(1));
-    save();
-    return own.warning?.text;
-  };
-  assert.match(warningAfterWrite(true), /Closing this tab will lose your changes/);
-  assert.equal(warningAfterWrite(false), undefined);
+/** The values that each branch writes, with the index of its parent. */
+const treeOf = ({ player: { branches } }) =>
+  branches.map(({ scenario, parent }) => [
+    scenario.script.flatMap(({ op }) => op?.put[1] ?? []).join(),
+    branches.findIndex(({ id }) => id === parent),
+  ]);
+
+/** Writes a value, and plays a second. */
+function write({ player, save }, value) {
+  player.act(put(value));
+  player.seek(player.now + 1000);
+  save();
+}
+
+test("branches survive reloads, “Start again”, another scenario and a new tab", async () => {
+  const tab = await visit();
+  write(tab, 1);
+  write(tab, 2);
+  tab.player.seek(1200);
+  write(tab, 3);
+  tab.own.startFresh();
+  write(tab, 4);
+  tab.player.show(tab.player.branches[0].id);
+  tab.player.load({ protocol: "raft" });
+  tab.own.open();
+  tab.save();
+  const expected = [
+    ["1,2", -1],
+    ["1,3", 0],
+    ["4", -1],
+  ];
+  assert.deepEqual(treeOf(tab), expected);
+  for (const session of [tab.session, tab.session, undefined]) {
+    const next = await visit(session);
+    next.save();
+    assert.deepEqual(treeOf(next), expected);
+  }
+  assert.equal((await visit(tab.session)).player.requestsOf(0).at(-1).op.put[1], 2);
+  assert.equal(clusters.list().length, 1);
+});
+
+test("a new tab goes on in the same item, until the first tab changes its cluster again", async () => {
+  const stored = () =>
+    clusters.list().map(({ value }) => value.branches[0].scenario.script.filter(({ op }) => op).length);
+  const a = await visit();
+  write(a, 1);
+  const b = await visit();
+  write(b, 2);
+  write(b, 3);
+  assert.deepEqual([stored(), treeOf(await visit(a.session))], [[3], [["1", -1]]]);
+  write(a, 4);
+  assert.deepEqual(stored().sort(), [2, 3]);
+});
+
+test("after a crash, a tab takes the changes that only the store has", async () => {
+  const tab = await visit();
+  write(tab, 1);
+  const [[key, copy], ...rest] = tab.session;
+  write(tab, 2);
+  const stale = new Storage([[key, JSON.stringify({ ...JSON.parse(copy), time: 1 })], ...rest]);
+  assert.deepEqual(treeOf(await visit(stale)), [["1,2", -1]]);
+});
+
+test("a tab follows when the user opens or deletes a cluster, or restores a backup", async () => {
+  const [a, b, blank] = [await visit(), await visit(), await visit()];
+  write(a, 1);
+  write(b, 2);
+  const { id } = a.own.kept.item;
+  const value = clusters.get(id);
+  clusters.kind.open(id);
+  b.own.open();
+  assert.deepEqual([treeOf(b), clusters.list().length], [[["1", -1]], 2]);
+  for (const each of clusters.list()) clusters.remove(each.id);
+  b.own.open();
+  for (const tab of [b, await visit(a.session)]) assert.deepEqual(treeOf(tab), [["", -1]]);
+  clusters.mergeIn("elsewhere", value, "a backup", 1);
+  blank.own.open();
+  assert.deepEqual(treeOf(blank), [["1", -1]]);
+});
+
+test("a full list names the branch that goes next, and that one stays in the store", async () => {
+  const tab = await visit();
+  const heard = [];
+  const onFull = () => heard.push(`next ${tab.player.nextToGo.name}`);
+  tab.player.listener = { ...tab.player.listener, onFull, onForgotten: (name) => heard.push(`gone ${name}`) };
+  for (let value = 0; value < 25; value++) {
+    if (value > 0) tab.own.startFresh();
+    tab.player.act(put(value));
+  }
+  tab.save();
+  assert.deepEqual(heard, ["next Your own cluster", "gone Your own cluster", "next Your own cluster (2)"]);
+  const again = await visit(tab.session);
+  assert.deepEqual(treeOf(again), treeOf(tab));
+  const [{ id }, ...more] = clusters.versions.list();
+  clusters.versions.kind.open(id);
+  again.own.open();
+  assert.deepEqual([treeOf(again), more], [[["0", -1]], []]);
+});
+
+test("the cluster that a tab of an earlier release has changed moves in", async () => {
+  const tab = await visit();
+  write(tab, 1);
+  forgetWork();
+  localStorage.clear();
+  (await visit(new Storage([[KEY, tab.session.get(KEY)]]))).save();
+  assert.deepEqual(treeOf(await visit()), [["1", -1]]);
 });
 
 test("the run survives a visit to another scenario, also without storage", async () => {
@@ -165,7 +270,6 @@ test("the run survives a visit to another scenario, also without storage", async
   session.isFull = localStorage.isFull = true;
   player.act(put(1));
   save();
-  assert.equal(own.warning.kind, "storage");
   const { scenario, place } = player;
   player.load({ protocol: "raft" });
   assert.deepEqual([own.isShown, own.warning], [false, null]);
@@ -191,20 +295,20 @@ test("damaged data gives a new cluster and a sentence", async () => {
     { stopped: { since_ms: 0, entries: [{ at_ms: 1, do: "explode" }] } },
   ];
   for (const damaged of [7, [], ...damages.map((damage) => ({ ...good, ...damage }))]) {
-    globalThis.localStorage = new Storage();
+    forgetWork();
     const { notice, own, player } = await visit(new Storage([[KEY, JSON.stringify(damaged)]]));
     assert.match(notice, /could not read/, JSON.stringify(damaged).slice(-80));
     assert.deepEqual([own.isShown, player.touched], [true, false]);
   }
 });
 
-test("a run that grows too long for a link warns, and leaves the shared storage alone", async () => {
+test("a run that grows too long for a link warns, and is still stored", async () => {
   const { player, own, save } = await visit();
   player.act(Array.from({ length: 10 }, () => ({ do: "heal" })));
   save();
-  const short = localStorage.get(KEY);
   assert.equal(own.warning, null);
   player.act(Array.from({ length: 30_000 }, () => ({ do: "heal" })));
   save();
-  assert.deepEqual([own.warning.kind, localStorage.get(KEY)], ["link", short]);
+  const [{ value }] = clusters.list();
+  assert.deepEqual([own.warning.kind, value.branches[0].scenario.script], ["link", player.scenario.script]);
 });

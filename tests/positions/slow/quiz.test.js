@@ -5,6 +5,7 @@ import { beforeEach, test } from "node:test";
 import { quizHash, readAddress } from "../../../www/extras/position/quiz/address.js";
 import { askedMark, partsOf, remarkMark, solvedMark } from "../../../www/extras/position/quiz/marks.js";
 import { Sitting, unfinishedHash } from "../../../www/extras/position/quiz/sitting.js";
+import { forgetWork } from "../../../www/lib/work/store.js";
 import { loadLook } from "../../../www/protocols/positions.js";
 import { POSITION_PROTOCOLS, parseRoute } from "../../../www/run/links/route.js";
 import { paintStill } from "../../../www/common/position/paint.js";
@@ -18,6 +19,7 @@ beforeEach(() => {
   const kept = new Map();
   const value = { getItem: (key) => kept.get(key) ?? null, setItem: (key, text) => kept.set(key, text) };
   Object.defineProperty(globalThis, "sessionStorage", { value, configurable: true });
+  forgetWork();
 });
 
 for (const protocol of POSITION_PROTOCOLS) {
@@ -86,28 +88,32 @@ test("an address with a wrong value names the field", () => {
     assert.throws(() => readAddress(field), new RegExp(`“${field.split("=")[0]}” must be`));
 });
 
-test("the first answer stands, and the tab keeps it for this quiz alone", async () => {
+test("the first answer stands, and the browser keeps it for this quiz alone", async () => {
   const order = orderOf("raft");
   const first = await Sitting.open(engine, order);
   for (const choice of first.tasks[0].solution.picked) first.toggle(0, choice);
-  await first.judge(0);
+  await first.answer(0);
   const [right] = first.tasks[1].solution.picked;
   first.toggle(1, 1 - right);
-  await first.judge(1);
+  await first.answer(1);
   first.toggle(1, right);
-  await first.judge(1);
+  await first.answer(1);
   first.keep(1);
   assert.deepEqual([first.score, first.picks[1], first.nextOpen(1)], [1, [1 - right], 2]);
   assert.equal(unfinishedHash("raft"), quizHash({ order, question: 2 }));
   assert.deepEqual((await Sitting.open(engine, order)).verdicts, first.verdicts);
   assert.equal((await Sitting.open(engine, { ...order, sheet: 4 })).score, 0);
+  (await Sitting.open(engine, orderOf("raft", "hard"))).keep(0);
+  assert.equal((await Sitting.open(engine, order)).score, 1);
+  sessionStorage.setItem("synod-quiz-raft", "null");
+  assert.equal(unfinishedHash("raft"), quizHash({ order, question: 3 }), "A new tab goes on");
 });
 
 test("a finished quiz is not resumed", async () => {
   const sitting = await Sitting.open(engine, orderOf("kv"));
   for (const [place, { solution }] of sitting.tasks.entries()) {
     for (const choice of solution.picked) sitting.toggle(place, choice);
-    await sitting.judge(place);
+    await sitting.answer(place);
   }
   sitting.keep(sitting.nextOpen(7));
   assert.deepEqual([sitting.score, unfinishedHash("kv")], [8, null]);
@@ -118,6 +124,17 @@ test("a stored answer that does not fit its question counts as not given", async
   const { id, tasks } = await Sitting.open(engine, order);
   const answers = [{ text: "1 A@1", picked: [0] }, { text: tasks[1].text, picked: [5] }, { picked: "0" }, 7];
   sessionStorage.setItem("synod-quiz-paxos", JSON.stringify({ id, answers }));
+  forgetWork();
   const { picks, verdicts } = await Sitting.open(engine, order);
   assert.deepEqual([picks.flat(), verdicts.filter(Boolean)], [[], []]);
+});
+
+test("the answers that a tab of an earlier release has kept move in", async () => {
+  const order = orderOf("paxos");
+  const { id, tasks } = await Sitting.open(engine, order);
+  const answers = tasks.map(({ text, solution }, k) => (k < 2 ? { text, picked: solution.picked } : null));
+  sessionStorage.setItem("synod-quiz-paxos", JSON.stringify({ id, answers, resume: null }));
+  forgetWork();
+  (await Sitting.open(engine, order)).keep(2);
+  assert.equal((await Sitting.open(engine, order)).score, 2);
 });

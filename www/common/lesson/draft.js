@@ -17,7 +17,7 @@ import { AFTERMATH_MS, PlayedRun } from "./played-run.js";
  * @property {string} title
  * @property {string} answer
  * @property {string} picture that of the lesson which the user edits, or ""
- * @property {string} saved the id of the lesson that was last saved from this run, or ""
+ * @property {string} saved the hash of the link of the lesson that was last saved from this run, or "". Earlier releases have its id here
  * @property {Record<string, StopEdit>} stops by their keys
  * @property {PlayedStop[]} added the steps of that lesson which are at no stop
  */

@@ -8,12 +8,14 @@ import { choice } from "../../lib/fields.js";
 import { counted, fileName, shortened } from "../../lib/format.js";
 import { memoizeLast } from "../../lib/memo.js";
 import { errorWords, notice } from "../../lib/notices.js";
+import { hashOf } from "../../lib/text.js";
 import { freeName } from "../../run/player/branches.js";
 import { pictureName, picturesOf } from "../../run/picture/paint.js";
 import { markupOf } from "../../run/picture/slide.js";
 import { Draft } from "./draft.js";
 import { TEXT_MAX, readLesson } from "./format.js";
 import { saveAndOpen } from "./opening.js";
+import { updatePlaylists } from "./playlists.js";
 import { savedLessons } from "./saved.js";
 
 /** @typedef {import("./played-run.js").PlayedStop} PlayedStop */
@@ -103,16 +105,22 @@ class Editor {
   async save(close) {
     const { draft, run } = this;
     const all = savedLessons(run.info.name);
+    const revised = draft.isRevision ? run.director.lesson?.source?.packed : undefined;
     const earlier = all.find(({ id, title, packed }) =>
       draft.isRevision
-        ? packed === run.director.lesson?.source?.packed
-        : id === draft.edits.saved && title === draft.title,
+        ? packed === revised
+        : [hashOf(packed), id].includes(draft.edits.saved) && title === draft.title,
     );
     const others = all.filter((each) => each !== earlier).map(({ title }) => ({ name: title }));
     const isTaken = others.some(({ name }) => name === draft.title);
     const title = isTaken ? freeName(others, shortened(draft.title, TEXT_MAX.title - 8)) : draft.title;
     const lesson = await readLesson(draft.file(title));
-    draft.change({ saved: saveAndOpen(lesson, earlier?.id), ...(isTaken && { title }) });
+    const before = revised ?? earlier?.packed;
+    if (before) await updatePlaylists(before, lesson);
+    // The words of a revision are all in the lesson now.
+    if (draft.isRevision) run.player.keepDraft(undefined);
+    else draft.change({ saved: hashOf(lesson.source.packed), ...(isTaken && { title }) });
+    saveAndOpen(lesson, earlier?.id);
     close();
   }
 

@@ -8,7 +8,7 @@ import { unpackRun } from "../../run/links/share.js";
 import { sketch, thumbnail, toKeyStep } from "../../run/slides/thumbnail.js";
 import { IDEA, lessonOfLink } from "./format.js";
 import { goToLesson } from "./opening.js";
-import { deleteLesson, saveLesson, savedLessons } from "./saved.js";
+import { lessons as shelf, saveLesson, savedLessons } from "./saved.js";
 
 /** @typedef {import("./saved.js").SavedLesson} SavedLesson */
 
@@ -34,13 +34,15 @@ export class SavedSection {
 
   /** @param {SavedLesson} lesson */
   remove(lesson) {
-    if (deleteLesson(lesson.id)) this.deleted.push(lesson);
+    shelf.remove(lesson.id);
+    this.deleted.push(lesson);
     this.changed();
   }
 
   /** @param {SavedLesson} lesson */
   restore(lesson) {
-    if (saveLesson(lesson)) this.deleted = this.deleted.filter((other) => other !== lesson);
+    saveLesson(lesson, lesson.id);
+    this.deleted = this.deleted.filter((other) => other !== lesson);
     this.changed();
   }
 

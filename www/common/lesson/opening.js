@@ -1,6 +1,7 @@
 // Opens lessons on the page of a run.
 
 import { notice } from "../../lib/notices.js";
+import { isStored } from "../../lib/work/store.js";
 import { navigate } from "../../run/links/address-bar.js";
 import { goToPlace } from "../../run/links/place.js";
 import { lessonHash, lessonOfLink } from "./format.js";
@@ -32,14 +33,15 @@ export function goToLesson({ protocol, packed }) {
   navigate(hash);
 }
 
-/** Keeps a lesson in this browser, and opens it. Returns its id, or "". @param {import("./format.js").OwnLesson} lesson @param {string} [replaced] an id */
+/** Keeps a lesson in this browser, and opens it. @param {import("./format.js").OwnLesson} lesson @param {string} [replaced] an id */
 export function saveAndOpen({ scenario, source: { packed } }, replaced) {
   const [protocol, title] = [scenario.protocol ?? "", scenario.title ?? ""];
-  const id = saveLesson({ protocol, title, packed }, replaced);
+  saveLesson({ protocol, title, packed }, replaced);
   goToLesson({ protocol, packed });
-  if (id) notice("The lesson is saved in your list of scenarios. You can now present it or share it.");
-  else notice("The browser does not keep this lesson. Under Share, save it as a file.", { stays: true });
-  return id;
+  void isStored().then((isKept) => {
+    if (isKept) notice("The lesson is saved in your list of scenarios. You can now present it or share it.");
+    else notice("The browser does not keep this lesson. Under Share, save it as a file.", { stays: true });
+  });
 }
 
 /** Throws if the file has a mistake. @param {string} name @param {Blob} content */

@@ -1,48 +1,49 @@
 // The lessons that this browser keeps. Each is stored as its link.
 
-import { askForPersistence } from "../../lib/persistence.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
+import { Shelf } from "../../lib/work/shelf.js";
+import { TITLES } from "../../run/catalog/titles.js";
+import { routeHash } from "../../run/links/route.js";
 
-/** @typedef {{ id: string, protocol: string, title: string, packed: string }} SavedLesson */
+/** @typedef {{ protocol: string, title: string, packed: string }} Linked */
+/** @typedef {Linked & { id: string }} SavedLesson */
 
-const STORED = "synod-lessons";
-const VERSION = 1;
+const OLD_KEY = "synod-lessons";
+const oldLessons = () => [recall(OLD_KEY, "localStorage") ?? []].flat();
 
-/** @returns {unknown[]} also what this version cannot read, so that storing does not lose it */
-function stored() {
-  const all = recall(STORED, "localStorage");
-  return Array.isArray(all) ? all : [];
-}
+/** @type {Shelf<Linked>} */
+export const lessons = new Shelf({
+  name: "lessons",
+  title: "Lessons",
+  read(value) {
+    const { version = 1, protocol, title, packed } = fieldsOf(value);
+    const hasTexts = typeof protocol === "string" && typeof title === "string" && typeof packed === "string";
+    return version === 1 && hasTexts ? { protocol, title, packed } : null;
+  },
+  describe: ({ protocol, title, packed }) => ({
+    title,
+    detail: TITLES[protocol],
+    href: routeHash(protocol, { run: packed }),
+  }),
+  old: {
+    key: OLD_KEY,
+    read: () => oldLessons().map((each) => [String(fieldsOf(each).id), each]),
+    remove(id) {
+      const rest = oldLessons().filter((each) => fieldsOf(each).id !== id);
+      if (rest.length < oldLessons().length) remember(OLD_KEY, rest, "localStorage");
+    },
+  },
+});
 
-/** @param {unknown} value @returns {value is SavedLesson} */
-function isSaved(value) {
-  const { version, id, protocol, title, packed } = fieldsOf(value);
-  return version === VERSION && [id, protocol, title, packed].every((each) => typeof each === "string");
-}
-
-/** A system's lessons, the latest first. @param {string} protocol */
+/** A system's lessons, the latest first. @param {string} protocol @returns {SavedLesson[]} */
 export const savedLessons = (protocol) =>
-  stored()
-    .filter(isSaved)
-    .filter((each) => each.protocol === protocol);
+  lessons.list().flatMap(({ id, value }) => (value.protocol === protocol ? [{ id, ...value }] : []));
 
-/** @param {string} id */
-const othersThan = (id) => stored().filter((each) => fieldsOf(each).id !== id);
-
-/**
- * Returns the lesson's new id, or "" if storage has failed. A draft that knows only an old id replaces nothing.
- * @param {Omit<SavedLesson, "id">} lesson
- * @param {string} [replaced] the id of its earlier form
- */
-export function saveLesson({ protocol, title, packed }, replaced = "") {
-  const id = Math.random().toString(36).slice(2, 10);
-  const others = othersThan(replaced).filter((each) => fieldsOf(each).packed !== packed);
-  if (!remember(STORED, [{ version: VERSION, id, protocol, title, packed }, ...others], "localStorage"))
-    return "";
-  void askForPersistence();
+/** Returns the lesson's id. @param {Linked} lesson @param {string} [replaced] the id of its earlier form, which stays as an earlier version */
+export function saveLesson({ protocol, title, packed }, replaced) {
+  const same = savedLessons(protocol).find((each) => each.packed === packed);
+  const id = replaced ?? same?.id ?? Math.random().toString(36).slice(2, 10);
+  lessons.replace(id, { protocol, title, packed }, "saving it again");
   return id;
 }
-
-/** @param {string} id */
-export const deleteLesson = (id) => remember(STORED, othersThan(id), "localStorage");

@@ -8,19 +8,25 @@ import { icon } from "../../lib/icons.js";
 import { followPersistence, lastExport, mayBeDeleted, noteExport } from "../../lib/persistence.js";
 import { NOTE_MAX, TITLE_MAX } from "../../run/links/greeting.js";
 import {
-  followPlaylists,
   isEmpty,
   keepPlaylist,
   keptPlaylists,
-  deletePlaylist,
   newPlaylist,
+  playlists,
 } from "../../run/links/kept-playlists.js";
 import { copyText } from "../../lib/copying.js";
 import { EXAMPLE } from "./example.js";
 import { stepTo } from "./lecture.js";
 import { notice } from "../../lib/notices.js";
 import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
-import { ITEMS_MAX, nameOfItem, packPlaylist, present, presented } from "../../run/links/playlist.js";
+import {
+  ITEMS_MAX,
+  nameOfItem,
+  nameOfPlaylist,
+  packPlaylist,
+  present,
+  presented,
+} from "../../run/links/playlist.js";
 import { itemsOf, parsePlaylist, playlistText, unpackPlaylist } from "./input.js";
 import { routeHash } from "../../run/links/route.js";
 import { LONG_LINK } from "../../run/links/share.js";
@@ -43,12 +49,15 @@ export class PlaylistPage {
     /** The playlist's id in storage. A playlist from a link has none until the user changes it. */
     this.id = "";
     this.pasted = "";
+    /** Whether the change that is being made is one key in a field. */
+    this.isTyping = false;
     /** The error messages about pasted links. @type {string[]} */
     this.wrong = [];
     followPersistence(() => this.draw());
-    followPlaylists(() => {
+    playlists.onChange(() => {
       const found = keptPlaylists().find(({ id }) => id === this.id);
-      if (found) this.show(found);
+      // One that was deleted elsewhere must not stay on the page.
+      if (found || (this.id && !isEmpty(this.playlist))) this.show(found ?? newPlaylist());
       else this.draw();
     });
   }
@@ -70,21 +79,23 @@ export class PlaylistPage {
 
   /** Saves a playlist as the current one, and shows it. @param {Kept} playlist */
   choose(playlist) {
-    if (!keepPlaylist(playlist) && !isEmpty(playlist))
-      notice("The browser does not keep this playlist. Save it as a file.", { bad: true });
+    keepPlaylist(playlist);
     this.show(playlist);
   }
 
   /** @param {Kept} playlist */
   show({ id, title, items }) {
+    const isTyping = id === this.id && this.isTyping;
     [this.id, this.playlist] = [id, { title, items }];
     this.draw();
-    void this.note();
+    // Safari refuses many new addresses in a short time, so typing changes the address only for a new id.
+    if (!isTyping) void this.note();
   }
 
   /** Writes the playlist into the address, so that the user can send it as a link. */
   async note() {
     const { id, playlist } = this;
+    if (this.host.hidden) return;
     const visit = currentVisit();
     const list = await packPlaylist(playlist);
     if (playlist !== this.playlist) return;
@@ -97,13 +108,22 @@ export class PlaylistPage {
     this.choose({ id: this.id || newPlaylist().id, ...this.playlist, ...change });
   }
 
+  /** Returns a handler that saves a field after each key. @param {(text: string) => void} save */
+  onTyping(save) {
+    return (/** @type {Event} */ event) => {
+      this.isTyping = true;
+      save(valueOf(event));
+      this.isTyping = false;
+    };
+  }
+
   /** Deletes the playlist, and offers to undo that. */
   remove() {
     const { id, playlist } = this;
-    deletePlaylist(id);
+    playlists.remove(id);
     this.choose(keptPlaylists()[0] ?? newPlaylist());
     const undo = { label: "Undo", run: () => this.choose({ id, ...playlist }) };
-    notice(`“${nameOf(playlist)}” is deleted.`, { actions: [undo] });
+    notice(`“${nameOfPlaylist(playlist)}” is deleted.`, { actions: [undo] });
   }
 
   /** @param {number} at @param {Partial<Item>} change */
@@ -213,7 +233,8 @@ export class PlaylistPage {
               placeholder="Title of the playlist"
               maxlength=${TITLE_MAX}
               .value=${title}
-              @change=${(/** @type {Event} */ event) => this.change({ title: valueOf(event) })}
+              @input=${this.onTyping((text) => this.change({ title: text }))}
+              @change=${() => this.note()}
             />
           </div>
           ${this.drawTools()}
@@ -233,7 +254,7 @@ export class PlaylistPage {
       ${
         left
           ? html`<button @click=${() => stepTo(left.at)}>
-              Continue “${nameOf(left.playlist)}” at ${left.at + 1} of ${left.playlist.items.length}
+              Continue “${nameOfPlaylist(left.playlist)}” at ${left.at + 1} of ${left.playlist.items.length}
             </button>`
           : nothing
       }
@@ -284,7 +305,7 @@ export class PlaylistPage {
     const isNew = isEmpty(this.playlist);
     if (others.length === 0 && isNew) return nothing;
     return html`<div class="actions" role="group" aria-label="Your other playlists">
-      ${others.map((each) => html`<button @click=${() => this.choose(each)}>${nameOf(each)}, ${counted(each.items.length, "moment")}</button>`)}
+      ${others.map((each) => html`<button @click=${() => this.choose(each)}>${nameOfPlaylist(each)}, ${counted(each.items.length, "moment")}</button>`)}
       ${isNew ? nothing : html`<button @click=${() => this.choose(newPlaylist())}>New playlist</button>`}
     </div>`;
   }
@@ -312,7 +333,8 @@ export class PlaylistPage {
         placeholder=${title ? "Title" : name}
         maxlength=${TITLE_MAX}
         .value=${title}
-        @change=${(/** @type {Event} */ event) => this.changeItem(at, { title: valueOf(event) })}
+        @input=${this.onTyping((text) => this.changeItem(at, { title: text }))}
+        @change=${() => this.note()}
       />
       <textarea
         aria-label="Note on moment ${at + 1}"
@@ -320,7 +342,8 @@ export class PlaylistPage {
         rows="2"
         maxlength=${NOTE_MAX}
         .value=${note}
-        @change=${(/** @type {Event} */ event) => this.changeItem(at, { note: valueOf(event) })}
+        @input=${this.onTyping((text) => this.changeItem(at, { note: text }))}
+        @change=${() => this.note()}
       ></textarea>
       <div class="playlist-tools">
         <a href=${link} aria-label="Open ${name}">Open</a>
@@ -331,6 +354,3 @@ export class PlaylistPage {
     </li>`;
   }
 }
-
-/** @param {Playlist} playlist */
-const nameOf = ({ title, items }) => title || (items[0] ? nameOfItem(items[0]) : "A playlist");

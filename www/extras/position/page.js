@@ -19,6 +19,7 @@ import { EXAMPLES, linkedPosition } from "../../common/position/examples.js";
 import { PositionView } from "../../common/position/view.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { openExamples, openHelp, openSharing } from "./dialogs.js";
+import { positions } from "./stored.js";
 
 /** The `sessionStorage` key of the texts that this tab has left, by protocol. */
 const LEFT = "synod-positions";
@@ -36,6 +37,10 @@ export class PositionPage {
   visit = -1;
   /** The position in the address, as `hash` spells it. A link keeps its own spelling until the position changes. */
   written = "";
+  /** The text as it was opened, or stored last. Only a change of it is the user's work. */
+  known = "";
+  /** Whether the next change begins another position, although it starts from the stored one. */
+  isCleared = false;
 
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -57,6 +62,7 @@ export class PositionPage {
       { ...COMMON.help, run: () => openHelp(this) },
     ];
     listenForKeys(() => (this.view.isShown ? this.commands : []));
+    addEventListener("pagehide", () => this.timer && this.writeAddress());
   }
 
   get protocol() {
@@ -85,7 +91,7 @@ export class PositionPage {
     const draft = await view.draftOf(protocol);
     // The address may have changed during loading.
     if (this.host.hidden || parseRoute(location.hash).query !== route.query) return;
-    const left = draft.turn > 0 ? draft.text : fieldsOf(recall(LEFT))[protocol];
+    const left = draft.turn > 0 ? draft.text : (fieldsOf(recall(LEFT))[protocol] ?? positions.get(protocol));
     const isBare = route.text === null && route.example === null;
     try {
       view.open(draft, linkedPosition(protocol, isBare && typeof left === "string" ? { text: left } : route));
@@ -94,6 +100,7 @@ export class PositionPage {
       notice(errorWords(error), { bad: true, stays: true });
       openExamples(this);
     }
+    this.known = draft.text;
     const presents = isInPlaylist();
     view.state.set({ isText: route.view === "text", presents });
     // A playlist recognises its moment by the link.
@@ -108,9 +115,20 @@ export class PositionPage {
     const { hash, protocol, view } = this;
     if (view.draft.text.length > TEXT_MAX) return;
     remember(LEFT, { ...fieldsOf(recall(LEFT)), [protocol]: view.draft.text });
+    this.store();
     if (hash === this.written) return;
     this.written = hash;
     writeRoute(hash, { visit: this.visit });
+  }
+
+  /** An edit of the stored position overwrites that. Any other leaves it as an earlier version. */
+  store() {
+    const { protocol, known } = this;
+    const { text } = this.view.draft;
+    if (text === known) return;
+    if (positions.get(protocol) === known && !this.isCleared) positions.put(protocol, text);
+    else positions.replace(protocol, text.trim() ? text : null, "editing another position");
+    [this.known, this.isCleared] = [text, false];
   }
 
   /** Goes to another address, from which Back returns to the position as it stands. @param {() => void} go */
@@ -168,6 +186,11 @@ export class PositionPage {
   drawFoot() {
     const { view, protocol } = this;
     const { draft, state } = view;
+    const clear = () => {
+      this.writeAddress();
+      this.isCleared = true;
+      view.clear();
+    };
     const edits = html`<button
         aria-disabled=${draft.earlier.length === 0}
         title="Undo (Ctrl+Z)"
@@ -175,7 +198,7 @@ export class PositionPage {
       >
         Undo
       </button>
-      <button @click=${() => view.clear()}>Clear</button>`;
+      <button @click=${clear}>Clear</button>`;
     if (state.now.presents)
       return html`<div>${edits}</div>
         <div>${lectureControls("position")} ${leaveButton(() => state.set({ presents: false }))}</div>`;

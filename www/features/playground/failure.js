@@ -29,7 +29,8 @@ export function openFailure(player, text) {
   const startAgain = async () => {
     if (scenario) {
       const { branches, current, touched } = player;
-      remember(KEPT, { branches: without(branches, current), touched });
+      const unstored = without(branches, current).filter((branch) => !player.isStored(branch));
+      remember(KEPT, { branches: unstored, touched });
       const run = await packRun({ scenario, position: 0, now_ms: 0 });
       writeRoute(routeHash(String(scenario.protocol), { run }), { changesPage: true });
     }

@@ -205,6 +205,7 @@ export async function openRoute(run, route) {
 function openNew(run, scenario) {
   const wrong = openScenario(run, scenario, { play: playOf({ scenario, isOwn: true }) });
   if (wrong) throw new Error(wrong);
+  run.player.branch.isUnstored = true;
   run.state.set({ face: "" });
   run.player.endAt(Infinity);
   run.player.pauseAt(0);

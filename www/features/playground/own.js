@@ -23,7 +23,7 @@ export function keepPause(run) {
 export function openOwn(run) {
   const { current } = run;
   const start = takeStart(run.info.name);
-  if (run.isOwn && !start) return current.resume();
+  if (current.own?.isOpen && !start) return current.resume();
   const said = current.own?.open();
   if (said) notice(said, { stays: true });
   if (start) startFrom(run, start);
@@ -53,7 +53,7 @@ function startFrom(run, { cluster, snapshot, picture = "", names }) {
   replaced = new AbortController();
   addEventListener("hashchange", () => replaced.abort(), { signal: replaced.signal });
   notice(
-    `This ${snapshot ? "run" : "position"} replaces your earlier ${TITLES[info.name]} cluster. That one is under More, Branches, until you reload or close this tab.`,
+    `This ${snapshot ? "run" : "position"} replaces your earlier ${TITLES[info.name]} cluster. That one is under More, Branches.`,
     { actions: [{ label: "Bring it back", run: () => run.showBranch(id) }], signal: replaced.signal },
   );
 }

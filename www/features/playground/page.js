@@ -7,7 +7,7 @@ import { drawNow, drawSoon } from "../../lib/frames.js";
 import { listenForKeys } from "../../lib/keys.js";
 import { prefer } from "../../lib/preferences.js";
 import { Store } from "../../lib/store.js";
-import { drawBranchName } from "../../run/panels/branches.js";
+import { drawBranchName, fullWords } from "../../run/panels/branches.js";
 import { TimeBar } from "../../run/panels/time-bar.js";
 import { drawDialog } from "../../lib/dialog.js";
 import { EventList } from "./panels/events.js";
@@ -524,9 +524,13 @@ export class RunPage {
     this.seen = -1;
   }
 
-  /** @param {string} name */
-  onForgotten(name) {
-    notice(`The list of branches is full. Synod has removed the oldest, “${name}”.`);
+  /** @param {string} name @param {boolean} isKept */
+  onForgotten(name, isKept) {
+    notice(`The oldest branch, “${name}”, ${isKept ? "has moved to “Your work”" : "is removed"}.`);
+  }
+
+  onFull() {
+    notice(fullWords(this.player));
   }
 
   /** @param {"budget" | "panic" | "refused"} kind @param {unknown} error */

@@ -1,11 +1,13 @@
 // One protocol's part of the page of a run. It stays as the user left it while another protocol is shown.
 
 import { protocolInfo } from "../../wasm/simulator.js";
+import { KeptRun } from "../../run/play/kept-run.js";
 import { OwnCluster } from "../../run/play/own-cluster.js";
 import { Player } from "../../run/player/player.js";
 import { Director } from "../../run/story/director.js";
 import { lessonsOf } from "../../run/story/lessons.js";
 import { viewOf } from "../../run/catalog/views.js";
+import { isFramed } from "./changed-run.js";
 
 export class ProtocolState {
   /** @param {string} protocol @param {import("../../run/player/player.js").Listener} listener */
@@ -17,6 +19,8 @@ export class ProtocolState {
     this.director = new Director(this.player, this.view);
     /** The user's own cluster, if the protocol offers one. */
     this.own = this.view.play?.cluster ? new OwnCluster(this.player, this.view) : null;
+    /** Stores the other runs that the user changes. A frame stores none, and a user's code runs only after a question. */
+    this.changed = isFramed() || protocol === "custom" ? null : new KeptRun(this.player, false);
     /** The ready scenarios, once they have arrived. @type {Lesson[]} */
     this.lessons = [];
     /** The words and marks on screen. @type {Story} */

@@ -1,66 +1,65 @@
-// Stores playlists in `localStorage`, because a teacher may prepare a lecture over several days and in several tabs.
+// The playlists of this browser. A teacher may prepare a lecture over several days and in several tabs.
 
-import { askForPersistence } from "../../lib/persistence.js";
+import { counted } from "../../lib/format.js";
 import { recall, remember } from "../../lib/session.js";
-import { ITEMS_MAX, itemOf, readPlaylist, VERSION } from "./playlist.js";
 import { fieldsOf } from "../../lib/unchecked.js";
+import { Shelf } from "../../lib/work/shelf.js";
+import { ITEMS_MAX, itemOf, nameOfPlaylist, readPlaylist, VERSION } from "./playlist.js";
+import { routeHash } from "./route.js";
 
 /** @typedef {import("./playlist.js").Playlist} Playlist */
 /** A playlist with the id that addresses in this browser use for it. @typedef {Playlist & { id: string }} Kept */
 
-const STORED = "synod-playlists";
+const OLD_KEY = "synod-playlists";
+/** The `localStorage` key of the id of the playlist that the user has chosen last; "" for a new one that is still empty. */
+const CURRENT = "synod-current-playlist";
 
-/** If storage fails, this holds the playlists until the page is closed. @type {Kept[] | null} */
-let unstored = null;
-
-/**
- * Returns all playlists. The first is the current one: it was edited last, and receives new moments.
- * @returns {Kept[]}
- */
-export function keptPlaylists() {
-  const read = unstored ?? recall(STORED, "localStorage");
-  return Array.isArray(read) ? read.flatMap(readKept) : [];
-}
-
-/** @param {unknown} data @returns {Kept[]} empty if the data is damaged */
-function readKept(data) {
-  try {
-    return [{ id: String(fieldsOf(data).id), ...readPlaylist(data) }];
-  } catch {
-    return [];
-  }
-}
+const oldPlaylists = () => [recall(OLD_KEY, "localStorage") ?? []].flat();
 
 /** @param {Playlist} playlist */
 export const isEmpty = ({ title, items }) => title === "" && items.length === 0;
 
-/** Saves a playlist as the current one. Returns false if storage failed. @param {Kept} playlist */
-export function keepPlaylist(playlist) {
-  const others = keptPlaylists().filter((each) => each.id !== playlist.id && !isEmpty(each));
-  return store([playlist, ...others]);
+/** @type {Shelf<Playlist>} */
+export const playlists = new Shelf({
+  name: "playlists",
+  title: "Playlists",
+  read(value) {
+    const playlist = readPlaylist({ playlist: VERSION, ...fieldsOf(value) });
+    return isEmpty(playlist) ? null : playlist;
+  },
+  describe: (playlist, id) => ({
+    title: nameOfPlaylist(playlist),
+    detail: counted(playlist.items.length, "moment"),
+    href: routeHash("playlist", { mine: id }),
+  }),
+  old: {
+    key: OLD_KEY,
+    read: () => oldPlaylists().map((each) => [String(fieldsOf(each).id), each]),
+    remove(id) {
+      const rest = oldPlaylists().filter((each) => fieldsOf(each).id !== id);
+      if (rest.length < oldPlaylists().length) remember(OLD_KEY, rest, "localStorage");
+    },
+  },
+});
+
+/** Returns all playlists. The first is the current one, which receives new moments. @returns {Kept[]} */
+export function keptPlaylists() {
+  const current = recall(CURRENT, "localStorage");
+  const all = playlists.list().map(({ id, value }) => ({ id, ...value }));
+  if (current === "") return [newPlaylist(), ...all];
+  return all.sort((a, b) => Number(b.id === current) - Number(a.id === current));
 }
 
-/** @param {string} id */
-export const deletePlaylist = (id) => store(keptPlaylists().filter((each) => each.id !== id));
-
-/** @param {Kept[]} playlists */
-function store(playlists) {
-  const all = playlists.map((each) => ({ playlist: VERSION, ...each }));
-  const isStored = remember(STORED, all, "localStorage");
-  unstored = isStored ? null : all;
-  if (isStored && !playlists.every(isEmpty)) void askForPersistence();
-  return isStored;
+/** Saves a playlist as the current one. @param {Kept} playlist */
+export function keepPlaylist({ id, title, items }) {
+  const isNew = isEmpty({ title, items });
+  playlists.put(id, isNew ? null : { title, items });
+  // Without other playlists, one from a backup may become the current one.
+  remember(CURRENT, isNew ? (playlists.list().length > 0 ? "" : null) : id, "localStorage");
 }
 
 /** @returns {Kept} */
 export const newPlaylist = () => ({ id: Math.random().toString(36).slice(2, 10), title: "", items: [] });
-
-/** Calls the listener when another tab changes a playlist. @param {() => void} changed */
-export function followPlaylists(changed) {
-  addEventListener("storage", ({ key }) => {
-    if (key === STORED || key === null) changed();
-  });
-}
 
 /**
  * Adds a moment to the current playlist, or to a new one if there is none. Throws if the playlist is full.

@@ -105,6 +105,9 @@ export function nameOfItem({ title, link }) {
   return title || parts.filter(Boolean).join(", ");
 }
 
+/** @param {Playlist} playlist */
+export const nameOfPlaylist = ({ title, items }) => title || (items[0] ? nameOfItem(items[0]) : "A playlist");
+
 /** Returns the playlist that this tab presents, or null. @returns {Presented | null} */
 export function presented() {
   const { playlist, at } = fieldsOf(recall(PRESENTED));

@@ -120,10 +120,20 @@ export function openBranches(run) {
       <p class="soft">
         If you go back and change something, Synod keeps the old run here. It also keeps a run that you have
         changed when you open another scenario.
+        ${player.isStored(player.branch) ? "" : "A reload keeps only the run that is shown."}
+        ${fullWords(player)}
       </p>
       <section>${table(rows, { kind: "compare", head })}</section>
       ${branches.length > 1 ? comparison() : nothing}`;
   });
+}
+
+/** Says which branch goes next, if the list is full. @param {Player} player */
+export function fullWords(player) {
+  const { nextToGo: next } = player;
+  if (!next) return "";
+  const fate = player.isStored(next) ? `moves “${next.name}” to “Your work”` : `removes “${next.name}”`;
+  return `The list of branches is full. The next new branch ${fate}.`;
 }
 
 /** Where a branch comes from. @param {Branch} branch @param {Branch[]} branches */

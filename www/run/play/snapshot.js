@@ -12,7 +12,12 @@ import { ORIGINS, actionIn, gestureAt } from "../player/script.js";
 
 const FORMAT = 1;
 
-/** It shares its data with the player, which never changes that data. @param {Player} player */
+/** @typedef {ReturnType<typeof snapshotOf>} Snapshot */
+
+/**
+ * It shares its data with the player, which never changes that data.
+ * @param {Pick<Player, "branch" | "position" | "now" | "end"> & Partial<Pick<Player, "acted">>} player
+ */
 export function snapshotOf({ branch, position, now, end, acted }) {
   const {
     name,
@@ -27,26 +32,22 @@ export function snapshotOf({ branch, position, now, end, acted }) {
     draft,
     names,
     queued,
+    isUnstored,
   } = branch;
   return {
     ...{ format: FORMAT, name, scenario, origins, touched, isOwn, keepsScript, stopped, plan, shared, draft },
-    ...{ names, queued, position, now, end, hasActed: acted?.position === position },
+    ...{ names, queued, isUnstored, position, now, end, hasActed: acted?.position === position },
   };
 }
 
-/**
- * Makes a snapshot the player's current run. If it is damaged, throws and keeps the current run.
- * @param {Player} player
- * @param {unknown} snapshot
- * @param {boolean} keep whether the current run always remains as a branch
- */
-export function restoreSnapshot(player, snapshot, keep) {
+/** Returns the fields that a snapshot gives to its branch. Throws if it is damaged. @param {unknown} snapshot @param {string} protocol */
+export function readSnapshot(snapshot, protocol) {
   const fields = fieldsOf(snapshot);
   const { name, position, now, end, origins, stopped, plan, draft, queued } = fields;
   const scenario = /** @type {Scenario} */ (fieldsOf(fields.scenario));
   const isValid =
     fields.format === FORMAT &&
-    scenario.protocol === player.info.name &&
+    scenario.protocol === protocol &&
     Array.isArray(scenario.script) &&
     typeof name === "string" &&
     isInteger(position) &&
@@ -57,6 +58,24 @@ export function restoreSnapshot(player, snapshot, keep) {
     (queued === undefined || isQueued(queued)) &&
     (plan === undefined || isPlan(plan, scenario));
   if (!isValid) throw new Error("The saved run is damaged.");
+  const [isOwn, keepsScript, touched] = [fields.isOwn, fields.keepsScript, fields.touched].map(Boolean);
+  const { cluster, cards } = fieldsOf(fields.shared);
+  const shared = fields.shared ? { cluster: cluster === true, cards: cards === true } : undefined;
+  const names = Array.isArray(fields.names) ? fields.names.map(String) : undefined;
+  const isUnstored = fields.isUnstored === true || undefined;
+  return { origins, isOwn, keepsScript, stopped, plan, touched, shared, draft, names, queued, isUnstored };
+}
+
+/**
+ * Makes a snapshot the player's current run. If it is damaged, throws and keeps the current run.
+ * @param {Player} player
+ * @param {unknown} snapshot
+ * @param {boolean} keep whether the current run always remains as a branch
+ */
+export function restoreSnapshot(player, snapshot, keep) {
+  const fields = readSnapshot(snapshot, player.info.name);
+  const { stopped, touched } = fields;
+  const { name, scenario, position, now, end, hasActed } = /** @type {Snapshot} */ (snapshot);
   const { sim } = player.attempt(() => simulateAt(player.info.name, scenario, end));
   try {
     player.attempt(() => {
@@ -70,16 +89,9 @@ export function restoreSnapshot(player, snapshot, keep) {
     if (errorKind(error) !== "panic") sim.free();
     throw error;
   }
-  const [isOwn, keepsScript, touched] = [fields.isOwn, fields.keepsScript, fields.touched].map(Boolean);
-  const { cluster, cards } = fieldsOf(fields.shared);
-  const shared = fields.shared ? { cluster: cluster === true, cards: cards === true } : undefined;
-  const names = Array.isArray(fields.names) ? fields.names.map(String) : undefined;
-  player.replace(sim, {
-    keep,
-    fields: { origins, isOwn, keepsScript, stopped, plan, touched, shared, draft, names, queued },
-  });
+  player.replace(sim, { keep, fields });
   if (touched) player.rename(name);
-  player.restoreChanges(touched, fields.hasActed ? lastActed(player) : null);
+  player.restoreChanges(touched, hasActed ? lastActed(player) : null);
 }
 
 /** The user's gesture that has just been played. @param {Player} player @returns {Player["acted"]} */

@@ -143,6 +143,6 @@ export interface RequestRecord {
 }
 
 export interface LimitWarning {
-  kind: "events" | "script" | "link" | "storage" | "tab";
+  kind: "events" | "script" | "link";
   text: string;
 }

@@ -22,6 +22,7 @@
  * @property {boolean} [keepsScript] whether the scenario's script goes on after an action of the user
  * @property {import("./script.js").Stopped} [stopped] what that script had left when an action stopped it
  * @property {boolean} [isOwn] whether it is the user's own cluster
+ * @property {boolean} [isUnstored] whether it stays out of the store, as a run of `cluster=new` does
  * @property {Pick<SharedPlay, "cluster" | "cards">} [shared] set if it has come from somebody's free play
  * @property {string[]} [names] what the user has called its nodes, in the position that it began in
  * @property {unknown} [draft] the user's words for a lesson about it; lesson/draft.js reads them
@@ -90,6 +91,6 @@ export function freeName(named, wanted) {
   return name;
 }
 
-/** Whether the user has changed a branch, or another one of the same tree. @param {(Fork & { touched: boolean })[]} branches @param {number} id */
+/** Whether the user has changed a branch or written words for it, or for another one of the same tree. @param {(Fork & { touched: boolean, draft?: unknown })[]} branches @param {number} id */
 export const isWorkedOn = (branches, id) =>
-  branches.some((branch) => branch.touched && divergedAt(branches, branch.id, id) !== null);
+  branches.some((branch) => (branch.touched || branch.draft) && divergedAt(branches, branch.id, id) !== null);

@@ -18,9 +18,11 @@ import { Frame } from "../stage/frame.js";
  * @property {() => void} onChange the page must redraw
  * @property {() => void} onJump the player has jumped to another time or run
  * @property {(kind: "budget" | "panic" | "refused", error: unknown) => void} onTrouble
- * @property {(name: string) => void} onForgotten there were too many branches, so the player deleted this one
+ * @property {(name: string, isKept: boolean) => void} onForgotten there were too many branches, so this one has left the list
+ * @property {() => void} [onFull] the next branch will push the oldest one out
  */
 
+/** The own cluster can have this many branches, and so can all other runs together. */
 const BRANCHES_MAX = 24;
 /** How many entries `remainingScript` puts into words. */
 const LISTED_MAX = 50;
@@ -32,6 +34,8 @@ export class LoadedRun {
     this.listener = listener;
     /** More functions to call after each change. @type {Set<() => void>} */
     this.watchers = new Set();
+    /** They store the branches. @type {import("../play/kept-run.js").KeptRun[]} */
+    this.keepers = [];
     this.frameReader = new Frame(info.glance, info.roles, info.conducts);
     /** @type {Simulation | null} */
     this.sim = null;
@@ -239,10 +243,23 @@ export class LoadedRun {
     return this.clients.find(({ is_own }) => is_own)?.id ?? (this.isOwn ? 0 : this.freeClient);
   }
 
-  /** Restores the branches that were saved before a reload. @param {Branch[]} kept */
-  adopt(kept) {
-    this.branches = kept;
-    this.nextBranch = Math.max(-1, ...kept.map((branch) => branch.id)) + 1;
+  /** Adds saved branches under new ids, and returns those. @param {Branch[]} saved */
+  adopt(saved) {
+    const ids = new Map(saved.map(({ id }) => [id, this.nextBranch++]));
+    for (const branch of saved) {
+      const parent = branch.parent === null ? null : (ids.get(branch.parent) ?? null);
+      this.branches.push({ ...branch, id: Number(ids.get(branch.id)), parent });
+    }
+    return [...ids.values()];
+  }
+
+  /** Gives the current branch the name and the relatives of another, which goes. @param {Branch} old @param {Branch[]} all the list that had it */
+  succeed(old, all) {
+    const { branch, branches } = this;
+    Object.assign(branch, { name: old.name, parent: old.parent, fork_ms: old.fork_ms });
+    for (const child of branches.filter(({ parent }) => parent === old.id)) child.parent = branch.id;
+    const others = new Map(branches.filter((each) => each !== branch).map((each) => [each.id, each]));
+    this.branches = all.flatMap((each) => (each === old ? branch : (others.get(each.id) ?? [])));
   }
 
   /**
@@ -269,18 +286,35 @@ export class LoadedRun {
   }
 
   /**
-   * Adds a branch and makes it current. If there are too many, deletes the oldest and notifies the listener.
+   * Adds a branch and makes it current. If there are too many, the oldest leaves the list.
    * @param {Omit<Branch, "id">} branch
    */
   begin(branch) {
     this.current = this.nextBranch++;
     this.branches.push({ ...branch, id: this.current, name: freeName(this.branches, branch.name) });
-    while (this.branches.length > BRANCHES_MAX) {
-      const oldest = this.branches.find((b) => b.id !== this.current);
-      if (!oldest) return;
-      this.forget(oldest.id);
-      this.listener.onForgotten(oldest.name);
+    for (let oldest = this.nextToGo; oldest && this.siblings.length > BRANCHES_MAX; oldest = this.nextToGo) {
+      const gone = oldest;
+      const isKept = this.keepers.some((keeper) => keeper.setAside(gone));
+      this.branches = without(this.branches, gone.id);
+      this.listener.onForgotten(gone.name, isKept);
     }
+    if (this.nextToGo) this.listener.onFull?.();
+  }
+
+  /** The branches that share the limit with the current one. */
+  get siblings() {
+    return this.branches.filter(({ isOwn }) => Boolean(isOwn) === Boolean(this.branch.isOwn));
+  }
+
+  /** The branch that leaves the list to make room for the next one, if the list is full. */
+  get nextToGo() {
+    const { siblings } = this;
+    return siblings.length < BRANCHES_MAX ? undefined : siblings.find(({ id }) => id !== this.current);
+  }
+
+  /** Whether a branch outlasts the tab. @param {Branch} branch */
+  isStored(branch) {
+    return this.keepers.some((keeper) => keeper.holds(branch));
   }
 
   /** Records in the current branch how far it has run. */

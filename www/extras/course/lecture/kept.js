@@ -5,7 +5,6 @@ import { askTabs } from "../../../lib/tabs.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
 import { LED_LECTURE } from "../../../common/lecture/controls.js";
 import { LIFETIME } from "../../../common/lecture/lecturer.js";
-import { SHARED_SIZE_MAX } from "../../../run/play/kept-run.js";
 
 /**
  * @typedef {object} Kept
@@ -16,6 +15,8 @@ import { SHARED_SIZE_MAX } from "../../../run/play/kept-run.js";
  */
 /** @typedef {import("./screen.js").Screen} Screen */
 
+/** A longer screen would take the room of other things in `localStorage`. In characters. */
+const SHARED_SIZE_MAX = 1_000_000;
 /** The `localStorage` key of the lecturer's screen. It is large, so the lecture must not depend on it. */
 const SCREEN = "synod-led-screen";
 

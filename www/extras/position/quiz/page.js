@@ -6,6 +6,7 @@ import { loadLook } from "../../../protocols/positions.js";
 import { parseRoute } from "../../../run/links/route.js";
 import { PositionEngine } from "../../../wasm/position-engine.js";
 import { quizHash, readAddress } from "./address.js";
+import { quizzes } from "./answers.js";
 import { hideSeedForPrint, withSeed } from "./hidden-seed.js";
 import { QuestionsView } from "./questions.js";
 import { SheetsView } from "./sheets.js";
@@ -22,6 +23,12 @@ export class QuizPage {
     /** Counts the addresses that the page has opened. */
     this.turns = 0;
     onPrint(() => !host.hidden, hideSeedForPrint);
+    quizzes.onChange(async (id) => {
+      const { questions } = this;
+      if (questions?.sitting.id !== id || !questions.isShown()) return;
+      await questions.sitting.load();
+      if (questions.isShown()) questions.show(questions.place);
+    });
   }
 
   /** Rejects if the address names no quiz. @param {Route} route @returns {Promise<void>} */
@@ -37,13 +44,16 @@ export class QuizPage {
       const sitting = await Sitting.open(this.engine, address.order);
       if (!sitting || !isShown()) return;
       this.questions = new QuestionsView(this.host, look, sitting);
+    } else {
+      await this.questions.sitting.load();
+      if (!isShown()) return;
     }
     this.questions.isShown = isShown;
     this.questions.turnTo(address.question - 1);
   }
 }
 
-/** An address that names only the system continues this tab's quiz. @param {ReturnType<typeof readAddress>} address */
+/** An address that names only the system continues an unfinished quiz. @param {ReturnType<typeof readAddress>} address */
 function resumed(address) {
   const { order, hasSeed, sheets } = address;
   const left = hasSeed || order.level || sheets > 0 ? null : unfinishedHash(order.protocol);

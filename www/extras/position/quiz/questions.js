@@ -1,13 +1,14 @@
 // A quiz on the screen: one question at a time, answered on the board.
 
 import { html, nothing, render } from "../../../lib/dom.js";
-import { noticeError } from "../../../lib/notices.js";
+import { notice, noticeError } from "../../../lib/notices.js";
 import { runHash } from "../../../common/lesson/built.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { positionHash } from "../../../run/links/route.js";
 import { Board } from "../../../common/position/board.js";
 import { partOf } from "../../../common/position/marks.js";
 import { LEVELS, newSeed, quizHash } from "./address.js";
+import { quizzes } from "./answers.js";
 import { drawHead } from "./head.js";
 import { answerWords, askedMark, isPointed, partsOf, pickedParts, remarkMark, solvedMark } from "./marks.js";
 import { assumptionsOf } from "./notes.js";
@@ -82,11 +83,25 @@ export class QuestionsView {
 
   async check() {
     const { place, sitting } = this;
-    await sitting.judge(place);
+    await sitting.answer(place);
     sitting.keep(this.place);
     if (!this.isShown() || place !== this.place) return;
     this.show(place);
     this.focus(".quiz-verdict");
+  }
+
+  /** Takes all answers back, and offers to undo that. */
+  async startAgain() {
+    const { sitting } = this;
+    const before = quizzes.get(sitting.id);
+    const put = async (/** @type {typeof before} */ answers, /** @type {string} */ cause) => {
+      quizzes.replace(sitting.id, answers, cause);
+      await sitting.load();
+      if (this.isShown()) this.turnTo(sitting.nextOpen(-1));
+    };
+    await put(null, "starting again");
+    const undo = { label: "Undo", run: () => void put(before, "“Undo”") };
+    notice("The quiz starts again. Your earlier answers are under “Your work”.", { actions: [undo] });
   }
 
   /** Opens the run that proves a remark. @param {Remark} remark */
@@ -192,6 +207,7 @@ export class QuestionsView {
         )}
       </nav>
       <div class="quiz-more">
+        ${verdicts.some(Boolean) ? html`<button @click=${() => this.startAgain()}>Start again</button>` : nothing}
         ${onBoard ? html`<button @click=${onBoard}>Edit position</button>` : nothing}
         <button @click=${go(quizHash({ order, sheets: SHEETS_USUAL }))}>Sheets for a class</button>
       </div>

@@ -1,24 +1,24 @@
-// One learner's way through one quiz. The tab keeps the answers, so they survive a visit to a run, and a reload.
+// One learner's way through one quiz. The store keeps the answers.
 
 import { recall, remember } from "../../../lib/session.js";
-import { fieldsOf, isInteger } from "../../../lib/unchecked.js";
+import { fieldsOf } from "../../../lib/unchecked.js";
 import { quizHash } from "./address.js";
+import { onwardHash, orderOf, quizzes, tabKey } from "./answers.js";
 
 /** @import { Order, Task, Verdict } from "./types" */
 /** @typedef {import("../../../wasm/position-engine.js").PositionEngine} Engine */
 
-/** The storage key of a protocol's latest quiz. @param {string} protocol */
-const keyOf = (protocol) => `synod-quiz-${protocol}`;
-
-/** The address at which this tab has left a quiz unfinished, or null. @param {string} protocol */
+/** The address at which this tab has left a quiz unfinished, or else any tab. Null if there is none. @param {string} protocol */
 export function unfinishedHash(protocol) {
-  const { resume } = fieldsOf(recall(keyOf(protocol)));
-  return typeof resume === "string" ? resume : null;
+  const { resume } = fieldsOf(recall(tabKey(protocol)));
+  if (resume !== undefined) return typeof resume === "string" ? resume : null;
+  const latest = quizzes.list().find(({ id }) => orderOf(id).protocol === protocol);
+  return latest?.value.includes(null) ? onwardHash(latest.value, latest.id) : null;
 }
 
 export class Sitting {
   /**
-   * Makes the quiz, and judges the answers that the tab has kept for it.
+   * Makes the quiz, and judges the answers that are stored for it.
    * @param {Engine} engine
    * @param {Order} order
    * @returns {Promise<Sitting | null>} null if the engine has been asked for another quiz meanwhile
@@ -27,16 +27,21 @@ export class Sitting {
     const quiz = await engine.quiz(order);
     if (!quiz) return null;
     const sitting = new Sitting(engine, order, quiz.tasks);
-    const { id, answers } = fieldsOf(recall(keyOf(order.protocol)));
-    if (id !== sitting.id || !Array.isArray(answers)) return sitting;
-    for (const [place, task] of sitting.tasks.entries()) {
-      const { text, picked } = fieldsOf(answers[place]);
-      if (text !== task.text || !Array.isArray(picked) || !picked.every(isInteger)) continue;
-      sitting.picks[place] = picked;
-      // An answer that does not fit its question counts as not given.
-      await sitting.judge(place).catch(() => (sitting.picks[place] = []));
-    }
+    await sitting.load();
     return sitting;
+  }
+
+  /** Takes over the stored answers. */
+  async load() {
+    const answers = quizzes.get(this.id) ?? [];
+    for (const [place, task] of this.tasks.entries()) {
+      const answer = answers[place];
+      const picked = answer?.text === task.text ? answer.picked : null;
+      if (String(picked) === String(this.verdicts[place] && this.picks[place])) continue;
+      [this.picks[place], this.verdicts[place]] = [picked ?? [], null];
+      // An answer that does not fit its question counts as not given.
+      if (picked) await this.judge(place).catch(() => (this.picks[place] = []));
+    }
   }
 
   /** @param {Engine} engine @param {Order} order @param {Task[]} tasks */
@@ -79,12 +84,20 @@ export class Sitting {
     [this.picks[place], this.verdicts[place]] = [picked, verdict];
   }
 
-  /** Stores the judged answers, and the task that is shown. @param {number} place */
+  /** Judges the learner's picks, and stores them. @param {number} place */
+  async answer(place) {
+    await this.judge(place);
+    if (!this.verdicts[place]) return;
+    const stored = quizzes.get(this.id) ?? [];
+    const answer = (/** @type {Task} */ { text }, /** @type {number} */ each) =>
+      each === place ? { text, picked: this.picks[place] } : (stored[each] ?? null);
+    quizzes.put(this.id, this.tasks.map(answer));
+  }
+
+  /** Notes the task that this tab shows. @param {number} place */
   keep(place) {
-    const { id, order, tasks, picks, verdicts } = this;
-    const answers = tasks.map(({ text }, each) => verdicts[each] && { text, picked: picks[each] });
+    const { order, tasks, verdicts } = this;
     const isOver = place >= tasks.length && verdicts.every(Boolean);
-    const resume = isOver ? null : quizHash({ order, question: place + 1 });
-    remember(keyOf(order.protocol), { id, answers, resume });
+    remember(tabKey(order.protocol), { resume: isOver ? null : quizHash({ order, question: place + 1 }) });
   }
 }

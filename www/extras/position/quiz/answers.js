@@ -1,0 +1,59 @@
+// The answers to quizzes, as a kind of work. A quiz's id is its address.
+
+import { recall, remember } from "../../../lib/session.js";
+import { fieldsOf, isInteger } from "../../../lib/unchecked.js";
+import { Shelf } from "../../../lib/work/shelf.js";
+import { TITLES } from "../../../run/catalog/titles.js";
+import { POSITION_PROTOCOLS, parseRoute } from "../../../run/links/route.js";
+import { LEVELS, RISING, quizHash, readAddress } from "./address.js";
+
+/** One for each question; null while it is open. `text` is the question's position. @typedef {({ text: string, picked: number[] } | null)[]} Answers */
+
+/** The `sessionStorage` key of the quiz at which this tab was last. Earlier releases kept its answers there too. @param {string} protocol */
+export const tabKey = (protocol) => `synod-quiz-${protocol}`;
+
+/** Throws if the id is no quiz. @param {string} id */
+export const orderOf = (id) => readAddress(parseRoute(id).query).order;
+
+/** The address of a quiz's first open question, or of its results. @param {Answers} answers @param {string} id */
+export const onwardHash = (answers, id) =>
+  quizHash({ order: orderOf(id), question: answers.indexOf(null) + 1 || answers.length + 1 });
+
+/** @type {Shelf<Answers>} */
+export const quizzes = new Shelf({
+  name: "quizzes",
+  title: "Quizzes",
+  isPassing: true,
+  read(value, id) {
+    if (!Array.isArray(value) || quizHash({ order: orderOf(id) }) !== id) return null;
+    const answers = value
+      .map(fieldsOf)
+      .map(({ text, picked }) =>
+        typeof text === "string" && Array.isArray(picked) && picked.every(isInteger)
+          ? { text, picked }
+          : null,
+      );
+    return answers.some(Boolean) ? answers : null;
+  },
+  describe(answers, id) {
+    const { protocol, level, seed, sheet } = orderOf(id);
+    const name = `${level ? LEVELS[level] : RISING}, seed ${seed}${sheet ? `, sheet ${sheet}` : ""}`;
+    const detail = `${answers.filter(Boolean).length} of ${answers.length} answered`;
+    return { title: `${TITLES[protocol] ?? protocol}: ${name}`, detail, href: onwardHash(answers, id) };
+  },
+  merge(newer, older, keep) {
+    const merged = newer.map((answer, place) => answer ?? older[place] ?? null);
+    if (older.some((answer, place) => answer && JSON.stringify(answer) !== JSON.stringify(merged[place])))
+      keep(older);
+    return merged;
+  },
+  old: {
+    key: tabKey(""),
+    read: () =>
+      POSITION_PROTOCOLS.map((protocol) => fieldsOf(recall(tabKey(protocol)))).map(({ id, answers }) => [
+        String(id),
+        answers,
+      ]),
+    remove: (id) => remember(tabKey(orderOf(id).protocol), null),
+  },
+});
