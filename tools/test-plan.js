@@ -36,6 +36,7 @@ export const PARTS = {
   harness: { crates: ["harness", "supervisor"], hasProgram: true },
   relay: { crates: ["relay"], hasProgram: true },
   cli: { hasProgram: true },
+  work: { hasProgram: true },
   site: { hasProgram: true },
   released: { hasProgram: true },
   tools: {},

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { requireWorks } from "../../../www/exercises/grader/neighbours.js";
 import { splitFiles } from "../../../www/exercises/runtime/bundle.js";
 import { classIn } from "../../../www/exercises/runtime/classes.js";
+import { starterWork } from "../../../www/exercises/workbench/styles.js";
 import {
   GOOD,
   exerciseOf,
@@ -281,6 +282,18 @@ test("a lock manager gets the student's Raft, whatever its file is called", asyn
     [works.map(hasRaft), paths],
     [[true], [join(folder, "locks.py"), join(folder, "second one.py")]],
   );
+});
+
+test("each style of an export gets a row, but not a starter that the student has only looked at", async () => {
+  const starter = starterWork(exerciseOf("paxos"), "python").code;
+  const stylesOf = async (code, set_aside) => {
+    const rows = await rowsOf({ "ann.json": exported({ paxos: { python: { code, set_aside } } }) });
+    return rows.map(({ exercise }) => (exercise.isClass ? "class" : "handlers"));
+  };
+  assert.deepEqual(await stylesOf(starter, PAXOS), ["class"]);
+  assert.deepEqual(await stylesOf(PAXOS, starter.replaceAll("\n", "\r\n")), ["class"]);
+  assert.deepEqual(await stylesOf(`${starter}# mine\n`, PAXOS), ["handlers", "class"]);
+  assert.deepEqual(await stylesOf(starter, undefined), ["handlers"]);
 });
 
 test("a single file is read with the modules that it imports", async () => {

@@ -271,7 +271,14 @@ test("a tab that hears late of a replacement does not replace the links again", 
       return sharing.share.room;
     });
   const room = await replace(first);
-  await second.waitForFunction((name) => localStorage["synod-share/Groceries"].includes(name), room);
+  const storedRoom = () =>
+    new Promise((resolve) => {
+      indexedDB.open("synod-work").onsuccess = ({ target: { result } }) => {
+        const request = result.transaction("items").objectStore("items").get("shares/Groceries");
+        request.onsuccess = () => resolve(JSON.parse(request.result.json).room);
+      };
+    });
+  await expect.poll(() => second.evaluate(storedRoom)).toBe(room);
   expect(await replace(second)).toBe(room);
 });
 

@@ -302,7 +302,7 @@ test("hints come one by one, then the solution; work is exported, reset and impo
   await expect(content(page)).toContainText("// mine");
 });
 
-test("an import counts what it took in, and names the rest", async ({ page }) => {
+test("an import names what it took in, and names the rest", async ({ page }) => {
   await open(page);
   const take = (/** @type {any} */ works) =>
     page.locator(".exercise-bar input[type=file]").setInputFiles({
@@ -313,9 +313,9 @@ test("an import counts what it took in, and names the rest", async ({ page }) =>
   const work = { javascript: { code: "// taken in\n" } };
   await take({ raft: work, rafts: work, clocks: { ruby: { code: "" } }, text: null });
   const notices = page.locator("#notices");
-  await expect(notices).toContainText("1 exercise opened.");
+  await expect(notices).toContainText("Opened works.json: “Raft");
   for (const left of ["no exercise “rafts”", "“clocks” is in “ruby”", "no code for “text”"])
     await expect(notices).toContainText(left);
   await take({ paxos: null });
-  await expect(notices).toContainText("This file has no code in it.");
+  await expect(notices).toContainText("This file has no work in it.");
 });

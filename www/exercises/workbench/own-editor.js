@@ -10,7 +10,7 @@ import { RAFT } from "./own-raft.js";
 export function offerOwnEditor({ exercise, language, work, raft }) {
   if (!exercise) return;
   const works = {
-    [exercise.id]: { [language]: work },
+    [exercise.id]: { [language]: { ...work, set_aside: undefined } },
     ...(raft?.stored && { [RAFT]: { python: { code: raft.stored } } }),
   };
   // Browsers rename a download whose name is taken. The command would then read the older file.

@@ -1,5 +1,6 @@
 // Turns the work in an export of the page into the files of a student's folder.
 import { existsSync } from "node:fs";
+import { isStarter } from "../workbench/styles.js";
 import { readWorks } from "../workbench/work.js";
 import { readText } from "../grader/files.js";
 import { escapeControls } from "../../lib/text.js";
@@ -10,15 +11,19 @@ const MODULE_PATH = /^(?:[\p{ID_Continue}-]+\/)*[\p{ID_Continue}-]+\.py$/u;
 
 /**
  * Returns the files of each exercise by their paths, the main file first. Throws a sentence if the file is no export.
- * @param {string} path @param {string[]} ids of the existing exercises
- * @returns {Map<string, Record<string, string>>}
+ * @param {string} path @param {import("../grader/catalogue.js").Catalogue} catalogue
+ * @returns {Promise<Map<string, Record<string, string>>>}
  */
-export function exportedFiles(path, ids) {
+export async function exportedFiles(path, catalogue) {
   try {
     if (!existsSync(path)) throw new Error("There is no such file. Is it in another folder?");
-    const { works, left } = readWorks(readText(path), ids);
+    const { works, left } = readWorks(readText(path), catalogue.ids);
     if (Object.keys(works).length === 0) throw new Error(left.join(" "));
     for (const sentence of left) console.error(escapeControls(sentence));
+    // The learner may have only looked at the style that was open.
+    for (const [id, { python }] of Object.entries(works))
+      if (python?.set_aside && isStarter(await catalogue.read(id), "python", python.code))
+        python.code = python.set_aside;
     return new Map(Object.entries(works).map(([id, work]) => [id, filesOf(id, work)]));
   } catch (error) {
     throw new Error(escapeControls(`“${path}” cannot be read. ${/** @type {Error} */ (error).message}`));

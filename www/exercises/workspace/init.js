@@ -21,7 +21,7 @@ export async function initCommand(folder, values) {
   if (!folder) throw new Error("The folder needs a name.");
   const catalogue = new Catalogue();
   for (const id of values.exercise ?? []) catalogue.require(id);
-  const exported = values.from === undefined ? undefined : exportedFiles(values.from, catalogue.ids);
+  const exported = values.from === undefined ? undefined : await exportedFiles(values.from, catalogue);
   const chosen = values.exercise ?? exported?.keys();
   const all = await Promise.all([...new Set(chosen ?? catalogue.ids)].map((id) => catalogue.read(id)));
   const works = (chosen ? all : all.filter(({ classes }) => classes)).map((exercise) => {

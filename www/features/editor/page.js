@@ -52,7 +52,7 @@ import { reportSkip } from "./panels/skip-notice.js";
 import { isAtRisk } from "./panels/status/safety-words.js";
 import { askForVersionName } from "./panels/texts/actions.js";
 import { localRoute, refreshAddress, takeToken, writeAddress } from "./panels/texts/address.js";
-import { Background, onDeletion } from "./panels/texts/background.js";
+import { Background, onDeletion, onMerge } from "./panels/texts/background.js";
 import { TextList } from "./panels/texts/text-list.js";
 import { Outbox } from "./relay/outbox.js";
 import { askToRestore } from "./restore/dialog.js";
@@ -137,6 +137,7 @@ export class EditorPage {
       render(nothing, this.host);
       if (!text.suspended) navigate(routeHash("editor"));
     });
+    onMerge((doc) => doc === this.doc && this.text?.comeBack());
     inMemory.texts = () => [
       ...this.outbox.texts.map(({ doc, replica, annotations }) => ({
         doc,

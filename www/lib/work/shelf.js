@@ -66,9 +66,10 @@ export class Shelf {
     return this.parse(id, itemOf(this.kind.name, id)?.json);
   }
 
-  /** The latest comes first. A time below 1 is unknown. @returns {{ id: string, value: T, time: number }[]} */
-  list() {
+  /** The latest comes first. A time below 1 is unknown. @param {string} [start] of the ids @returns {{ id: string, value: T, time: number }[]} */
+  list(start = "") {
     return itemsOf(this.kind.name)
+      .filter(({ id }) => id.startsWith(start))
       .sort((a, b) => b.time - a.time)
       .flatMap(({ id, json, time }) => {
         const value = this.parse(id, json);
@@ -127,7 +128,7 @@ export class Shelf {
 
   /** The versions that were replaced, the latest first. @param {string} id */
   earlier(id) {
-    const own = (this.versions?.list() ?? []).filter(({ value }) => value.of === id);
+    const own = (this.versions?.list(`${id} `) ?? []).filter(({ value }) => value.of === id);
     return own.map(({ value, ...rest }) => ({ ...rest, ...value }));
   }
 

@@ -201,7 +201,7 @@ class Sharing {
       await replaceRoom(this.relay, readToken(before.token), keys, entries);
     } catch (error) {
       // Another device of the owner was first.
-      if (fieldsOf(error).code === "replaced")
+      if (fieldsOf(error).code === "replaced" && shareOf(doc)?.token === before.token)
         await storeShare(doc, (this.share = { ...before, next: undefined }));
       throw error;
     }

@@ -6,6 +6,7 @@ import { routeHash } from "../../../run/links/route.js";
 import { startTexts, textReplica } from "../../../wasm/text.js";
 import { freshReplicaName } from "../model/people/names.js";
 import { readVersion } from "../model/version-vector.js";
+import { announceMerge } from "../panels/texts/background.js";
 import { Annotations } from "./annotations.js";
 import {
   IDENTITY,
@@ -154,5 +155,6 @@ async function mergeText({ replica, shelf, annotations }, address, file, usedAt)
   await Promise.all([shelf.add(replica), annotations.store(annotations.all())]);
   if (annotations.failure) throw annotations.failure;
   if (isNew) await recordUse(doc, usedAt);
+  else announceMerge(doc);
   return { hasChanged: true };
 }

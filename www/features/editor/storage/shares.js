@@ -75,7 +75,7 @@ export async function storeShare(doc, share) {
   const before = shareOf(doc);
   shares.put(doc, share);
   if (await isStored()) return void unstored.delete(doc);
-  shares.put(doc, before);
+  if (shareOf(doc)?.token === share.token) shares.put(doc, before);
   throw new Error("This browser cannot store the keys. Its storage is full or blocked.");
 }
 

@@ -7,23 +7,25 @@ import { hasAll, isAtRisk } from "../status/safety-words.js";
 
 /** With more texts in the background, the oldest one without unsent changes closes. */
 const TEXTS_MAX = 20;
-/** A tab writes a text's address under this key to notify the other tabs that it has deleted the text. */
-const DELETED = "synod-deleted-text";
+/** A tab writes a text's address under one of these keys to tell the other tabs what it has done to the stored text. */
+const [DELETED, MERGED] = ["synod-deleted-text", "synod-merged-text"];
 
-/** @param {string} doc */
-export function announceDeletion(doc) {
-  remember(DELETED, doc, "localStorage");
-  remember(DELETED, null, "localStorage");
+/** @param {string} key */
+const announcer = (key) => (/** @type {string} */ doc) => {
+  remember(key, doc, "localStorage");
+  remember(key, null, "localStorage");
   // The browser tells only the other tabs.
-  dispatchEvent(new StorageEvent("storage", { key: DELETED, newValue: JSON.stringify(doc) }));
-}
+  dispatchEvent(new StorageEvent("storage", { key, newValue: JSON.stringify(doc) }));
+};
+/** @param {string} wanted */
+const follower = (wanted) => (/** @type {(doc: string) => void} */ listener) =>
+  addEventListener(
+    "storage",
+    ({ key, newValue }) => key === wanted && newValue && listener(JSON.parse(newValue)),
+  );
 
-/** Calls the listener when another tab has deleted a text. @param {(doc: string) => void} listener */
-export function onDeletion(listener) {
-  addEventListener("storage", ({ key, newValue }) => {
-    if (key === DELETED && newValue) listener(JSON.parse(newValue));
-  });
-}
+export const [announceDeletion, onDeletion] = [announcer(DELETED), follower(DELETED)];
+export const [announceMerge, onMerge] = [announcer(MERGED), follower(MERGED)];
 
 const hasUnsent = (/** @type {SharedText} */ text) => sharingOf(text).sync?.hasUnsent ?? false;
 const isIdle = (/** @type {SharedText} */ text) =>
