@@ -23,6 +23,7 @@ mod files;
 mod folder;
 mod options;
 mod page;
+mod raft_files;
 mod raft_log;
 mod ready;
 

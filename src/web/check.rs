@@ -3,7 +3,7 @@
 use super::error::thrown;
 use super::to_js;
 use crate::base::InvalidValue;
-use crate::check::raft::{Logs, examine_with_states};
+use crate::check::raft::{Input, Logs, Runs, examine_with_states};
 use crate::check::transactions::{Consistency, Example, Workload};
 use crate::check::workloads::{Folder, examine_folder};
 use crate::check::{Budget, CheckOptions, Examination, FORMS, Kind, Limits};
@@ -215,6 +215,56 @@ pub fn record_raft_logs(names: Vec<String>, files: Vec<Uint8Array>) -> Result<St
     let logs = Logs::read(names.into_iter().zip(files.iter().map(Vec::as_slice)));
     let logs = logs.map_err(|refusal| JsError::new(&refusal.to_string()))?;
     Ok(logs.recording(&logs.run.check()).to_string())
+}
+
+/// The runs of a Raft in some logs. Each is recorded only when the page asks for it.
+#[wasm_bindgen]
+pub struct RaftLogs {
+    files: Vec<(String, Vec<u8>)>,
+    runs: Runs,
+}
+
+#[wasm_bindgen]
+impl RaftLogs {
+    /// Checks all runs. A name may be a path. Files without states are left out.
+    ///
+    /// # Errors
+    /// An `Error` whose message says what to print, if no file has states.
+    #[wasm_bindgen(constructor)]
+    pub fn new(names: Vec<String>, files: Vec<Uint8Array>) -> Result<RaftLogs, JsError> {
+        if names.is_empty() || names.len() != files.len() {
+            return Err(JsError::new("Give at least one file, and a name for each."));
+        }
+        let files = Vec::from_iter(names.into_iter().zip(files.iter().map(Uint8Array::to_vec)));
+        let runs = Runs::check(&inputs_of(&files), &|_| ());
+        if runs.runs.is_empty() {
+            let refusal = Logs::read([(files[0].0.clone(), &files[0].1[..])]).err();
+            return Err(JsError::new(&refusal.map_or(runs.notes().concat(), |it| it.to_string())));
+        }
+        Ok(RaftLogs { files, runs })
+    }
+
+    /// The table of runs as JSON, with the worst first.
+    pub fn list(&self) -> String {
+        self.runs.table().to_string()
+    }
+
+    /// The recording of a run in that table, as JSON.
+    ///
+    /// # Errors
+    /// An `Error` whose message names the line that cannot be checked, and says what to print.
+    pub fn recording(&self, index: usize) -> Result<String, JsError> {
+        let run = *self.runs.ranked().get(index).ok_or(JsError::new("There is no such run."))?;
+        let logs = run.logs(&inputs_of(&self.files));
+        let logs = logs.map_err(|refusal| JsError::new(&refusal.to_string()))?;
+        Ok(logs.recording(&logs.run.check()).to_string())
+    }
+}
+
+/// A single file is meant as a log, whatever its name is.
+fn inputs_of(files: &[(String, Vec<u8>)]) -> Vec<Input<'_>> {
+    let inputs = files.iter().map(|(name, bytes)| Input::of_bytes(name.clone(), bytes));
+    inputs.map(|input| Input { is_optional: files.len() > 1, ..input }).collect()
 }
 
 /// The formats that `check` reads, as a phrase for error messages.

@@ -51,11 +51,10 @@ fn several_files_are_one_run_if_their_nodes_differ() {
     assert_eq!(junit::results(&report), ["pass", "failure violated", "pass", "pass"]);
     assert_eq!(synod(&["check", &a, &c], "").0, 3);
 
-    let (code, said, note) = synod(&["check", &a, "-", "examples/raft.log"], EXAMPLE);
-    assert!(note.starts_with("Several files have node 0, so each is checked as a run of its own."));
-    assert_eq!((code, said.matches(FINDING).count()), (1, 2));
-    let (code, _, said) = synod(&["open", &a, "examples/raft.log"], "");
-    assert!(code == 2 && said.contains("one run only if their nodes differ"), "{said}");
+    let (code, said, _) = synod(&["check", &a, "-", "examples/raft.log"], EXAMPLE);
+    assert!(code == 1 && said.ends_with("3 runs: 2 break a rule, 1 has no verdict.\n"), "{said}");
+    let (code, said, _) = synod(&["check", &a, "-"], &lines_of(0));
+    assert!(code == 3 && said.contains("Several files have node 0, so each is checked"), "{said}");
     assert!(synod(&["open", &a, history], "").2.contains("this is no Raft log"));
 }
 

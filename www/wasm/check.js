@@ -2,6 +2,7 @@
 
 import { once } from "../lib/once.js";
 import start, {
+  RaftLogs,
   check,
   checkFile,
   checkFolder,
@@ -12,7 +13,7 @@ import start, {
   recordRaftLogs,
 } from "../pkg/check.js";
 
-export { checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder, recordRaftLogs };
+export { RaftLogs, checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder, recordRaftLogs };
 
 export const started = once(start);
 

@@ -4,7 +4,8 @@ use super::files::{self, in_file, name_of};
 use super::folder::{Surroundings, history_in};
 use super::options::{self, flag, number, number_of, path_of};
 use super::outcome::{Exit, Outcome};
-use super::raft_log::{self, Batch, Checked, Content};
+use super::raft_files::{self, Content, Source};
+use super::raft_log::{Batch, Share};
 use super::text::{self, Text};
 use super::{batch, console, isolation, junit, picture, verdict};
 use clap::builder::PossibleValue;
@@ -36,13 +37,13 @@ A Raft in any language prints a line whenever a node's state changes. Other outp
 `synod open FILE` draws a history or such a log in the browser.";
 
 pub fn command() -> Command {
-    let files = "Histories, logs of a Raft, or the folder of a Jepsen or Maelstrom test [default: standard input]";
+    let files = "Histories, logs of a Raft or their folder, or the folder of a Jepsen or Maelstrom test [default: standard input]";
     Command::new("check")
         .about("Checks histories and Raft logs: exit code 0 good, 1 violated, 2 unreadable, 3 undecided")
         .after_help(AFTER_HELP)
         .arg(options::input("files", "FILE", files).num_args(0..))
         .arg(
-            flag("json", "Prints the whole judgement, a line of JSON for each file")
+            flag("json", "Prints the whole judgement, a line of JSON for each history or run")
                 .short_alias('v')
                 .alias("verbose")
                 .default_value_if("output", "json", "true"),
@@ -91,7 +92,7 @@ fn model_names() -> Vec<PossibleValue> {
         ]),
     ];
     let kinds = Kind::ALL.into_iter().map(|kind| kind.name().into());
-    kinds.chain(workloads).chain([raft_log::MODEL.into()]).collect()
+    kinds.chain(workloads).chain([raft_files::MODEL.into()]).collect()
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
@@ -99,7 +100,8 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let is_stdout_taken = options::is_stdout_taken(args, &["html", "junit", "explain"])?;
     if let Some(to) = path_of(args, "html") {
         let is_log = |file: &&Path| {
-            is_kept(file) && raft_log::is_log(args, &files::read(file).unwrap_or_default())
+            (is_kept(file) || file.is_dir())
+                && Source::open(args, file, false).is_ok_and(|it| it.content == Content::Log)
         };
         if inputs.len() > 1 && !inputs.iter().all(is_log) {
             return Err("--html draws one history: name one file".to_owned());
@@ -115,11 +117,8 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     isolation::protect_directory(args, &inputs)?;
     let logs = Batch::default();
     batch::for_each_file(args, "check", &inputs, |file| {
-        let check = || {
-            isolation::withdraw_reports(args, file, &inputs)?;
-            check_file(args, file, &inputs, &logs, is_stdout_taken)
-        };
-        logs.outcome_of(file).map_or_else(check, Ok)
+        isolation::withdraw_reports(args, file, &inputs)?;
+        check_file(args, file, &inputs, &logs, is_stdout_taken)
     })
 }
 
@@ -150,7 +149,10 @@ fn check_file(
     logs: &Batch,
     is_stdout_taken: bool,
 ) -> Result<Outcome, String> {
-    let (bytes, folder) = match read_history(file, logs) {
+    let read = logs.read(args, file, inputs).and_then(|(bytes, states)| {
+        Ok((bytes.map(|bytes| history_of(file, bytes)).transpose()?, states))
+    });
+    let (history, states) = match read {
         Ok(read) => read,
         Err(message) if args.get_flag("json") => {
             batch::print_json_error(file, &InvalidValue::new("", &message, "a history"))?;
@@ -158,11 +160,8 @@ fn check_file(
         }
         Err(message) => return Err(message),
     };
-    let later = &inputs[inputs.iter().take_while(|other| **other != file).count() + 1..];
-    let states = match raft_log::content_of(args, &bytes) {
-        Content::Log => return logs.check(args, (file, bytes), later, is_stdout_taken),
-        Content::Both => Some(logs.check_states(args, (file, bytes.clone()), later)?),
-        Content::History => None,
+    let Some((bytes, folder)) = history else {
+        return states.expect("an input without a history is a log").report(args, is_stdout_taken);
     };
     let result = judge(args, bytes.into(), folder.as_ref(), args.contains_id("explain"));
     let outcome = report(args, file, inputs, result, states.as_ref(), is_stdout_taken)?;
@@ -178,7 +177,7 @@ fn report(
     file: &Path,
     inputs: &[&Path],
     result: Result<Examination, InvalidValue>,
-    states: Option<&Checked>,
+    states: Option<&Share>,
     is_stdout_taken: bool,
 ) -> Result<Outcome, String> {
     let name = name_of(file);
@@ -229,16 +228,15 @@ fn report(
     Ok(outcome)
 }
 
-fn print_json(line: &impl Serialize, exit: Exit, states: Option<&Checked>) -> Result<(), String> {
+fn print_json(line: &impl Serialize, exit: Exit, states: Option<&Share>) -> Result<(), String> {
     match states {
-        Some(states) => console::print_json_line(&states.add_to(json!(line), exit)),
+        Some(states) => states.print_json_with(json!(line), exit),
         None => console::print_json_line(line),
     }
 }
 
-fn read_history(input: &Path, logs: &Batch) -> Result<(Vec<u8>, Option<Surroundings>), String> {
+fn history_of(input: &Path, bytes: Vec<u8>) -> Result<(Vec<u8>, Option<Surroundings>), String> {
     let file = history_in(input)?;
-    let bytes = logs.read(&file)?;
     if recording::is_recording(&bytes) {
         let open = shell::command("open", &[shell::path(&file)]);
         return Err(in_file(&file, format!("this is a recording, not a history. Use `{open}`.")));
@@ -252,7 +250,7 @@ fn read_history(input: &Path, logs: &Batch) -> Result<(Vec<u8>, Option<Surroundi
 
 /// Prints the command that draws the files with the same options, unless one came through a pipe.
 pub fn suggest_open(args: &ArgMatches, files: &[&Path]) {
-    if files.iter().all(|file| is_kept(file)) {
+    if files.iter().all(|file| is_kept(file) || file.is_dir()) {
         let paths = files.iter().map(|file| shell::path(file));
         let words = Vec::from_iter(paths.chain(shell::given(args, search_options())));
         let open = shell::command("open", &words);

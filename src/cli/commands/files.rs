@@ -34,16 +34,21 @@ pub fn read(path: &Path) -> Result<Vec<u8>, String> {
 
 /// Returns `None` for a longer input, and does not read the rest of it.
 pub fn read_at_most(path: &Path, bytes_max: usize) -> Result<Option<Vec<u8>>, String> {
-    let limit = bytes_max as u64 + 1;
-    let result = match is_stream(path) {
-        true => read_from(stdin_with_hint().take(limit)),
-        false => File::open(path).and_then(|file| read_from(file.take(limit))),
-    };
-    let bytes = result.map_err(|error| why_unread(path, &error))?;
+    let (bytes, _) = read_start(path, bytes_max as u64 + 1)?;
     Ok((bytes.len() <= bytes_max).then_some(bytes))
 }
 
-fn why_unread(path: &Path, error: &io::Error) -> String {
+/// Returns at most so many bytes, and the input behind them.
+pub fn read_start(path: &Path, bytes_max: u64) -> Result<(Vec<u8>, Box<dyn Read>), String> {
+    let unread = |error| why_unread(path, &error);
+    let mut input: Box<dyn Read> = match is_stream(path) {
+        true => Box::new(stdin_with_hint()),
+        false => Box::new(File::open(path).map_err(unread)?),
+    };
+    Ok((read_from(input.by_ref().take(bytes_max)).map_err(unread)?, input))
+}
+
+pub fn why_unread(path: &Path, error: &io::Error) -> String {
     match error.kind() {
         ErrorKind::NotFound => in_file(path, "there is no such file"),
         ErrorKind::IsADirectory => in_file(path, "this is a folder, and a file is expected"),

@@ -8,23 +8,30 @@ use super::files::{self, in_file, name_of};
 use super::folder::{Surroundings, history_in};
 use super::options::{self, flag, path_of};
 use super::outcome::Exit;
+use super::raft_files::{self, Content, Source};
+use super::raft_log::{self, Results};
 use super::server::{self, Private, Server, UNCACHED};
 use super::text::{self, Text};
-use super::{check, play, raft_log, ready, verdict};
+use super::{check, play, ready, verdict};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 use serde::Serialize;
 use serde::de::IgnoredAny;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::thread;
 use synod::base::{InvalidValue, Micros};
 use synod::check::Examination;
+use synod::check::raft::Checked;
 use synod::scenario::{self, Scenario, Verdict};
 use synod_harness::recording;
 
 /// The maximum size of a file, and of its judgement as JSON. A string in Chromium cannot be much longer.
 const MEGABYTES_MAX: usize = 500;
+/// What the page reads of the logs of a Raft.
+const LOGS_MB_MAX: usize = 256;
 
 /// The maximum number of events and messages that the page computes ahead, to mark a violation on the timeline.
 const AHEAD_EVENTS_MAX: u32 = 200_000;
@@ -56,19 +63,25 @@ struct About<'a> {
     options: BTreeMap<&'static str, String>,
     /// The end of a short run with a violation.
     ahead_ms: Option<Micros>,
+    /// The name and the size of each log of a Raft, if the content is their bytes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    logs: Option<Vec<Value>>,
 }
 
 pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     let file = path_of(args, "file").expect("clap requires the file");
     if options::paths_of(args, "file").len() > 1 {
-        let inputs =
-            options::paths_of(args, "file").into_iter().map(|it| Ok((it, files::read(it)?)));
-        return show_logs(args, &inputs.collect::<Result<Vec<_>, String>>()?);
+        let sources = options::paths_of(args, "file").into_iter();
+        let sources = sources.map(|it| Source::open(args, it, false).map(Source::forget));
+        return show_logs(args, sources.collect::<Result<_, _>>()?);
     }
     if let Some(ready) = ready::find(file)? {
         refuse_search_options(args, file, "a scenario")?;
         let route = format!("#/{}?lesson={}", ready.protocol, ready.name);
         return show(args, &name_of(file), &route, None);
+    }
+    if let Some(logs) = Source::unread(args, file)? {
+        return show_logs(args, vec![logs]);
     }
     // An option of the checker asks for the history.
     let recorded = recording_in(file).filter(|_| search_option(args).is_none());
@@ -78,12 +91,12 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     if path.ends_with(recording::FILE_NAME) || recording::is_recording(&bytes) {
         return show_recording(args, &path, bytes);
     }
-    let content = raft_log::content_of(args, &bytes);
-    if content == raft_log::Content::Both {
-        print(&raft_log::Checked::of(&[(file, bytes.clone())], false).text)?;
+    let content = raft_files::content_of(args, &bytes);
+    if content == Content::Both {
+        print(&Results::of(args, vec![Source::of_bytes(args, file, &path, bytes.clone())]).text())?;
     }
-    if content == raft_log::Content::Log && !is_scenario(&bytes, None) {
-        return show_logs(args, &[(file, bytes)]);
+    if content == Content::Log && !is_scenario(&bytes, None) {
+        return show_logs(args, vec![Source::of_bytes(args, file, &path, bytes)]);
     }
     let name = name_of(file);
     let folder = Surroundings::of(&path);
@@ -97,7 +110,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
             let names = ["model", "initial", "anomalies", "allow"];
             let options = names.into_iter().filter_map(given).collect();
             let about =
-                About { name, judgement: Some(&judgement), folder, options, ahead_ms: None };
+                About { name, judgement: Some(&judgement), folder, options, ..About::default() };
             ("histories".to_owned(), private(file, bytes, &about)?)
         }
         Err(invalid) if is_scenario(&bytes, Some(&invalid)) => {
@@ -128,18 +141,49 @@ fn show_recording(args: &ArgMatches, file: &Path, bytes: Vec<u8>) -> Result<Exit
 }
 
 /// Only the logs of a Raft can be several files.
-fn show_logs(args: &ArgMatches, inputs: &[raft_log::Input]) -> Result<Exit, String> {
-    if let Some((other, _)) = inputs.iter().find(|(_, bytes)| !raft_log::has_states(args, bytes)) {
-        return Err(in_file(other, "this is no Raft log, so name it alone"));
+fn show_logs(args: &ArgMatches, sources: Vec<Source>) -> Result<Exit, String> {
+    if let Some(other) = sources.iter().find(|it| it.content == Content::History) {
+        return Err(in_file(&other.path, "this is no Raft log, so name it alone"));
     }
-    let file = inputs[0].0;
+    let file = &sources[0].path.clone();
     raft_log::refuse_options(args, file)?;
-    let logs = raft_log::read(inputs).map_err(|refusal| refusal.to_string())?;
-    let report = logs.run.check();
-    print(&raft_log::describe(&report, inputs).1)?;
-    let about = About { name: name_of(file), ..About::default() };
-    let private = private(file, logs.recording(&report).to_string().into_bytes(), &about)?;
+    let results = Results::of(args, sources);
+    match &results.runs.runs[..] {
+        [] => return Err(in_file(file, "no file in this folder has a state line")),
+        [Checked { result: Err(refusal), .. }] => return Err(refusal.to_string()),
+        _ => print(&results.text())?,
+    }
+    let mut about = About { name: name_of(file), ..About::default() };
+    let content = match files_for_page(&results) {
+        Some((logs, content)) => {
+            about.logs = Some(logs);
+            content
+        }
+        None => {
+            let (run, recording) =
+                results.recording().ok_or_else(|| in_file(file, "no run can be shown"))?;
+            if results.runs.runs.len() > 1 {
+                let name = run.name();
+                eprint_line(&format!("The page takes {LOGS_MB_MAX} MB, so it shows only {name}."));
+            }
+            recording.to_string().into_bytes()
+        }
+    };
+    let private = private(file, content, &about)?;
     show(args, &name_of(file), &format!("{UNCACHED}#/raft-log?file={}", private.id), Some(private))
+}
+
+/// The page checks several runs again, so that it can record each on demand. Returns the names and sizes of the files, and
+/// their bytes. `None` for one run, or if they are too large.
+fn files_for_page(results: &Results) -> Option<(Vec<Value>, Vec<u8>)> {
+    results.runs.runs.get(1)?;
+    let (mut logs, mut content) = (Vec::new(), Vec::new());
+    for input in results.inputs().iter().filter(|it| !results.runs.left_out.contains(&it.name)) {
+        let room = (LOGS_MB_MAX << 20) - content.len();
+        let size = (input.open)().ok()?.take(room as u64 + 1).read_to_end(&mut content).ok()?;
+        (size <= room).then(|| logs.push(json!({ "name": input.name, "size": size })))?;
+    }
+    Some((logs, content))
 }
 
 /// Whether a file that is no history is meant to be a scenario. It may still be an invalid one.

@@ -22,8 +22,12 @@ pub enum Exit {
 impl Exit {
     /// The exit code for several files.
     pub fn worst(outcomes: &[Outcome]) -> Exit {
+        Exit::worst_of(outcomes.iter().map(|outcome| outcome.exit))
+    }
+
+    pub fn worst_of(exits: impl Iterator<Item = Exit> + Clone) -> Exit {
         let mut worst_first = [Exit::Violated, Exit::Unreadable, Exit::Undecided].into_iter();
-        let worst = worst_first.find(|exit| outcomes.iter().any(|outcome| outcome.exit == *exit));
+        let worst = worst_first.find(|exit| exits.clone().any(|it| it == *exit));
         worst.unwrap_or(Exit::Good)
     }
 

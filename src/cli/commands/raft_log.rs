@@ -1,74 +1,24 @@
-//! The logs of a Raft among the files of `synod check` and `synod open`. The crate `synod-check` judges them.
+//! Prints and writes the results for the logs of a Raft, in `synod check` and `synod open`. The crate `synod-check` judges them.
 
-use super::console::{self, eprint, print_json_line};
+use super::console::{self, eprint, eprint_line, print_json_line};
 use super::files::{self, in_file, name_of};
 use super::options::path_of;
 use super::outcome::{Exit, Outcome};
+use super::raft_files::{Content, Source, is_model};
 use super::text::Text;
-use super::{batch, check, isolation, page, verdict};
+use super::{batch, check, isolation, page};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
 use serde_json::{Value, json};
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::path::Path;
 use synod::base::InvalidValue;
-use synod::check::raft::{self, Logs, Refusal, Report, decode, nodes_in};
+use synod::check::raft::{Checked, Input, Refusal, Runs, Standing};
 use synod_harness::report;
 
-/// The name for `--model`.
-pub const MODEL: &str = "raft";
-
-/// A file and its content.
-pub type Input<'a> = (&'a Path, Vec<u8>);
-
-/// Whether a file has state lines, or the user says so.
-pub fn has_states(args: &ArgMatches, bytes: &[u8]) -> bool {
-    match args.get_one::<String>("model") {
-        Some(model) => model == MODEL,
-        None => decode("", bytes).is_ok_and(|text| raft::is_log(&text)),
-    }
-}
-
-/// What a file is checked as.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Content {
-    History,
-    Log,
-    Both,
-}
-
-/// Only `--model raft` leaves out a check: another model says what the history is about, and nothing about the states.
-pub fn content_of(args: &ArgMatches, bytes: &[u8]) -> Content {
-    let model = args.get_one::<String>("model");
-    if model.is_some_and(|model| model == MODEL) {
-        return Content::Log;
-    }
-    let Some(text) = decode("", bytes).ok().filter(|text| raft::is_log(text)) else {
-        return Content::History;
-    };
-    let is_history = has_invocation(&text) || check::judge(args, bytes.into(), None, false).is_ok();
-    match is_history {
-        true if raft::has_whole_state(&text) => Content::Both,
-        false if model.is_none() => Content::Log,
-        _ => Content::History,
-    }
-}
-
-/// A history that cannot be read is still one, and must not count as a Raft's other output.
-fn has_invocation(text: &str) -> bool {
-    text.lines().any(|line| {
-        let has = |word: &str| line.contains(word);
-        has(" :invoke")
-            || has("\t:invoke")
-            || has("\"process\"") && (has("\"invoke\"") || has("\"call\""))
-    })
-}
-
-/// Whether a file is checked only as the log of a Raft.
-pub fn is_log(args: &ArgMatches, bytes: &[u8]) -> bool {
-    content_of(args, bytes) == Content::Log
-}
+/// The command that opens the logs names at most so many. Beyond that, it names the first bad run.
+const SUGGESTED_MAX: usize = 9;
 
 /// Refuses the options that only fit histories.
 pub fn refuse_options(args: &ArgMatches, file: &Path) -> Result<(), String> {
@@ -84,198 +34,259 @@ pub fn refuse_options(args: &ArgMatches, file: &Path) -> Result<(), String> {
     })
 }
 
-/// Reads files as one run.
-pub fn read<'a>(inputs: &'a [Input]) -> Result<Logs<'a>, Refusal> {
-    Logs::read(inputs.iter().map(|(file, bytes)| (name_of(file), &bytes[..])))
-}
-
-/// The report as text, with the verdict in its colour.
-pub fn describe(report: &Report, inputs: &[Input]) -> (Exit, Text) {
-    let exit = verdict::exit_of(report.verdict);
-    let (lines, mut text) = (report.lines(), Text::new());
-    if report.findings.is_empty() {
-        let more = if inputs.len() > 1 {
-            format!(" and {} more", inputs.len() - 1)
-        } else {
-            String::new()
-        };
-        text = text.plain(&format!("{}{more}: ", name_of(inputs[0].0)));
+fn exit_of(standing: Standing) -> Exit {
+    match standing {
+        Standing::Invalid => Exit::Violated,
+        Standing::Refused => Exit::Unreadable,
+        Standing::Failed | Standing::Unknown => Exit::Undecided,
+        Standing::Valid => Exit::Good,
     }
-    let text = text.styled(exit.style(), &lines[0]).line("");
-    (exit, lines[1..].iter().fold(text, |text, line| text.line(line)))
 }
 
-/// `synod check` takes its files one by one, and several logs can be one run. So the first log looks ahead.
+/// The report of one run, with the verdict in its colour.
+fn describe(run: &Checked) -> Text {
+    let (lines, standing) = (run.lines(), run.standing());
+    let has_place = [Standing::Invalid, Standing::Refused].contains(&standing);
+    let place = if has_place { String::new() } else { format!("{}: ", run.file_names()) };
+    let text = Text::new().plain(&place).styled(exit_of(standing).style(), &lines[0]).line("");
+    let name = run.label().map(|label| format!("The run: {label}"));
+    lines[1..].iter().chain(&name).fold(text, |text, line| text.line(line))
+}
+
+fn sum_up(runs: &[&Checked]) -> Text {
+    if let [run] = runs {
+        return describe(run);
+    }
+    Runs::paragraphs(runs).iter().fold(Text::new(), |text, (standing, lines)| {
+        let text = text.styled(exit_of(*standing).style(), &lines[0]).line("");
+        lines[1..].iter().fold(text, |text, line| text.line(line)).line("")
+    })
+}
+
+/// The results for all logs of one command.
+pub struct Results {
+    sources: Vec<Source>,
+    /// For each file, the place of its source.
+    owners: Vec<usize>,
+    pub runs: Runs,
+    notes: Vec<String>,
+}
+
+impl Results {
+    pub fn of(args: &ArgMatches, mut sources: Vec<Source>) -> Results {
+        let files =
+            sources.iter().enumerate().flat_map(|(at, it)| it.inputs().map(move |file| (at, file)));
+        let (owners, inputs): (Vec<usize>, Vec<Input>) = files.unzip();
+        let status = console::Status::start();
+        let runs =
+            Runs::check(&inputs, &|runs| status.update(|time| format!("{time} s: {runs} runs")));
+        status.clear();
+        let (mut notes, mut both) = (runs.notes(), Vec::new());
+        for &file in runs.histories.iter().filter(|_| !is_model(args)) {
+            match inputs[file].is_optional {
+                true => notes.push(format!(
+                    "To check the history in {}, name that file.",
+                    inputs[file].name
+                )),
+                false => both.push(owners[file]),
+            }
+        }
+        drop(inputs);
+        both.into_iter().for_each(|source| sources[source].content = Content::Both);
+        Results { sources, owners, runs, notes }
+    }
+
+    pub fn inputs(&self) -> Vec<Input<'_>> {
+        self.sources.iter().flat_map(Source::inputs).collect()
+    }
+
+    pub fn text(&self) -> Text {
+        let ranked = self.runs.ranked();
+        let text =
+            self.notes.iter().fold(sum_up(&ranked), |text, it| text.line(&format!("Note: {it}")));
+        if ranked.len() < 2 {
+            return text;
+        }
+        let text = self.runs.totals().iter().fold(text, |text, line| text.line(line));
+        text.styled(exit_of(ranked[0].standing()).style(), &self.runs.counts()).line("")
+    }
+
+    /// The recording of the worst run that has one, and the run.
+    pub fn recording(&self) -> Option<(&Checked, Value)> {
+        let run = self.runs.ranked().into_iter().find(|run| run.result.is_ok())?;
+        let logs = run.logs(&self.inputs()).ok()?;
+        Some((run, logs.recording(&logs.run.check())))
+    }
+
+    /// The line of `--json` for a run.
+    fn json(&self, run: &Checked) -> Value {
+        let mut line = match &run.result {
+            Ok(report) => json!({ "file": run.files[0], "files": run.files, "raft": report }),
+            Err(Refusal { file, line, problem, advice }) => {
+                let path = if *line > 0 { format!("line {line}") } else { String::new() };
+                batch::json_error(Path::new(file), &InvalidValue::new(path, problem, advice))
+            }
+        };
+        if self.runs.runs.iter().filter(|it| it.inputs == run.inputs).nth(1).is_some() {
+            line["run"] = run.about();
+        }
+        line
+    }
+
+    /// A page that cannot play a run is written too, so that the page of an earlier check does not stay.
+    fn write_page(&self, args: &ArgMatches, text: &Text) -> Result<(), String> {
+        let Some(to) = path_of(args, "html") else { return Ok(()) };
+        let (run, recording) = self.recording().unzip();
+        let name = match run {
+            Some(run) if self.runs.runs.len() > 1 => run.name(),
+            _ => Vec::from_iter(self.sources.iter().map(|it| name_of(&it.path))).join(", "),
+        };
+        let (title, lines) = (format!("Raft log: {name}"), text.without_colour());
+        let player = page::player().filter(|_| recording.is_some());
+        let page =
+            report::of_log(&title, &lines, &recording.unwrap_or_default(), player.as_deref());
+        files::write(to, files::Format::Html, &[], &page.map_err(|error| error.to_string())?)
+    }
+
+    fn suggest_open(&self, args: &ArgMatches) {
+        let Some(&run) = self.runs.ranked().first() else { return };
+        let all = Vec::from_iter(self.sources.iter().map(|it| &*it.path));
+        let own = Vec::from_iter(run.inputs.iter().map(|file| all[self.owners[*file]]));
+        if run.standing() <= Standing::Failed {
+            check::suggest_open(args, if all.len() > SUGGESTED_MAX { &own } else { &all });
+        }
+    }
+}
+
+/// `synod check` takes its files one by one, but logs are checked and summed up together. So the first log looks ahead.
 #[derive(Default)]
 pub struct Batch {
-    /// Later inputs that were read early, and cannot be read twice.
-    pipes: RefCell<BTreeMap<Box<Path>, Vec<u8>>>,
-    /// The run's later files.
-    done: RefCell<BTreeMap<Box<Path>, (Content, Checked)>>,
-    has_looked: Cell<bool>,
+    /// Histories in later pipes, which were read early.
+    pipes: RefCell<BTreeMap<Box<Path>, Source>>,
+    results: OnceCell<Results>,
+    is_printed: Cell<bool>,
 }
 
 impl Batch {
-    /// The outcome of a file that has nothing left to check.
-    pub fn outcome_of(&self, file: &Path) -> Option<Outcome> {
-        let done = self.done.borrow();
-        done.get(file).filter(|it| it.0 == Content::Log).map(|(_, checked)| checked.outcome())
-    }
-
-    pub fn read(&self, file: &Path) -> Result<Vec<u8>, String> {
-        self.pipes.borrow_mut().remove(file).map_or_else(|| files::read(file), Ok)
-    }
-
-    /// Checks a file that is only a log, and prints the result.
-    pub fn check(
+    /// Returns the bytes of an input that has a history, and the result for its states if it has some.
+    pub fn read(
         &self,
         args: &ArgMatches,
-        first: Input,
-        later: &[&Path],
-        is_stdout_taken: bool,
-    ) -> Result<Outcome, String> {
-        refuse_options(args, first.0)?;
-        let checked = self.check_states(args, first, later)?;
-        if args.get_flag("json") {
-            print_json_line(&checked.json)?;
-        }
-        checked.print(args, is_stdout_taken)?;
-        if checked.exit == Exit::Violated && !args.get_flag("json") && !is_stdout_taken {
-            check::suggest_open(args, &Vec::from_iter(checked.files.iter().map(|it| &**it)));
-        }
-        checked.write_page(args, &checked.text)?;
-        Ok(checked.outcome())
-    }
-
-    /// Checks the states of a file. If no two logs among `later` and this one have a node in common, they are one run.
-    pub fn check_states(
-        &self,
-        args: &ArgMatches,
-        first: Input,
-        later: &[&Path],
-    ) -> Result<Checked, String> {
-        if let Some((_, checked)) = self.done.borrow().get(first.0) {
-            return Ok(checked.clone());
-        }
-        let (mut run, mut contents) = (vec![first], Vec::new());
-        if args.contains_id("html") {
-            // One page shows one run.
-            later.iter().try_for_each(|file| files::read(file).map(|it| run.push((file, it))))?;
-            contents.resize(later.len(), Content::Log);
-        } else if !later.is_empty() && !self.has_looked.replace(true) {
-            contents = self.look_ahead(args, later, &mut run);
-        }
-        let mut checked = Checked::of(&run, args.contains_id("html"));
-        let recording = checked.recording.take();
-        let again = Checked { is_printed: true, ..checked.clone() };
-        let others = run[1..].iter().zip(contents);
-        self.done
-            .borrow_mut()
-            .extend(others.map(|(it, content)| (it.0.into(), (content, again.clone()))));
-        Ok(Checked { recording, ..checked })
-    }
-
-    /// Adds the run's other files, and returns what each of them is.
-    fn look_ahead<'a>(
-        &self,
-        args: &ArgMatches,
-        later: &[&'a Path],
-        run: &mut Vec<Input<'a>>,
-    ) -> Vec<Content> {
-        let mut contents = Vec::new();
-        let nodes_of = |bytes: &[u8]| nodes_in(&decode("", bytes).unwrap_or_default());
-        let mut nodes = nodes_of(&run[0].1);
-        for &file in later {
-            let Ok(bytes) = files::read(file) else { continue };
-            if !check::is_kept(file) {
-                self.pipes.borrow_mut().insert(file.into(), bytes.clone());
+        file: &Path,
+        inputs: &[&Path],
+    ) -> Result<(Option<Vec<u8>>, Option<Share<'_>>), String> {
+        let place_in = |results: &Results| results.sources.iter().position(|it| it.path == file);
+        if self.results.get().and_then(place_in).is_none() {
+            let early = self.pipes.borrow_mut().remove(file);
+            let may_read_once = inputs.len() == 1 && !args.contains_id("html");
+            let source = early.map_or_else(|| Source::open(args, file, may_read_once), Ok)?;
+            if source.content == Content::History {
+                return Ok((source.bytes, None));
             }
-            let content = content_of(args, &bytes);
-            if content == Content::History {
-                continue;
+            if source.content == Content::Log {
+                refuse_options(args, file)?;
             }
-            if let Some(node) = nodes_of(&bytes).into_iter().find(|it| !nodes.insert(it.clone())) {
-                console::eprint_line(&format!(
-                    "Several files have node {node}, so each is checked as a run of its own. \
-                    If they are one run, join each node's files in their order."
-                ));
-                run.truncate(1);
-                return Vec::new();
-            }
-            run.push((file, bytes));
-            contents.push(content);
+            self.results.get_or_init(|| Results::of(args, self.look_ahead(args, source, inputs)));
         }
-        contents
-    }
-}
-
-/// The result for the states of one run.
-#[derive(Clone)]
-pub struct Checked {
-    files: Vec<Box<Path>>,
-    exit: Exit,
-    summary: String,
-    pub text: Text,
-    /// The line of `--json`.
-    json: Value,
-    /// It is null unless a page can play the run.
-    recording: Value,
-    /// Whether an earlier file of the run has printed the text.
-    is_printed: bool,
-}
-
-impl Checked {
-    pub fn of(run: &[Input], needs_recording: bool) -> Checked {
-        let mut recording = Value::Null;
-        let (exit, summary, text, json) = match read(run) {
-            Ok(logs) => {
-                let report = logs.run.check();
-                if needs_recording {
-                    recording = logs.recording(&report);
-                }
-                let (exit, text) = describe(&report, run);
-                let names = Vec::from_iter(run.iter().map(|(file, _)| name_of(file)));
-                let json = json!({ "file": names[0], "files": names, "raft": report });
-                (exit, report.lines().swap_remove(0), text, json)
+        let results = self.results.get().zip(self.results.get().and_then(place_in));
+        let (results, place) =
+            results.ok_or_else(|| in_file(file, "it has changed during the check"))?;
+        let source = &results.sources[place];
+        let is_own = |run: &&Checked| run.inputs.iter().any(|it| results.owners[*it] == place);
+        let mut runs = Vec::from_iter(results.runs.runs.iter().filter(is_own));
+        let json = runs
+            .iter()
+            .filter(|run| args.get_flag("json") && results.owners[run.inputs[0]] == place);
+        let json = json.map(|run| results.json(run)).collect();
+        runs.sort_by_key(|run| run.standing());
+        if runs.is_empty() {
+            return Err(in_file(file, "no file in this folder has a state line"));
+        }
+        let bytes = match source.content {
+            Content::Both if source.is_read_once => {
+                return Err(in_file(file, "it has a history too. Save it, and check the file"));
             }
-            Err(refusal) => {
-                let Refusal { file, line, problem, advice, .. } = &refusal;
-                let path = if *line > 0 { format!("line {line}") } else { String::new() };
-                let json =
-                    batch::json_error(Path::new(file), &InvalidValue::new(path, problem, advice));
-                let summary = refusal.to_string();
-                (Exit::Unreadable, summary.clone(), Text::new().line(&summary), json)
+            Content::Both => {
+                Some(source.bytes.clone().map_or_else(|| files::read(&source.files[0]), Ok)?)
             }
+            _ => None,
         };
-        let files = run.iter().map(|(file, _)| Box::from(*file)).collect();
-        Checked { files, exit, summary, text, json, recording, is_printed: false }
+        Ok((bytes, Some(Share { results, runs, json, is_first: !self.is_printed.replace(true) })))
     }
 
-    fn outcome(&self) -> Outcome {
-        Outcome::new(self.exit, &self.summary, &self.text)
+    fn look_ahead(&self, args: &ArgMatches, first: Source, inputs: &[&Path]) -> Vec<Source> {
+        let later = Vec::from_iter(inputs.iter().skip_while(|it| **it != first.path).skip(1));
+        let mut sources = vec![first];
+        for &&file in &later {
+            let is_new = sources.iter().all(|it| it.path.as_os_str() != file.as_os_str());
+            match is_new.then(|| Source::open(args, file, false).map(Source::forget)) {
+                Some(Ok(source)) if source.content != Content::History => sources.push(source),
+                Some(Ok(source)) if source.bytes.is_some() => {
+                    self.pipes.borrow_mut().insert(file.into(), source);
+                }
+                _ => {}
+            }
+        }
+        sources
+    }
+}
+
+/// The part of the results that is about one input.
+pub struct Share<'a> {
+    results: &'a Results,
+    /// With the worst first.
+    runs: Vec<&'a Checked>,
+    /// The lines of `--json` for the runs that start in it.
+    json: Vec<Value>,
+    /// The first log prints the text for all.
+    is_first: bool,
+}
+
+impl Share<'_> {
+    fn exit(&self) -> Exit {
+        Exit::worst_of(self.runs.iter().map(|run| exit_of(run.standing())))
+    }
+
+    fn summary(&self) -> String {
+        self.runs[0].lines().swap_remove(0)
+    }
+
+    /// Prints and writes the result for an input that is only a log.
+    pub fn report(&self, args: &ArgMatches, is_stdout_taken: bool) -> Result<Outcome, String> {
+        self.json.iter().try_for_each(print_json_line)?;
+        self.print(args, is_stdout_taken)?;
+        if self.is_first {
+            if !args.get_flag("json") && !is_stdout_taken {
+                self.results.suggest_open(args);
+            }
+            self.results.write_page(args, &self.results.text())?;
+        }
+        Ok(Outcome::new(self.exit(), &self.summary(), &sum_up(&self.runs)))
     }
 
     /// Whether this verdict counts, and not that of the history in the same file.
     pub fn is_worse_than(&self, exit: Exit) -> bool {
-        let both =
-            [Outcome::new(exit, "", &Text::new()), Outcome::new(self.exit, "", &Text::new())];
-        Exit::worst(&both) != exit
+        Exit::worst_of([exit, self.exit()].into_iter()) != exit
     }
 
-    /// Adds this result, and the worse `verdict`, to the line of `--json` for the history in the same file.
-    pub fn add_to(&self, mut line: Value, history: Exit) -> Value {
-        for (key, value) in self.json.as_object().into_iter().flatten() {
+    /// Prints the line of `--json` for the history in the same file, with the worst run and the worse `verdict`.
+    pub fn print_json_with(&self, mut line: Value, history: Exit) -> Result<(), String> {
+        let worst = self.results.json(self.runs[0]);
+        for (key, value) in worst.as_object().into_iter().flatten() {
             if line.get(key).is_none() {
                 line[key] = value.clone();
             }
         }
         line["verdict"] =
-            json!(match if self.is_worse_than(history) { self.exit } else { history } {
+            json!(match if self.is_worse_than(history) { self.exit() } else { history } {
                 Exit::Good => "yes",
                 Exit::Violated => "no",
                 Exit::Unreadable | Exit::Undecided => "unknown",
             });
-        line
+        [&line]
+            .into_iter()
+            .chain(self.json.iter().filter(|it| **it != worst))
+            .try_for_each(print_json_line)
     }
 
     /// Prints this result below that of the history in the same file, and returns the worse of the two.
@@ -286,32 +297,30 @@ impl Checked {
         is_stdout_taken: bool,
     ) -> Result<Outcome, String> {
         self.print(args, is_stdout_taken)?;
-        let earlier = history.details.lines().fold(Text::new(), Text::line);
+        let (earlier, text) =
+            (history.details.lines().fold(Text::new(), Text::line), sum_up(&self.runs));
         if !self.is_worse_than(history.exit) {
-            return Ok(Outcome::new(history.exit, &history.summary, &earlier.append(&self.text)));
+            return Ok(Outcome::new(history.exit, &history.summary, &earlier.append(&text)));
         }
-        let both = self.text.clone().append(&earlier);
-        self.write_page(args, &both)?;
-        Ok(Outcome::new(self.exit, &self.summary, &both))
+        let both = text.append(&earlier);
+        self.results.write_page(args, &both)?;
+        Ok(Outcome::new(self.exit(), &self.summary(), &both))
     }
 
     fn print(&self, args: &ArgMatches, is_stdout_taken: bool) -> Result<(), String> {
-        match self.exit {
-            _ if self.is_printed || args.get_flag("json") => {}
-            Exit::Unreadable => eprint(&self.text),
-            _ if is_stdout_taken => {}
-            _ => console::print(&self.text)?,
+        let runs = &self.results.runs.runs;
+        let refused = runs.iter().filter(|run| run.standing() == Standing::Refused);
+        if !self.is_first {
+            return Ok(());
+        } else if args.get_flag("json") {
+            self.results.notes.iter().for_each(|note| eprint_line(note));
+        } else if refused.clone().count() == runs.len() {
+            eprint(&self.results.text());
+        } else if is_stdout_taken {
+            refused.for_each(|run| eprint(&describe(run)));
+        } else {
+            console::print(&self.results.text())?;
         }
         Ok(())
-    }
-
-    /// A refusal gets a page too, so that the page of an earlier run does not stay.
-    fn write_page(&self, args: &ArgMatches, text: &Text) -> Result<(), String> {
-        let Some(to) = path_of(args, "html") else { return Ok(()) };
-        let names = Vec::from_iter(self.files.iter().map(|file| name_of(file)));
-        let (title, lines) = (format!("Raft log: {}", names.join(", ")), text.without_colour());
-        let player = page::player().filter(|_| !self.recording.is_null());
-        let page = report::of_log(&title, &lines, &self.recording, player.as_deref());
-        files::write(to, files::Format::Html, &[], &page.map_err(|error| error.to_string())?)
     }
 }

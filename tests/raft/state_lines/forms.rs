@@ -102,7 +102,7 @@ fn two_tests_in_one_file_are_refused() {
     let run = lines(START);
     let refusal =
         check(&format!("=== RUN   TestA\n{run}=== RUN   TestB\n{run}")).expect_err("two tests");
-    assert_eq!(refusal.line, 12);
+    assert_eq!(refusal.line, 14);
     assert!(refusal.advice.contains("-run"));
     let one = format!("=== RUN   TestA\n=== RUN   TestA/small\n{run}=== RUN   TestB\nPASS\n");
     assert_eq!(outcome(&check(&one)), "ok");

@@ -30,7 +30,7 @@ pub const EXAMPLE: &str =
 pub type Problem = (String, String);
 
 /// An entry's term, and its command as JSON.
-type Item = (Term, Option<Box<str>>);
+pub type Item = (Term, Option<Box<str>>);
 
 /// The values of [`FIELDS`], whose names may have any case.
 #[derive(Default)]
@@ -40,10 +40,18 @@ pub struct Fields {
     lookalikes: Vec<(String, Value)>,
     /// A program's own messages have this key too, with any value. So it is not among the fields that mark a state.
     applied: Option<Index>,
+    cluster: Cluster,
     has_others: bool,
     has_message: bool,
     /// A field with two different values.
     repeated: Option<usize>,
+}
+
+/// The fields `run` and `group`. States that differ in one of them belong to different runs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Cluster {
+    pub run: Option<String>,
+    pub group: Option<String>,
 }
 
 /// What `nodes` says.
@@ -63,8 +71,9 @@ impl fmt::Display for Size {
 }
 
 /// A state as the node printed it.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct State {
+    pub cluster: Cluster,
     pub node: String,
     pub role: Role,
     pub term: Term,
@@ -82,6 +91,20 @@ pub struct State {
     pub misnamed_vote: Option<String>,
     /// The keys that look like an absent `snapshot` or `boot`: that field, the key, and its value.
     pub misnamed: Vec<(&'static str, String, Value)>,
+}
+
+impl State {
+    /// Where the log ends.
+    pub fn last(&self) -> Index {
+        let snapshot = self.snapshot.unwrap_or(0);
+        let from = self.from.unwrap_or(snapshot + 1);
+        from.saturating_add(self.log.len() as Index).saturating_sub(1).max(snapshot)
+    }
+}
+
+/// Whether a key that a whole state has besides its fields may be a field, or one under a wrong name.
+pub fn may_hide_field(key: &str) -> bool {
+    ["vote", "snapshot", "boot"].iter().any(|field| resembles(key, field))
 }
 
 pub fn place_of(name: &str) -> Option<usize> {
@@ -158,7 +181,7 @@ impl Fields {
         fields.flat_map(keys).collect()
     }
 
-    pub fn node(&self) -> Option<String> {
+    fn node(&self) -> Option<String> {
         self.values[0].as_ref().and_then(name_of).filter(|name| !name.is_empty())
     }
 
@@ -175,7 +198,8 @@ impl Fields {
         let roles = "\"follower\", \"candidate\" or \"leader\", or else \"precandidate\", \"learner\" or \"down\"";
         let role = field("role", &role, roles, role_of)?;
         if role == Role::Down {
-            return Ok(State { node, role, ms: ms.and_then(|it| it.as_f64()), ..State::default() });
+            let (cluster, ms) = (self.cluster, ms.and_then(|it| it.as_f64()));
+            return Ok(State { cluster, node, role, ms, ..State::default() });
         }
         let count = |name, value, what| field(name, value, what, number_of);
         let optional = |name, value, what| match value {
@@ -193,6 +217,7 @@ impl Fields {
         Ok(State {
             misnamed_vote: self.misnamed_vote(&node, role).filter(|_| vote.is_none()),
             misnamed,
+            cluster: self.cluster,
             node,
             role,
             term: count("term", &term, "the current term as a whole number")?,
@@ -203,7 +228,7 @@ impl Fields {
             nodes,
             snapshot: optional("snapshot", &snapshot, "the last index in the snapshot, or 0")?,
             from: optional("from", &from, "the index of the first item of `log`")?,
-            boot: boot.filter(|it| !it.is_null()).map(|it| name_of(&it).unwrap_or(it.to_string())),
+            boot: boot.and_then(mark_of),
             ms: ms.and_then(|it| it.as_f64()),
         })
     }
@@ -234,9 +259,25 @@ fn name_of(value: &Value) -> Option<String> {
     }
 }
 
+/// A value that only has to differ from others.
+fn mark_of(value: Value) -> Option<String> {
+    (!value.is_null()).then(|| name_of(&value).unwrap_or_else(|| value.to_string()))
+}
+
 fn role_of(value: &Value) -> Option<Role> {
-    let word = value.as_str()?.replace(['-', '_'], "");
-    Role::ALL.into_iter().find(|role| role.name().eq_ignore_ascii_case(&word))
+    role_named(value.as_str()?)
+}
+
+pub fn role_named(word: &str) -> Option<Role> {
+    let find = |word: &str| Role::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(word));
+    find(word).or_else(|| find(&word.replace(['-', '_'], "")))
+}
+
+/// A command as JSON that is the same for equal commands.
+pub fn command_of(command: &mut Value) -> Option<Box<str>> {
+    drop_zero_fractions(command);
+    command.sort_all_objects();
+    (!command.is_null()).then(|| command.to_string().into())
 }
 
 fn log_of(log: Value) -> Result<Vec<Item>, Problem> {
@@ -246,12 +287,8 @@ fn log_of(log: Value) -> Result<Vec<Item>, Problem> {
     };
     let entry_of = |item: &mut Value| match item.as_array_mut().map(Vec::as_mut_slice) {
         None => Some((number_of(item)?, None)),
-        Some([term] | [term, Value::Null]) => Some((number_of(term)?, None)),
-        Some([term, command]) => {
-            drop_zero_fractions(command);
-            command.sort_all_objects();
-            Some((number_of(term)?, Some(serde_json::to_string(command).ok()?.into())))
-        }
+        Some([term]) => Some((number_of(term)?, None)),
+        Some([term, command]) => Some((number_of(term)?, command_of(command))),
         Some(_) => None,
     };
     match log {
@@ -298,6 +335,13 @@ impl<'de> Visitor<'de> for Fields {
                 if earlier.is_some() && earlier != self.values[place] {
                     self.repeated = Some(place);
                 }
+                continue;
+            }
+            if name.eq_ignore_ascii_case("run") {
+                self.cluster.run = mark_of(map.next_value()?);
+                continue;
+            } else if name.eq_ignore_ascii_case("group") {
+                self.cluster.group = mark_of(map.next_value()?);
                 continue;
             }
             self.has_others = true;

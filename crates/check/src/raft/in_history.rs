@@ -1,11 +1,12 @@
 //! States of a Raft among the lines of a history, for callers that can show only one judgement.
 
-use super::files::{Logs, decode, has_whole_state};
+use super::files::{Input, decode, has_whole_state};
+use super::runs::Runs;
+use super::summary::Standing;
 use crate::read::gzip::unpacked;
 use crate::read::notes::Note;
 use crate::report::examination::Examination;
 use crate::report::judge::CheckOptions;
-use crate::report::judgement::Answer;
 use crate::workloads::file::examine_file;
 use std::borrow::Cow;
 use synod_types::InvalidValue;
@@ -36,8 +37,7 @@ pub fn examine_with_states(
 /// Why the states of a file do not pass. `None` if they do, or if it has none.
 fn objection_to(bytes: &[u8]) -> Option<String> {
     decode("", bytes).ok().filter(|text| has_whole_state(text))?;
-    match Logs::read([("the file".to_owned(), bytes)]).map(|logs| logs.run.check()) {
-        Ok(report) => (report.verdict != Answer::Yes).then_some(report.summary),
-        Err(refusal) => Some(refusal.to_string()),
-    }
+    let runs = Runs::check(&[Input::of_bytes("the file".to_owned(), bytes)], &|_| ());
+    let worst = runs.ranked().into_iter().find(|run| run.standing() != Standing::Valid)?;
+    Some(worst.result.as_ref().map_or_else(|_| worst.lines().join(" "), |it| it.summary.clone()))
 }

@@ -1,7 +1,8 @@
 //! Finds the states in one line of a log, and the traces of states that cannot be read.
 
-use super::fields::{Fields, NEEDED, Problem, place_of};
-use crate::read::encoding::hides_words;
+use super::fields::{Fields, NEEDED, Problem, State, place_of};
+use super::plain;
+use crate::read::encoding::{BAD_BYTE, hides_words};
 use crate::read::formats::cleaned;
 
 /// Nested objects are read once for each level, so a line may be read this many times.
@@ -10,8 +11,9 @@ const PASSES_MAX: usize = 64;
 const BUDGET_MIN: usize = 1 << 16;
 
 /// What a part of a line is, if it has to do with Raft.
+#[derive(Clone)]
 pub enum Found {
-    State(Box<Fields>),
+    State(Box<State>),
     /// An object that lacks a field. Unless it is meant as a state, it is the program's own message.
     Lacking {
         field: &'static str,
@@ -21,27 +23,57 @@ pub enum Found {
     Broken {
         is_cut: bool,
     },
-    /// It may hide states.
-    Hidden(Problem),
+    /// A state with a wrong value, or a part that may hide states.
+    Unread(Problem),
     /// The needed fields whose names stand outside every whole object, with one bit for each. They remain of a state that
     /// has lost its start, or that is spread over several lines.
     Keys(u8),
 }
 
+impl Found {
+    pub fn is_meant_as_state(&self) -> bool {
+        !matches!(self, Found::Keys(_) | Found::Lacking { is_state: false, .. })
+    }
+}
+
 /// A lone CR ends a line only in a file without LF. In others it redraws a line, and editors do not count it.
 pub fn lines_of(text: &str) -> impl Iterator<Item = &str> {
-    text.split_terminator(if text.contains('\n') { '\n' } else { '\r' })
+    let end = if text.contains('\n') { b'\n' } else { b'\r' };
+    let open_end = (!text.is_empty() && !text.ends_with(char::from(end))).then_some(text.len());
+    let mut start = 0;
+    let ends = memchr::memchr_iter(end, text.as_bytes()).chain(open_end);
+    ends.map(move |end| &text[std::mem::replace(&mut start, end + 1)..end])
+}
+
+/// What a line has to do with Raft.
+pub fn objects_in(line: &str) -> Vec<Found> {
+    let has_bad_bytes = !line.is_ascii() && line.contains(BAD_BYTE);
+    if !has_bad_bytes && !has_other_encoding(line) {
+        if memchr::memchr3(b'"', b'\'', b'\\', line.as_bytes()).is_none() {
+            return Vec::new();
+        }
+        if let Some(state) = plain::state_in(line) {
+            return vec![Found::State(state)];
+        }
+    }
+    all_objects_in(line, has_bad_bytes)
 }
 
 /// Two threads can write into one line, a prefix can have braces too, and a list has many states. So each object is tried.
-pub fn objects_in(line: &str) -> Vec<Found> {
+fn all_objects_in(line: &str, has_bad_bytes: bool) -> Vec<Found> {
     let budget = line.len().saturating_mul(PASSES_MAX).max(BUDGET_MIN);
-    let mut scan = Scan { found: Vec::new(), budget };
+    let mut scan = Scan { found: Vec::new(), budget, has_bad_bytes };
     scan.read(line);
+    for found in scan.found.iter_mut().filter(|_| has_bad_bytes) {
+        if matches!(found, Found::Lacking { is_state: true, .. } | Found::Broken { is_cut: false })
+        {
+            *found = bad_byte();
+        }
+    }
     if has_other_encoding(line) {
         let advice = "Write the whole log in one encoding, or save it as UTF-8. In Windows PowerShell, >> appends UTF-16.";
         let problem = "a part of it has another encoding, or is packed";
-        scan.found.push(Found::Hidden((problem.to_owned(), advice.to_owned())));
+        scan.found.push(Found::Unread((problem.to_owned(), advice.to_owned())));
     }
     scan.found
 }
@@ -50,6 +82,7 @@ struct Scan {
     found: Vec<Found>,
     /// How many more bytes may be read. Without a limit, deep nesting would take quadratic time.
     budget: usize,
+    has_bad_bytes: bool,
 }
 
 /// What a try at one brace has done, in bytes from there.
@@ -109,7 +142,10 @@ impl Scan {
         let whole = objects.byte_offset();
         let lacking = fields.lacking();
         match lacking[..] {
-            [] => self.found.push(Found::State(Box::new(fields))),
+            [] if self.has_bad_bytes && fields.has(BAD_BYTE) => self.found.push(bad_byte()),
+            [] => self
+                .found
+                .push(fields.into_state().map(Box::new).map_or_else(Found::Unread, Found::State)),
             [field] | [field, _] => {
                 let is_state = fields.is_meant_as_state(!prefix.trim_start().is_empty());
                 self.found.push(Found::Lacking { field, is_state });
@@ -146,9 +182,14 @@ fn is_quoted(object: &str) -> bool {
         && (key.starts_with('"') || key.starts_with("u0022"))
 }
 
+fn bad_byte() -> Found {
+    let problem = "it has a byte of another encoding";
+    Found::Unread((problem.to_owned(), "Open the log, and save it as UTF-8.".to_owned()))
+}
+
 fn too_deep() -> Found {
     let advice = "Print each state on a line of its own.";
-    Found::Hidden(("its objects are nested too deeply".to_owned(), advice.to_owned()))
+    Found::Unread(("its objects are nested too deeply".to_owned(), advice.to_owned()))
 }
 
 /// The needed fields that a text has as keys in double quotes, with one bit for each.

@@ -18,37 +18,48 @@
 //! **A pass means that every state was read, and every rule has run.** A line that cannot be read leaves only the findings
 //! before it (`unread`). Lines that show a slip in the printing get no verdict at all (`slips`, `overrun`).
 //!
-//! `files` decodes a log, `line` and `fields` find its states, and `read` and `whole` turn them into a `run`. `survey` collects
-//! the facts, `rules` judges the lines, and `stalls` says why a run made no progress. `report` and `table` put the result
-//! into words, and `recording` into the page's format.
+//! `files` decodes a log as a stream. `line`, `plain` and `fields` find its states, and `tester` the lines of the tester.
+//! `split` and `cuts` hand each line to its run, and `read` and `whole` turn those into a `run`. `survey` collects the facts,
+//! `rules` judges the lines, and `stalls` says why a run made no progress. `report` and `table` put the result into words.
+//! `runs` does all that for many files, and `summary` sums them up. `logs` reads one run again, and `recording` puts it into
+//! the page's format.
 //! docs/reference/raft-log.md is the manual.
 //!
 //! Source: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm (Extended Version)*, 2014.
 
+mod cuts;
 mod fields;
 mod files;
 mod in_history;
 mod line;
+mod logs;
 mod overrun;
+mod plain;
 mod read;
 mod recording;
 mod refusal;
 mod report;
 mod rules;
 mod run;
+mod runs;
 mod slips;
+mod split;
 mod stalls;
+mod summary;
 mod survey;
 mod table;
 mod tester;
 mod unread;
 mod whole;
 
-pub use files::{Logs, decode, has_whole_state, is_log, nodes_in};
+pub use files::{Input, Opener, decode, has_invocation, has_whole_state, is_log, is_source};
 pub use in_history::examine_with_states;
+pub use logs::Logs;
 pub use read::Reader;
 pub use refusal::Refusal;
 pub use report::{Finding, Report};
 pub use run::Run;
+pub use runs::{Checked, Runs};
 pub use stalls::{NO_NETWORK, Stall};
+pub use summary::Standing;
 pub use tester::{Ending, Quote, Test};

@@ -1,16 +1,14 @@
 //! Reads logs into a [`Run`]. It refuses what would lead to a false accusation, such as two tests in one file.
 
 use super::fields::{EXAMPLE, NEEDED, Problem, Size, State};
-use super::line::{Found, lines_of, objects_in};
+use super::line::{Found, objects_in};
 use super::overrun;
 use super::refusal::Refusal;
 use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Unread, Vote};
 use super::slips::{self, Sorting};
-use super::tester::{Detail, Kind, Quote, Said};
 use super::whole::{
-    SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_test,
+    SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_cluster, second_test,
 };
-use crate::read::encoding::{BAD_BYTE, Decoded};
 use crate::read::values::shortened;
 use serde_json::Value;
 use std::collections::{BTreeSet, VecDeque};
@@ -54,14 +52,13 @@ pub struct Reader {
     times: Vec<Option<f64>>,
     size: Option<Size>,
     sorting: Sorting,
+    /// The first state below a second `=== RUN`.
+    second_start: Option<(LineId, Problem)>,
 }
 
 #[derive(Default)]
 struct File {
     lines: u32,
-    has_states: bool,
-    /// The lines with `=== RUN`: the last one, and the one above the last state.
-    tests: [Option<u32>; 2],
     /// A state that ends early. Only the last line may.
     cut: Option<u32>,
     /// Whether the first line is the end of a state.
@@ -88,10 +85,15 @@ struct Life {
 impl Reader {
     /// A reader for the standard error of these nodes. It gets their lines with [`Reader::read_line`], in the order of time.
     pub fn for_test(nodes: &[String]) -> Reader {
-        let mut reader = Reader::default();
-        reader.run.files = nodes.iter().map(|name| format!("{name}.log")).collect();
+        let mut reader = Reader::for_files(nodes.iter().map(|it| format!("{it}.log")).collect());
         (reader.run.is_test, reader.run.shows_restarts) = (true, true);
-        reader.files.resize_with(nodes.len(), File::default);
+        reader
+    }
+
+    pub(super) fn for_files(names: Vec<String>) -> Reader {
+        let mut reader = Reader::default();
+        reader.files.resize_with(names.len(), File::default);
+        reader.run.files = names;
         reader
     }
 
@@ -104,25 +106,17 @@ impl Reader {
         });
     }
 
-    /// Reads the text of a file, or takes note that it has none.
-    pub(super) fn read_file(
-        &mut self,
-        name: &str,
-        decoded: Result<&Decoded<'_>, &Refusal>,
-    ) -> Result<(), Refusal> {
-        let file = self.files.len();
-        self.files.push(File::default());
-        self.run.files.push(name.to_owned());
-        match decoded {
-            Ok(Decoded { text, .. }) => {
-                lines_of(text).try_for_each(|line| self.read_line(file, line))?
-            }
-            Err(refusal) => self.leave_out(file, refusal.clone()),
-        }
-        if !self.files[file].has_states {
-            self.leave_out(file, self.without_states(file));
-        }
-        Ok(())
+    /// Takes note that a file has no states, or that its rest is lost.
+    pub(super) fn lose_file(&mut self, file: usize, loss: Option<Refusal>) {
+        self.leave_out(file, loss.unwrap_or_else(|| self.without_states(file)));
+    }
+
+    /// Takes note that the next state is in another test, by the lines of their `=== RUN`.
+    pub(super) fn note_second_test(&mut self, first: u32, second: u32) {
+        let problem = format!("it has two tests, at line {first} and at line {second}");
+        let advice = "Their nodes cannot be told apart. Print a `boot` that is new at each start, \
+            or check one test at a time: go test -run '^TestName$'";
+        self.second_start.get_or_insert((self.run.lines.len() as LineId, (problem, advice.into())));
     }
 
     /// Reads the next line of a file. If only this line cannot be read, [`Reader::finish`] decides what follows from that.
@@ -133,31 +127,29 @@ impl Reader {
         if let Some(cut) = self.files[file].cut.take_if(|_| !text.trim().is_empty()) {
             self.leave_out(file, refusal(&self.run.files[file], cut, broken()));
         }
-        self.files[file].lines += 1;
-        let number = self.files[file].lines;
-        let objects = objects_in(text);
-        if objects.is_empty() && !self.run.is_test && text.contains("=== RUN") {
-            self.files[file].tests[0] = Some(number);
-        }
-        if let Some(Said { kind, text }) = Said::in_line(text).filter(|_| !self.run.is_test) {
-            let quote = Quote { file: self.run.files[file].clone(), line: number, text };
-            match (kind, self.run.test.result) {
-                (Kind::Verdict(ending, detail), _) => self.run.test.end(ending, detail, &quote),
-                (Kind::Message, Some(ending)) => self.run.test.end(ending, Detail::Message, &quote),
-                _ => {}
+        let number = self.files[file].lines + 1;
+        objects_in(text).into_iter().try_for_each(|it| self.read_object(file, number, it, text))?;
+        self.files[file].lines = number;
+        Ok(())
+    }
+
+    /// Like [`Reader::read_line`], for a part of the line with this number.
+    pub(super) fn read_object(
+        &mut self,
+        file: usize,
+        number: u32,
+        object: Found,
+        text: &str,
+    ) -> Result<(), Refusal> {
+        self.sorting.is_refuted |= std::mem::replace(&mut self.files[file].lines, number) == number;
+        match self.take(file, object, text) {
+            Ok(()) => {}
+            Err(Rejection::Unread(problem)) => {
+                self.leave_out(file, refusal(&self.run.files[file], number, problem));
             }
-        }
-        self.sorting.is_refuted |= objects.len() > 1;
-        for object in objects {
-            match self.take(file, object, text) {
-                Ok(()) => {}
-                Err(Rejection::Unread(problem)) => {
-                    self.leave_out(file, refusal(&self.run.files[file], number, problem));
-                }
-                Err(Rejection::Doubt(problem)) => {
-                    let doubt = refusal(&self.run.files[file], number, problem);
-                    return Err(first_unread(&self.run).unwrap_or(doubt));
-                }
+            Err(Rejection::Doubt(problem)) => {
+                let doubt = refusal(&self.run.files[file], number, problem);
+                return Err(first_unread(&self.run).unwrap_or(doubt));
             }
         }
         Ok(())
@@ -165,19 +157,10 @@ impl Reader {
 
     fn take(&mut self, file: usize, object: Found, text: &str) -> Result<(), Rejection> {
         let number = self.files[file].lines;
-        let has_bad_bytes = !text.is_ascii() && text.contains(BAD_BYTE);
-        let bad_byte =
-            || skip("it has a byte of another encoding", "Open the log, and save it as UTF-8.");
         match object {
-            Found::State(fields) if has_bad_bytes && fields.has(BAD_BYTE) => return bad_byte(),
-            Found::Lacking { is_state: true, .. } | Found::Broken { is_cut: false }
-                if has_bad_bytes =>
-            {
-                return bad_byte();
-            }
-            Found::State(fields) => {
+            Found::State(mut state) => {
                 self.files[file].keys = None;
-                self.add(file, fields.into_state().map_err(Rejection::Unread)?, text)?;
+                self.add(file, &mut state, text)?;
             }
             Found::Lacking { field, is_state: true } => {
                 return Err(Rejection::Unread(lacks(field)));
@@ -187,7 +170,7 @@ impl Reader {
             }
             Found::Broken { is_cut: true } => self.files[file].cut = Some(number),
             Found::Broken { is_cut: false } => return Err(Rejection::Unread(broken())),
-            Found::Hidden(problem) => return Err(Rejection::Unread(problem)),
+            Found::Unread(problem) => return Err(Rejection::Unread(problem)),
             Found::Keys(keys) => self.take_keys(file, keys),
         }
         Ok(())
@@ -232,8 +215,8 @@ impl Reader {
         refusal(&self.run.files[file], line, problem)
     }
 
-    fn add(&mut self, file: usize, mut state: State, text: &str) -> Result<(), Rejection> {
-        self.check_limits(file, &state)?;
+    fn add(&mut self, file: usize, state: &mut State, text: &str) -> Result<(), Rejection> {
+        self.check_limits(state)?;
         let node = self.node_of(file, &state.node)?;
         let previous = self.run.node(node).lines.last().copied().unwrap_or(NO_LINE);
         let before = *self.run.line(previous);
@@ -245,9 +228,9 @@ impl Reader {
             self.run.shows_restarts = true;
         } else {
             self.note_boot(node, state.boot.take())?;
-            let from = set_bounds(&mut line, &state, &before)?;
+            let from = set_bounds(&mut line, state, &before)?;
             let life = &mut self.lives[usize::from(node)];
-            life.check_names(&line, &before, &mut state)?;
+            life.check_names(&line, &before, state)?;
             // The node has started again, and has not read its disk yet.
             if (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0) {
                 (life.has_stopped, life.is_blank) = (true, true);
@@ -260,10 +243,10 @@ impl Reader {
                 Some("") => Vote::Nobody,
                 Some(name) => Vote::For(self.id_of(name)?),
             };
-            self.store_log(&mut line, &before, from, &mut state);
+            self.store_log(&mut line, &before, from, state);
             self.sorting.see(node.into(), text);
         }
-        if let Some(key) = state.misnamed_vote {
+        if let Some(key) = state.misnamed_vote.take() {
             self.run.misnamed_vote.get_or_insert((id, key));
         }
         self.run.nodes[usize::from(node)].lines.push(id);
@@ -272,15 +255,7 @@ impl Reader {
         Ok(())
     }
 
-    fn check_limits(&mut self, file: usize, state: &State) -> Result<(), Rejection> {
-        let File { tests: [test, earlier], has_states, .. } = &mut self.files[file];
-        *has_states = true;
-        if let (Some(first), Some(second)) = (std::mem::replace(earlier, *test), *test)
-            && first != second
-        {
-            let problem = format!("it has two tests, at line {first} and at line {second}");
-            return refuse(problem, "Check one test at a time: go test -run '^TestName$'");
-        }
+    fn check_limits(&mut self, state: &State) -> Result<(), Rejection> {
         if state.nodes == Some(Size::Fixed(0)) {
             return skip("`nodes` is 0", "Print the size of the cluster.");
         }
@@ -335,7 +310,8 @@ impl Reader {
         let Some(boot) = boot.filter(is_new) else { return Ok(()) };
         if !life.boots.insert(boot.clone()) {
             let problem = format!("node {} goes back to an earlier `boot`", self.run.name(node));
-            let advice = "A stopped node must not print, and `boot` must be new at each start.";
+            let advice = "A stopped node must not print, and `boot` must be new at each start. \
+                If several tests or clusters print at once, print `run` or `group`.";
             return refuse(problem, advice);
         }
         (life.boot, life.has_stopped, self.run.shows_restarts) = (Some(boot), true, true);
@@ -410,9 +386,11 @@ impl Reader {
         }
         // Lines in a wrong order can look like a second test.
         let order = slips::in_order(run, &self.times, &self.sorting);
+        let start = self.second_start.clone().filter(|it| (it.0 as usize) < run.lines.len());
         match second_test(run) {
-            Some(second) => order.or(Some(second)),
-            None => order.or_else(|| extra_node(run)).filter(|_| run.has_finding()),
+            Some(second) => start.or(order).or(Some(second)),
+            None => (start.or(order).or_else(|| extra_node(run)).or_else(|| second_cluster(run)))
+                .filter(|_| run.has_finding()),
         }
     }
 

@@ -1,8 +1,8 @@
 //! A checked run in the format that the page plays (docs/reference/recording.md). The player of an HTML report has no
 //! wasm module, so the recording carries the states and the findings.
 
-use super::files::Logs;
 use super::line::lines_of;
+use super::logs::Logs;
 use super::report::{Finding, Report};
 use super::run::{Line, NodeId, Replica, Run};
 use crate::read::formats::cleaned;
@@ -80,7 +80,7 @@ impl Run {
     }
 }
 
-impl Logs<'_> {
+impl Logs {
     /// The whole recording of a log.
     pub fn recording(&self, report: &Report) -> Value {
         let run = &self.run;

@@ -149,6 +149,13 @@ fn is_message(text: &str) -> bool {
     place.is_some_and(|(file, line)| !file.contains(' ') && line.parse::<u32>().is_ok())
 }
 
+impl Quote {
+    /// Go adds "race detected" below the test's own reason.
+    pub(super) fn is_by_go(&self) -> bool {
+        self.text.starts_with("testing.go:")
+    }
+}
+
 impl Test {
     /// The name and the title, as far as they are known.
     pub fn label(&self) -> Option<String> {
@@ -163,9 +170,32 @@ impl Test {
         *self == Test::default()
     }
 
+    /// Takes the name and the title of the current test. A run with several tests keeps those of its first, unless a later one fails.
+    pub(super) fn take_names(&mut self, current: &Test, is_failing: bool) {
+        let replaces = self.result.is_none() || is_failing && self.failure.is_none();
+        for (own, new) in [(&mut self.name, &current.name), (&mut self.title, &current.title)] {
+            if new.is_some() && (replaces || own.is_none()) {
+                own.clone_from(new);
+            }
+        }
+    }
+
+    /// Takes the names and the failure that the tester has printed apart from this run's states.
+    pub(super) fn absorb(&mut self, other: &Test) {
+        self.take_names(other, other.failure.is_some());
+        if let Some((ending, quote)) = other.result.zip(other.failure.as_ref()) {
+            self.end(ending, other.detail, quote);
+        }
+    }
+
+    pub(super) fn forget_verdict(&mut self) {
+        (self.result, self.failure, self.detail) = (None, None, Detail::default());
+    }
+
     /// Takes a verdict. The first failure stays, unless a later line says more.
     pub(super) fn end(&mut self, ending: Ending, detail: Detail, quote: &Quote) {
-        let says_more = detail > self.detail || (detail, self.detail) == (Detail::Message, detail);
+        let is_later = detail == Detail::Message && self.detail == detail && !quote.is_by_go();
+        let says_more = detail > self.detail || is_later;
         if ending == Ending::Passed {
             self.result.get_or_insert(ending);
         } else if self.failure.is_none() || says_more {

@@ -5,8 +5,8 @@ use super::run::{Line, LineId, Node, Role, Run, Vote};
 use std::collections::BTreeSet;
 
 pub const VOTE_ADVICE: &str = "Print the vote as that node prints `node`, and null for none.";
-pub const SIZE_ADVICE: &str =
-    "Check one test at a time. If the members change, print \"nodes\":\"changing\".";
+pub const SIZE_ADVICE: &str = "If a new test starts here, keep the tester's lines in the log, \
+    or print `run`. If several clusters print at once, print `group`. If the members change, print \"nodes\":\"changing\".";
 
 /// Orders the lines by `ms`. Several files without it are merged by how far their nodes have come.
 pub fn put_in_order(run: &mut Run, times: &[Option<f64>]) {
@@ -66,10 +66,11 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
     let is_alone = run.size.unwrap_or(run.members().len() as u32) == 1;
     let (mut leaders, mut emptied, mut had_leader) = (BTreeSet::new(), BTreeSet::new(), false);
     let line = run.in_order().find(|line| {
-        let is_early = line.is_restart && goes_back_to_start(run, line, is_alone);
+        let is_restart = line.is_restart || has_fallen_back(run, line, is_alone);
+        let is_early = is_restart && goes_back_to_start(run, line, is_alone);
         // A node that is alone may lead, and add an entry, before its first line.
         let is_empty = is_early && line.last <= first_of(run, line).last + u32::from(is_alone);
-        let is_new = is_empty || line.is_restart && !is_alone && comes_late_to_new_test(run, line);
+        let is_new = is_empty || is_restart && !is_alone && comes_late_to_new_test(run, line);
         emptied.extend(is_new.then_some(line.node));
         had_leader |= (is_early || is_new) && leaders.contains(&line.node);
         if line.role == Role::Leader {
@@ -79,9 +80,15 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
     })?;
     let problem =
         format!("node {} starts again with nothing, as in a new test", run.name(line.node));
-    let advice =
-        "Check one test at a time. If this is one test, the nodes do not store their state.";
+    let advice = "If a new test starts here, keep the tester's lines in the log (2>&1), or print `run`. \
+        If this is one test, the nodes do not store their state.";
     Some((line.id, (problem, advice.to_owned())))
+}
+
+/// Whether a node seems to have started again, although no `boot` says so: its term falls, or all that it had committed is gone.
+fn has_fallen_back(run: &Run, line: &Line, is_alone: bool) -> bool {
+    let before = run.before(line);
+    !is_alone && line.term < before.term || line.commit == 0 && line.kept < before.commit
 }
 
 fn first_of<'a>(run: &'a Run, line: &Line) -> &'a Line {
@@ -116,4 +123,25 @@ pub fn extra_node(run: &Run) -> Option<(LineId, Problem)> {
     let line = (members > size as usize).then(|| firsts.nth(size as usize))??;
     let problem = format!("`nodes` is {size}, and {members} nodes have lines");
     Some((line.id, (problem, SIZE_ADVICE.to_owned())))
+}
+
+/// Without `nodes`, two tests with different names for their nodes look like one cluster with two leaders. But the nodes of
+/// each vote only among themselves.
+pub fn second_cluster(run: &Run) -> Option<(LineId, Problem)> {
+    let mut sides = Vec::from_iter(0..run.nodes.len());
+    for line in run.lines.iter().filter(|_| run.size.is_none()) {
+        let Vote::For(other) = line.vote else { continue };
+        let (own, other) = (sides[usize::from(line.node)], sides[usize::from(other)]);
+        sides.iter_mut().filter(|side| **side == own).for_each(|side| *side = other);
+    }
+    let side = |line: &Line| sides[usize::from(line.node)];
+    let has_voters = |line: &&Line| sides.iter().filter(|it| **it == side(line)).count() > 1;
+    let mut leaders = run.in_order().filter(|line| line.role == Role::Leader).filter(has_voters);
+    let first = leaders.next()?;
+    let second = leaders.find(|line| side(line) != side(first))?;
+    let (first, name) = (run.name(first.node), run.name(second.node));
+    let problem =
+        format!("the voters of node {first} and of node {name} never vote for each other");
+    let advice = "If they are two clusters, print `run` or `group`. If they are one, print its size as `nodes`.";
+    Some((second.id, (problem, advice.to_owned())))
 }

@@ -2,17 +2,33 @@
 
 use super::formats::TEXT_MAX;
 use std::borrow::Cow;
-use std::io;
+use std::io::{self, Read};
 use synod_types::InvalidValue;
 
 /// The content of a history or a log, which may be packed. The files of a tar archive would read as one log.
 pub(crate) fn unpacked(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, [u8]>, InvalidValue> {
     let content = unpacked_within(bytes, TEXT_MAX)?;
-    if matches!(content.get(257..263), Some(b"ustar\0" | b"ustar ")) && content[..257].contains(&0)
-    {
+    if is_tar(&content) {
         return Err(InvalidValue::new("", "a tar archive", "a history: unpack the archive first"));
     }
     Ok(content)
+}
+
+pub(crate) fn is_tar(start: &[u8]) -> bool {
+    matches!(start.get(257..263), Some(b"ustar\0" | b"ustar ")) && start[..257].contains(&0)
+}
+
+/// The content of a stream, which may be packed.
+pub(crate) fn unpacking<'a>(mut input: Box<dyn Read + 'a>) -> io::Result<Box<dyn Read + 'a>> {
+    let mut start = Vec::new();
+    input.by_ref().take(2).read_to_end(&mut start)?;
+    #[cfg(feature = "gzip")]
+    if start == [0x1f, 0x8b] {
+        return Ok(Box::new(flate2::read::MultiGzDecoder::new(
+            io::Cursor::new(start).chain(input),
+        )));
+    }
+    Ok(Box::new(io::Cursor::new(start).chain(input)))
 }
 
 /// The content of a file, which may be packed.
@@ -46,7 +62,6 @@ pub fn unpacked_start(bytes: &[u8], size: usize) -> Cow<'_, [u8]> {
 /// Up to `size` bytes of the content, and the error that ended them, if any. `None` if the file is not packed.
 #[cfg(feature = "gzip")]
 fn unpack(bytes: &[u8], size: usize) -> Option<(Vec<u8>, io::Result<usize>)> {
-    use io::Read;
     bytes.starts_with(&[0x1f, 0x8b]).then(|| {
         let mut content = Vec::new();
         let decoder = flate2::bufread::MultiGzDecoder::new(bytes);
@@ -63,7 +78,6 @@ fn unpack(_bytes: &[u8], _size: usize) -> Option<(Vec<u8>, io::Result<usize>)> {
 #[cfg(all(test, feature = "gzip"))]
 mod tests {
     use super::*;
-    use std::io::Read;
 
     #[test]
     fn the_limit_applies_after_unpacking_and_damage_is_noticed() {

@@ -1,0 +1,162 @@
+//! Decides whether a new test starts at a state line.
+//!
+//! **State lines alone never say so.** Nodes that all lose their disks print exactly what a new test prints, and a cut
+//! there would hide that bug. So a cut needs all of these:
+//!
+//! 1. The tester has a line there. Some testers start their nodes first, so a heading may also follow, before any entry.
+//! 2. No `boot` has lines on both sides. One test may print several headings for one cluster.
+//! 3. The cluster starts over: each node's first line has one of the first terms, and no entries until a leader appears.
+//! 4. The part before had a candidate, a leader or a verdict.
+
+use super::fields::{Size, State};
+use super::run::{Index, Role, Term};
+use super::tester::{Kind, Said};
+use std::collections::BTreeSet;
+
+/// The reader refuses a run with so many nodes.
+const NODES_MAX: usize = 128;
+
+/// A line behind a possible cut.
+pub enum Ahead<'a> {
+    State(&'a State),
+    Tester(&'a Said),
+}
+
+/// What the tester has printed before a possible cut.
+#[derive(Clone, Copy)]
+pub struct Gap {
+    /// Whether it has a heading or a verdict behind the last state.
+    pub is_marked: bool,
+    pub has_verdict: bool,
+}
+
+/// The run before a possible cut.
+#[derive(Clone, Default)]
+pub struct Past {
+    nodes: Vec<Last>,
+    size: Option<Size>,
+    has_stood: bool,
+    /// Where the log of the file's first line ends. Some programs start with an entry.
+    start: Option<Index>,
+}
+
+/// A node's last state, and all its boots.
+#[derive(Clone, Default)]
+struct Last {
+    node: String,
+    boots: BTreeSet<String>,
+    term: Term,
+    last: Index,
+    role: Role,
+    vote: String,
+}
+
+impl Past {
+    /// The empty past of the run that follows this one.
+    pub fn next(&self) -> Past {
+        Past { start: self.start, ..Past::default() }
+    }
+
+    pub fn names(&self) -> impl ExactSizeIterator<Item = &str> {
+        self.nodes.iter().map(|it| it.node.as_str())
+    }
+
+    /// Whether all of a cluster of several nodes have printed.
+    pub fn is_whole(&self) -> bool {
+        matches!(self.size, Some(Size::Fixed(size @ 2..)) if self.nodes.len() >= size as usize)
+    }
+
+    pub fn see(&mut self, state: &State) {
+        let place = self.names().position(|it| it == state.node).unwrap_or(self.nodes.len());
+        if place == NODES_MAX || state.role == Role::Down {
+            return;
+        }
+        if place == self.nodes.len() {
+            self.nodes.push(Last { node: state.node.clone(), ..Last::default() });
+        }
+        let node = &mut self.nodes[place];
+        if let Some(boot) = state.boot.as_ref().filter(|it| !node.boots.contains(*it)) {
+            node.boots.insert(boot.clone());
+        }
+        (node.term, node.last, node.role) = (state.term, state.last(), state.role);
+        state.vote.as_deref().unwrap_or_default().clone_into(&mut node.vote);
+        self.size = state.nodes.or(self.size);
+        self.has_stood |= !state.role.follows();
+        self.start.get_or_insert(state.last());
+    }
+
+    fn node(&self, state: &State) -> Option<&Last> {
+        self.nodes.iter().find(|it| it.node == state.node)
+    }
+
+    /// Whether the process that printed a state has lines in this run.
+    pub fn has_boot(&self, state: &State) -> bool {
+        state.boot.as_ref().zip(self.node(state)).is_some_and(|(boot, it)| it.boots.contains(boot))
+    }
+
+    fn has_entries(&self, state: &State) -> bool {
+        state.last() > self.start.unwrap_or(0)
+    }
+
+    /// Whether a state cannot simply continue this run. Without `boot`, a heading amid the first election would fit all else.
+    fn is_break(&self, state: &State, gap: Gap) -> bool {
+        let Some(before) = self.node(state) else {
+            return gap.has_verdict
+                || self.is_whole()
+                || state.nodes.zip(self.size).is_some_and(|(new, old)| new != old);
+        };
+        let vote = state.vote.as_deref().unwrap_or_default();
+        let votes_anew = !vote.is_empty() && !before.vote.is_empty() && vote != before.vote
+            || state.role == Role::Candidate && before.role != Role::Candidate;
+        state.boot.is_some()
+            || (state.term, state.last()) < (before.term, before.last)
+            || state.term == before.term && votes_anew
+    }
+
+    /// What one line can tell. It rules out nearly all lines, so that few need a look ahead.
+    pub fn may_end_before(&self, state: &State, gap: Gap) -> bool {
+        (self.has_stood || gap.has_verdict)
+            && state.role != Role::Down
+            && state.term <= 2
+            && !self.has_entries(state)
+            && !self.has_boot(state)
+            && (gap.is_marked || self.is_break(state, gap))
+    }
+
+    /// Whether this run ends before these lines. It reads them until each node has printed, and the tester too.
+    pub fn ends_before<'a>(&self, lines: impl Iterator<Item = Ahead<'a>>, gap: Gap) -> bool {
+        let (mut is_marked, mut has_break, mut has_leader) = (gap.is_marked, false, false);
+        let (mut firsts, mut size, mut highest) = (BTreeSet::new(), usize::MAX, 0);
+        for line in lines {
+            match line {
+                Ahead::Tester(said) if said.is_heading() => is_marked = true,
+                Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if !is_marked => return false,
+                Ahead::Tester(_) | Ahead::State(State { role: Role::Down, .. }) => {}
+                Ahead::State(state) => {
+                    let has_entries = self.has_entries(state);
+                    if self.has_boot(state) || has_entries && !is_marked {
+                        return false;
+                    }
+                    let is_new = !firsts.contains(&state.node);
+                    has_break |= is_new && self.is_break(state, gap);
+                    if is_new && (state.term > 0 || has_entries) {
+                        if state.term > highest.max(1) + 1 || has_entries && !has_leader {
+                            return false;
+                        }
+                        firsts.insert(&state.node);
+                    }
+                    if let Some(Size::Fixed(nodes)) = state.nodes {
+                        size = nodes as usize;
+                    }
+                    highest = highest.max(state.term);
+                    has_leader |= state.role == Role::Leader;
+                }
+            }
+            let size = if size == usize::MAX { self.nodes.len() } else { size };
+            if is_marked && firsts.len() >= size {
+                break;
+            }
+        }
+        is_marked && has_break
+    }
+}

@@ -1,0 +1,214 @@
+//! Checks all runs in some files: a file may have many runs, and a run may have many files.
+//!
+//! Each file is first checked alone, which also tells its nodes. Files whose nodes differ are then read again, as one run.
+//! So a folder with a file for each run is read only once.
+
+use super::fields::Cluster;
+use super::files::{Input, has_invocation, is_source};
+use super::line::{lines_of, objects_in};
+use super::logs::Logs;
+use super::refusal::Refusal;
+use super::report::Report;
+use super::split::{Splitter, Splitting};
+use super::tester::Test;
+use crate::read::encoding::starts_with_zeros;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The results for all runs in some files.
+#[derive(Default)]
+pub struct Runs {
+    /// In the order of the files and their lines.
+    pub runs: Vec<Checked>,
+    /// The names of the optional files that are no logs.
+    pub left_out: Vec<String>,
+    /// The places of the files that have a history too.
+    pub histories: Vec<usize>,
+    /// A node that is alone in several files, which may be parts of one run.
+    pub(super) shared_node: Option<String>,
+}
+
+/// The result for one run.
+pub struct Checked {
+    /// The places of its files among the inputs.
+    pub inputs: Vec<usize>,
+    /// Their names.
+    pub files: Vec<String>,
+    /// The line at which it starts in the first file.
+    pub line: u32,
+    /// What the tester says about it.
+    pub test: Test,
+    /// The report, or why there is none.
+    pub result: Result<Report, Refusal>,
+    pub(super) cluster: Cluster,
+    pub(super) states: usize,
+    pub(super) nodes: usize,
+    /// Whether this is only a test that has failed before its first state.
+    pub(super) is_bare_test: bool,
+    last_line: u32,
+}
+
+/// The runs of some files, and what tells whether they belong to other files.
+#[derive(Default)]
+struct Reading {
+    runs: Vec<Checked>,
+    nodes: BTreeSet<(Cluster, String)>,
+    lacks_nodes: bool,
+    has_states: bool,
+    /// Whether a line is meant as a state, or a part of the file is lost.
+    has_traces: bool,
+    has_history: bool,
+}
+
+impl Runs {
+    /// Finds the runs, and checks each. `on_progress` gets the number of runs so far.
+    pub fn check(inputs: &[Input], on_progress: &dyn Fn(usize)) -> Runs {
+        let (mut all, mut logs, mut testers) = (Runs::default(), Vec::new(), Vec::new());
+        let mut count = 0;
+        for (place, input) in inputs.iter().enumerate() {
+            let mut reading = match input.is_optional && is_source(&input.name) {
+                true => Reading::default(),
+                false => Reading::of(inputs, &[place], &|runs| on_progress(count + runs)),
+            };
+            count += reading.runs.len();
+            all.histories.extend(reading.has_history.then_some(place));
+            if reading.has_states {
+                logs.push(reading);
+            } else if reading.has_traces || !input.is_optional {
+                // The last run has the refusal for the whole file.
+                reading.runs.drain(..reading.runs.len() - 1);
+                reading.runs[0].is_bare_test = false;
+                logs.push(reading);
+            } else if let Some(failed) = reading.runs.into_iter().find(|it| it.is_bare_test) {
+                testers.push(failed);
+            } else {
+                all.left_out.push(input.name.clone());
+            }
+        }
+        all.join(inputs, logs);
+        testers.into_iter().for_each(|failed| all.add_failure(inputs, failed));
+        all.runs.sort_by_key(|run| (run.inputs[0], run.line));
+        all
+    }
+
+    /// Tries all files as one run, then those of each folder, and then those in it that lack nodes.
+    fn join(&mut self, inputs: &[Input], logs: Vec<Reading>) {
+        let is_one_run = |logs: &[Reading]| {
+            shared_node(logs).is_none() && logs.iter().filter(|it| !it.lacks_nodes).count() < 2
+        };
+        let is_one = is_one_run(&logs);
+        let mut folders: BTreeMap<&str, Vec<Reading>> = BTreeMap::new();
+        for log in logs {
+            let folder = if is_one { "" } else { inputs[log.runs[0].inputs[0]].folder() };
+            folders.entry(folder).or_default().push(log);
+        }
+        for mut logs in folders.into_values() {
+            if !is_one_run(&logs) {
+                let alone = logs.extract_if(.., |it| !it.lacks_nodes || !it.has_states);
+                self.runs.extend(alone.flat_map(|it| it.runs));
+            }
+            if logs.len() > 1 && is_one_run(&logs) {
+                let places = Vec::from_iter(logs.iter().map(|it| it.runs[0].inputs[0]));
+                self.runs.extend(Reading::of(inputs, &places, &|_| ()).runs);
+            } else {
+                let has_parts = logs.iter().any(|it| it.nodes.len() == 1);
+                self.shared_node =
+                    self.shared_node.take().or(shared_node(&logs).filter(|_| has_parts));
+                self.runs.extend(logs.into_iter().flat_map(|it| it.runs));
+            }
+        }
+    }
+
+    /// The tester may have a file of its own. Its failure is that of the only run in its folder, or else a run by itself.
+    fn add_failure(&mut self, inputs: &[Input], failed: Checked) {
+        let folder = inputs[failed.inputs[0]].folder();
+        let is_beside = |run: &&mut Checked| inputs[run.inputs[0]].folder() == folder;
+        match &mut Vec::from_iter(self.runs.iter_mut().filter(is_beside))[..] {
+            [run] if !run.is_bare_test => {
+                run.test.absorb(&failed.test);
+                run.result = run.logs(inputs).map(|logs| logs.run.check());
+            }
+            _ => self.runs.push(failed),
+        }
+    }
+}
+
+fn shared_node(logs: &[Reading]) -> Option<String> {
+    let mut seen = BTreeSet::new();
+    logs.iter().flat_map(|it| &it.nodes).find(|it| !seen.insert(*it)).map(|it| it.1.clone())
+}
+
+impl Reading {
+    fn of(inputs: &[Input], places: &[usize], on_progress: &dyn Fn(usize)) -> Reading {
+        let names = Vec::from_iter(places.iter().map(|place| inputs[*place].name.clone()));
+        let splitting = if places.len() > 1 { Splitting::ByFields } else { Splitting::ByTesterToo };
+        let (mut splitter, mut reading) = (Splitter::new(names, splitting), Reading::default());
+        for input in places.iter().map(|place| &inputs[*place]) {
+            let result = input.read_pieces(|piece, number| {
+                if *number == 0 && input.is_optional && is_no_text(piece) {
+                    return false;
+                }
+                reading.has_history |= has_invocation(piece);
+                for line in lines_of(piece) {
+                    *number = number.saturating_add(1);
+                    splitter.read_line(*number, objects_in(line), line);
+                }
+                reading.check_ended(&mut splitter, places);
+                on_progress(reading.runs.len());
+                true
+            });
+            reading.has_traces |= result.is_err() || splitter.has_traces;
+            splitter.end_file(result.err());
+        }
+        reading.check_ended(&mut splitter, places);
+        reading.has_states = splitter.states > 0;
+        reading
+    }
+
+    fn check_ended(&mut self, splitter: &mut Splitter, places: &[usize]) {
+        for mut part in std::mem::take(&mut splitter.ended) {
+            // A `run` that names its test is right also if tests run in parallel.
+            if let Some(name) = part.cluster.run.as_ref().filter(|it| it.starts_with("Test"))
+                && part.test.name.as_ref() != Some(name)
+            {
+                (part.test.name, part.test.title) = (Some(name.clone()), None);
+            }
+            let (run, names) = (splitter.finish(&mut part), part.past.names());
+            let is_bare_test = names.len() == 0 && part.test.failure.is_some();
+            self.lacks_nodes |= !part.past.is_whole() && (!is_bare_test || splitter.states == 0);
+            self.nodes.extend(names.map(|name| (part.cluster.clone(), name.to_owned())));
+            let (line, last_line) =
+                if places.len() > 1 { (1, u32::MAX) } else { (part.first, part.last) };
+            self.runs.push(Checked {
+                inputs: places.to_vec(),
+                files: splitter.files.clone(),
+                line,
+                last_line,
+                states: run.as_ref().map_or(0, |run| run.lines.len()),
+                nodes: part.past.names().len(),
+                result: run.map(|run| run.check()),
+                test: part.test,
+                cluster: part.cluster,
+                is_bare_test,
+            });
+        }
+    }
+}
+
+/// A compiled program has the text of its printer, and a recording has the states of a run that is also in the logs.
+fn is_no_text(start: &str) -> bool {
+    starts_with_zeros(start) || start.trim_start_matches(['{', ' ', '\n']).starts_with("\"synod_")
+}
+
+impl Checked {
+    /// Reads the run again, with its text. `inputs` are those of [`Runs::check`].
+    ///
+    /// # Errors
+    /// The run was refused, or a file has changed since.
+    pub fn logs(&self, inputs: &[Input]) -> Result<Logs, Refusal> {
+        self.result.as_ref().map_err(Refusal::clone)?;
+        let own = Vec::from_iter(self.inputs.iter().map(|place| &inputs[*place]));
+        let mut logs = Logs::of_part(&own, self.line..=self.last_line, Some(&self.cluster))?;
+        logs.run.test = self.test.clone();
+        Ok(logs)
+    }
+}

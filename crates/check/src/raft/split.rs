@@ -1,0 +1,396 @@
+//! Hands each line to its run, while the lines stream by. Only the open runs are in memory.
+//!
+//! A state belongs to the open run with its `run` and `group`, unless `cuts` says that a new test starts there. To decide
+//! that, the lines behind a possible cut wait in a queue. The tester's lines and the states that cannot be read name no
+//! run. They go to all runs that *listen*: those that have printed during the current test.
+
+use super::cuts::{Ahead, Gap, Past};
+use super::fields::{Cluster, State};
+use super::line::Found;
+use super::read::{Reader, refusal};
+use super::refusal::Refusal;
+use super::run::{Role, Run};
+use super::tester::{Detail, Ending, Kind, Quote, Said, Test};
+use std::collections::{BTreeSet, VecDeque};
+
+/// The look ahead from a possible cut ends when it has both so many lines and so many bytes.
+const AHEAD: (usize, usize) = (200, 256 << 10);
+/// A `run` has ended when the others have printed so many states since its last one.
+const IDLE_MAX: usize = 100_000;
+const OPEN_MAX: usize = 1_000;
+/// The last line of a run that listens.
+const OPEN_END: u32 = u32::MAX;
+
+/// What may separate runs.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Splitting {
+    #[default]
+    Never,
+    /// `run` and `group`. That is all for a run in several files.
+    ByFields,
+    ByTesterToo,
+}
+
+enum Item {
+    Object(Found),
+    Tester(Said),
+}
+
+/// A run, and where its lines are.
+pub struct Part {
+    pub cluster: Cluster,
+    pub first: u32,
+    pub last: u32,
+    pub test: Test,
+    pub past: Past,
+    /// The run before the cut.
+    earlier: Past,
+    reader: Result<Reader, Refusal>,
+    /// The line of its last state, and how many states all runs had then.
+    printed: (u32, usize),
+    /// The line of the `=== RUN` above its last state.
+    start: Option<u32>,
+}
+
+#[derive(Default)]
+pub struct Splitter {
+    splitting: Splitting,
+    pub files: Vec<String>,
+    file: usize,
+    open: Vec<Part>,
+    /// The runs that have ended. The caller takes them.
+    pub ended: Vec<Part>,
+    forgotten: BTreeSet<Cluster>,
+    /// The files without states.
+    empty: Vec<(usize, Option<Refusal>)>,
+    pub states: usize,
+    /// Whether a line is meant as a state.
+    pub has_traces: bool,
+    queue: VecDeque<(u32, Item, String)>,
+    queued_bytes: usize,
+    now: Now,
+}
+
+/// What holds at the current line of a file.
+#[derive(Default)]
+struct Now {
+    states: usize,
+    /// A state that ends early. Only the last line may.
+    cut: Option<u32>,
+    /// What is no state, and waits for the next one to show its run.
+    unread: Vec<(u32, Found)>,
+    /// The current test. It has a verdict only if no run listens.
+    test: Test,
+    /// The lines of its `=== RUN`, of its first heading if no state has followed, and of the last heading or verdict.
+    start: Option<u32>,
+    heading: Option<u32>,
+    mark: u32,
+    last_state: u32,
+    /// Go prints a failure's message above `--- FAIL` with `-v`, and below it without.
+    message: Option<Quote>,
+    is_below_failure: bool,
+    has_failure: bool,
+}
+
+impl Splitter {
+    pub fn new(files: Vec<String>, splitting: Splitting) -> Splitter {
+        Splitter { splitting, files, ..Splitter::default() }
+    }
+
+    pub fn read_line(&mut self, number: u32, objects: Vec<Found>, text: &str) {
+        if let Some(cut) = self.now.cut.take_if(|_| !text.trim().is_empty()) {
+            self.push(cut, Item::Object(Found::Broken { is_cut: false }), "");
+        }
+        if let Some(said) = objects.is_empty().then(|| Said::in_line(text)).flatten() {
+            self.push(number, Item::Tester(said), "");
+        }
+        let text = if objects.len() == 1 { text } else { "" };
+        for object in objects {
+            self.has_traces |= object.is_meant_as_state();
+            match object {
+                Found::Broken { is_cut: true } => self.now.cut = Some(number),
+                object => self.push(number, Item::Object(object), text),
+            }
+        }
+    }
+
+    /// Ends a file. `loss` says why its rest could not be read.
+    pub fn end_file(&mut self, loss: Option<Refusal>) {
+        if let Some(cut) = self.now.cut.take() {
+            self.push(cut, Item::Object(Found::Broken { is_cut: true }), "");
+        }
+        self.drain(true);
+        if self.now.states == 0 || loss.is_some() {
+            self.empty.push((self.file, loss));
+        }
+        if self.open.is_empty() {
+            self.open.push(self.part(Cluster::default(), 1));
+        }
+        if self.listeners().next().is_none() && !self.now.unread.is_empty() {
+            self.open.last_mut().into_iter().for_each(|part| part.last = OPEN_END);
+        }
+        self.hand_out_unread();
+        match self.splitting {
+            Splitting::ByTesterToo if self.now.states > 0 => self.end_test(),
+            _ => self.open.iter_mut().for_each(|part| part.test.absorb(&self.now.test)),
+        }
+        (self.file, self.now) = (self.file + 1, Now::default());
+        self.open.iter_mut().for_each(|part| part.start = None);
+        if self.file == self.files.len() {
+            self.ended.append(&mut self.open);
+        } else if self.splitting == Splitting::ByFields {
+            self.listeners().for_each(|part| part.last = 0);
+        }
+    }
+
+    /// Ends the reading of a run.
+    pub fn finish(&self, part: &mut Part) -> Result<Run, Refusal> {
+        let mut reader = std::mem::replace(&mut part.reader, Ok(Reader::default()))?;
+        self.empty.iter().for_each(|(file, loss)| reader.lose_file(*file, loss.clone()));
+        let mut run = reader.finish()?;
+        run.test = part.test.clone();
+        Ok(run)
+    }
+
+    fn push(&mut self, number: u32, item: Item, text: &str) {
+        if self.queue.is_empty() && self.before_cut(&item).is_none() {
+            return self.take(number, item, text, false);
+        }
+        self.queued_bytes += text.len() + 1;
+        self.queue.push_back((number, item, text.to_owned()));
+        if self.queue.len() >= AHEAD.0 && self.queued_bytes >= AHEAD.1 {
+            self.drain(false);
+        }
+    }
+
+    /// Takes lines from the queue, up to a possible cut with too few lines behind it.
+    fn drain(&mut self, is_at_end: bool) {
+        while let Some((_, item, _)) = self.queue.front() {
+            let mut is_cut = false;
+            if let Some((part, gap)) = self.before_cut(item) {
+                if !is_at_end && (self.queue.len() < AHEAD.0 || self.queued_bytes < AHEAD.1) {
+                    return;
+                }
+                let ahead = self.queue.iter().filter_map(|(_, item, _)| match item {
+                    Item::Object(Found::State(it)) if it.cluster == part.cluster => {
+                        Some(Ahead::State(it))
+                    }
+                    Item::Tester(said) => Some(Ahead::Tester(said)),
+                    Item::Object(_) => None,
+                });
+                is_cut = part.past.ends_before(ahead, gap);
+            }
+            let Some((number, item, text)) = self.queue.pop_front() else { return };
+            self.queued_bytes -= text.len() + 1;
+            self.take(number, item, &text, is_cut);
+        }
+    }
+
+    /// The run that may end before this line. The field `run` settles that by itself.
+    fn before_cut(&self, item: &Item) -> Option<(&Part, Gap)> {
+        let Item::Object(Found::State(state)) = item else { return None };
+        (self.splitting == Splitting::ByTesterToo && state.cluster.run.is_none()).then_some(())?;
+        let part = &self.open[self.place_of(state)?];
+        let is_marked = self.now.mark > part.printed.0;
+        let gap = Gap { is_marked, has_verdict: part.test.result.is_some() };
+        part.past.may_end_before(state, gap).then_some((part, gap))
+    }
+
+    fn place_of(&self, state: &State) -> Option<usize> {
+        let is_own = |it: &Part| self.splitting == Splitting::Never || it.cluster == state.cluster;
+        self.open.iter().rposition(is_own)
+    }
+
+    fn listeners(&mut self) -> impl Iterator<Item = &mut Part> {
+        self.open.iter_mut().filter(|part| part.last == OPEN_END)
+    }
+
+    fn take(&mut self, number: u32, item: Item, text: &str, is_cut: bool) {
+        match item {
+            Item::Tester(said) => self.hear(number, said),
+            Item::Object(Found::State(state)) => self.take_state(number, state, text, is_cut),
+            Item::Object(other) => {
+                self.now.unread.push((number, other));
+                if self.now.last_state > self.now.mark {
+                    self.hand_out_unread();
+                }
+            }
+        }
+    }
+
+    fn hand_out_unread(&mut self) {
+        let file = self.file;
+        for (number, object) in std::mem::take(&mut self.now.unread) {
+            self.listeners().for_each(|part| part.read(file, number, object.clone(), ""));
+        }
+    }
+
+    fn take_state(&mut self, number: u32, state: Box<State>, text: &str, is_cut: bool) {
+        let place = match self.place_of(&state) {
+            Some(place) if !is_cut => place,
+            before => self.begin(number, &state, before),
+        };
+        let (part, now) = (&mut self.open[place], &mut self.now);
+        // With `run`, the nodes of a test that has ended may go on printing.
+        if state.cluster.run.is_none() || part.test.result.is_none() {
+            part.last = OPEN_END;
+            if now.mark > part.printed.0 || now.states == 0 {
+                part.test.absorb(&now.test);
+                now.test.forget_verdict();
+            }
+        }
+        part.last = part.last.max(number);
+        if let (Some(first), Some(second)) =
+            (std::mem::replace(&mut part.start, now.start), now.start)
+            && first != second
+            && state.cluster.run.is_none()
+        {
+            part.reader.iter_mut().for_each(|it| it.note_second_test(first, second));
+        }
+        if part.earlier.has_boot(&state) && part.reader.is_ok() {
+            let problem = "a node of the test before still prints".to_owned();
+            let advice =
+                "A stopped node must not print. Or print `run`, with a new value for each test.";
+            part.reader = Err(refusal(&self.files[self.file], number, (problem, advice.into())));
+        }
+        part.past.see(&state);
+        (self.states, now.states, now.heading) = (self.states + 1, now.states + 1, None);
+        if state.role != Role::Down {
+            (part.printed, now.last_state) = ((number, self.states), number);
+        }
+        self.hand_out_unread();
+        self.open[place].read(self.file, number, Found::State(state), text);
+    }
+
+    /// Opens a run, and returns its place. `before` is the place of the run that ends there.
+    fn begin(&mut self, number: u32, state: &State, before: Option<usize>) -> usize {
+        let above = self.now.unread.first().map(|it| it.0).into_iter().chain(self.now.heading);
+        let is_top = self.now.states == 0 && !self.now.has_failure;
+        let first = above.fold(if is_top { 1 } else { number }, u32::min);
+        let mut part = self.part(state.cluster.clone(), first);
+        self.listeners().filter(|it| it.test.result.is_some()).for_each(|it| it.last = first - 1);
+        if let Some(mut old) = before.map(|place| self.open.remove(place)) {
+            old.last = old.last.min(first - 1).max(old.printed.0);
+            (part.past, part.earlier) = (old.past.next(), old.past.clone());
+            self.ended.push(old);
+        }
+        let (is_full, states) = (self.open.len() == OPEN_MAX, self.states);
+        let is_idle = |it: &Part| {
+            let may_end = self.splitting == Splitting::ByTesterToo && it.cluster.run.is_some();
+            is_full || may_end && states - it.printed.1 > IDLE_MAX
+        };
+        for mut old in self.open.extract_if(.., |it| is_idle(it)).take(2) {
+            old.last = old.last.min(number);
+            self.forgotten.insert(old.cluster.clone());
+            self.ended.push(old);
+        }
+        if self.forgotten.contains(&part.cluster) {
+            let problem = "a run goes on long after its last line".to_owned();
+            let advice = "Give each run a `run` of its own, and keep its lines together.";
+            part.reader = Err(refusal(&self.files[self.file], number, (problem, advice.into())));
+        }
+        self.open.push(part);
+        self.open.len() - 1
+    }
+
+    fn part(&self, cluster: Cluster, first: u32) -> Part {
+        Part {
+            cluster,
+            first,
+            last: OPEN_END,
+            test: Test::default(),
+            past: Past::default(),
+            earlier: Past::default(),
+            reader: Ok(Reader::for_files(self.files.clone())),
+            printed: (0, self.states),
+            start: None,
+        }
+    }
+
+    fn hear(&mut self, number: u32, said: Said) {
+        let name = said.name().map(str::to_owned);
+        let quote = Quote { file: self.files[self.file].clone(), line: number, text: said.text };
+        let is_below_failure = std::mem::take(&mut self.now.is_below_failure);
+        match said.kind {
+            Kind::Message if is_below_failure => {
+                self.judge(Ending::Failed, Detail::Message, &quote, None)
+            }
+            Kind::Message if quote.is_by_go() && self.now.message.is_some() => {}
+            Kind::Message => self.now.message = Some(quote),
+            Kind::Verdict(ending, detail) => {
+                self.judge(ending, detail, &quote, name.as_ref());
+                let message = self.now.message.take().filter(|_| self.now.is_below_failure);
+                message.inspect(|it| self.judge(ending, Detail::Message, it, name.as_ref()));
+                (self.now.mark, self.now.heading) = (number, None);
+            }
+            Kind::Start | Kind::Title => {
+                let is_new = name.as_ref().is_some_and(|it| !it.contains('/'));
+                if self.splitting == Splitting::ByTesterToo {
+                    if is_new || self.now.test.result.is_some() {
+                        self.end_test();
+                    }
+                    self.listeners().filter(|_| is_new).for_each(|part| part.last = number - 1);
+                }
+                let now = &mut self.now;
+                match name {
+                    Some(name) => (now.test.name, now.test.title) = (Some(name), None),
+                    None => {
+                        now.test.title = Some(quote.text.trim_end_matches(['.', ' ']).to_owned())
+                    }
+                }
+                (now.start, now.message) = (if is_new { Some(number) } else { now.start }, None);
+                (now.mark, now.heading) = (number, now.heading.or(Some(number)));
+            }
+        }
+    }
+
+    /// Gives a verdict to the runs that listen. Tests in parallel are told apart if their `run` is their name.
+    fn judge(&mut self, ending: Ending, detail: Detail, quote: &Quote, name: Option<&String>) {
+        let is_named = |part: &Part| name.is_some() && part.cluster.run.as_ref() == name;
+        if self.open.iter().any(is_named) {
+            for part in &mut self.open {
+                part.last = if is_named(part) { OPEN_END } else { part.last.min(quote.line) };
+            }
+        }
+        let now = &mut self.now;
+        now.test.name = name.cloned().or(now.test.name.take());
+        let current = now.test.clone();
+        let listeners = self.open.iter_mut().filter(|part| part.last == OPEN_END);
+        let mut tests = Vec::from_iter(listeners.map(|part| &mut part.test));
+        let has_runs = !tests.is_empty();
+        tests.extend((!has_runs).then_some(&mut now.test));
+        for test in tests {
+            // The last line of Go says FAIL if any test has failed.
+            if !(detail == Detail::Total && now.has_failure && test.result == Some(Ending::Passed))
+            {
+                test.take_names(&current, ending != Ending::Passed);
+                test.end(ending, detail, quote);
+            }
+        }
+        now.has_failure |= ending != Ending::Passed;
+        now.is_below_failure =
+            ending == Ending::Failed && [Detail::Test, Detail::Message].contains(&detail);
+        if has_runs {
+            now.test.title = None;
+            now.test.name.take_if(|_| name.is_some() || detail == Detail::Total);
+        }
+    }
+
+    /// A test that has failed without any state is a run too, so that the whole does not pass.
+    fn end_test(&mut self) {
+        let test = std::mem::take(&mut self.now.test);
+        if let Some(line) = test.failure.as_ref().map(|it| it.line) {
+            self.ended.push(Part { test, ..self.part(Cluster::default(), line) });
+        }
+    }
+}
+
+impl Part {
+    fn read(&mut self, file: usize, number: u32, object: Found, text: &str) {
+        if let Ok(reader) = &mut self.reader
+            && let Err(refusal) = reader.read_object(file, number, object, text)
+        {
+            self.reader = Err(refusal);
+        }
+    }
+}
