@@ -197,6 +197,21 @@ export const STATES = {
     at("learn?chapter=paxos&step=every-run", ".explore-chart"),
   ],
   "the menu of tools": [(page) => visit(page, "playlist").then(() => press("Tools")(page))],
+  "your work": [
+    async (page) => {
+      await visit(page, "work");
+      await page.locator("#work input").setInputFiles("tests/data/released/88185d29/exercises.json");
+      await shown(page, "#exercises .cm-content");
+      await at("work", "#work li")(page);
+    },
+    (page) =>
+      page
+        .locator("#work li button")
+        .first()
+        .click()
+        .then(() => shown(page, "#work li b")),
+    press("Delete everything"),
+  ],
   "the list of puzzles": [at("learn?puzzle", "#learn h1")],
   "a solved exercise": [
     async (page) => {

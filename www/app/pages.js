@@ -18,7 +18,12 @@ import { changedRuns, clusters } from "../run/play/stored-runs.js";
  */
 
 /** The groups of the menu "Tools", in their order. */
-export const GROUPS = { students: "For students", lecturers: "For lecturers", engineers: "For engineers" };
+export const GROUPS = {
+  everyone: "For everyone",
+  students: "For students",
+  lecturers: "For lecturers",
+  engineers: "For engineers",
+};
 
 /** By the name in the address. @type {Record<string, PageEntry>} */
 export const PAGES = {};
@@ -65,6 +70,12 @@ addPages({
     label: "Editor",
     hasTexts: true,
     load: async () => (await import("../features/editor/page.js")).EditorPage,
+  },
+  work: {
+    name: "The list of your work",
+    label: "Your work",
+    tool: { group: GROUPS.everyone, about: "Back it up, hand it in, or delete it" },
+    load: async () => (await import("../features/work/page.js")).WorkPage,
   },
   lab: {
     name: "Text lab",

@@ -44,7 +44,9 @@ export function noteExport(work) {
 /** The date and time at which the work was last saved as a file; null for never. @param {string} work */
 export function lastExport(work) {
   const stored = fieldsOf(recall(EXPORTED, "localStorage"))[work];
-  const date = new Date(typeof stored === "number" ? stored : NaN);
-  if (Number.isNaN(date.getTime())) return null;
-  return date.toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
+  return typeof stored === "number" && !Number.isNaN(new Date(stored).getTime()) ? timeWords(stored) : null;
 }
+
+/** @param {number} time */
+export const timeWords = (time) =>
+  new Date(time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });

@@ -9,6 +9,22 @@ const editorFiles = () => import("../../features/editor/panels/files/open.js");
 /** @type {import("../../lib/files").FileKind[]} */
 export const CORE_KINDS = [
   {
+    what: "a backup",
+    page: "work",
+    keys: ["synod_backup"],
+    isKept: true,
+    async open([file], { show, refuse }) {
+      const json = await fileText(file)
+        .then(JSON.parse)
+        .catch(() => Promise.reject(new Error("This backup is damaged or incomplete.")));
+      const [{ restore }, page] = await Promise.all([import("../../lib/work/backup.js"), show("work")]);
+      const { words, left } = await restore(json, file.name);
+      left.forEach(refuse);
+      await page.go();
+      return words;
+    },
+  },
+  {
     what: "a lesson",
     page: "run",
     keys: ["lesson"],

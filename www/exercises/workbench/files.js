@@ -5,7 +5,7 @@ import { fileText } from "../../lib/encoding.js";
 import { listed } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
 import { errorWords } from "../../lib/notices.js";
-import { lastExport, mayBeDeleted } from "../../lib/persistence.js";
+import { lastExport, mayBeDeleted, timeWords } from "../../lib/persistence.js";
 import { handIn, takeExport } from "../../lib/work/hand-in.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { classIn } from "../runtime/classes.js";
@@ -130,8 +130,7 @@ export class Files {
     const items = () =>
       others.map(({ value: { code }, cause, time }) => ({
         label: `Before ${cause}`,
-        hint:
-          time > 0 ? new Date(time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" }) : "",
+        hint: time > 0 ? timeWords(time) : "",
         run: () => {
           this.place(whole, language, code, "bringing back earlier code");
           page.turn(language);
@@ -142,11 +141,13 @@ export class Files {
 
   /** The warning takes up space even while hidden, so that typing does not move the editor. */
   drawStorage() {
-    if (!mayBeDeleted()) return nothing;
     const when = lastExport("exercises");
-    return html`<p class="note exercise-storage ${keptCode.isEmpty ? "unused" : ""}">
+    const warning = html`<span class=${keptCode.isEmpty ? "unused" : ""}>
       The browser may delete your work.
       ${when ? `Last exported on ${when}.` : "You have not exported it yet."}
+    </span>`;
+    return html`<p class="note exercise-storage">
+      ${mayBeDeleted() ? warning : nothing} <a href=${routeHash("work")}>Back up your work</a>
     </p>`;
   }
 

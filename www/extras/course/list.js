@@ -4,6 +4,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { fileButton } from "../../lib/fields.js";
 import { mayBeDeleted } from "../../lib/persistence.js";
 import { handIn } from "../../lib/work/hand-in.js";
+import { routeHash } from "../../run/links/route.js";
 import { requiredSteps } from "./article/parts.js";
 import { chapterThumbnail } from "./chapter-thumbnail.js";
 import { addressOf } from "./chapters.js";
@@ -57,7 +58,6 @@ export function drawList(chapters, results) {
           </li>`,
       )}
     </ol>
-    ${isBegun && mayBeDeleted() ? html`<p class="note">The browser may delete your progress if you stay away for a week or more. An export keeps it.</p>` : nothing}
     <p class="course-files">
       <button @click=${handIn}>Export</button>
       ${fileButton()}
@@ -65,6 +65,10 @@ export function drawList(chapters, results) {
     <p class="soft">
       The export is for a lecturer, and includes your exercises. You can open such an export, or a chapter or
       a puzzle that a lecturer has written.
+    </p>
+    <p class="soft">
+      ${isBegun && mayBeDeleted() ? "The browser may delete your progress." : nothing}
+      <a href=${routeHash("work")}>Back up your work</a>
     </p>
     ${results}
   </main>`;

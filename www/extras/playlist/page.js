@@ -297,6 +297,7 @@ export class PlaylistPage {
     return html`<p class="note">
       The browser may delete this playlist.
       ${when ? `Last saved as a file on ${when}.` : "You have not saved it as a file yet."}
+      <a href=${routeHash("work")}>Back up your work</a>
     </p>`;
   }
 

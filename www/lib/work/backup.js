@@ -44,6 +44,24 @@ export async function sources(left = []) {
   return /** @type {Source[]} */ ((await Promise.all(Object.keys(KINDS).map(load))).flat());
 }
 
+/**
+ * Deletes a thing with its earlier versions. Returns a function that brings them back, from this tab's memory.
+ * @param {Source} source
+ * @param {Entry} entry
+ */
+async function removeForNow(source, entry) {
+  const { id, time } = entry;
+  const value = source.pack ? await source.pack(entry) : entry.value;
+  const shelf = source instanceof Shelf ? source.versions : null;
+  const versions = shelf?.list().filter((each) => each.value.of === id) ?? [];
+  await source.remove(id);
+  return async () => {
+    const cause = "undoing a deletion";
+    await source.mergeIn(id, value, cause, time);
+    for (const each of versions) shelf?.mergeIn(each.id, each.value, cause, each.time);
+  };
+}
+
 /** Each kind with its things. A kind that cannot be read has a `failure`. */
 export async function listWork() {
   const listOne = async (/** @type {Source} */ source) => {
@@ -53,7 +71,7 @@ export async function listWork() {
       id,
       time,
       open: async () => void (await open?.(id)),
-      remove: async () => void (await source.remove(id)),
+      remove: () => removeForNow(source, { id, value, time }),
     });
     try {
       return { name, title, things: await Promise.all((await source.list()).map(thingOf)), failure: "" };
