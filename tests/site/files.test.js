@@ -79,7 +79,9 @@ test("the stored histories, logs and scenarios are recognised on the start page"
     ["a scenario", "www/content/scenarios"],
     ["a scenario", "www/content/counterexamples"],
   ])
-    for (const file of filesIn(path).filter(({ name }) => !/(expected|index|recording)\.json|\.md$/.test(name)))
+    for (const file of filesIn(path).filter(
+      ({ name }) => !/(expected|index|recording)\.json|\.md$/.test(name),
+    ))
       if ((await kindOf(file)) !== what) missed.push(`${file.name}: ${await kindOf(file)}`);
   assert.deepEqual(missed, []);
 });
@@ -126,6 +128,14 @@ test("the folder of a test opens as what the page shows", async () => {
   const { opens, refusals } = await sorted("raft-log", [], folders);
   assert.match(opens.join("\n"), /^raft-log: .*node-logs\/n0\.log.*$/);
   assert.match(refusals.join(), /raft\.py/);
+});
+
+test("a folder with logs and their program replaces no code, unless the workbench is shown", async () => {
+  const folders = [folderOf([fileAt("examples/raft.py"), fileAt("examples/raft.log"), fileAt("README.md")])];
+  assert.deepEqual((await sorted("home", [], folders)).opens, ["raft-log: raft.log"]);
+  const { opens, refusals } = await sorted("exercises", [], folders);
+  assert.deepEqual(opens, ["exercises: raft.py"]);
+  assert.match(refusals.join(), /^raft\.log and README\.md were not opened/);
 });
 
 test("the core alone opens its own kinds, and refuses the others", async () => {

@@ -18,12 +18,7 @@ import { changedRuns, clusters } from "../run/play/stored-runs.js";
  */
 
 /** The groups of the menu "Tools", in their order. */
-export const GROUPS = {
-  everyone: "For everyone",
-  students: "For students",
-  lecturers: "For lecturers",
-  engineers: "For engineers",
-};
+export const GROUPS = { students: "For students", lecturers: "For lecturers", engineers: "For engineers" };
 
 /** By the name in the address. @type {Record<string, PageEntry>} */
 export const PAGES = {};
@@ -53,6 +48,12 @@ export function addPages(pages) {
 
 addPages({
   home: { name: "The start page", load: async () => (await import("../features/start/home.js")).HomePage },
+  work: {
+    name: "The list of your work",
+    label: "Your work",
+    tool: { group: GROUPS.students, about: "Back it up, hand it in, or delete it" },
+    load: async () => (await import("../features/work/page.js")).WorkPage,
+  },
   "six-ways": {
     name: "Six ways to agree",
     label: "Six ways to agree",
@@ -70,12 +71,6 @@ addPages({
     label: "Editor",
     hasTexts: true,
     load: async () => (await import("../features/editor/page.js")).EditorPage,
-  },
-  work: {
-    name: "The list of your work",
-    label: "Your work",
-    tool: { group: GROUPS.everyone, about: "Back it up, hand it in, or delete it" },
-    load: async () => (await import("../features/work/page.js")).WorkPage,
   },
   lab: {
     name: "Text lab",

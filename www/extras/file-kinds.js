@@ -48,7 +48,7 @@ const shownOn =
     const isHere = from === page && isAlone;
     void ((isHere && window.synod[page]) || (await show(page, hash))).openFiles(files, folder);
     // The page's own result names the files, or refuses them.
-    return isHere ? "" : undefined;
+    return isHere || (page === "histories" && files.length > 1) ? "" : undefined;
   };
 
 /** @param {"openChapter" | "openPuzzle" | "showExport"} method @returns {FileKind["open"]} */

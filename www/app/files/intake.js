@@ -1,7 +1,7 @@
 // The one way in for files. Each file that the user drops or chooses, on any page, is used or refused by name.
 
 import { closeDialog } from "../../lib/dialog.js";
-import { dropOfAddress, notice } from "../../lib/notices.js";
+import { notice } from "../../lib/notices.js";
 import { addressSeen, navigate } from "../../run/links/address-bar.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { FILE_KINDS } from "../pages.js";
@@ -10,6 +10,9 @@ import { CORE_KINDS } from "./kinds.js";
 import { Sorting, namesOf } from "./sorting.js";
 
 /** @import { Opening } from "../../lib/files" */
+
+/** The words on the last files stay until the user leaves the page, or opens others. */
+let told = new AbortController();
 
 /**
  * @param {import("../main.js").Shell} shell
@@ -25,7 +28,8 @@ export async function openFiles(shell, given, drop) {
   if (parseRoute(location.hash).beside && parent !== window && groups.some((it) => it.kind.page !== "editor"))
     return parent.synod.openFiles(given);
   closeDialog();
-  dropOfAddress();
+  told.abort();
+  told = new AbortController();
   /** @type {[string[], string[]]} */
   const [opened, refused] = [[], []];
   /** @type {Opening["show"]} */
@@ -47,6 +51,8 @@ export async function openFiles(shell, given, drop) {
     await settled();
   }
   refused.push(...sorting.refusals);
-  if (opened.some(Boolean)) notice(opened.join(" ").trim(), { stays: opened.length > 1 });
-  if (refused.length > 0) notice(refused.join(" "), { bad: true, stays: true });
+  const { signal } = told;
+  addEventListener("hashchange", () => told.abort(), { signal });
+  if (opened.some(Boolean)) notice(opened.join(" ").trim(), { stays: opened.length > 1, signal });
+  if (refused.length > 0) notice(refused.join(" "), { bad: true, stays: true, signal });
 }

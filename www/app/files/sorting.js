@@ -96,9 +96,10 @@ export class Sorting {
     if (files.length === 0) throw new Error("The folder is empty.");
     const found = this.ownFirst(await this.identify(files));
     const guesses = found.filter(({ kind }) => kind.isJoined || (kind.is && !kind.keys));
+    const main = (guesses.find(({ kind }) => kind.page === this.page || !kind.isKept) ?? guesses[0])?.kind;
     for (const group of found)
-      if (!guesses.includes(group) || group.kind === guesses[0].kind) this.add(group);
-      else this.refuse(group.files, `The folder was opened as ${guesses[0].kind.what}.`);
+      if (!guesses.includes(group) || group.kind === main) this.add(group);
+      else this.refuse(group.files, `The folder was opened as ${main.what}.`);
   }
 
   /** @param {Group[]} groups */

@@ -173,7 +173,7 @@ function storageWords() {
   if (hasFailed())
     return "This browser’s storage is full or blocked, so your work may be lost when this tab closes.";
   return mayBeDeleted()
-    ? "Your work is only in this browser, which may delete it: when the disk is full, after a week without a visit, or at logout."
+    ? "Your work is only in this browser, which may delete it: when the disk is full, at logout, or in Safari after a week without a visit."
     : "Your work is only in this browser, and is lost if somebody deletes the browser’s data.";
 }
 
