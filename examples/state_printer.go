@@ -14,8 +14,10 @@
 //		}
 //	})
 //
-// 3. Run: go test -run 3B 2>&1 | tee out.log | synod check -
+// 3. Run: go test -run 3B 2>&1 | tee out.log | synod check
+//    In the lab of 2026, put make RUN="-run 3B" raft1 in place of go test.
 //
+// Leave out Snapshot until you take snapshots, and Applied if you change it without the lock.
 // If one goroutine owns the state and takes no lock, call rf.mu.printChange() after each event and before each send.
 // To stop the printing, remove step 2.
 
@@ -42,8 +44,8 @@ type stateLine struct {
 	Term        interface{} `json:"term"`
 	Vote        interface{} `json:"vote,omitempty"` // -1 or a nil pointer means none
 	Commit      interface{} `json:"commit"`
-	Applied     interface{} `json:"applied,omitempty"`  // leave it out if you change it without the lock
-	Snapshot    int         `json:"snapshot,omitempty"` // the last index in the snapshot; leave it out until you take some
+	Applied     interface{} `json:"applied,omitempty"`
+	Snapshot    int         `json:"snapshot,omitempty"` // the last index in the snapshot
 	IsLeader    bool        `json:"-"`
 	IsCandidate bool        `json:"-"`
 	Entries     int         `json:"-"` // the number of entries behind the snapshot

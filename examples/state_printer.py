@@ -10,7 +10,8 @@
         commit=self.commit_index, log=[(entry.term, entry.command) for entry in self.log],
     )
 
-3. Run: python3 my_tests.py 2>&1 | tee out.log | synod check -
+3. Run: python3 my_tests.py 2>&1 | tee out.log | synod check
+   If the output has several tests, pass `run` too, with a new value for each test.
 
 Indexes count from 1, so 0 means none. `log` has no placeholder. If you take snapshots, add `snapshot`, the last index in
 it; `log` then starts behind it. Other fields, such as `applied` and `group`, are printed as they are.

@@ -169,6 +169,15 @@ for (const [language, { extension, command, build, skip, struct }] of Object.ent
       assert.deepEqual(states, ["1 null", "2 null"]);
     });
 
+    if (language === "go")
+      test("the guide's pipe gives each test its verdict", () => {
+        cpSync("tests/checker/printers/mock_test.go", join(folder, "mock_test.go"));
+        const pipe = 'synod() { "$0" "$@"; }; go test -run 3B 2>&1 | tee out.log | synod check';
+        const { status, stdout } = spawnSync("sh", ["-c", pipe, program], { cwd: folder, encoding: "utf8" });
+        assert.equal(status, 3, stdout);
+        assert.match(stdout, /^TestFails3B[^]*no agreement[^]*passes[^]*^2 runs: 1 failed/m);
+      });
+
     if (language === "python")
       test("roles and names may be enums or addresses, and the log is whole again after `down`", () => {
         const states = parse(print("names")).map((it) => `${it.node} ${it.role} ${it.vote} ${it.log}`);

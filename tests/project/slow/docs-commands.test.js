@@ -21,7 +21,7 @@ import { findProgram } from "../../relay/program.js";
 
 const INSTALL = "tests/packages/install.test.js";
 
-/** Commands that compile, install, watch or need pytest. Each has a file that runs it, and words of that file. */
+/** Commands that compile, install, watch or need pytest or Go. Each has a file that runs it, and words of that file. */
 const RUN_ELSEWHERE = {
   "synod locks watch": ["tests/locks/slow/watch.spec.js", 'start("watch"'],
   "./build.sh serve": ["tests/tools/slow/serve-rust.test.js", "the draft is served first"],
@@ -42,6 +42,10 @@ const RUN_ELSEWHERE = {
   "python3 -m synod grade paxos.py --watch": [
     "tests/grader/slow/workspace-grade.test.js",
     "--watch grades each save",
+  ],
+  "go test -run 3B 2>&1 | tee out.log | synod check": [
+    "tests/checker/slow/state-printers.test.js",
+    "go test -run 3B 2>&1 | tee out.log | synod check",
   ],
   "pytest -k test_paxos": ["tests/grader/slow/workspace-init.test.js", '"-k", "test_paxos"'],
 };
@@ -184,8 +188,8 @@ async function run({ command, input, output }, place) {
   const { code, printed } = tested.get(command) ?? (await finish(command, input, place));
   if (VARYING.test(command)) tested.set(command, { code, printed });
   const happened = `${command} has ended with code ${code}, and printed:\n${printed.all}`;
-  // A command with a verdict ends with 1 if that is a violation. Its output shows which it is.
-  assert.ok(code === 0 || (code === 1 && output), happened);
+  // A command with a verdict ends with 1 if that is a violation, and with 3 if it is undecided. Its output shows which.
+  assert.ok(code === 0 || ([1, 3].includes(code) && output), happened);
   if (output)
     assert.ok(fits(output, printed.out, VARYING.test(command)), `${happened}\nThe page shows:\n${output}`);
 }
