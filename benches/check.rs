@@ -62,7 +62,7 @@ fn measure_with<M: Model>(model: &M, calls: &[Call<M::Op, M::Outcome>]) -> Taken
         best = best.min(start.elapsed());
     }
     let start = Instant::now();
-    let (_, work) = check_parts(model, calls, limits);
+    let (_, work) = check_parts(model, calls, limits, &|_| true);
     Taken { time: best, explained: start.elapsed(), work, linearizable }
 }
 

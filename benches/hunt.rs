@@ -10,6 +10,7 @@
 #![allow(clippy::disallowed_types)] // this is where real time is measured
 
 use std::time::Instant;
+use synod::Registry;
 use synod::base::Micros;
 use synod::hunt::{Hunt, Order, Strategy, shrink, try_out};
 use synod::scenario::{Scenario, describe, protocols};
@@ -77,7 +78,8 @@ fn raft_runs() {
     let start = Instant::now();
     let mut events = 0;
     for seed in 0..u64::from(RUNS) {
-        let trial = try_out(&scenario(seed), Micros::ZERO, None).expect("sound");
+        let trial =
+            try_out(&Registry::builtin(), &scenario(seed), Micros::ZERO, None).expect("sound");
         assert_eq!(trial.breach, None);
         events += trial.events;
     }
@@ -139,7 +141,8 @@ fn long(runs: u64, only: Option<&str>) {
 /// and events up to the violation.
 fn length(scenario: &Scenario, timeout: Micros) -> (usize, u32) {
     let entries = scenario.script.len() + 3 * usize::from(scenario.clients.count);
-    let events = try_out(scenario, timeout, None).map_or(0, |trial| trial.events);
+    let events =
+        try_out(&Registry::builtin(), scenario, timeout, None).map_or(0, |trial| trial.events);
     (entries, events)
 }
 
@@ -171,6 +174,7 @@ fn short(protocol: &str, seeds: u64) {
                     let order = order(protocol, Some(&mutant), Strategy::Mixed, seed);
                     let start = Instant::now();
                     let small = shrink(
+                        &Registry::builtin(),
                         &found.scenario,
                         what,
                         timeout,

@@ -119,15 +119,7 @@ impl Target {
     ///
     /// # Errors
     /// When there is no such protocol, or no such mutant of it.
-    pub fn new(
-        protocol: &str,
-        mutant: Option<&str>,
-        budget: Budget,
-    ) -> Result<Target, ScenarioError> {
-        Target::new_in(&Registry::builtin(), protocol, mutant, budget)
-    }
-
-    pub(super) fn new_in(
+    pub(super) fn new(
         registry: &Registry,
         protocol: &str,
         mutant: Option<&str>,

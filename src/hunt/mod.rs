@@ -27,7 +27,6 @@
 //! - `shrink` makes a scenario with a violation as small as possible.
 //! - `no_return` finds the moment from which on the violation was unavoidable.
 //! - [`explore`] searches every run of Paxos, Raft or your own protocol within bounds. Only it can say that a property holds.
-//! - `exhaust` searches every order of any `Space`.
 //!
 //! In a *manual* run, each message waits until the script delivers it. A hunt is deterministic: the same seed finds the
 //! same run.
@@ -35,7 +34,6 @@
 mod budget;
 mod changes;
 mod coverage;
-mod exhaust;
 pub mod explore;
 mod guided;
 mod liveness;
@@ -46,6 +44,7 @@ mod pct;
 mod random_walk;
 mod rounds;
 mod session;
+mod shortest_first;
 mod shrink;
 mod simplify;
 mod swarm;
@@ -59,12 +58,10 @@ pub use trial::Breach;
 // Only our own crates need these.
 #[doc(hidden)]
 pub use {
-    budget::Target,
     coverage::Seen,
-    exhaust::{Found, Search, Space, Survey, exhaust},
     liveness::lone_view_changers,
-    no_return::{Fate, no_return, no_return_in},
+    no_return::{Fate, no_return},
     orders::{Bounds, End, Reach},
-    shrink::{Progress, shrink, shrink_in},
+    shrink::{Progress, shrink},
     trial::{Liveness, check_liveness, try_out},
 };

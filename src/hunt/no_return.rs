@@ -3,7 +3,7 @@
 use super::manual::controls_delivery;
 use super::trial::{Breach, EVENTS_MAX};
 use crate::base::{Chance, Draws, Micros};
-use crate::scenario::{Registry, Scenario, ScenarioError, builtin, contradicts};
+use crate::scenario::{Registry, Scenario, ScenarioError, contradicts};
 use crate::sim::{Action, Entry, Walk};
 use serde::Serialize;
 
@@ -27,20 +27,6 @@ pub struct Fate {
 /// # Errors
 /// The scenario is invalid.
 pub fn no_return(
-    scenario: &Scenario,
-    breach: &Breach,
-    event: u32,
-    tries: u32,
-    seed: u64,
-) -> Result<Fate, ScenarioError> {
-    no_return_in(builtin::registry(), scenario, breach, event, tries, seed)
-}
-
-/// Like [`no_return`], for a protocol of `registry`.
-///
-/// # Errors
-/// The scenario is invalid.
-pub fn no_return_in(
     registry: &Registry,
     scenario: &Scenario,
     breach: &Breach,

@@ -5,9 +5,9 @@
 //! all. [`explore`](super::explore) does that, for the protocols whose states can be compared in full.
 
 use super::budget::{Budget, Target};
-use super::exhaust::{Search, Space};
 use super::manual::{STEP_TIME, manual_scenario};
 use super::pct::empty_scenario;
+use super::shortest_first::{Search, Space};
 use super::trial::{Breach, EVENTS_MAX};
 use crate::base::{Chance, Draws, Micros, NodeId, Pace};
 use crate::scenario::{Registry, Scenario, ScenarioError};
@@ -394,7 +394,7 @@ mod tests {
 
     /// The moves in the first states of a search.
     fn moves(budget: Budget, bounds: Bounds) -> Vec<Action> {
-        let target = Target::new("raft", None, budget).expect("it is there");
+        let target = Target::new(&Registry::builtin(), "raft", None, budget).expect("it is there");
         let runs = Runs::new(&target, 1, bounds);
         let mut states = runs.starts();
         for n in 0..200 {

@@ -71,7 +71,7 @@ impl Order {
 
     pub(super) fn target(&self, registry: &Registry) -> Result<Target, ScenarioError> {
         let mutant = self.mutant.as_deref();
-        Target::new_in(registry, &self.protocol, mutant, self.budget.clone())
+        Target::new(registry, &self.protocol, mutant, self.budget.clone())
     }
 }
 

@@ -28,9 +28,9 @@ use super::changes::{
 use super::manual::{manual_scenario, with_original_times};
 use super::orders::shorter;
 use super::session::{Catch, Hunt, Order, Strategy};
-use super::trial::{Breach, EVENTS_MAX, try_out_in};
+use super::trial::{Breach, EVENTS_MAX, try_out};
 use crate::base::{Chance, Draws, Micros};
-use crate::scenario::{Registry, Scenario, ScriptEntry, builtin};
+use crate::scenario::{Registry, Scenario, ScriptEntry};
 use crate::sim::{Action, Entry};
 use serde::Serialize;
 
@@ -77,20 +77,6 @@ pub(super) struct Shrinker<'a> {
     stopped: bool,
 }
 
-/// Shrinks `scenario`, which ends in `breach`, with at most `most` attempts. See [`try_out`](super::try_out) for `answer_within`.
-/// Removing entries can end in a local minimum. So if `order` gives the original hunt, this also hunts for other runs
-/// with the same violation. When `on_progress` returns false, only the final check for minimality still runs.
-pub fn shrink(
-    scenario: &Scenario,
-    breach: &Breach,
-    answer_within: Micros,
-    order: Option<&Order>,
-    most: usize,
-    on_progress: &mut OnProgress<'_>,
-) -> Shrunk {
-    shrink_in(builtin::registry(), scenario, breach, answer_within, order, most, on_progress)
-}
-
 /// The number of attempts that [`Hunt::shrink`] allows.
 const ATTEMPTS_MAX: usize = 4_000;
 
@@ -100,12 +86,14 @@ impl Hunt {
         let Catch { scenario, breach, .. } = catch;
         let timeout = catch.patience;
         let order = Some(self.order());
-        shrink_in(self.registry(), scenario, breach, timeout, order, ATTEMPTS_MAX, &mut |_, _| true)
+        shrink(self.registry(), scenario, breach, timeout, order, ATTEMPTS_MAX, &mut |_, _| true)
     }
 }
 
-/// Like [`shrink`], for a protocol of `registry`.
-pub fn shrink_in(
+/// Shrinks `scenario`, which ends in `breach`, with at most `most` attempts. See [`try_out`] for `answer_within`.
+/// Removing entries can end in a local minimum. So if `order` gives the original hunt, this also hunts for other runs
+/// with the same violation. When `on_progress` returns false, only the final check for minimality still runs.
+pub fn shrink(
     registry: &Registry,
     scenario: &Scenario,
     breach: &Breach,
@@ -184,7 +172,7 @@ impl Shrinker<'_> {
 
     /// Runs `scenario` and returns its violation, if any.
     fn ends_in(&mut self, scenario: &Scenario) -> Option<Breach> {
-        let trial = try_out_in(self.registry, scenario, self.answer_within, None).ok()?;
+        let trial = try_out(self.registry, scenario, self.answer_within, None).ok()?;
         self.events += u64::from(trial.events);
         trial.breach
     }
@@ -404,7 +392,7 @@ impl Shrinker<'_> {
             return;
         }
         let mut changed = best.clone();
-        if let Ok(trial) = try_out_in(self.registry, best, self.answer_within, None) {
+        if let Ok(trial) = try_out(self.registry, best, self.answer_within, None) {
             // Round up to a whole millisecond, so that the run includes the violation.
             changed.until = Micros((trial.at.0 / 1_000 + 1) * 1_000).min(best.until);
             changed.script.retain(|entry| entry.0.at <= changed.until);
@@ -550,7 +538,7 @@ impl Shrinker<'_> {
     /// Converts a run to a manual run. With `quiet`, timeouts are so long that no timer fires on its own.
     fn manual_version(&mut self, scenario: &Scenario, quiet: bool) -> Option<Scenario> {
         let mut run = self.registry.build_walk(scenario, EVENTS_MAX).ok()?;
-        let until = try_out_in(self.registry, scenario, self.answer_within, None).ok()?.at;
+        let until = try_out(self.registry, scenario, self.answer_within, None).ok()?.at;
         let _ = run.advance(until);
         if !self.early {
             let made = with_original_times(scenario, run.as_played());

@@ -57,18 +57,6 @@ pub struct Trial {
 /// # Errors
 /// The scenario is invalid.
 pub fn try_out(
-    scenario: &Scenario,
-    answer_within: Micros,
-    seen: Option<&mut Seen>,
-) -> Result<Trial, ScenarioError> {
-    try_out_in(builtin::registry(), scenario, answer_within, seen)
-}
-
-/// Like [`try_out`], for a protocol of `registry`.
-///
-/// # Errors
-/// The scenario is invalid.
-pub fn try_out_in(
     registry: &Registry,
     scenario: &Scenario,
     answer_within: Micros,
@@ -110,7 +98,7 @@ pub(super) struct Recovery {
     has_checked_all: bool,
 }
 
-/// Like [`try_out_in`], and also says how the run has recovered.
+/// Like [`try_out`], and also says how the run has recovered.
 pub(super) fn judge(
     registry: &Registry,
     scenario: &Scenario,

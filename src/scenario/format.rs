@@ -158,11 +158,7 @@ pub fn action_object(action: &Action) -> Map<String, Value> {
 }
 
 /// Reads an action from an object whose `do` names it. `parent` is the path of the object.
-pub fn read_action(parent: &str, object: Map<String, Value>) -> Result<Action, ScenarioError> {
-    parse_action(parent, object)
-}
-
-fn parse_action(parent: &str, mut object: Map<String, Value>) -> Result<Action, InvalidValue> {
+pub fn read_action(parent: &str, mut object: Map<String, Value>) -> Result<Action, InvalidValue> {
     let name = match object.remove("do") {
         Some(Value::String(name)) => name,
         other => {
@@ -175,7 +171,7 @@ fn parse_action(parent: &str, mut object: Map<String, Value>) -> Result<Action, 
         && read::<bool>(&join(parent, "learner"), learner)?
     {
         object.insert("do".into(), name.into());
-        return parse_action(parent, object).map(|_| Action::JoinLearner);
+        return read_action(parent, object).map(|_| Action::JoinLearner);
     }
     let mut tagged = Map::new();
     tagged.insert(name.clone(), Value::Object(object));
@@ -449,7 +445,7 @@ fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, Inval
     };
     let at: Micros = read(&join(path, "at_ms"), at)?;
     let after = object.remove("after").map_or(Ok(0), |after| read(&join(path, "after"), after))?;
-    let action = parse_action(path, object)?;
+    let action = read_action(path, object)?;
     Ok(Entry { at, after, action })
 }
 

@@ -21,8 +21,6 @@ mod export;
 mod facts;
 mod format;
 mod history;
-#[cfg(feature = "hunt")]
-mod hunting;
 mod info;
 mod notes;
 mod opened;
@@ -42,20 +40,16 @@ pub use report::{Availability, Latency, Report, Verdict};
 pub use versions::EarlierDefault;
 
 // Only our own crates need these.
+#[cfg(feature = "hunt")]
+#[doc(hidden)]
+pub use history::contradicts;
 #[doc(hidden)]
 pub use {
     builtin::{builtin_protocol, builtin_protocol_for_runs},
     export::TraceExport,
     format::{FORMAT_VERSION, SCRIPT_MAX, read_action, read_entries},
-    opened::{open, open_text},
     report::{check_history, script_notes},
     versions::earlier_rules,
-};
-#[cfg(feature = "hunt")]
-#[doc(hidden)]
-pub use {
-    history::contradicts,
-    hunting::{build_walk, test_setup},
 };
 
 /// The default limit of events and messages in a run: about 250 MB of trace.

@@ -95,25 +95,3 @@ impl Opened {
         report
     }
 }
-
-/// The scenario and the run of [`Opened::read`].
-///
-/// # Errors
-/// Where the scenario is wrong.
-pub fn open(
-    document: Value,
-    budget: u32,
-) -> Result<(Scenario, Box<dyn Simulation>), ScenarioError> {
-    Opened::read(document, budget).map(|opened| (opened.scenario, opened.run))
-}
-
-/// The same for JSON text.
-///
-/// # Errors
-/// Where the scenario is wrong, or the text is not JSON.
-pub fn open_text(
-    text: &str,
-    budget: u32,
-) -> Result<(Scenario, Box<dyn Simulation>), ScenarioError> {
-    open(json_of(text)?, budget)
-}

@@ -183,7 +183,8 @@ impl Registry {
 #[cfg(feature = "hunt")]
 impl Registry {
     /// Builds the run of a scenario for a search.
-    pub(crate) fn build_walk(
+    #[doc(hidden)]
+    pub fn build_walk(
         &self,
         scenario: &Scenario,
         budget: u32,
@@ -192,7 +193,8 @@ impl Registry {
     }
 
     /// Draws a test setup: see [`Core::ground`].
-    pub(crate) fn test_setup(
+    #[doc(hidden)]
+    pub fn test_setup(
         &self,
         protocol: &str,
         mutant: Option<&str>,

@@ -1,7 +1,7 @@
 //! The script of a run: its entries, each parsed once for the run's protocol.
 //!
 //! A scenario holds operations as JSON, because it has the same type for all protocols. Playing, seeking and the list of
-//! events use the typed steps, and read no JSON. `scenario::open` builds its run from this one parse. `Scenario::read`
+//! events use the typed steps, and read no JSON. `Opened::read` builds its run from this one parse. `Scenario::read`
 //! builds no run, so it checks the steps and drops them.
 //!
 //! For example, the entry of a request holds `{"put": ["x", 42]}`, and its step holds that put as the core's own type. A seek

@@ -136,7 +136,7 @@ pub fn shrink(
         let on = tell.apply(&JsValue::NULL, &all.iter().collect());
         on.is_ok_and(|on| on.is_truthy())
     };
-    to_js(&hunt::shrink_in(
+    to_js(&hunt::shrink(
         &registry(),
         &scenario,
         &breach,
@@ -161,7 +161,7 @@ pub fn no_return(
 ) -> Result<JsValue, JsValue> {
     let scenario = read_scenario(scenario)?;
     let breach: Breach = read(breach)?;
-    let fate = hunt::no_return_in(&registry(), &scenario, &breach, event, tries, u64::from(seed));
+    let fate = hunt::no_return(&registry(), &scenario, &breach, event, tries, u64::from(seed));
     to_js(&fate.map_err(scenario_error)?)
 }
 

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 use synod::base::{Chance, Draws, Pace};
-use synod::scenario::{BUDGET, Scenario, build, describe, test_setup};
+use synod::scenario::{BUDGET, Registry, Scenario, build, describe};
 
 #[test]
 fn options_that_make_no_sense_are_refused_where_they_stand() {
@@ -40,7 +40,11 @@ fn options_that_make_no_sense_are_refused_where_they_stand() {
 fn a_hunt_changes_the_members_unless_it_tests_a_mutant() {
     let changes_members = |mutant| {
         let mut rng = Draws::new(Chance::from_seed(1));
-        let mut setup = || test_setup("locks", mutant, Pace::Natural, &mut rng).expect("a setup");
+        let mut setup = || {
+            Registry::builtin()
+                .test_setup("locks", mutant, Pace::Natural, &mut rng)
+                .expect("a setup")
+        };
         (0..50).any(|_| setup().hardships.membership)
     };
     assert!(changes_members(None));

@@ -15,7 +15,7 @@ use std::thread::{Builder, available_parallelism, scope};
 use std::time::{Duration, Instant};
 use synod::base::counted;
 use synod::hunt::{Breach, Budget, Catch, Hunt, Order, Strategy, shrink};
-use synod::scenario::{Scenario, protocols};
+use synod::scenario::{Registry, Scenario, protocols};
 use synod_harness::shell;
 
 /// The default number of seeds, and of events for each seed.
@@ -108,6 +108,7 @@ pub fn run(args: &ArgMatches) -> Result<Exit, String> {
     };
     let deadline = Instant::now() + SHRINK_TIME;
     let shrunk = shrink(
+        &Registry::builtin(),
         &catch.scenario,
         &catch.breach,
         catch.patience,

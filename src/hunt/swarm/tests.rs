@@ -2,10 +2,12 @@
 
 use super::*;
 use crate::hunt::{Breach, try_out};
+use crate::scenario::Registry;
 
 /// The names of the actions in the first runs of a hunt, except for runs that check liveness.
 fn action_names(budget: Budget) -> Vec<&'static str> {
-    let target = Target::new("raft", Some("no_log_check"), budget).expect("it is there");
+    let target = Target::new(&Registry::builtin(), "raft", Some("no_log_check"), budget)
+        .expect("it is there");
     let mut names: Vec<&str> = (0..400)
         .map(|n| draft(&target, 1, n))
         .filter(|draft| draft.answer_within == Micros::ZERO)
@@ -20,19 +22,24 @@ fn action_names(budget: Budget) -> Vec<&'static str> {
 /// In this run the last request waits for a lock behind a dozen clients that never release it.
 #[test]
 fn a_long_queue_is_no_violation() {
-    let target = Target::new("locks", None, Budget::default()).expect("it is there");
+    let target =
+        Target::new(&Registry::builtin(), "locks", None, Budget::default()).expect("it is there");
     let Draft { scenario, answer_within } = with_dense_faults(&target, 1, 3_847);
-    assert_eq!(try_out(&scenario, answer_within, None).expect("it is valid").breach, None);
+    assert_eq!(
+        try_out(&Registry::builtin(), &scenario, answer_within, None).expect("it is valid").breach,
+        None
+    );
     let mut short = scenario.clone();
     short.until = short.script.last().expect("it has a last request").0.at + HEALED;
-    let trial = try_out(&short, HEALED, None).expect("it is valid");
+    let trial = try_out(&Registry::builtin(), &short, HEALED, None).expect("it is valid");
     assert_eq!(trial.breach, Some(Breach::Silence), "the queue takes longer than that");
 }
 
 #[test]
 fn learners_join_where_the_protocol_has_them() {
     for (protocol, has_learners) in [("raft", true), ("locks", true), ("kv", false)] {
-        let target = Target::new(protocol, None, Budget::default()).expect("it is there");
+        let target = Target::new(&Registry::builtin(), protocol, None, Budget::default())
+            .expect("it is there");
         let mut entries = (0..400).flat_map(|n| draft(&target, 1, n).scenario.script);
         let joins = entries.any(|entry| entry.0.action == Action::JoinLearner);
         assert_eq!(joins, has_learners, "{protocol}");
@@ -84,14 +91,17 @@ fn uneven_runs_recover_only_from_version_4_on() {
         ("paxos", &["a working leader stays", "every running node takes part"]),
         ("locks", &["a change of members ends"]),
     ] {
-        let target = Target::new(protocol, None, Budget::default()).expect("it is there");
+        let target = Target::new(&Registry::builtin(), protocol, None, Budget::default())
+            .expect("it is there");
         let mut missing = properties.to_vec();
         let mut runs = (1..200).map(|n| draft(&target, 1, n * UNEVEN_ONE_IN - 1));
         while !missing.is_empty() {
             let Draft { scenario, answer_within } = runs.next().expect("each is found");
             let breach = |version| {
                 let scenario = Scenario { version, ..scenario.clone() };
-                try_out(&scenario, answer_within, None).expect("it is valid").breach
+                try_out(&Registry::builtin(), &scenario, answer_within, None)
+                    .expect("it is valid")
+                    .breach
             };
             if let Some(Breach::Invariant(name)) = breach(3) {
                 assert_eq!(breach(4), None, "{protocol}: {name}");

@@ -100,16 +100,6 @@ impl Sequence {
         }
     }
 
-    /// The node's own number.
-    pub fn id(&self) -> NodeId {
-        self.id
-    }
-
-    /// The node's options.
-    pub fn options(&self) -> &Options {
-        &self.options
-    }
-
     /// The node's replica of the document.
     pub fn document(&self) -> &Replica {
         &self.document

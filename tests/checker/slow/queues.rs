@@ -45,7 +45,7 @@ fn unique_values_agree_with_trying_every_order() {
             }
             let expected = brute::linearizable(&model, &calls);
             verdicts[usize::from(expected)] += 1;
-            match &check_parts(&model, &calls, Limits::steps(100)).0[0].finding {
+            match &check_parts(&model, &calls, Limits::steps(100), &|_| true).0[0].finding {
                 Finding::Ordered(order) => brute::assert_order(&model, &calls, order, true),
                 Finding::Broken(_) => assert!(!expected, "{model:?} {calls:?}"),
                 Finding::Unknown => panic!("{model:?} {calls:?}"),
@@ -59,7 +59,7 @@ fn unique_values_agree_with_trying_every_order() {
 fn a_long_queue_needs_no_search() {
     let calls = history(&mut Draws::new(Chance::from_seed(1)), 10_000, 10, 100);
     for model in [Queue::InOrder, Queue::Unordered] {
-        let (parts, work) = check_parts(&model, &calls, Limits::steps(100_000));
+        let (parts, work) = check_parts(&model, &calls, Limits::steps(100_000), &|_| true);
         assert!(matches!(parts[0].finding, Finding::Ordered(_)));
         assert_eq!(work.steps, 0);
     }

@@ -54,10 +54,12 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64, ask: fn(&mut Draws) -> M::Op
     for _ in 0..HISTORIES {
         let calls = history(model, &mut rng, ask);
         match check_briefly(model, &calls, PLENTY) {
-            Summary::Linearizable => match &check_parts(model, &calls, PLENTY).0[0].finding {
-                Finding::Ordered(order) => brute::assert_order(model, &calls, order, true),
-                other => panic!("{other:?} {calls:?}"),
-            },
+            Summary::Linearizable => {
+                match &check_parts(model, &calls, PLENTY, &|_| true).0[0].finding {
+                    Finding::Ordered(order) => brute::assert_order(model, &calls, order, true),
+                    other => panic!("{other:?} {calls:?}"),
+                }
+            }
             Summary::Violated(_, last) => {
                 violated += 1;
                 assert!(!brute::linearizable(model, &calls), "{calls:?}");

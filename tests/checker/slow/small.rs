@@ -38,7 +38,7 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64) {
     for _ in 0..HISTORIES {
         let calls = history(model, &mut rng);
         let expected = brute::linearizable(model, &calls);
-        let (parts, _) = check_parts(model, &calls, PLENTY);
+        let (parts, _) = check_parts(model, &calls, PLENTY, &|_| true);
         let mut found = true;
         let mut orders = Vec::new();
         for part in &parts {

@@ -2,9 +2,19 @@
 //! two-phase commit of the public TLA+ examples, as TLC counts them (distinct states, and the states
 //! on the longest of the shortest ways).
 
+use crate::shortest_first::{Search, Space, Survey};
 use std::collections::BTreeSet;
 use synod::base::Digest;
-use synod::hunt::{Space, exhaust};
+
+fn exhaust<P: Space>(
+    space: &P,
+    most: usize,
+    go_on: &mut dyn FnMut(usize) -> bool,
+) -> Survey<P::State> {
+    let mut search = Search::default();
+    search.go(space, most, go_on);
+    search.survey
+}
 
 /// What acceptors and leaders have said (*Paxos* in the TLA+ examples, after Lamport's *Paxos Made
 /// Simple*).

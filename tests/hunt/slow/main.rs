@@ -9,3 +9,5 @@ mod common;
 mod exhaust;
 mod explore;
 mod hunt;
+#[path = "../../../src/hunt/shortest_first.rs"]
+mod shortest_first;

@@ -14,7 +14,7 @@ fn seeds() -> std::ops::Range<u64> {
 }
 
 fn open(document: &Value) -> Box<dyn Simulation> {
-    scenario::open(document.clone(), BUDGET).expect("a valid scenario").1
+    scenario::Opened::read(document.clone(), BUDGET).expect("a valid scenario").run
 }
 
 fn capture_at(document: &Value, ms: u64) -> Result<Capture, String> {

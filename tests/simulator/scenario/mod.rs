@@ -7,14 +7,14 @@ mod notes;
 mod play;
 mod versions;
 
-use synod::scenario::{BUDGET, Scenario, Verdict, build, describe, open_text, protocols, run};
+use synod::scenario::{BUDGET, Opened, Scenario, Verdict, build, describe, protocols, run};
 
 /// Reads a scenario. Reading and building it in one pass must give the same run or the same error.
 fn raft(extra: &str) -> Result<Scenario, synod::scenario::ScenarioError> {
     let text = format!(r#"{{ "protocol": "raft", "clients": {{ "count": 2 }}{extra} }}"#);
     let in_two = Scenario::parse(&text).and_then(|it| Ok((build(&it, BUDGET)?, it)));
     let in_two = in_two.map(|(run, scenario)| (scenario, run.script().to_vec()));
-    let in_one = open_text(&text, BUDGET).map(|(scenario, run)| (scenario, run.script().to_vec()));
+    let in_one = Opened::parse(&text, BUDGET).map(|it| (it.scenario, it.run.script().to_vec()));
     assert_eq!(in_one, in_two);
     Scenario::parse(&text)
 }

@@ -157,16 +157,8 @@ pub fn check<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Verdi
 }
 
 /// Judges each part of a history against a model.
+/// It stops when `go_on` returns false. The remaining parts are then unknown.
 pub fn check_parts<M: Model>(
-    model: &M,
-    history: &History<M>,
-    limits: Limits,
-) -> (Vec<PartVerdict<M::State>>, Work) {
-    check_parts_while(model, history, limits, &|_| true)
-}
-
-/// Like [`check_parts`], but stops when `go_on` returns false. The remaining parts are unknown.
-pub fn check_parts_while<M: Model>(
     model: &M,
     history: &History<M>,
     limits: Limits,
@@ -176,7 +168,7 @@ pub fn check_parts_while<M: Model>(
     judge(model, history, (limits, go_on), false, blame)
 }
 
-/// Like [`check_parts_while`], with the same result, but on all cores.
+/// Like [`check_parts`], with the same result, but on all cores.
 pub(crate) fn check_parts_on_all_cores<M>(
     model: &M,
     history: &History<M>,
@@ -187,7 +179,7 @@ where
     M: Model<Op: Sync, Outcome: Sync> + Sync,
 {
     if cfg!(target_arch = "wasm32") {
-        return check_parts_while(model, history, limits, go_on);
+        return check_parts(model, history, limits, go_on);
     }
     let mut parts = Parts::new();
     let group = |start, calls| parts_of(model, start, calls);

@@ -7,7 +7,7 @@ use crate::model::register::{KeyValue, KvCall, KvResult};
 use crate::read::record::Status;
 use crate::report::judge::CheckOptions;
 use crate::search::history::Call;
-use crate::search::linear::{Blame, Finding, PartVerdict, check_parts_while};
+use crate::search::linear::{Blame, Finding, PartVerdict, check_parts};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use synod_types::words::joined;
@@ -75,7 +75,7 @@ impl<'a> Search<'a> {
             }
         }
         (search.parts, _) =
-            check_parts_while(&KeyValue::default(), &calls, options.budget.linear, options.go_on);
+            check_parts(&KeyValue::default(), &calls, options.budget.linear, options.go_on);
         search
     }
 

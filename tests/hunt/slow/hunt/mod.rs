@@ -7,9 +7,10 @@ mod short;
 
 use crate::common::sample;
 use serde_json::Value;
+use synod::Registry;
 use synod::base::{Micros, Ratio};
 use synod::hunt::{Breach, Catch, End, Hunt, Order, Strategy, no_return, shrink, try_out};
-use synod::scenario::{BUDGET, Scenario, ScriptEntry, build_walk, describe, protocols, run};
+use synod::scenario::{BUDGET, Scenario, ScriptEntry, describe, protocols, run};
 use synod::sim::Action;
 
 fn order(protocol: &str, mutant: Option<&str>, strategy: Strategy, seed: u64) -> Order {
@@ -45,7 +46,7 @@ fn without_mutant(scenario: &Scenario) -> Scenario {
 }
 
 fn breach(scenario: &Scenario, timeout: Micros) -> Option<Breach> {
-    try_out(scenario, timeout, None).expect("it is sound").breach
+    try_out(&Registry::builtin(), scenario, timeout, None).expect("it is sound").breach
 }
 
 /// Does `check` for each of `items` at the same time.
@@ -146,7 +147,7 @@ fn client_requests_become_script_entries_with_client_and_node() {
     let text = r#"{ "protocol": "raft", "nodes": 3, "clients": { "count": 2 }, "until_ms": 3000,
         "script": [{ "at_ms": 1000, "do": "join" }] }"#;
     let scenario = Scenario::parse(text).expect("sound");
-    let mut walk = build_walk(&scenario, BUDGET).expect("sound");
+    let mut walk = Registry::builtin().build_walk(&scenario, BUDGET).expect("sound");
     walk.advance(scenario.until).expect("within budget");
     let asked = walk.asked();
     let report = run(&scenario, BUDGET).expect("within budget");
@@ -168,18 +169,23 @@ fn client_requests_become_script_entries_with_client_and_node() {
 fn the_violation_grows_likelier_along_its_run() {
     let order = order("raft", Some("half_quorum"), Strategy::Mixed, 1);
     let found = first(&order, 20_000_000).expect("it is found");
-    let trial = try_out(&found.scenario, found.patience, None).expect("sound");
+    let trial =
+        try_out(&Registry::builtin(), &found.scenario, found.patience, None).expect("sound");
     let mut run = synod::scenario::build(&found.scenario, 1_000_000).expect("sound");
     run.advance(trial.at).expect("within budget");
     let last = run.violations()[0].event;
-    let fate = |event| no_return(&found.scenario, &found.breach, event, 20, 1).expect("sound");
+    let fate = |event| {
+        no_return(&Registry::builtin(), &found.scenario, &found.breach, event, 20, 1)
+            .expect("sound")
+    };
     let (first, end) = (fate(0), fate(last));
     assert_eq!((end.tried, end.violated), (20, 20), "it has happened");
     assert!(first.violated < end.violated, "at its beginning nothing is decided");
     assert_eq!(fate(last / 2), fate(last / 2), "it follows from the seed");
     let other = Breach::Invariant("log matching".to_owned());
     assert_ne!(other, found.breach);
-    let fate = no_return(&found.scenario, &other, last, 20, 1).expect("sound");
+    let fate =
+        no_return(&Registry::builtin(), &found.scenario, &other, last, 20, 1).expect("sound");
     assert_eq!(fate.violated, 0, "another property is none of its business");
 }
 
@@ -189,7 +195,7 @@ fn a_continuation_may_skip_the_remaining_script_entries() {
         std::fs::read_to_string("www/content/counterexamples/kv/mutant-drop-concurrent.json");
     let scenario = Scenario::parse(&text.expect("it is stored")).expect("it is sound");
     let breach = breach(&scenario, Micros::ZERO).expect("it violates something");
-    let fate = no_return(&scenario, &breach, 0, 200, 1).expect("sound");
+    let fate = no_return(&Registry::builtin(), &scenario, &breach, 0, 200, 1).expect("sound");
     // There are two writes, and each may or may not happen.
     let share = f64::from(fate.violated) / f64::from(fate.tried);
     assert!((0.1..0.4).contains(&share), "about a quarter, not {share}");
@@ -251,6 +257,7 @@ fn a_fault_limit_of_zero_adds_no_faults() {
             tried += 1;
             let timeout = found.patience;
             let shrunk = shrink(
+                &Registry::builtin(),
                 &found.scenario,
                 &found.breach,
                 timeout,

@@ -1,6 +1,7 @@
 //! Shrinking makes a counterexample smaller and keeps its violation.
 
 use super::{breach, each, first, hunts, order, sample, without_mutant};
+use synod::Registry;
 use synod::base::Micros;
 use synod::hunt::{Breach, Strategy, shrink};
 use synod::scenario::Scenario;
@@ -31,6 +32,7 @@ fn shrinking_keeps_the_violation_and_gives_a_minimal_script() {
         let found = first(&order, 20_000_000).expect("it is found");
         let mut reported = Vec::new();
         let shrunk = shrink(
+            &Registry::builtin(),
             &found.scenario,
             &found.breach,
             found.patience,
@@ -95,9 +97,15 @@ fn small(protocol: &str, mutant: &str, seed: u64, enough: usize) -> Scenario {
     let found = found.unwrap_or_else(|| panic!("{protocol} {mutant} {seed}: not found"));
     let (what, timeout) = (&found.breach, found.patience);
     let order = Some(&order);
-    let shrunk = shrink(&found.scenario, what, timeout, order, 20_000, &mut |_, smaller| {
-        smaller.is_none_or(|smaller| length(smaller) > enough)
-    });
+    let shrunk = shrink(
+        &Registry::builtin(),
+        &found.scenario,
+        what,
+        timeout,
+        order,
+        20_000,
+        &mut |_, smaller| smaller.is_none_or(|smaller| length(smaller) > enough),
+    );
     assert_eq!(
         breach(&shrunk.scenario, timeout).as_ref(),
         Some(what),
@@ -185,6 +193,7 @@ fn shrinking_escapes_a_local_minimum() {
         let what = Breach::Invariant(property.to_owned());
         assert!(!can_spare(&found, &what, Micros::ZERO), "{mutant}");
         let shrunk = shrink(
+            &Registry::builtin(),
             &found,
             &what,
             Micros::ZERO,
@@ -209,6 +218,7 @@ fn the_random_walk_leaves_the_result_minimal() {
     let timeout = found.patience;
     let mut reported = Vec::new();
     let shrunk = shrink(
+        &Registry::builtin(),
         &found.scenario,
         &found.breach,
         timeout,
@@ -233,8 +243,15 @@ fn the_random_walk_leaves_the_result_minimal() {
 fn a_stopped_shrink_returns_its_best_result() {
     let order = order("raft", Some("vote_not_persisted"), Strategy::Swarm, 5);
     let found = first(&order, 50_000_000).expect("it is found");
-    let shrunk =
-        shrink(&found.scenario, &found.breach, found.patience, Some(&order), 3, &mut |_, _| true);
+    let shrunk = shrink(
+        &Registry::builtin(),
+        &found.scenario,
+        &found.breach,
+        found.patience,
+        Some(&order),
+        3,
+        &mut |_, _| true,
+    );
     assert!(!shrunk.minimal && shrunk.tried <= 4);
     assert_eq!(breach(&shrunk.scenario, found.patience), Some(found.breach));
 }

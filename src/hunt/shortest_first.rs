@@ -125,14 +125,3 @@ impl<S: Clone> Search<S> {
         }
     }
 }
-
-/// Searches `space` as [`Search::go`] does, from its beginning.
-pub fn exhaust<P: Space>(
-    space: &P,
-    most: usize,
-    go_on: &mut dyn FnMut(usize) -> bool,
-) -> Survey<P::State> {
-    let mut search = Search::default();
-    search.go(space, most, go_on);
-    search.survey
-}
