@@ -78,7 +78,7 @@ pub use {
         DebugDisplay, Display, HashAs, Identity, SerializeAs, SerializeDisplay, Timers,
     },
     synod_types::{join, printable, printable_lines},
-    words::{counted, plain_words},
+    words::{counted, noun, plain_words, shortened},
 };
 
 #[cfg(feature = "kv")]

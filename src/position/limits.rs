@@ -82,8 +82,5 @@ fn check_length(name: &str) -> Result<(), String> {
 
 /// The user's text within a message: in quotes, escaped, and cut if it is long.
 pub(super) fn quoted(text: &str) -> String {
-    const SHOWN: usize = 32;
-    let start: String = text.chars().take(SHOWN).collect();
-    let rest = if start.len() < text.len() { "…" } else { "" };
-    format!("“{}{rest}”", printable(&start))
+    format!("“{}”", printable(&crate::base::words::shortened(text, 32)))
 }

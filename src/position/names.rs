@@ -8,6 +8,12 @@ use std::str::FromStr;
 /// A comment which tells the reader that no line is a title. `www/common/position/sheet.js` writes it too.
 pub(super) const ALL_NODES: &str = "# Each line is a node.";
 
+/// Nodes as the subject of a verb: "Node 1 has", "Nodes 1 and 2 have".
+pub(super) fn with_verb(nodes: &[usize], one: &str, several: &str) -> String {
+    let verb = if nodes.len() == 1 { one } else { several };
+    format!("{} {verb}", Names::default().subjects(nodes))
+}
+
 /// Writes the lines of a position, and then [`ALL_NODES`] if they would not read back without it, as `Servers: 3` does not.
 pub(super) fn write_readable<P: FromStr + PartialEq>(
     f: &mut fmt::Formatter<'_>,

@@ -67,10 +67,15 @@ impl From<Place> for PackedActor {
 
 impl From<Peer> for PackedActor {
     fn from(peer: Peer) -> PackedActor {
-        match peer {
-            Peer::Node(node) => Place::Node(node.0).into(),
-            Peer::Client(client) => Place::Client(client as u16).into(),
-        }
+        place_of(peer).into()
+    }
+}
+
+/// The place of a message's sender or receiver.
+pub(super) fn place_of(peer: Peer) -> Place {
+    match peer {
+        Peer::Node(node) => Place::Node(node.0),
+        Peer::Client(client) => Place::Client(client as u16),
     }
 }
 

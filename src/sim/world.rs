@@ -7,7 +7,9 @@ use super::in_flight::{InFlight, Slab};
 use super::network::{Loss, Network};
 use super::node::{Life, Slot};
 use super::setup::Setup;
-use super::trace::{Body, Event, EventKind, Flight, Mark, NONE, Peer, Place, Request, Trace};
+use super::trace::{
+    Body, Event, EventKind, Flight, Mark, NONE, Peer, Place, Request, Trace, place_of,
+};
 use super::uplink::Uplinks;
 use crate::base::{
     Chance, Class, Cluster, Context, Core, Draws, Effect, Effects, Input, Micros, Milestone,
@@ -441,13 +443,5 @@ impl<C: Core> World<C> {
             + self.clients.len() * size_of::<Client<C>>()
             + self.nodes.iter().map(|slot| slot.core().map_or(1024, Core::weight)).sum::<usize>()
             + self.monitor.weight()
-    }
-}
-
-/// The place of a message's receiver.
-pub(super) fn place_of(peer: Peer) -> Place {
-    match peer {
-        Peer::Node(node) => Place::Node(node.0),
-        Peer::Client(client) => Place::Client(client as u16),
     }
 }

@@ -1,17 +1,11 @@
 //! Quotes what a program printed.
 
 use std::borrow::Cow;
+pub use synod_types::words::shortened;
 
 /// The start of a text, short enough for a message.
 pub fn excerpt(text: &str) -> Cow<'_, str> {
     shortened(text, 200)
-}
-
-pub fn shortened(text: &str, characters: usize) -> Cow<'_, str> {
-    match text.char_indices().nth(characters) {
-        Some((end, _)) => format!("{}…", &text[..end]).into(),
-        None => text.into(),
-    }
 }
 
 /// How often something happened: `once`, `twice`, `3 times`.

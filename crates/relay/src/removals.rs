@@ -8,6 +8,7 @@ use crate::store::Store;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
+use tempfile::Builder;
 
 const EXTENSION: &str = "removal";
 
@@ -15,23 +16,19 @@ const EXTENSION: &str = "removal";
 pub struct Request {
     path: PathBuf,
     /// Its lock ends with this process. So a later relay ignores the request of a command that was interrupted.
-    file: File,
+    _file: File,
 }
 
 impl Request {
     pub fn post(folder: &Path, rooms: impl Iterator<Item = RoomId>) -> io::Result<Request> {
-        let name = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
-        let path = folder.join(format!("{name:016x}.draft"));
-        let mut request = Request { file: File::create_new(&path)?, path };
+        let mut draft = Builder::new().prefix("").rand_bytes(16).tempfile_in(folder)?;
         // The relay may run as another user than this command.
         #[cfg(unix)]
-        request.file.set_permissions(std::os::unix::fs::PermissionsExt::from_mode(0o644))?;
-        request.file.write_all(&rooms.flatten().collect::<Vec<_>>())?;
-        request.file.lock_shared()?;
-        let posted = request.path.with_extension(EXTENSION);
-        fs::rename(&request.path, &posted)?;
-        request.path = posted;
-        Ok(request)
+        draft.as_file().set_permissions(std::os::unix::fs::PermissionsExt::from_mode(0o644))?;
+        draft.write_all(&rooms.flatten().collect::<Vec<_>>())?;
+        draft.as_file().lock_shared()?;
+        let path = draft.path().with_extension(EXTENSION);
+        Ok(Request { _file: draft.persist(&path)?, path })
     }
 
     pub fn is_done(&self) -> io::Result<bool> {

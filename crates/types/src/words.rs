@@ -1,6 +1,7 @@
 //! JSON and numbers as readable text.
 
 use serde_json::Value;
+use std::borrow::Cow;
 use std::fmt::Display;
 
 /// An operation or a response as text: `put x 1`, not `{"put":["x",1]}`.
@@ -23,6 +24,22 @@ pub fn counted(count: impl TryInto<u64>, word: &str) -> String {
     let count = count.try_into().unwrap_or(u64::MAX);
     let end = if count == 1 { "" } else { "s" };
     format!("{count} {word}{end}")
+}
+
+/// A text with at most so many characters, and `…` if it has more.
+pub fn shortened(text: &str, characters: usize) -> Cow<'_, str> {
+    match text.char_indices().nth(characters) {
+        Some((end, _)) => format!("{}…", &text[..end]).into(),
+        None => text.into(),
+    }
+}
+
+/// Puts a noun before a numeric name: `key 7`, but `x`.
+pub fn noun(noun: &str, name: &str) -> String {
+    match name.parse::<f64>() {
+        Ok(_) => format!("{noun} {name}"),
+        Err(_) => name.to_owned(),
+    }
 }
 
 /// The items as text, with `separator` between them.

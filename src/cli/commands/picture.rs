@@ -3,10 +3,10 @@
 mod transactions;
 
 use super::text::printable;
-use super::verdict::{noun, position_text, verdict};
+use super::verdict::{position_text, verdict};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
-use synod::base::counted;
+use synod::base::{counted, noun, shortened};
 use synod::check::{
     Answer, Examination, Exhibit, Fault, Judgement, KeyJudgement, Moment, Shown, Status,
 };
@@ -317,11 +317,7 @@ fn describe(operation: &Shown) -> String {
 
 /// The text under an operation. Its tooltip has the whole text.
 fn label(operation: &Shown) -> String {
-    let description = describe(operation);
-    match description.char_indices().nth(LABEL_MAX) {
-        Some((end, _)) => format!("{}…", &description[..end]),
-        None => description,
-    }
+    shortened(&describe(operation), LABEL_MAX).into_owned()
 }
 
 /// A key's own name keeps its case. A history without keys has one such as "the register".

@@ -2,7 +2,7 @@
 
 use super::outcome::Exit;
 use super::text::{HEADING, Text};
-use synod::base::counted;
+use synod::base::{counted, noun};
 use synod::check::transactions::TransactionJudgement;
 use synod::check::{Answer, Examination, Judgement, NoteKind};
 
@@ -153,13 +153,5 @@ pub fn position_text(judgement: &Judgement, place: usize) -> String {
     match judgement.unit.as_str() {
         "line" => format!("line {at}"),
         unit => format!("at {at} {unit}").trim_end().to_owned(),
-    }
-}
-
-/// Puts a noun before a numeric name: "key 7".
-pub fn noun(noun: &str, name: &str) -> String {
-    match name.parse::<f64>() {
-        Ok(_) => format!("{noun} {name}"),
-        Err(_) => name.to_owned(),
     }
 }

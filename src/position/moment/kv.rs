@@ -1,6 +1,7 @@
 //! The versions of one key in a run of the store as a position.
 
-use super::shown::{Labels, Shown, items, number, with_verb};
+use super::shown::{Labels, Shown, items, number};
+use crate::position::names::with_verb;
 
 use crate::base::words::{joined, plain_words};
 use crate::position::limits::{NODES_MAX, VERSIONS_MAX, WRITERS_MAX};

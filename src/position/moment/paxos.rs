@@ -1,7 +1,8 @@
 //! The promises and votes of a Paxos run as a position.
 
-use super::shown::{Labels, Message, Shown, check_size, number, with_verb};
+use super::shown::{Labels, Message, Shown, check_size, number};
 use crate::base::quorum::majority;
+use crate::position::names::with_verb;
 use crate::position::paxos::Ballot;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;

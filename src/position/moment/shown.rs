@@ -2,7 +2,6 @@
 
 use crate::base::NodeId;
 use crate::position::limits::{NAME_MAX, NODES_MAX, NODES_MIN};
-use crate::position::names::Names;
 use crate::sim::{PeerRecord, Simulation, Status};
 use serde_json::Value;
 
@@ -86,12 +85,6 @@ pub(super) fn check_size(count: usize, noun: &str) -> Result<(), String> {
         return Ok(());
     }
     Err(format!("A position has {NODES_MIN} to {NODES_MAX} {noun}, and this run has {count}."))
-}
-
-/// Nodes as the subject of a verb: "Node 1 has", "Nodes 1 and 2 have".
-pub(super) fn with_verb(nodes: &[usize], one: &str, several: &str) -> String {
-    let verb = if nodes.len() == 1 { one } else { several };
-    format!("{} {verb}", Names::default().subjects(nodes))
 }
 
 pub(super) fn number(value: &Value) -> u64 {

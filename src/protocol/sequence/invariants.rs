@@ -389,9 +389,5 @@ fn byte_of(text: &str, index: usize) -> Option<usize> {
 
 /// As much of a text as fits into a sentence.
 fn short(text: &str) -> String {
-    const LETTERS_MAX: usize = 60;
-    match text.char_indices().nth(LETTERS_MAX) {
-        None => text.to_owned(),
-        Some((at, _)) => format!("{}…", &text[..at]),
-    }
+    crate::base::words::shortened(text, 60).into_owned()
 }

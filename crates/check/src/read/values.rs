@@ -109,10 +109,5 @@ pub(crate) fn named(path: &str, value: &Value) -> Result<String, InvalidValue> {
 
 /// Truncates input that a message quotes.
 pub(crate) fn shortened(found: &str) -> String {
-    const LONGEST: usize = 200;
-    let mut short: String = found.chars().take(LONGEST).collect();
-    if short.len() < found.len() {
-        short.push('…');
-    }
-    short
+    synod_types::words::shortened(found, 200).into_owned()
 }

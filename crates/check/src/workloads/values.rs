@@ -38,12 +38,7 @@ pub(super) fn key_name(key: &Value) -> String {
 
 /// The start of a value, short enough for a sentence.
 pub(super) fn brief(value: impl Display) -> String {
-    const LETTERS_MAX: usize = 100;
-    let text = value.to_string();
-    match text.char_indices().nth(LETTERS_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
-    }
+    synod_types::words::shortened(&value.to_string(), 100).into_owned()
 }
 
 pub(super) fn edn(value: &Value) -> String {

@@ -2,7 +2,7 @@
 
 use super::cluster::{Campaign, Election};
 use crate::base::words::counted;
-use crate::position::names::Names;
+use crate::position::names::{Names, with_verb};
 use crate::position::raft::plan::Term;
 use crate::position::script::Step;
 use serde_json::json;
@@ -257,9 +257,4 @@ pub(super) fn commit(change: &Change, entry: Entry) -> Step {
 /// The pictures of a run show numbers, not the names that the user has typed.
 fn numbers() -> Names {
     Names::default()
-}
-
-/// Nodes as the subject of a verb: "Node 1 gets", "Nodes 1 and 2 get".
-fn with_verb(nodes: &[usize], one: &str, several: &str) -> String {
-    format!("{} {}", numbers().subjects(nodes), if nodes.len() == 1 { one } else { several })
 }

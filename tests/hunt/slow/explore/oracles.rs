@@ -2,11 +2,11 @@
 
 use super::toy::{Behaviour, Event, Fact, LATER, Message, Toy, search};
 use crate::exhaust::{AbstractPaxos, Synod};
+use crate::shortest_first::Space;
 use serde::Serialize;
 use serde_json::json;
 use std::collections::BTreeSet;
 use synod::base::{Node, NodeId};
-use synod::hunt::Space;
 use synod::hunt::explore::{Reductions, Verdict};
 
 const PREPARED: u32 = 0;

@@ -84,10 +84,5 @@ fn is_word(value: Compact<'_>, word: &str) -> bool {
 
 /// The start of a value, for an error message.
 pub(super) fn quoted(value: Compact<'_>) -> String {
-    const LETTERS_MAX: usize = 70;
-    let text = edn_text(&value.to_value());
-    match text.char_indices().nth(LETTERS_MAX) {
-        Some((end, _)) => format!("`{}…`", &text[..end]),
-        None => format!("`{text}`"),
-    }
+    format!("`{}`", synod_types::words::shortened(&edn_text(&value.to_value()), 70))
 }

@@ -3,7 +3,7 @@
 use super::Checker;
 use crate::model::register::KeyValue;
 use crate::read::record::{Calls, Form, Shown, Status};
-use synod_types::words::counted;
+use synod_types::words::{counted, noun};
 
 /// How many responses or states a sentence names.
 const NAMED: usize = 4;
@@ -14,7 +14,7 @@ impl Checker<'_> {
         let operations = &self.record.operations;
         let Shown { key, .. } = &operations[operation];
         let reason = match (value, later) {
-            ("nothing", false) => format!("{} was never empty", noun(key)),
+            ("nothing", false) => format!("{} was never empty", noun("key", key)),
             (_, false) => format!("Nobody ever wrote {value}"),
             (_, true) => format!("Nobody had begun to write {value} by then"),
         };
@@ -37,7 +37,10 @@ impl Checker<'_> {
         });
         let initial = match self.may_be_initial(operation) {
             true => {
-                format!(" If {} starts with {value}, set that as the initial value.", noun(key))
+                format!(
+                    " If {} starts with {value}, set that as the initial value.",
+                    noun("key", key)
+                )
             }
             false => String::new(),
         };
@@ -72,7 +75,7 @@ impl Checker<'_> {
         (against, needed): (&[usize], bool),
         states: &[String],
     ) -> String {
-        let key = &noun(key);
+        let key = &noun("key", key);
         if !against.is_empty() {
             // If the set is not minimal, its latest responses are the most likely to matter.
             let skipped = if needed { 0 } else { against.len().saturating_sub(NAMED) };
@@ -187,12 +190,4 @@ pub(super) fn brief(value: &str) -> String {
     let begin = begin.rsplit_once(' ').map_or(&*begin, |(words, _)| words);
     let last = value.rsplit(' ').next().filter(|last| last.chars().count() < LONGEST / 4);
     format!("{begin} … {}", last.unwrap_or_default()).trim_end().to_owned()
-}
-
-/// The name of a key in a sentence: "x", "key 7".
-fn noun(key: &str) -> String {
-    match key.parse::<f64>() {
-        Ok(_) => format!("key {key}"),
-        Err(_) => key.to_owned(),
-    }
 }
