@@ -79,3 +79,14 @@ fn a_completion_must_match_its_invocation() {
         refuses(format!("{call}\n{{:process 0, {end}}}\n"));
     }
 }
+
+#[test]
+fn wide_digits_in_a_table_are_digits() {
+    for (read, verdict) in [("19", Answer::Yes), ("1９", Answer::Yes), ("１８", Answer::No)] {
+        let text = format!(
+            "process,op,value,result,call,return\nA,write,１９,,０,1\nB,read,,{read},2,3\n"
+        );
+        let judged = judge_file(text.as_bytes(), &CheckOptions::default()).expect(&text);
+        assert_eq!(judged.verdict, verdict, "{read}");
+    }
+}

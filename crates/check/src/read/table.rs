@@ -444,6 +444,11 @@ fn value(name: &str, cell: &str) -> Value {
             text()
         }
         "call" | "return" if has_decimal_comma(cell) => value(name, &cell.replace(',', ".")),
+        // An East Asian keyboard types `１２`. As a text, it would look like the 12 of another cell and yet differ from it.
+        _ if !cell.is_ascii() && cell.chars().all(|it| matches!(it, '0'..='9' | '０'..='９')) => {
+            let narrow = |it: char| char::from_digit(u32::from(it) & 0xf, 10);
+            value(name, &String::from_iter(cell.chars().filter_map(narrow)))
+        }
         _ if cell.eq_ignore_ascii_case("true") => Value::Bool(true),
         _ if cell.eq_ignore_ascii_case("false") => Value::Bool(false),
         _ => serde_json::from_str(cell).unwrap_or_else(|_| text()),
