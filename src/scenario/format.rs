@@ -433,7 +433,7 @@ fn read_script(
 
 /// Reads script entries, and keeps their order.
 pub fn read_entries(objects: Vec<Map<String, Value>>) -> Result<Vec<Entry>, ScenarioError> {
-    let read = |(place, object)| Ok(read_entry(&format!("script[{place}]"), object)?);
+    let read = |(place, object)| read_entry(&format!("script[{place}]"), object);
     objects.into_iter().enumerate().map(read).collect()
 }
 
