@@ -202,21 +202,6 @@ fn judge_with(
     to_js(&judge(&terms).map_err(history_error)?)
 }
 
-/// Checks the logs of one run of a Raft. Returns the recording that the page plays, as JSON.
-///
-/// # Errors
-/// An `Error` whose message names the line that cannot be checked, and says what to print.
-#[wasm_bindgen(js_name = recordRaftLogs)]
-pub fn record_raft_logs(names: Vec<String>, files: Vec<Uint8Array>) -> Result<String, JsError> {
-    if names.is_empty() || names.len() != files.len() {
-        return Err(JsError::new("Give at least one file, and a name for each."));
-    }
-    let files = Vec::from_iter(files.iter().map(Uint8Array::to_vec));
-    let logs = Logs::read(names.into_iter().zip(files.iter().map(Vec::as_slice)));
-    let logs = logs.map_err(|refusal| JsError::new(&refusal.to_string()))?;
-    Ok(logs.recording(&logs.run.check()).to_string())
-}
-
 /// The runs of a Raft in some logs. Each is recorded only when the page asks for it.
 #[wasm_bindgen]
 pub struct RaftLogs {

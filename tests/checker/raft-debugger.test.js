@@ -175,6 +175,15 @@ test("a node has written all lines of its own file, whose name is shortened", as
   assert.equal(whenWords(playback.excerpt, playback.excerpt.events[1]), "…2025-01-04/raft-node-0…:2");
 });
 
+test("a headline has the short names too", async () => {
+  const names = [1, 12].map((it) => `raft-node-${it}.raft.default.svc`);
+  const stalls = [
+    { state: 0, kind: "a", headline: `Node ${names[1]} is behind ${names[0]}.`, why: "", cause: "" },
+  ];
+  const playback = await play([{ node: 0 }, { node: 1 }], { names, stalls });
+  assert.equal(playback.story().headline, "Node raft-node-12… is behind raft-node-1…");
+});
+
 test("the search takes plain text in any case, and Back skips the user's lines", async () => {
   const playback = await play([{ node: 0 }, "nextIndex[1] = 4", "NEXTINDEX 1", { node: 1, role: "leader" }]);
   assert.deepEqual(listed(playback, { query: " nextindex[1" }), ["nextIndex[1] = 4"]);

@@ -243,7 +243,14 @@ export const STATES = {
       await page.getByRole("link", { name: "See an example with a bug" }).click();
       await shown(page, "#raft-log .story h1");
     },
+    (page) => page.getByRole("searchbox").fill("applies"),
     press("Details"),
+    async (page) => {
+      const buffer = readFileSync("examples/raft.log");
+      const files = ["1.log", "2.log"].map((name) => ({ name, mimeType: "text/plain", buffer }));
+      await page.locator("#raft-log input[type=file]").setInputFiles(files);
+      await shown(page, ".raft-runs table");
+    },
   ],
   "a recording": [dropRecording, press("Details")],
 };

@@ -95,6 +95,8 @@ function sourcesByAddress() {
     "icon.svg": "www/app/icon.svg",
     "raft.log": "examples/raft.log",
     "recording.json": "www/content/recording.json",
+    "state_printer.go": "examples/state_printer.go",
+    "state_printer.py": "examples/state_printer.py",
     "sandbox.html": "www/lib/sandbox.html",
   };
   const add = (/** @type {string} */ folder, /** @type {(path: string) => string} */ addressOf) => {

@@ -10,10 +10,9 @@ import start, {
   folderFiles,
   historyFormats,
   historyInFolder,
-  recordRaftLogs,
 } from "../pkg/check.js";
 
-export { RaftLogs, checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder, recordRaftLogs };
+export { RaftLogs, checkFolder, drawAnomaly, folderFiles, historyFormats, historyInFolder };
 
 export const started = once(start);
 

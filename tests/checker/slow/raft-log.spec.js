@@ -12,11 +12,52 @@ failOnErrors();
 const EXAMPLE = readFileSync("examples/raft.log", "utf8");
 const FINDING = "Node 0 leads term 3, and commits entry 2 of term 1 by counting copies";
 const headlineIn = (page) => page.locator(".recording-page .story h1:visible");
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+const linesOf = (node) =>
+  EXAMPLE.split("\n")
+    .filter((line) => line.includes(`"node":${node}`))
+    .join("\n");
+const fileOf = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+
+async function openFiles(page, files) {
+  await page.goto("/#/raft-log");
+  await page.getByRole("textbox", { name: "Your log" }).waitFor();
+  await page.locator("#raft-log input[type=file]").setInputFiles(files);
+}
+
+async function paste(page, text) {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.evaluate((text) => navigator.clipboard.writeText(text), text);
+  await page.keyboard.press("ControlOrMeta+v");
+}
+
+/** The output of a test in which node 2 gets an entry or not. */
+function outputOf(name, ending, run) {
+  const state = (node, role, term, log, commit = 0) =>
+    JSON.stringify({ node, nodes: 3, boot: `${run}`, term, role, vote: term ? 0 : null, commit, log });
+  const followers = ending === "stalls" ? [1] : [1, 2];
+  return [
+    `=== RUN   ${name}`,
+    ...[0, 1, 2].map((node) => state(node, "follower", 0, [])),
+    state(0, "candidate", 1, []),
+    ...[1, 2].map((node) => state(node, "follower", 1, [])),
+    state(0, "leader", 1, [1]),
+    ...followers.map((node) => state(node, "follower", 1, [1])),
+    state(0, "leader", 1, [1], 1),
+    ...(ending === "breaks" ? [state(1, "follower", 0, [1])] : []),
+    ...(ending === "stalls" ? ["    config.go:600: one(7) failed to reach agreement"] : []),
+    `--- ${ending === "stalls" ? "FAIL" : "PASS"}: ${name} (1.00s)\n`,
+  ].join("\n");
+}
 
 test("Raft's home leads to the page, whose example opens at its finding", async ({ page }) => {
   await page.goto("/#/six-ways");
   await page.locator('#six-ways a[href="#/raft-log"]').dispatchEvent("click");
-  await expect(page.getByRole("group", { name: "The code in Go" })).toContainText("Unlock()");
+  for (const name of ["state_printer.go", "state_printer.py"]) {
+    const [download] = await Promise.all([page.waitForEvent("download"), press(page, `Download ${name}`)]);
+    expect(download.suggestedFilename()).toBe(name);
+    expect(readFileSync(await download.path(), "utf8")).toBe(readFileSync(`examples/${name}`, "utf8"));
+  }
   await page.getByRole("link", { name: "See an example with a bug" }).click();
   await expect(headlineIn(page)).toHaveText(FINDING);
   await expect(page.locator("[aria-current=true] code")).toHaveText(EXAMPLE.split("\n")[28]);
@@ -41,11 +82,9 @@ test("a pasted log and several files are checked without a request, and their te
     "applies",
     "<img src=y>",
   );
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text", text);
-    dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
-  }, marked);
+  await press(page, "Clear");
+  await paste(page, marked);
+  await press(page, "Check");
   await expect(headlineIn(page)).toHaveText(FINDING.replace("0", "<img src=x>"));
   await expect(page.locator("[aria-current=true] + li samp")).toHaveText("node 0 <img src=y> x=2");
   await page.getByRole("button", { name: "Details" }).click();
@@ -53,18 +92,95 @@ test("a pasted log and several files are checked without a request, and their te
   await expect(page.locator("#raft-log :is(img, image)")).toHaveCount(0);
   expect(await barriersIn(page)).toEqual([]);
 
-  const fileOf = (node) => ({
-    name: `n${node}.log`,
-    mimeType: "text/plain",
-    buffer: Buffer.from(
-      EXAMPLE.split("\n")
-        .filter((line) => line.includes(`"node":${node}`))
-        .join("\n"),
-    ),
-  });
-  await page.locator("#raft-log input[type=file]").setInputFiles([0, 1, 2].map(fileOf));
+  const files = [0, 1, 2].map((node) => fileOf(`n${node}.log`, linesOf(node)));
+  await page.locator("#raft-log input[type=file]").setInputFiles([...files, fileOf("client.log", "put x")]);
+  await expect(page.getByRole("region", { name: "Events and details" })).toContainText(
+    /Left out.*client\.log/,
+  );
   await expect(page.locator("#raft-log .story p")).toContainText("At n0.log:10.");
   expect(posted).toEqual([]);
+});
+
+test("a log is pasted node by node, mended by a paste, and found again", async ({ page }) => {
+  await page.goto("/#/raft-log");
+  const field = page.getByRole("textbox", { name: "Your log" });
+  await field.waitFor();
+  await paste(page, linesOf(0).replace('"candidate"', '"cand"'));
+  await paste(page, `${linesOf(1)}\n${"a long text is not shown\n".repeat(5000)}`);
+  await paste(page, linesOf(2));
+  await expect(page.getByRole("textbox", { name: "Log 2" })).toHaveAttribute("placeholder", /^5,0\d\d lines/);
+  await press(page, "Check");
+  await expect(page.locator("#raft-log .recording-start [role=alert]")).toContainText("cand");
+  await field.evaluate((it) => {
+    it.focus();
+    it.setSelectionRange(it.value.indexOf('cand"'), it.value.indexOf('cand"') + 4);
+  });
+  await paste(page, "candidate");
+  await press(page, "Check");
+  await expect(headlineIn(page)).toHaveText(FINDING);
+  await press(page, "Instructions");
+  await expect(field).toHaveValue(linesOf(0));
+  await page.getByRole("link", { name: "Back to the last result" }).click();
+  await expect(headlineIn(page)).toHaveText(FINDING);
+  await page.goto("/#/raft-log");
+  await expect(field).toBeVisible();
+});
+
+test("200 runs open on their table, with the bad ones first, and a failed test is not green", async ({
+  page,
+}) => {
+  const endingOf = (run) => (run === 150 ? "breaks" : run % 50 === 7 ? "stalls" : "passes");
+  const outputs = Array.from({ length: 200 }, (_, run) => outputOf(`Test<b>${run}`, endingOf(run), run));
+  await openFiles(page, [fileOf("out.log", outputs.join(""))]);
+  const rows = page.getByRole("table", { name: "Runs" }).getByRole("row");
+  await expect(rows).toHaveCount(197);
+  await expect(rows.nth(0)).toContainText(/Breaks a rule\s+Test<b>150.*term-falls/s);
+  await expect(rows.nth(1)).toContainText(/Test failed\s+×4.*failed to reach agreement/s);
+  await rows.nth(1).getByText("3 more runs like this").click();
+  await rows.nth(1).getByRole("link", { name: "Test<b>57" }).click();
+  await expect(headlineIn(page)).toContainText("Node 2");
+  await expect(page.locator("#raft-log .recording-head")).toContainText(
+    /Test<b>57.*Test failed.*failed to reach/s,
+  );
+  await expect(page.locator(".raft-cause")).toBeInViewport({ ratio: 1 });
+  await page.getByRole("link", { name: "Next run" }).click();
+  await expect(page.locator("#raft-log .recording-head")).toContainText("Test<b>107");
+  await page.getByRole("link", { name: "All 200 runs" }).click();
+  await expect(rows.first()).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole("heading", { name: "Check your Raft" })).toBeVisible();
+});
+
+test("a click on a lane or an entry goes there, and the lines are searched and filtered", async ({
+  page,
+}) => {
+  await page.goto("/#/raft-log?example=figure-8");
+  await expect(headlineIn(page)).toHaveText(FINDING);
+  await expect(page.locator("#raft-log .stage")).toBeHidden();
+  await expect(page.locator(".raft-cell.wrong")).toHaveText(/1\s+x=2/);
+  await expect(page.locator(".raft-logs")).toContainText("The logs part at entry 2.");
+  const lanes = page.getByRole("slider", { name: /one lane for each node/ });
+  const before = await lanes.boundingBox();
+  const { x, y } = await lanes.locator(".leader rect").last().boundingBox();
+  await page.locator(".raft-cell", { hasText: "x=3" }).click();
+  await expect(headlineIn(page)).toHaveText("Node 2 adds entry 2");
+  expect(await lanes.boundingBox()).toEqual(before);
+  await page.mouse.click(x - 2, y + 10);
+  await expect(headlineIn(page)).toContainText("Node 2 leads term 4");
+  await lanes.press("End");
+  await lanes.press("ArrowLeft");
+  await expect(lanes).toHaveAttribute("aria-valuetext", /^line 3\d$/);
+
+  const events = page.getByRole("list", { name: "Events" }).getByRole("listitem");
+  await page.getByRole("searchbox").fill("APPLIES x=2");
+  await expect(events).toHaveText([/30\s+node 0 applies x=2/]);
+  await page.getByRole("searchbox").press("Enter");
+  await expect(lanes).toHaveAttribute("aria-valuetext", "line 30");
+  await page.getByRole("searchbox").fill("");
+  await press(page, "Node 1");
+  await expect(page.getByRole("combobox", { name: "Node" })).toHaveValue("1");
+  await expect(events.filter({ hasNotText: /node 1/i })).toHaveCount(0);
+  await expect(events.first()).toBeVisible();
 });
 
 test("the report of a log plays it", async ({ page }, info) => {

@@ -5,24 +5,26 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { readRecording } from "../../../www/extras/recording/file.js";
 import { Playback } from "../../../www/extras/recording/playback.js";
-import { check, initSync, recordRaftLogs } from "../../../www/pkg/check.js";
-import { momentOf } from "../../../www/run/picture/moment.js";
-import { paint } from "../../../www/run/picture/paint.js";
+import { entryOf, stateAt } from "../../../www/extras/recording/raft/states.js";
+import { RaftLogs, check, initSync } from "../../../www/pkg/check.js";
 
 initSync({ module: readFileSync("www/pkg/check_bg.wasm") });
 
 const EXAMPLE = readFileSync("examples/raft.log", "utf8");
 
 async function open(content) {
-  const { whole } = await readRecording(new Blob([recordRaftLogs(["out.log"], [Buffer.from(content)])]));
+  const { whole } = await readRecording(
+    new Blob([new RaftLogs(["out.log"], [Buffer.from(content)]).recording(0)]),
+  );
   return new Playback(whole, null, () => {});
 }
 
-function drawn(playback, size = { width: 912, height: 440 }) {
-  playback.player.frame();
-  return paint(playback.view, undefined, momentOf(playback.player, playback.story()), size);
+/** A node's log at the current moment. */
+function logOf({ excerpt, player }, node) {
+  const state = stateAt(excerpt, node, player.position);
+  const entries = Array.from({ length: state.last }, (_, k) => entryOf(excerpt.run.raft, state, k + 1));
+  return { terms: entries.map(({ term }) => term), commit: state.commit };
 }
-const rowsOf = (playback) => drawn(playback).rowsAsText.flatMap(({ lines }) => lines());
 
 test("a log opens at its first finding, with the entry marked", async () => {
   for (const content of [EXAMPLE, gzipSync(EXAMPLE)]) {
@@ -31,11 +33,8 @@ test("a log opens at its first finding, with the entry marked", async () => {
     assert.equal(headline, "Node 0 leads term 3, and commits entry 2 of term 1 by counting copies");
     assert.match(why, /^At line 29\. A leader counts copies .* Missing lines can look like this too\.$/);
     assert.deepEqual([mark.wrong, broken], [["node 0 entry 2"], true]);
-    for (const size of [undefined, { width: 366, height: 420 }])
-      assert.ok(drawn(playback, size).parts.has("node 0 entry 2"));
-    const [first, , third] = rowsOf(playback);
-    assert.match(first, /Leader, term 3.* entry 2: term 1, x=2, committed\. vote: 0$/);
-    assert.match(third, /Leader, term 2.* entry 2: term 2, x=3, not committed\. vote: 2$/);
+    assert.deepEqual(logOf(playback, 0), { terms: [1, 1], commit: 2 });
+    assert.deepEqual(logOf(playback, 2), { terms: [1, 2], commit: 1 });
   }
 });
 
@@ -43,7 +42,7 @@ test("Back and Next move by states, and Play stops at the next finding", async (
   const playback = await open(EXAMPLE);
   playback.move(-1).run();
   assert.equal(playback.story().headline, "Node 1 adds entry 2");
-  assert.match(rowsOf(playback)[0], /entry 2: term 1, x=2, not committed/);
+  assert.equal(logOf(playback, 0).commit, 1);
   playback.move(1).run();
   assert.equal(playback.index, 0);
   playback.player.play();
@@ -68,7 +67,32 @@ test("of a long log the page plays the part around the first finding", async () 
   assert.ok(playback.excerpt.events.every(({ at }, id) => at === 10 * id));
   assert.equal(playback.player.position, 120_000);
   assert.equal(playback.excerpt.run.leftOut.logs, 5002);
-  assert.match(rowsOf(playback)[0], /term 5\. entry 1: 4, not committed\. entry 2: 5/);
+  assert.deepEqual(logOf(playback, 0), { terms: [4, 5], commit: 0 });
+});
+
+const BEFORE_THE_BUG = EXAMPLE.split("\n").slice(0, 20);
+
+test("each of the user's lines has its number, whatever ends the lines", async () => {
+  const lines = ["a title", "", ...BEFORE_THE_BUG, "", "the end"];
+  for (const end of ["\n", "\r\n", "\r"]) {
+    const { logs } = (await open(lines.join(end))).excerpt.run;
+    assert.deepEqual(
+      logs.map(({ line, text }) => [line, text]),
+      lines.flatMap((text, k) => (text ? [[k + 1, text]] : [])),
+    );
+  }
+});
+
+test("a stall may print many lines: all are kept that fit, and always the last ones", async () => {
+  const failure = "    config.go:600: one(7) failed to reach agreement";
+  const output = (count) =>
+    [...BEFORE_THE_BUG, "S0 heartbeat\n".repeat(count), "--- FAIL: TestAgree (9s)", failure].join("\n");
+  assert.equal((await open(output(50_000))).excerpt.run.leftOut.logs, 0);
+  const { logs, leftOut, verdict, raft } = (await open(output(420_000))).excerpt.run;
+  assert.deepEqual([logs.at(-1).text, logs.at(-1).line], [failure, 420_023]);
+  assert.equal(logs.length + leftOut.logs, 420_022);
+  assert.ok(leftOut.logs > 0);
+  assert.deepEqual([verdict, raft.test], ["unknown", { name: "TestAgree", failure: failure.trim() }]);
 });
 
 test("a history passes only if the states of a Raft in its file pass too", () => {

@@ -4,6 +4,7 @@ import { fieldOf, html, keyed, nothing, onSubmit } from "../../lib/dom.js";
 import { choice, toggle } from "../../lib/fields.js";
 import { counted } from "../../lib/format.js";
 import { drawSteps, drawTransport } from "../../run/panels/transport.js";
+import { oneLine } from "./bodies.js";
 import { VERDICTS, whenWords } from "./words.js";
 
 /** @import { Viewer } from "./viewer.js" */
@@ -42,18 +43,23 @@ export function drawHead(viewer) {
       ${toggle("Shrunk run", run === shrunk, () => viewer.play(shrunk))}
       ${toggle("Whole run", run === whole, () => viewer.play(whole))}
     </div>`;
+  const { name, failure } = run.raft?.test ?? {};
+  const hasStalled = run.isLog && run.verdict === "valid" && run.raft?.stalls.length;
+  const standing = failure && run.verdict !== "invalid" ? "failed" : hasStalled ? "stalled" : run.verdict;
+  const title = run.isLog ? oneLine(viewer.title || name || "Raft log", 200) : run.workload;
   const verdict = html`<button
     class="quiet recording-verdict"
-    data-verdict=${run.verdict}
+    data-verdict=${standing}
     title="Show the verdict with its details"
     @click=${openVerdict}
   >
-    ${run.isLog ? "Raft log" : run.workload}: <b>${VERDICTS[run.verdict]}${warnings}</b>
+    ${title}: <b>${VERDICTS[standing]}${warnings}</b>
   </button>`;
   // A plain log has no messages to follow, or to draw in a diagram.
   if (run.isLog)
     return html`${verdict}
-      <div class="recording-filter">${viewer.tools}</div>`;
+      <div class="recording-filter">${viewer.tools}</div>
+      ${failure ? html`<samp class="raft-failure">${oneLine(failure, 400)}</samp>` : nothing}`;
   return html`${verdict} ${runs ?? nothing} ${keyed(viewer.playback, drawFilter(viewer))}
     <div class="segments" role="group" aria-label="How the run is shown">
       ${toggle("Cluster", state.now.face === "cluster", () => state.set({ face: "cluster" }))}

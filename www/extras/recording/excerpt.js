@@ -6,7 +6,7 @@ import { endName } from "../../run/picture/routes.js";
 import { WORLD } from "../../run/spacetime/data.js";
 import { oneLine } from "./bodies.js";
 import { eventsOf } from "./events.js";
-import { shortNames } from "./raft/names.js";
+import { literal, shortNames } from "./raft/names.js";
 import { evidenceOf, patternOf, withPartners, wordPattern } from "./subject.js";
 
 /** @import { Fault, Run, RunEvent, Subject } from "./types" */
@@ -93,6 +93,17 @@ export class Excerpt {
   /** The name of an actor's part in a drawing. */
   partOf = (/** @type {number} */ actor) => endName(this.placeOf(actor));
   isClient = (/** @type {number} */ actor) => this.run.actors[actor].role === "client";
+
+  /** A sentence of the checker, with the short names of nodes and files. @param {string} text */
+  withShortNames(text) {
+    const { actors, raft } = this.run;
+    const short = new Map(actors.map(({ name }, k) => [name, this.names[k]]));
+    raft?.files.forEach((file, k) => short.set(file, this.files[k]));
+    const long = [...short.keys()]
+      .filter((it) => it.length > NODE_NAME_MAX)
+      .sort((a, b) => b.length - a.length);
+    return text.replaceAll(new RegExp(long.map(literal).join("|"), "g"), (it) => short.get(it) ?? it);
+  }
 
   /** The message that an event sends, delivers or loses. @param {RunEvent} event */
   messageOf({ kind, about }) {

@@ -148,7 +148,11 @@ function raftOf(raft, run) {
   const hasCommands = states.some(({ added }) => added.some(({ command }) => command !== null));
   const digits = String(states.reduce((most, { last }) => Math.max(most, last), 0)).length;
   const [summary, report] = [text(raft.summary, what), texts(raft.report, what)];
-  return { states, earlier, entries, hasCommands, digits, files, findings, stalls, summary, report };
+  const test = {
+    name: text(raft.test?.name ?? raft.test?.title ?? "", what),
+    failure: text(raft.test?.failure?.text ?? "", what),
+  };
+  return { test, states, earlier, entries, hasCommands, digits, files, findings, stalls, summary, report };
 }
 
 /**

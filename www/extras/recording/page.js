@@ -19,8 +19,13 @@ const EXAMPLE_COMMAND = "synod test --challenge 3c --bin examples/broadcast.py -
  */
 export async function fetchExample(name, known, file) {
   if (name !== known) throw new Error(`There is no example “${name}” here.`);
-  const response = await fetch(new URL(file, document.baseURI));
-  if (!response.ok) throw new Error("The example cannot be fetched.");
+  return fetchFile(file);
+}
+
+/** @param {string} file beside the page */
+export async function fetchFile(file) {
+  const response = await fetch(new URL(file, document.baseURI)).catch(() => null);
+  if (!response?.ok) throw new Error(`${file} cannot be fetched.`);
   return response.blob();
 }
 
@@ -29,6 +34,8 @@ export class RecordingPage {
   opened = 0;
   /** The example goes when its address does, so that "Back" leads to the instructions. A user's file stays. */
   showsExample = false;
+  /** How the opening of a file goes. @type {{ status?: string, error?: string }} */
+  news = {};
 
   /**
    * @param {HTMLElement} host
@@ -45,33 +52,22 @@ export class RecordingPage {
     const [start, viewer, input] = /** @type {HTMLElement[]} */ ([...host.children]);
     this.start = start;
     this.choose = () => input.click();
-    this.viewer = new Viewer(viewer, html`<button class="quiet" @click=${this.choose}>Open a file</button>`);
-    this.drawStart({});
+    this.parts = [start, viewer];
+    this.tools = html`<button class="quiet" @click=${() => this.showInstructions()}>Instructions</button>
+      <button class="quiet" @click=${this.choose}>Open a file</button>`;
+    this.viewer = new Viewer(viewer, this.tools);
   }
 
   /** @param {Route} route */
   async go({ file, example }) {
-    if (this.showsExample) {
+    if (this.showsExample || this.opened === 0) {
       this.opened++;
       this.drawStart({});
     }
     this.showsExample = !file && Boolean(example);
     if (file) await this.open(fetchServedFile(file).then(({ content }) => content));
-    else if (example) await this.open(this.example(example));
+    else if (example) await this.open(fetchExample(example, "broadcast", "recording.json"));
     else this.viewer.playback?.player.pause();
-  }
-
-  /** @param {string} name */
-  example(name) {
-    return fetchExample(name, "broadcast", "recording.json");
-  }
-
-  /**
-   * @param {File[]} files
-   * @returns {Promise<Blob>}
-   */
-  async recordingOf(files) {
-    return files[0];
   }
 
   /** @param {File[]} files */
@@ -79,7 +75,7 @@ export class RecordingPage {
     if (files.length === 0) return;
     writeRoute(routeHash(this.kind.page));
     this.showsExample = false;
-    void this.open(this.recordingOf(files));
+    void this.open(files[0]);
   }
 
   /** @param {Blob | Promise<Blob>} file */
@@ -90,15 +86,29 @@ export class RecordingPage {
       const recording = await readRecording(await file);
       if (turn !== this.opened) return;
       this.viewer.show(recording);
-      [this.start.hidden, this.viewer.host.hidden] = [true, false];
+      this.showOnly(this.viewer.host);
     } catch (error) {
       if (turn === this.opened) this.drawStart({ error: errorWords(error) });
     }
   }
 
-  /** @param {{ status?: string, error?: string }} words */
-  drawStart({ status, error }) {
-    [this.start.hidden, this.viewer.host.hidden] = [false, true];
+  /** @param {HTMLElement} part */
+  showOnly(part) {
+    if (part.hidden) part.parentElement?.scrollTo(0, 0);
+    for (const each of this.parts) each.hidden = each !== part;
+  }
+
+  showInstructions() {
+    const address = routeHash(this.kind.page);
+    writeRoute(address, { addsEntry: location.hash !== address });
+    this.opened++;
+    this.drawStart({});
+  }
+
+  /** @param {RecordingPage["news"]} words */
+  drawStart(words) {
+    const { status, error } = (this.news = words);
+    this.showOnly(this.start);
     const news = html`<p role="status">${status}</p>
       <p role="alert">${error}</p>`;
     render(this.instructions(news), this.start);

@@ -163,7 +163,10 @@ export class Playback {
   summary() {
     const { subject, carriers, run } = this.excerpt;
     if (run.isLog && run.raft) {
-      const [headline, ...rest] = run.raft.summary.replaceAll(/`(.*?)`/g, "“$1”").split(/(?<=\.) /);
+      // The top bar quotes the tester.
+      const { summary, test } = run.raft;
+      const words = test.failure ? summary.replace(`: "${test.failure}"`, "") : summary;
+      const [headline, ...rest] = words.replaceAll(/`(.*?)`/g, "“$1”").split(/(?<=\.) /);
       return { headline: headline.replace(/\.$/, ""), why: [...rest, run.raft.report.at(-1)].join(" ") };
     }
     if (!subject) return { headline: HEADLINES[run.verdict], why: `It has ${sizeWords(this.excerpt)}.` };

@@ -8,7 +8,7 @@ import { icon } from "../../lib/icons.js";
 import { firstWhere } from "../../lib/search.js";
 import { oneLine } from "./bodies.js";
 import { drawSearch, fromMatch, withMatches } from "./raft/search.js";
-import { eventWords, leftOutWords, sizeWords, whenWords } from "./words.js";
+import { eventWords, leftOutWords, sizeWords, whenWords, withCode } from "./words.js";
 
 /** @import { Playback } from "./playback.js" */
 /** @import { RaftLog } from "./types" */
@@ -32,7 +32,8 @@ export function drawSide(viewer) {
     >
       ${icon(way > 0 ? StepForward : StepBack)}
     </button>`;
-  const leftOut = leftOutWords(playback.excerpt.run);
+  const { run } = playback.excerpt;
+  const leftOut = [leftOutWords(run), ...(run.isLog ? run.warnings : [])].join(" ").trim();
   return html`<div class="recording-tabs">
       <div class="segments" role="group" aria-label="What the panel shows">
         ${toggle("Events", side === "events", () => state.set({ side: "events" }))}
@@ -40,7 +41,7 @@ export function drawSide(viewer) {
       </div>
       ${move(-1, "Previous event")} ${move(1, "Next event")}
     </div>
-    ${leftOut ? html`<p class="note">${leftOut}</p>` : nothing}
+    ${leftOut ? html`<p class="note">${oneLine(leftOut, 300)}</p>` : nothing}
     ${side === "events" ? drawEvents(viewer) : drawDetails(playback)}`;
 }
 
@@ -113,14 +114,15 @@ function drawReport({ excerpt, hasFindings, index }, { findings, stalls, summary
   const notes = report.filter(
     (it) => it.startsWith("Note: ") && !stalls.some((stall) => it.includes(stall.headline)),
   );
-  return html`${isHeadline ? nothing : html`<p>${summary}</p>`}
+  return html`${isHeadline ? nothing : html`<p>${withCode(summary)}</p>`}
   ${others.map(
     ({ rule, state, headline, why, cause }) =>
       html`<p>
-        <b>${rule}, ${state.place}:</b> ${headline.replace(/\.?$/, ".")} ${why} The usual cause: ${cause}
+        <b>${rule}, ${state.place}:</b> ${headline.replace(/\.?$/, ".")} ${why} The usual cause:
+        ${withCode(cause)}
       </p>`,
   )}
-  ${notes.map((line) => html`<p>${oneLine(line, LIMITS.current.length)}</p>`)}
+  ${notes.map((line) => html`<p>${withCode(oneLine(line, LIMITS.current.length))}</p>`)}
   ${isHeadline && notes.length === 0 ? html`<p>The check has no notes on this run.</p>` : nothing}`;
 }
 

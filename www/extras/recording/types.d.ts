@@ -28,6 +28,8 @@ export interface Run {
 
 /** The states that the nodes of a Raft have printed, and what the check has found in them. */
 export interface RaftLog {
+  /** The test's name, and the tester's line that says why it failed. Either may be "". */
+  test: { name: string; failure: string };
   states: RaftState[];
   /** By node: its state before the first line that the recording has. */
   earlier: RaftState[];
@@ -44,6 +46,25 @@ export interface RaftLog {
   summary: string;
   /** The lines that `synod check` prints. */
   report: string[];
+}
+
+/** The runs in some files, the bad ones first. `RaftLogs.list` in src/web/check.rs makes it. */
+export interface RunList {
+  summary: string;
+  notes: string[];
+  runs: {
+    name: string;
+    files: string[];
+    line: number;
+    verdict: "invalid" | "failed" | "refused" | "unknown" | "valid";
+    headline: string;
+    rule: string | null;
+    /** It is equal for runs with the same finding or failure. */
+    kind: number;
+    test?: { failure: { text: string } | null };
+    /** It is 0 if the run has no recording. */
+    states: number;
+  }[];
 }
 
 export interface RaftFinding {

@@ -15,7 +15,7 @@ import { Lanes } from "./raft/lanes.js";
 import { drawLogs } from "./raft/logs.js";
 import { matchingEvents } from "./raft/search.js";
 import { drawSide } from "./side.js";
-import { whenWords } from "./words.js";
+import { whenWords, withCode } from "./words.js";
 
 /** @import { RaftLog, Recording, Run, Subject } from "./types" */
 
@@ -52,9 +52,6 @@ const LAYOUT = html`<main class="recording-viewer">
   </div>
 </main>`;
 
-/** The checker's sentences have names from programs in backticks. @param {string} text */
-const withCode = (text) => text.split("`").map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
-
 export class Viewer {
   /** `show` sets these two. @type {Recording} */
   recording = /** @type {never} */ (null);
@@ -62,6 +59,8 @@ export class Viewer {
   playback = /** @type {never} */ (null);
   /** When the words were last drawn, and for which state. */
   written = { at: 0, version: -1, list: "" };
+  /** The name of the run, if the page knows a better one than the recording. */
+  title = "";
   /** @type {Lanes | null} */
   lanes = null;
   /** @type {ReturnType<typeof memoizeLast<number[]>>} */
@@ -239,9 +238,11 @@ export class Viewer {
       </button>`;
     const band = this.part(".story");
     // The band keeps the height of a finding's words. Otherwise the lanes would move away under the pointer.
-    band.style.minHeight = excerpt.run.raft && index < 0 ? `${band.offsetHeight}px` : "";
+    band.style.minHeight = excerpt.run.raft && index < 0 ? `${band.getBoundingClientRect().height}px` : "";
     render(
-      html`<h1 class=${broken ? "broken" : ""} ?data-long=${headline.length > HEADLINE_MAX}>${headline}</h1>
+      html`<h1 class=${broken ? "broken" : ""} ?data-long=${headline.length > HEADLINE_MAX}>
+          ${cause ? withCode(headline) : headline}
+        </h1>
         <p>${why} ${line || nothing}</p>
         ${cause ? html`<div class="raft-cause"><b>The usual cause:</b> ${withCode(cause)}</div>` : nothing}`,
       band,

@@ -1,5 +1,6 @@
 // Sentences for the events of a recording.
 
+import { html } from "../../lib/dom.js";
 import { counted, listed } from "../../lib/format.js";
 import { oneLine, summaryOf } from "./bodies.js";
 import { stateWords } from "./raft/states.js";
@@ -10,7 +11,17 @@ import { stateWords } from "./raft/states.js";
 const NAMES_MAX = 4;
 const NODE_FAULTS = { kill: "is killed", restart: "starts again", pause: "is paused", resume: "continues" };
 
-export const VERDICTS = { valid: "Valid", invalid: "Invalid", unknown: "No verdict" };
+export const VERDICTS = {
+  valid: "Valid",
+  invalid: "Invalid",
+  unknown: "No verdict",
+  failed: "Test failed",
+  stalled: "No rule is broken, but it may have stalled",
+};
+
+/** The checker's sentences have names from programs in backticks. @param {string} text */
+export const withCode = (text) =>
+  text.split(/`(\w+)`/).map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
 
 /** @param {number} ms */
 export const inSeconds = (ms) => `${(ms / 1000).toFixed(4)} s`;

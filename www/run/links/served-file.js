@@ -10,6 +10,7 @@ export const isServedByOpen = () => location.pathname.startsWith("/.open/");
  * @typedef {object} ServedFile
  * @property {string} name
  * @property {Blob} content
+ * @property {{ name: string, size: number }[]} [logs] the files of several runs of a Raft, which follow each other in `content`
  * @property {Judgement | null} judgement
  * @property {{ name: string, history: string, files: Record<string, number[]> } | null} folder the folder of a history's test
  * @property {{ model?: string, initial?: string, anomalies?: string, allow?: string }} [options] what the user has given

@@ -90,24 +90,36 @@ impl Logs {
             found.map_or(usize::MAX, |at| STATES_MAX.max(at + STATES_MAX / 4)).min(run.order.len());
         let shown = &run.order[end.saturating_sub(STATES_MAX)..end];
         let (sources, members) = (self.sources(), run.members());
-        let others_max = (OTHER_LINES_MAX / shown.len()).max(3);
+        let others = shown.iter().flat_map(|id| sources[*id as usize]);
+        let counts = Vec::from_iter(others.map(|text| written_lines(text).count()));
+        let mut others_max = OTHER_LINES_MAX;
+        while others_max > 4
+            && counts.iter().map(|it| others_max.min(*it)).sum::<usize>()
+                > OTHER_LINES_MAX + shown.len()
+        {
+            others_max -= others_max / 4;
+        }
         let (mut rows, mut logs, mut left_out) =
             (vec![None; run.lines.len()], Vec::new(), run.order.len() - shown.len());
-        for (step, &id) in (0..).zip(shown) {
-            let actor = run.actor(run.line(id), &members);
-            let [above, own, below] = sources[id as usize];
-            for (is_own, text) in [(false, above), (true, own), (false, below)] {
-                let mut lines = lines_of(text).filter(|line| !line.trim().is_empty());
-                rows[id as usize] = if is_own { Some(logs.len()) } else { rows[id as usize] };
-                logs.extend(
-                    lines.by_ref().take(others_max).map(|line| (step * STEP_NS, actor, line)),
-                );
-                left_out += lines.count();
+        for ((step, &id), counts) in (0..).zip(shown).zip(counts.chunks(3)) {
+            let line = run.line(id);
+            let (actor, number) = (run.actor(line, &members), line.number as usize);
+            for (part, (text, count)) in sources[id as usize].into_iter().zip(counts).enumerate() {
+                if part == 1 {
+                    rows[id as usize] = Some(logs.len());
+                }
+                // Of too many lines between two states, the first and the last stay. The tester's failure is among the last.
+                let skipped = others_max / 2..others_max / 2 + count.saturating_sub(others_max);
+                let kept = written_lines(text).enumerate().filter(|(k, _)| !skipped.contains(k));
+                let first = if part == 0 { 1 } else { number };
+                logs.extend(kept.map(|(_, (k, text))| (step * STEP_NS, actor, text, first + k)));
+                left_out += skipped.len();
             }
         }
         let bytes_max = (BYTES_MAX / logs.len()).max(200);
         let logs = Vec::from_iter(
-            logs.into_iter().map(|(time, actor, line)| (time, actor, cut(line, bytes_max))),
+            logs.into_iter()
+                .map(|(time, actor, text, line)| (time, actor, cut(text, bytes_max), line)),
         );
         let actors = members.iter().map(|node| json!({ "name": run.name(*node), "role": "node" }));
         let verdict = match report.verdict {
@@ -121,6 +133,7 @@ impl Logs {
             "actors": Vec::from_iter(actors), "faults": [], "operations": [], "messages": [], "logs": logs,
         });
         whole["raft"] = run.states(report, &rows);
+        whole["raft"]["test"] = json!(report.test);
         Value::from_iter([("synod_recording", 1.into()), ("whole", whole)])
     }
 
@@ -152,6 +165,11 @@ impl Logs {
         }
         sources
     }
+}
+
+/// The lines that are not blank, each with the number of lines above it.
+fn written_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    lines_of(text).enumerate().filter(|(_, line)| !line.trim().is_empty())
 }
 
 /// A line without its colours, and at most this long.

@@ -5,6 +5,7 @@ import { toneOf } from "../../../lib/color.js";
 import { html, nothing } from "../../../lib/dom.js";
 import { listed } from "../../../lib/format.js";
 import { icon } from "../../../lib/icons.js";
+import { memoizeLast } from "../../../lib/memo.js";
 import { oneLine } from "../bodies.js";
 import { entryOf, stateAt } from "./states.js";
 
@@ -13,11 +14,26 @@ import { entryOf, stateAt } from "./states.js";
 /** @typedef {{ from: number, to: number }} Range of indexes */
 /** @typedef {Range & { columns: number, look: string, first?: RaftEntry, last?: RaftEntry }} Cell */
 
-/** In pixels: a column of entries, and the columns before them. */
-const [COLUMN, HEAD] = [58, 330];
+/** In pixels: a narrow column of entries, a digit of its head, and the columns before it. */
+const [COLUMN, DIGIT, HEAD] = [58, 8, 330];
 /** The table scrolls sideways rather than have fewer columns. */
 const COLUMNS_MIN = 6;
 const PARTINGS_NAMED = 4;
+
+/** By the entries of a node: the log that was made last. A step changes only one node. @type {WeakMap<object, ReturnType<typeof memoizeLast<(RaftEntry | undefined)[]>>>} */
+const lastLogs = new WeakMap();
+
+/**
+ * @param {RaftLog} raft
+ * @param {RaftState} state
+ */
+function logOf(raft, state) {
+  const entries = raft.entries[state.node];
+  const length = Math.min(state.last - state.snapshot, entries.size);
+  const cached = lastLogs.get(entries) ?? memoizeLast();
+  lastLogs.set(entries, cached);
+  return cached(state, () => Array.from({ length }, (_, k) => entryOf(raft, state, state.snapshot + 1 + k)));
+}
 
 /**
  * Finds where logs part: for each two of them, the first index at which they have different entries.
@@ -26,10 +42,7 @@ const PARTINGS_NAMED = 4;
  * @returns {{ partings: number[], changes: Set<number> }} `changes` has the indexes after which a log's term changes
  */
 export function compareLogs(raft, states) {
-  const logs = states.map((state) => {
-    const length = Math.min(state.last - state.snapshot, raft.entries[state.node].size);
-    return Array.from({ length }, (_, k) => entryOf(raft, state, state.snapshot + 1 + k));
-  });
+  const logs = states.map((state) => logOf(raft, state));
   const [partings, changes] = [new Set(), new Set()];
   logs.forEach((log, a) => {
     const { snapshot } = states[a];
@@ -118,7 +131,8 @@ const rangeWords = (/** @type {Range} */ { from, to }) => (from === to ? String(
 export function drawLogs(viewer, raft, mark, width) {
   const { excerpt, player } = viewer.playback;
   const states = excerpt.nodes.map((node) => stateAt(excerpt, node, player.position));
-  const room = Math.max(COLUMNS_MIN, Math.floor((width - HEAD) / COLUMN));
+  const column = Math.max(raft.hasCommands ? 1.4 * COLUMN : COLUMN, DIGIT * (2 * raft.digits + 2));
+  const room = Math.max(COLUMNS_MIN, Math.floor((width - HEAD) / column));
   const { columns, partings, focus, rows } = foldLogs(raft, states, mark.focus?.entry ?? 0, room);
   const named = partings.slice(0, PARTINGS_NAMED).map(String);
   const where = listed(partings.length > named.length ? [...named, "more"] : named);
@@ -127,7 +141,7 @@ export function drawLogs(viewer, raft, mark, width) {
       ${it.from === 1 ? "entry " : ""}${rangeWords(it)}
     </th>`;
   return html`<div class="raft-table" role="group" aria-label="Nodes and their logs" tabindex="0">
-      <table>
+      <table style="--command: ${Math.max(COLUMN, (width - HEAD) / columns.length - COLUMN / 2)}px">
         <colgroup>
           <col span="5" />
           ${columns.map(({ from }) => html`<col class=${partings.includes(from) ? "parts" : ""} />`)}
@@ -212,7 +226,7 @@ function drawCell(viewer, node, cell, mark) {
       title="${about}${command && `: ${command}`}. Click to see when the node added entry ${from}."
       @click=${() => viewer.openEvent(viewer.playback.excerpt.eventOf(node, first.state))}
     >
-      <b>${terms}</b> ${from === to ? html`<small>${oneLine(command, 10)}</small>` : `×${to - from + 1}`}
+      <b>${terms}</b> ${from === to ? html`<small>${oneLine(command, 40)}</small>` : `×${to - from + 1}`}
     </button>
   </td>`;
 }

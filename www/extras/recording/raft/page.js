@@ -1,76 +1,198 @@
-// The page "Check your Raft". A worker checks the user's logs, and the viewer of recordings plays the result.
+// The page "Check your Raft": its instructions, the table of runs, and the viewer for one run.
+// Each has its own address, so the browser's Back leads from a run to the table, and from there to the instructions.
 
-import { copyButton } from "../../../lib/command.js";
-import { fieldOf, html, onSubmit } from "../../../lib/dom.js";
-import { loadAdvice } from "../../../lib/single-file.js";
-import { escapeControls } from "../../../lib/text.js";
+import { html, nothing, render, saveBlob, takesText } from "../../../lib/dom.js";
+import { errorWords } from "../../../lib/notices.js";
+import { currentVisit, writeRoute } from "../../../run/links/address-bar.js";
 import { routeHash } from "../../../run/links/route.js";
-import { RecordingPage, fetchExample } from "../page.js";
-import PRINTING from "./printing.json" with { type: "json" };
+import { fetchServedFile } from "../../../run/links/served-file.js";
+import { oneLine } from "../bodies.js";
+import { readRecording } from "../file.js";
+import { RecordingPage, fetchExample, fetchFile } from "../page.js";
+import { Checker, drawRuns, placeOf } from "./runs.js";
+import { SHOWN_MAX, drawInstructions } from "./start.js";
 
-const MEGABYTES_MAX = 256;
-/** A longer text would make the field slow, so it is checked without being shown. */
-const SHOWN_MAX = 100_000;
-const LINE =
-  '{"node":1,"nodes":3,"boot":"a7","term":4,"role":"follower","vote":2,"commit":3,"log":[1,1,2,4]}';
-
+/** @import { RunList } from "../types" */
 /**
- * @param {string} language
- * @param {unknown} advice
- * @param {string} code
+ * What has been checked. `source` has the fields of the address that lead to its files, if any do.
+ * @typedef {{ list: RunList, checker: Checker, source: Record<string, string> }} Result
  */
-const drawCode = (language, advice, code) =>
-  html`<h3>In ${language} ${copyButton("Copy", code)}</h3>
-    <p>${advice}</p>
-    <pre tabindex="0" role="group" aria-label="The code in ${language}" translate="no">${code}</pre>`;
+
+const PAGE = "raft-log";
 
 export class RaftLogPage extends RecordingPage {
-  /** @type {Worker | undefined} */
-  worker;
+  /** The texts in the fields. @type {string[]} */
+  texts = [];
+  /** @type {Result | null} */
+  result = null;
+  /** The last one that was started. @type {Checker | undefined} */
+  checker;
 
   /** @param {HTMLElement} host */
   constructor(host) {
-    super(host, { page: "raft-log", status: "Checking the log…" });
-    addEventListener("paste", (event) => {
-      const text = event.clipboardData?.getData("text");
-      if (host.hidden || !text) return;
-      if (text.length > SHOWN_MAX) event.preventDefault();
-      this.openText(text);
-    });
+    super(host, { page: PAGE, status: "Checking the log…" });
+    this.table = host.appendChild(
+      Object.assign(document.createElement("main"), { className: "raft-runs", hidden: true }),
+    );
+    this.parts.push(this.table);
+    addEventListener("paste", (event) => host.hidden || this.paste(event));
   }
 
-  /** @param {string} text */
-  openText(text) {
-    this.openFiles([new File([text], "The pasted text")]);
+  /** A paste into a text edits it. Any other paste fills the next field. @param {ClipboardEvent} event */
+  paste(event) {
+    const { target } = event;
+    const text = event.clipboardData?.getData("text") ?? "";
+    const field = target instanceof HTMLTextAreaElement ? target : null;
+    if (!text || (field ? field.value && text.length <= SHOWN_MAX : takesText(target))) return;
+    event.preventDefault();
+    // A text that is pasted over a result begins anew, unless that result may lack a node.
+    if (this.start.hidden && this.result?.list.runs[0].verdict !== "unknown") this.texts = [];
+    if (this.start.hidden) this.showInstructions();
+    const fields = [...this.start.querySelectorAll("textarea")];
+    if (!field?.value) this.setTexts([...this.texts.filter(Boolean), text]);
+    else {
+      const { value, selectionStart, selectionEnd } = field;
+      const edited = value.slice(0, selectionStart) + text + value.slice(selectionEnd);
+      this.setTexts(this.texts.with(fields.indexOf(field), edited));
+    }
+    this.start.querySelectorAll("textarea")[this.texts.length].focus();
+  }
+
+  /** @param {string[]} texts */
+  setTexts(texts) {
+    this.texts = texts.slice(0, texts.findLastIndex(Boolean) + 1);
+    // A refusal stays in sight while the user mends its line.
+    this.drawStart(this.texts.length > 0 ? this.news : {});
+  }
+
+  checkTexts() {
+    const nameOf = (/** @type {number} */ k) => (this.texts.length > 1 ? `Log ${k + 1}` : "The pasted text");
+    this.openFiles(this.texts.flatMap((text, k) => (text ? new File([text], nameOf(k)) : [])));
+  }
+
+  /** @param {string} name of a printer */
+  async download(name) {
+    await fetchFile(name).then(
+      (blob) => saveBlob(name, blob),
+      (error) => this.drawStart({ error: errorWords(error) }),
+    );
+  }
+
+  /** @param {number | "runs"} view the index of a run, or the table */
+  addressOf(view) {
+    return routeHash(PAGE, { ...this.result?.source, view: view === "runs" ? view : String(view + 1) });
   }
 
   /**
    * @override
-   * @param {string} name
+   * @param {Route} route
    */
-  async example(name) {
-    return this.recordingOf([new File([await fetchExample(name, "figure-8", "raft.log")], "raft.log")]);
+  async go({ file, example, view }) {
+    /** @type {Result["source"]} */
+    const source = file ? { file } : example ? { example } : {};
+    const isKnown = JSON.stringify(source) === JSON.stringify(this.result?.source);
+    if (isKnown && (view || file || example)) return this.show(view);
+    if (!file && !example) {
+      writeRoute(routeHash(PAGE)); // A reload has forgotten the runs that the address names.
+      return this.showInstructions();
+    }
+    const files = file
+      ? fetchServedFile(file).then(({ content, logs }) => (logs ? filesIn(content, logs) : content))
+      : fetchExample(example ?? "", "figure-8", "raft.log").then((blob) => [new File([blob], "raft.log")]);
+    if (await this.check(files, source)) await this.show(view);
   }
 
   /**
    * @override
    * @param {File[]} files
-   * @returns {Promise<Blob>}
    */
-  async recordingOf(files) {
-    this.worker?.terminate();
-    if (files.reduce((bytes, { size }) => bytes + size, 0) > MEGABYTES_MAX * 2 ** 20)
-      throw new Error(`The page reads at most ${MEGABYTES_MAX} MB. “synod check” takes longer logs.`);
-    const worker = (this.worker = new Worker(new URL("./worker.js", import.meta.url), { type: "module" }));
-    /** @type {{ recording?: Blob, error?: string }} */
-    const { recording, error } = await new Promise((resolve) => {
-      worker.onmessage = ({ data }) => resolve(data);
-      worker.onerror = ({ message }) => resolve({ error: message });
-      worker.postMessage(files);
-    });
-    worker.terminate();
-    if (recording) return recording;
-    throw new Error(escapeControls(error || `The checker could not be loaded. ${loadAdvice("try again")}`));
+  async openFiles(files) {
+    if (files.length === 0) return;
+    this.showInstructions();
+    const visit = currentVisit();
+    if (!(await this.check(files, {}))) return;
+    writeRoute(this.addressOf("runs"), { visit, addsEntry: true });
+    await this.show(null);
+  }
+
+  /**
+   * @param {File[] | Promise<File[] | Blob>} given a blob is the recording of one run
+   * @param {Result["source"]} source
+   * @returns {Promise<boolean>} whether there is a new result to show
+   */
+  async check(given, source) {
+    const turn = ++this.opened;
+    this.checker?.worker.terminate();
+    this.result = null;
+    this.drawStart({ status: this.kind.status });
+    try {
+      const files = await given;
+      if (turn !== this.opened) return false;
+      Object.assign(this.viewer, { title: "", tools: this.tools });
+      if (files instanceof Blob) return this.open(files).then(() => false);
+      const checker = (this.checker = new Checker());
+      this.result = { list: await checker.check(files), checker, source };
+    } catch (error) {
+      if (turn === this.opened) this.drawStart({ error: errorWords(error) });
+    }
+    return this.result !== null && turn === this.opened;
+  }
+
+  /** Shows a run by its number, or else the table. A single run has no table. @param {string | null} view */
+  async show(view) {
+    if (!this.result) return;
+    const { list, checker } = this.result;
+    const { runs, notes } = list;
+    const index = runs.length === 1 ? 0 : Number(view) - 1;
+    const turn = ++this.opened;
+    if (!runs[index]) return this.drawTable(list, "");
+    this.table.ariaBusy = "true";
+    try {
+      const recording = await readRecording(await checker.ask(index));
+      if (turn !== this.opened) return;
+      if (runs.length === 1) recording.whole?.warnings.push(...notes);
+      const title =
+        runs.length > 1 ? [runs[index].name, placeOf(runs[index])].filter(Boolean).join(", ") : "";
+      const tools = html`${runs.length > 1 ? this.drawMoves(runs, index) : nothing} ${this.tools}`;
+      Object.assign(this.viewer, { title, tools });
+      this.viewer.show(recording);
+      this.showOnly(this.viewer.host);
+    } catch (error) {
+      if (turn !== this.opened) return;
+      if (runs.length > 1) return this.drawTable(list, errorWords(error));
+      this.result = null;
+      this.showInstructions();
+      this.drawStart({ error: errorWords(error) });
+    }
+  }
+
+  /**
+   * @param {RunList["runs"]} runs
+   * @param {number} index
+   */
+  drawMoves(runs, index) {
+    const next = runs.findIndex(({ states }, k) => k > index && states > 0);
+    return html`<a href=${this.addressOf("runs")}>All ${runs.length} runs</a>
+      ${next > 0 ? html`<a href=${this.addressOf(next)}>Next run</a>` : nothing}`;
+  }
+
+  /**
+   * @param {RunList} list
+   * @param {string} error
+   */
+  drawTable(list, error) {
+    this.table.ariaBusy = "false";
+    render(
+      html`<header>
+          <h1>${list.summary.replace(/\.$/, "")}</h1>
+          <div>${this.tools}</div>
+        </header>
+        ${list.notes.map((note) => html`<p class="note">${oneLine(note, 1000)}</p>`)}
+        <p role="alert">${error}</p>
+        ${drawRuns(list, (index) => this.addressOf(index))}`,
+      this.table,
+    );
+    this.showOnly(this.table);
   }
 
   /**
@@ -78,44 +200,16 @@ export class RaftLogPage extends RecordingPage {
    * @param {unknown} news
    */
   instructions(news) {
-    return html`<h1>Check your Raft</h1>
-      <p>
-        Let your Raft print one line whenever a node’s state changes. Synod names the first line that breaks a
-        rule of the paper, and draws that moment. Nothing leaves your browser.
-      </p>
-      <form @submit=${onSubmit((event) => this.openText(fieldOf(event, "log")))}>
-        <textarea
-          name="log"
-          aria-label="Your log"
-          placeholder="Paste the log of one test here, or drop its files"
-          spellcheck="false"
-          required
-        ></textarea>
-        <button class="primary">Check</button>
-        <button type="button" @click=${this.choose}>Open a file</button>
-        <a class="button secondary" href=${routeHash("raft-log", { example: "figure-8" })}
-          >See an example with a bug</a
-        >
-      </form>
-      ${news}
-      <h2>What to print</h2>
-      <pre tabindex="0" role="group" aria-label="A state line" translate="no">${LINE}</pre>
-      <p>
-        The line may follow any prefix, and your other output may stay. <code>log</code> has the term of each
-        entry, from entry 1 on. With snapshots, add <code>"snapshot"</code>: the last index in it. If the log
-        starts with a placeholder, add <code>"from"</code>: the placeholder’s index. <code>boot</code> is new
-        at each start. If the members change, print <code>"nodes":"changing"</code>.
-      </p>
-      <p>
-        Print before you send, never in the middle of a change, and without a buffer. Put one test into one
-        file, or into one file for each node.
-      </p>
-      ${drawCode("Python", "Call this after each message and each timer, and before you send.", PRINTING.python.join("\n"))}
-      ${drawCode(
-        "Go",
-        html`Give <code>rf.mu</code> this type. Once a node has read its stored state, set
-          <code>rf.mu.raft, rf.mu.boot = rf, time.Now().UnixNano()</code>.`,
-        PRINTING.go.join("\n"),
-      )}`;
+    return drawInstructions(this, news);
   }
+}
+
+/**
+ * `synod open` sends the files of several runs one after another.
+ * @param {Blob} content
+ * @param {{ name: string, size: number }[]} logs
+ */
+function filesIn(content, logs) {
+  let end = 0;
+  return logs.map(({ name, size }) => new File([content.slice(end, (end += size))], name));
 }

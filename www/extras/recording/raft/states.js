@@ -83,8 +83,8 @@ export function findingSteps(excerpt) {
       event,
       source: event,
       cause,
-      headline: oneLine(headline, 400),
-      why: `At ${oneLine(state.place)}. ${why}`,
+      headline: oneLine(excerpt.withShortNames(headline), 400),
+      why: `At ${oneLine(excerpt.withShortNames(state.place))}. ${why}`,
       mark: { outline: [], wrong: [entry ? `${node} entry ${entry}` : node], messages, focus: { entry } },
     };
   });
@@ -102,7 +102,7 @@ function stallStep(excerpt, { state, rule, entry, headline, why, cause }) {
     name: rule,
     event: excerpt.events.findLastIndex(({ kind }) => kind === "state"),
     source: state.row < 0 ? undefined : excerpt.eventOf(state.node, state.id),
-    headline: oneLine(headline.replace(/\.$/, ""), 400),
+    headline: oneLine(excerpt.withShortNames(headline).replace(/\.$/, ""), 400),
     why,
     cause,
     mark: { outline: [entry ? `${node} entry ${entry}` : node], focus: { entry } },
