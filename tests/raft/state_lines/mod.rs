@@ -93,7 +93,8 @@ fn random_states_have_the_fuzzers_properties() {
                 .push(format!("{node} {term} {role} {vote} {commit} {} {more} {from}", json!(log)));
         }
         let text = lines(&states.join(";"));
-        let result = std::panic::catch_unwind(|| raft_logs::check(text.as_bytes()));
+        let texts = [text.clone(), format!("{text}--- FAIL: TestAgree (1.00s)\n")];
+        let result = std::panic::catch_unwind(|| texts.map(|it| raft_logs::check(it.as_bytes())));
         assert!(result.is_ok(), "seed {seed}:\n{text}");
     }
 }

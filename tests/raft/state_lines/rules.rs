@@ -7,7 +7,7 @@ use serde_json::json;
 #[test]
 fn the_stored_cases_get_their_results() {
     let cases = include_str!("../../data/raft-logs/cases.txt").trim().split("\n\n");
-    assert_eq!(cases.clone().count(), 46);
+    assert_eq!(cases.clone().count(), 50);
     for case in cases {
         let [head, _, log] = Vec::from_iter(case.splitn(3, '\n'))[..] else { panic!("{case}") };
         let wanted = match head.split_once(": exit ").expect("a head").1 {
@@ -90,6 +90,7 @@ fn an_entry_that_its_leader_never_had() {
     expect(&[
         ("1 1 F 0 0 [1,1]; 0 2 F - 1 [1]", "entry-without-leader:10"),
         ("1 1 F 0 0 [1,1]; 0 1 F 0 1 [1]; 0 2 C 0 1 [1]", "entry-without-leader:10"),
+        ("1 1 F 0 0 [1,1]; 2 2 F 0 0 []; 0 2 L 0 1 [1,2]", "entry-without-leader:10"),
         // The follower gives an entry its own term.
         (
             "0 2 C 0 1 [1]; 2 2 F 0 0 []; 0 2 L 0 1 [1]; 2 2 F 0 0 [2]; 0 3 F - 1 [1]",

@@ -58,10 +58,13 @@ impl Run {
         let end_of =
             |line: &&&Line| -> (Option<Term>, Index) { (self.term_at(line, line.last), line.last) };
         let newest = lines.iter().max_by_key(end_of);
-        let parting = |line: &&Line| self.first_difference(line, newest?);
+        let parting = |line: &&Line| {
+            let terms = |index| self.term_at(line, index).zip(self.term_at(newest?, index));
+            spans.iter().map(|span| span.0).find(|it| terms(*it).is_some_and(|(a, b)| a != b))
+        };
         let marked = Vec::from_iter(entry.into_iter().chain(lines.iter().filter_map(parting)));
         let ends = lines.iter().map(|line| line.last).filter(|last| *last > 0);
-        let beside = marked.iter().flat_map(|index| [index - 1, index + 1]);
+        let beside = marked.iter().flat_map(|index| [index.saturating_sub(1), index + 1]);
         let wanted = marked.iter().copied().chain(ends).chain(beside).map(place_of);
         let mut chosen = BTreeSet::new();
         for place in wanted.chain((0..spans.len()).rev()).filter(|place| *place < spans.len()) {
@@ -80,10 +83,14 @@ impl Run {
         let mut starts = BTreeSet::from([1]);
         starts.extend(entry.into_iter().flat_map(|index| [index, index + 1]));
         for line in lines {
-            let mut term = None;
-            let mut changes =
-                |index: &Index| std::mem::replace(&mut term, self.term_at(line, *index)) != term;
-            starts.extend((line.snapshot + 1..=line.last).filter(&mut changes));
+            let mut before = None;
+            for index in line.snapshot + 1..=line.last {
+                let term = self.term_at(line, index);
+                if term != before {
+                    starts.insert(index);
+                }
+                before = term;
+            }
             starts.insert(line.last + 1);
         }
         starts.iter().zip(starts.iter().skip(1)).map(|(first, next)| (*first, next - 1)).collect()

@@ -120,3 +120,12 @@ fn a_bad_byte_matters_only_in_a_state() {
     test(&state(r"\xe9")).expect(2, &["a byte of another encoding"]);
     test(&format!(r"caf\xe9 {}", state(r"\xef\xbf\xbd"))).expect(0, &["No rule of Raft is broken"]);
 }
+
+#[test]
+fn a_stall_gets_its_note_unless_the_run_passes_with_faults() {
+    let (code, note) = ("state(1, log=[1, 1, 1])", "has not committed it");
+    test_printing(&Folder::new(), "", code).expect(0, &[note, "  Nodes that are down or cut off"]);
+    let ended = test_printing(&Folder::new(), "--nemesis pause --nemesis-interval 0.3", code);
+    ended.expect(0, &["No rule of Raft is broken"]);
+    assert!(!ended.output.contains(note), "{}", ended.output);
+}

@@ -148,5 +148,6 @@ fn line_after_term<'a>(survey: &'a Survey, reign: &Reign, entry: &Replica) -> Op
     let conflicts = |it: &Line| survey.term_at(it, entry.index.min(it.last)) > Some(entry.term);
     let mut successors = survey.reigns(entry.term + 1..=line.term).iter().map(|it| it.first);
     let may_be_cut = conflicts(line) || successors.any(conflicts);
-    (!may_be_cut || !line.role.follows()).then_some(line)
+    let stands_next = !line.role.follows() && line.term == entry.term + 1;
+    (stands_next || !may_be_cut).then_some(line)
 }
