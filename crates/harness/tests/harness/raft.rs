@@ -107,15 +107,11 @@ fn states_that_were_not_checked_leave_the_verdict_unknown() {
 #[test]
 fn a_bad_byte_matters_only_in_a_state() {
     let test = |line: &str| {
-        let code = format!(
-            "state(1); sys.stderr.flush(); sys.stderr.buffer.write(b'{line}\\n'); sys.stderr.flush()"
-        );
+        let code = format!("sys.stderr.buffer.write(b'{line}\\n'); sys.stderr.flush()");
         test_printing(&Folder::new(), "", &code)
     };
     let state = |value: &str| {
-        format!(
-            r#"{{"node":"a","term":1,"role":"leader","commit":1,"log":[{{"term":1,"command":"{value}"}}]}}"#
-        )
+        format!(r#"{{"node":"a","term":1,"role":"leader","commit":1,"log":[[1,"{value}"]]}}"#)
     };
     test(&state(r"\xe9")).expect(2, &["a byte of another encoding"]);
     test(&format!(r"caf\xe9 {}", state(r"\xef\xbf\xbd"))).expect(0, &["No rule of Raft is broken"]);
