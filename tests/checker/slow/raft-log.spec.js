@@ -183,6 +183,16 @@ test("a click on a lane or an entry goes there, and the lines are searched and f
   await expect(events.first()).toBeVisible();
 });
 
+test("a run without a finding opens with its notes, which do not repeat the headline", async ({ page }) => {
+  const cleared =
+    '{"node":1,"nodes":3,"boot":"1","term":1,"role":"follower","vote":null,"commit":0,"log":[1]}';
+  await openFiles(page, [
+    fileOf("out.log", outputOf("TestVote", "passes", 1).replace("--- PASS", `${cleared}\n$&`)),
+  ]);
+  await expect(headlineIn(page)).toContainText("No rule of Raft is broken");
+  await expect(page.getByRole("group", { name: "Details" })).toHaveText(/^\s*Note: Node 1 .*vote/);
+});
+
 test("the report of a log plays it", async ({ page }, info) => {
   const file = info.outputPath("report.html");
   expect(spawnSync(await findProgram(), ["check", "examples/raft.log", "--html", file]).status).toBe(1);

@@ -135,3 +135,13 @@ test("the log of a Raft opens at its finding, also in UTF-16", async ({ page }) 
   await page.goto(await open(write("out.log", utf16(readFileSync("examples/raft.log", "utf8")))));
   await expect(page.locator("#raft-log .story h1")).toContainText("commits entry 2 of term 1");
 });
+
+test("the output of several tests opens on their table, and a run's address can be reloaded", async ({
+  page,
+}) => {
+  await page.goto(await open("examples/raft-tests.log"));
+  await page.getByRole("table", { name: "Runs" }).getByRole("link").first().click();
+  await expect(page.getByRole("link", { name: /^All \d+ runs$/ })).toBeVisible();
+  await page.reload();
+  await expect(page.locator("#raft-log .raft-cause")).toBeVisible();
+});

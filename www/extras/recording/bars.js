@@ -29,7 +29,8 @@ export function drawHead(viewer) {
   const { recording, state } = viewer;
   const { run } = viewer.playback.excerpt;
   const { whole, shrunk } = recording;
-  const warnings = run.warnings.length > 0 ? `, with ${counted(run.warnings.length, "warning")}` : "";
+  const warnings =
+    run.warnings.length > 0 && !run.isLog ? `, with ${counted(run.warnings.length, "warning")}` : "";
   const openVerdict = () => {
     viewer.play(run);
     state.set({ side: "details" });

@@ -148,11 +148,27 @@ function raftOf(raft, run) {
   const hasCommands = states.some(({ added }) => added.some(({ command }) => command !== null));
   const digits = String(states.reduce((most, { last }) => Math.max(most, last), 0)).length;
   const [summary, report] = [text(raft.summary, what), texts(raft.report, what)];
+  const notes = report.filter(
+    (it) => it.startsWith("Note: ") && !stalls.some(({ headline }) => it.includes(headline)),
+  );
   const test = {
     name: text(raft.test?.name ?? raft.test?.title ?? "", what),
     failure: text(raft.test?.failure?.text ?? "", what),
   };
-  return { test, states, earlier, entries, hasCommands, digits, files, findings, stalls, summary, report };
+  return {
+    test,
+    states,
+    earlier,
+    entries,
+    hasCommands,
+    digits,
+    files,
+    findings,
+    stalls,
+    summary,
+    report,
+    notes,
+  };
 }
 
 /**

@@ -108,12 +108,9 @@ function drawEvent(viewer, id, isCurrent) {
  * @param {Playback} playback
  * @param {RaftLog} raft
  */
-function drawReport({ excerpt, hasFindings, index }, { findings, stalls, summary, report }) {
+function drawReport({ excerpt, hasFindings, index }, { findings, stalls, summary, notes }) {
   const others = [...findings, ...stalls].filter((_, k) => !hasFindings || k !== index);
   const isHeadline = excerpt.run.isLog && !hasFindings;
-  const notes = report.filter(
-    (it) => it.startsWith("Note: ") && !stalls.some((stall) => it.includes(stall.headline)),
-  );
   return html`${isHeadline ? nothing : html`<p>${withCode(summary)}</p>`}
   ${others.map(
     ({ rule, state, headline, why, cause }) =>

@@ -46,6 +46,8 @@ export interface RaftLog {
   summary: string;
   /** The lines that `synod check` prints. */
   report: string[];
+  /** Those of them that are notes on something other than a stall. */
+  notes: string[];
 }
 
 /** The runs in some files, the bad ones first. `RaftLogs.list` in src/web/check.rs makes it. */
