@@ -201,7 +201,7 @@ export const STATES = {
     async (page) => {
       await visit(page, "work");
       await page.locator("#work input").setInputFiles("tests/data/released/88185d29/exercises.json");
-      await shown(page, "#exercises .cm-content");
+      await expect(page.locator("#notices")).toContainText("Opened exercises.json");
       await at("work", "#work li")(page);
     },
     (page) =>

@@ -87,6 +87,33 @@ test("a folder of logs is checked as one", async ({ page }) => {
   await expect(page.locator("#raft-log")).toContainText("n0/out.log:10");
 });
 
+test("a student's folder gives its code, and neither its library nor its tests", async ({ page }) => {
+  written("mine/echo.py", "# mine\n");
+  for (const name of ["echo_test.py", "synod/py.typed", "synod/runtime/raft.py"])
+    written(`mine/${name}`, "# other\n");
+  await page.goto("./#/learn");
+  await drop(page, test.info().outputPath("mine"));
+  await expect(notices(page).locator(".notice span")).toHaveText([
+    "Opened echo.py in “Echo”.",
+    "echo_test.py was not opened. It holds tests.",
+  ]);
+  await expect(page.locator("#exercises .cm-content")).toHaveText("# mine");
+});
+
+test("a file on the second editor opens in the whole page", async ({ page }) => {
+  await page.goto("./#/editor");
+  const second = page.frameLocator("#editor iframe").locator(".cm-content");
+  await second.evaluate(
+    (target, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "playlist.json"));
+      target.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    readFileSync(PLAYLIST, "utf8"),
+  );
+  await expect(page).toHaveURL(/#\/playlist\?list=/);
+});
+
 test("Histories shows no verdict but that of the user's file", async ({ page }) => {
   await page.goto("./#/");
   const seen = await page.evaluateHandle(() => {

@@ -92,7 +92,14 @@ export class Sorting {
         const file = await folder.file(path);
         if (file) return void this.groups.push({ kind, files: [file], folder });
       }
-    const files = (await folder.list()).map((file) => new File([file], prefix + file.name));
+    const all = await folder.list();
+    // `synod init` puts its library into a student's folder. That has files such as raft.py too.
+    const library = all
+      .find(({ name }) => /(^|\/)synod\/py\.typed$/.test(name))
+      ?.name.replace("py.typed", "");
+    const files = all
+      .filter(({ name }) => !library || !name.startsWith(library))
+      .map((file) => new File([file], prefix + file.name));
     if (files.length === 0) throw new Error("The folder is empty.");
     const found = this.ownFirst(await this.identify(files));
     const guesses = found.filter(({ kind }) => kind.isJoined || (kind.is && !kind.keys));

@@ -2,7 +2,7 @@
 // A work is one student's code for one exercise. Users read it as a "submission".
 import { posix } from "node:path";
 import { exerciseFor } from "../judge/format.js";
-import { byFunctions, recognise, sharesFunctions } from "../judge/recognise.js";
+import { TEST_FILE, byFunctions, recognise, sharesFunctions } from "../judge/recognise.js";
 import { isStarter } from "../workbench/styles.js";
 import { codesOf, readWorks } from "../workbench/work.js";
 import { withUnixLines } from "../../lib/encoding.js";
@@ -29,7 +29,6 @@ import { CODE_MB_MAX } from "./contents.js";
  */
 /** What is not graded, and why. @typedef {{ file: string, problem: string, isMinor?: boolean, exercise?: Exercise, language?: Language }} Left */
 
-const TEST_FILE = /(^|\/)(test_[^/]*|tests?|conftest|[^/]*[._]tests?)\.\w+$/i;
 /** Code that the grader does not read. With an exercise's name, it is meant as a solution. */
 const OTHER_CODE = /\.([cm]js|[cm]?ts|pyw|java|go|rs|c|cpp)$/i;
 const HANDLER = /\bon_(start|message|timer|request)\b/;

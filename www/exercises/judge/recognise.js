@@ -2,6 +2,7 @@
 
 import { CLASSES, classIn } from "../runtime/classes.js";
 
+export const TEST_FILE = /(^|\/)(test_[^/]*|tests?|conftest|[^/]*[._]tests?)\.\w+$/i;
 /** The top-level functions of Python and JavaScript. */
 const FUNCTION = /^(?:async +)?(?:def|function) +(\w+)/gm;
 /** One shared name, such as `start`, may be chance. */

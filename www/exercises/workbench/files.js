@@ -12,7 +12,7 @@ import { classIn } from "../runtime/classes.js";
 import { keptCode } from "./kept-code.js";
 import { filesOf, readCode, worksIn } from "./opened-files.js";
 import { offerOwnEditor } from "./own-editor.js";
-import { recognise } from "../judge/recognise.js";
+import { TEST_FILE, recognise } from "../judge/recognise.js";
 import { inStyle, starterWork, styleOf } from "./styles.js";
 
 /** @typedef {import("./opened-files.js").CodeFile} CodeFile */
@@ -33,6 +33,7 @@ export class Files {
     const files = [];
     for (const file of chosen)
       try {
+        if (chosen.length > 1 && TEST_FILE.test(file.name)) throw new Error("It holds tests.");
         files.push(...(await readCode(file)));
       } catch (error) {
         refuse(`${file.name} was not opened. ${errorWords(error)}`);

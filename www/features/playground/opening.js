@@ -103,7 +103,7 @@ export async function openOwnScenario(scenario, showRun, keep) {
   // Otherwise a reload would show the run that the address has named before.
   const [visit, link] = [currentVisit(), run.link()];
   run.player.play();
-  writeRoute(await link, { visit });
+  writeRoute(await link.catch(() => routeHash(run.info.name)), { visit });
 }
 
 /** @param {RunPage} run @param {Scenario} scenario @param {How} [options] @returns {string} */
