@@ -76,7 +76,7 @@ pub const RULES: [Rule; 17] = [
         find: elections::vote_for_behind,
         kind: Kind::UnlessRestarted,
         demand: "A node votes only for a log that is at least as up to date as its own (section 5.4.1).",
-        cause: "The voter compares the lengths of the logs before the terms of their last entries, or compares with its commit index.",
+        cause: "The voter compares the lengths of the logs before the terms of their last entries, or compares with its commit index. Or it stores the vote along with the higher term, and then refuses it.",
     },
     Rule {
         name: "restart-loses",

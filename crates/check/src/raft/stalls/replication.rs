@@ -17,7 +17,7 @@ const FOLLOWER_DIFFERS: Kind = (
 );
 const FOLLOWER_BEHIND: Kind = (
     "follower-behind",
-    "After a rejected AppendEntries, `nextIndex` does not move back far enough. Or the leader has compacted those entries, and sends no snapshot.",
+    "After a rejected AppendEntries, `nextIndex` does not move back far enough. Or the leader sends no new entries, sends no snapshot for compacted ones, or does not advance `nextIndex` after a snapshot.",
 );
 const COMMIT_BEHIND: Kind = (
     "commit-behind",
