@@ -147,3 +147,10 @@ test.describe("on a web server", () => {
     rmSync(folder, { recursive: true });
   });
 });
+
+test("one file checks the log of a Raft", async ({ page }, info) => {
+  const file = info.outputPath("synod.html");
+  await makeSingle("dist", file);
+  await page.goto(`${pathToFileURL(file).href}#/raft-log?example=figure-8`);
+  await expect(page.locator("#raft-log .story h1")).toContainText("commits entry 2", { timeout: WORK_MS });
+});

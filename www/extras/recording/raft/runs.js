@@ -20,7 +20,7 @@ const VERDICTS = {
 };
 
 export class Checker {
-  worker = new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
+  worker = new Worker(new URL("./raft-worker.js", import.meta.url), { type: "module" });
   /** @type {Promise<{ error: string }>} */
   broken = new Promise((resolve) => (this.worker.onerror = ({ message }) => resolve({ error: message })));
 
