@@ -69,6 +69,18 @@ test("several files are each used or refused by name", async ({ page }) => {
   await expect.poll(() => textOf(page)).toBe("first");
 });
 
+test("a lesson that is opened twice on the start page is stored once", async ({ context }) => {
+  for (const isLast of [false, true]) {
+    const page = await context.newPage();
+    await page.goto("./#/");
+    await drop(page, LESSON);
+    await expect(notices(page)).toContainText("Opened split.lesson.json");
+    await page.goto("./#/work");
+    await expect(page.getByRole("link", { name: "A split store" })).toHaveCount(1);
+    if (!isLast) await page.close();
+  }
+});
+
 test("the editor inserts a log, but no export", async ({ page }) => {
   await page.goto("./#/editor?doc=mine");
   await drop(page, written("a.log", FINE));

@@ -2,6 +2,7 @@
 
 import { closeDialog } from "../../lib/dialog.js";
 import { notice } from "../../lib/notices.js";
+import { openWork } from "../../lib/work/store.js";
 import { addressSeen, navigate } from "../../run/links/address-bar.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { FILE_KINDS } from "../pages.js";
@@ -27,7 +28,8 @@ export async function openFiles(shell, given, drop) {
   // The second editor is a frame, and shows only texts.
   if (parseRoute(location.hash).beside && parent !== window && groups.some((it) => it.kind.page !== "editor"))
     return parent.synod.openFiles(given);
-  closeDialog();
+  // The start page has not read the store.
+  await openWork();
   told.abort();
   told = new AbortController();
   /** @type {[string[], string[]]} */
@@ -51,6 +53,7 @@ export async function openFiles(shell, given, drop) {
     await settled();
   }
   refused.push(...sorting.refusals);
+  closeDialog(); // It would cover the notices.
   const { signal } = told;
   addEventListener("hashchange", () => told.abort(), { signal });
   if (opened.some(Boolean)) notice(opened.join(" ").trim(), { stays: opened.length > 1, signal });

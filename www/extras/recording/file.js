@@ -12,8 +12,7 @@ const NODES_MAX = 1000;
 const FATES = /** @type {const} */ (["delivered", "partitioned", "receiver_down", "in_flight"]);
 const FAULTS = /** @type {const} */ (["partition", "heal", "kill", "restart", "pause", "resume"]);
 const INCOMPLETE = "This recording is damaged or incomplete. Get a new copy of it.";
-const OTHER_FILE =
-  "This file is not a recording. Choose recording.json.gz in the folder of a test. The log of a Raft belongs on Tools → Check your Raft.";
+const OTHER_FILE = "This file is not a recording. Choose recording.json.gz in the folder of a test.";
 
 /** Throws an error with a message for the user. @param {Blob} file @returns {Promise<Recording>} */
 export async function readRecording(file) {

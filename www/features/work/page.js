@@ -150,6 +150,9 @@ export class WorkPage {
       event.preventDefault();
       thing.open().then(() => navigate(href), complain);
     };
+    // The second click of a double click would take back the first.
+    const toggle = (/** @type {MouseEvent} */ { detail: clicks }) =>
+      clicks < 2 && (undo ? this.undo(thing) : this.remove(section, thing));
     const verb = undo ? "Undo" : "Delete";
     const facts = undo ? ["Deleted"] : [detail, time >= 1 && timeWords(time)];
     return html`<li>
@@ -158,13 +161,7 @@ export class WorkPage {
         <span class="soft">${facts.filter(Boolean).join(" · ")}</span>
       </div>
       ${isEarlier && !undo ? html`<button class="quiet" aria-label="Bring back: ${title}" @click=${open}>Bring back</button>` : nothing}
-      <button
-        class="quiet"
-        aria-label="${verb}: ${title}"
-        @click=${() => (undo ? this.undo(thing) : this.remove(section, thing))}
-      >
-        ${verb}
-      </button>
+      <button class="quiet" aria-label="${verb}: ${title}" @click=${toggle}>${verb}</button>
     </li>`;
   }
 }
