@@ -59,6 +59,9 @@ fn snapshots() {
 fn an_entry_that_its_leader_may_have_sent_and_not_printed() {
     let note =
         "Node 1 has entry 2 of term 1, which the leader of that term, node 0, never printed.";
+    // The next leader cuts the log at entry 2, and entry 3 goes with it.
+    let cut = "0 1 L 0 1 [1,1]; 1 1 F 0 0 [1,1,1]; 0 2 F - 1 [1]";
+    expect(&[(cut, "Node 1 has entry 3 of term 1, which the leader")]);
     let stray = |more: &str| format!("1 1 F 0 0 [1,1]; {more}");
     let successor = "2 1 F - 0 [1]; 2 2 C 2 0 [1]; 1 2 F ? 0 [1,1]";
     expect(&[
@@ -69,6 +72,8 @@ fn an_entry_that_its_leader_may_have_sent_and_not_printed() {
         // A later leader's request removes the entry before the next line.
         (&stray(&format!("{successor}; 2 2 L 2 0 [1,2]; 0 2 F - 1 [1]")), note),
         (&stray(&format!("{successor}; 2 2 L 2 0 [1]; 2 2 L 2 0 [1,2]; 0 2 F - 1 [1,2]")), note),
+        (&stray(&format!("{successor}; 2 2 L 2 0 [1,2]; 0 3 C 0 1 [1]")), note),
+        (&stray("0 2 F - 1 [1] boot=2"), note),
         // It shows the entry after it has stepped down, or its snapshot covers it.
         (&stray("0 2 F - 1 [1,1]"), ""),
         (&stray("0 1 L 0 2 [] snapshot=2; 0 2 F - 2 [] snapshot=2"), ""),

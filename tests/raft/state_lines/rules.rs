@@ -112,9 +112,11 @@ fn a_vote_for_each_of_two_leaders_is_their_cause() {
         outcome(&check(&lines(&format!("{start}; {vote}; {end}"))))
     };
     assert_eq!(rivals("1 1 F 2 0 []"), "two-votes:5 election-safety:6");
-    assert!(rivals("1 1 F - 0 [] boot=2; 1 1 F 2 0 []").starts_with("restart-loses:5 "));
     // The node only notes who has sent the entry.
     assert_eq!(rivals("1 1 F 2 0 [1]"), "election-safety:6");
+    let forgets = "0 1 C 0 0 [] nodes=3; 2 1 C 2 0 []; 1 1 F 0 0 []; 0 1 L 0 0 []; 1 1 F - 0 [] boot=2; 1 1 F 2 0 []; \
+        2 1 L 2 0 []; 2 1 F - 0 []; 2 2 F - 0 []";
+    assert_eq!(outcome(&check(&lines(forgets))), "restart-loses:5 election-safety:7");
 }
 
 #[test]

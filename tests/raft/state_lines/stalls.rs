@@ -71,6 +71,12 @@ fn a_majority_has_an_entry_that_its_leader_has_not_committed() {
     );
     // Only the leader has the entries, they are of an earlier term, or the majority is not known.
     expect("0 1 L 0 1 [1,1,1,1]; 1 1 F 0 1 [1]", "follower-behind", "");
+    expect("0 1 L 0 1 [1,1,1,1]; 1 1 F 0 1 [1,1]", "not-committed follower-behind", "");
+    // A node that is down or a learner does not count, and neither does a guess of the size while a node is missing.
+    expect("0 1 L 0 1 [1,1]; 1 1 F 0 1 [1,1]; 1 1 D - 0 []", "", "");
+    expect("0 1 L 0 1 [1,1]; 3 1 learner - 1 [1,1]", "follower-behind", "");
+    let partial = lines("0 1 L 0 0 [1,1,1]; 1 1 F 2 0 [1,1,1]");
+    assert_eq!(kinds_of(&check(&partial).expect("a report")), "");
     let old = "0 2 C 0 1 [1,1]; 1 2 F 0 1 [1,1]; 0 2 L 0 1 [1,1]";
     expect(&format!("{}; {old}", all("[1,1]")), "", "");
     let changing =
@@ -163,6 +169,10 @@ fn a_node_keeps_its_old_vote() {
 fn a_node_gives_no_vote_to_a_log_that_is_up_to_date() {
     expect_terms(LEVEL, "2 T C 2 1 [1]; 1 T F - 1 [1]", "no-vote");
     expect(&terms(LEVEL, 5, "2 T C ? 1 [1]; 1 T F ? 1 [1]"), "no-leader", "");
+    expect(&terms(LEVEL, 5, "2 T C - 1 [1]"), "", "");
+    // An entry shows that term 4 had a leader.
+    let hidden = terms(LEVEL, 3, "2 T C 2 1 [1]; 1 T F - 1 [1]") + "; 0 4 F ? 1 [1,4]";
+    expect(&hidden, "no-leader", "");
     expect(&terms(LEVEL, 5, "2 T C 2 1 [] snapshot=1; 1 T F - 1 [1]"), "no-leader", "");
 }
 
@@ -176,6 +186,8 @@ fn the_node_with_the_best_log_never_stands() {
             .starts_with("Node 1 entered 3 terms, and never stood in them.")
     );
     expect(&terms(BEHIND, 5, &format!("{each} snapshot=1").replace("[1]", "[]")), "no-leader", "");
+    let learner = report(&terms(BEHIND, 5, "2 T C 2 0 []; 1 T learner - 1 [1]"), FAILED);
+    assert_eq!(kinds_of(&learner), "no-leader");
     // A node that is cut off stands alone, and the leader goes on.
     expect(&terms(BEHIND, 9, "2 T C 2 0 []"), "", "");
 }
@@ -188,9 +200,15 @@ fn votes_are_split_only_if_the_candidates_are_in_step() {
     expect(&format!("{}; 1 7 C 1 1 [1]", terms(LEVEL, 5, &both)), "split-votes", "split-votes");
     expect(&terms(&terms(LEVEL, 5, one), 5, other), "no-leader", "");
     expect(&terms(LEVEL, 5, "1 T C ? 1 [1]; 2 T C ? 1 [1]"), "no-leader", "");
+    expect(
+        &terms(LEVEL, 5, &format!("{both}; 0 T F 1 1 [1]")),
+        "votes-not-counted",
+        "votes-not-counted",
+    );
+    expect(&format!("{}; 0 7 F 1 1 [1]", terms(LEVEL, 6, &both)), "no-leader", "");
     // The order between files is not known.
-    let files =
-        [terms("1 0 F - 0 []", 5, one), terms("2 0 F - 0 []", 5, other)].map(|it| lines(&it));
+    let files = [terms("1 0 F - 0 [] nodes=3", 5, one), terms("2 0 F - 0 []", 5, other)]
+        .map(|it| lines(&it));
     assert_eq!(
         kinds_of(&check_files(&files.each_ref().map(|it| it.as_bytes())).expect("a report")),
         ""

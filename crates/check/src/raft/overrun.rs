@@ -27,16 +27,24 @@ pub fn doubt(run: &Run) -> Option<(LineId, Problem)> {
 /// Whether all nodes print from the first election on, and none seems to drop or renumber entries.
 fn shows_whole_logs(survey: &Survey) -> bool {
     let has_start = survey.lines.iter().any(|it| it.term <= 1 && !it.role.follows());
-    let drops = |line: &Line| {
-        let before = survey.before(line);
-        line.kept < before.committed || line.kept < before.last && line.commit > line.last
-    };
     // A node that is alone can add, commit and compact an entry between two lines.
     let has_all_nodes = !survey.lacks_nodes && survey.members().len() > 1;
     has_start
         && has_all_nodes
-        && !survey.lines.iter().any(|line| line.has_odd_from || drops(line))
+        && !survey.lines.iter().any(|line| line.has_odd_from || may_compact(survey, line))
         && survey.strays().is_empty()
+}
+
+/// Whether a line drops entries, and no conflict with its leader explains that. Terms alone do not show which end a log
+/// has lost: `[1,1]` becomes `[1]` also when entry 1 goes into a snapshot.
+fn may_compact(survey: &Survey, line: &Line) -> bool {
+    let before = survey.before(line);
+    let conflicts = || {
+        let [leader] = survey.reigns(line.term..=line.term) else { return false };
+        let entry = survey.entry(before, line.kept + 1);
+        line.role.follows() && entry.is_some_and(|it| survey.has(leader, it) == Some(false))
+    };
+    line.kept < before.last && (line.commit > line.last || !conflicts())
 }
 
 /// Whether a node's first such line shows its true log. `firsts` has that line of each node.
@@ -54,16 +62,23 @@ fn is_right(run: &Run, line: &Line, firsts: &[&Line]) -> bool {
     }
     // Some programs move the commit index when a snapshot arrives, and replace the log in a later step.
     let may_install = run.lines.iter().any(|it| it.snapshot > line.last);
-    // A snapshot from the leader would have emptied the log. If it was empty already, only the next entry can tell.
-    !may_install && !is_window && (line.last > line.snapshot || goes_on_in_place(run, line, firsts))
+    // A snapshot from the leader would have replaced the log. If that was empty or has changed, the entries must tell.
+    let is_untouched = line.last > line.snapshot && line.last == before.last;
+    !may_install && !is_window && (is_untouched || has_entry_in_place(run, line, firsts))
 }
 
-/// Whether a node's next entry is the one behind its printed log, and not the one behind its commit index.
-fn goes_on_in_place(run: &Run, line: &Line, firsts: &[&Line]) -> bool {
-    let mut later = run.around(line).1.iter().map(|id| run.line(*id));
-    let Some(next) = later.find_map(|it| run.entry(it, line.last + 1)) else { return false };
-    let equal = run.replicas.iter().filter(|it| !it.differs(next.term, next.command.as_deref()));
+/// Whether this line or the node's longest later one ends with an entry that no hidden snapshot can have moved there.
+/// If the commit index is 3 too high, a hidden snapshot has at least 3 entries. Then other nodes show that entry at least
+/// 3 indexes later.
+fn has_entry_in_place(run: &Run, line: &Line, firsts: &[&Line]) -> bool {
+    let longest = run.around(line).1.iter().map(|id| run.line(*id)).max_by_key(|it| it.last);
     let is_trusted = |id| firsts.iter().all(|first| first.node != run.line(id).node);
-    equal.clone().any(|it| it.index == next.index && is_trusted(it.added))
-        && !equal.clone().any(|it| it.index == line.commit + 1 && is_trusted(it.added))
+    let mut ends = [line].into_iter().chain(longest).filter_map(|it| run.entry(it, it.last));
+    ends.any(|end| {
+        let equal = run.replicas.iter().filter(|it| !it.differs(end.term, end.command.as_deref()));
+        let shifts = equal
+            .filter(|it| is_trusted(it.added))
+            .filter_map(|it| it.index.checked_sub(end.index));
+        shifts.max().is_some_and(|shift| shift < line.commit - line.last)
+    })
 }

@@ -207,6 +207,8 @@ fn is_ahead(end: &End, election: &Election, part: &Part) -> Option<bool> {
         Some((term, line.last))
     };
     let ends: Option<Vec<_>> = candidates(election).map(end_of).collect();
-    let best = ends?.into_iter().max().filter(|_| part.stands.is_none())?;
+    // A learner rightly never stands.
+    let is_voter = part.stands.is_none() && part.first.role != Role::Learner;
+    let best = ends?.into_iter().max().filter(|_| is_voter)?;
     Some(end_of(part.first)? > best)
 }
