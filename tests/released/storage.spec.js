@@ -3,6 +3,7 @@ import { expect, test } from "@playwright/test";
 import { openIn, textOf, watchErrors } from "../editor/tabs.js";
 import { pathOf, readJson as read, restoreRelay } from "./samples.js";
 import { saved, test as withRelay, visit } from "../relay/devices.js";
+import { all, backupOf } from "../work/kept.js";
 import { RELEASES, storeListed, storeReleased } from "./storage.js";
 
 watchErrors();
@@ -20,6 +21,42 @@ for (const release of RELEASES)
       await expect.poll(() => textOf(page)).toBe(text);
     }
   });
+
+test("the work in each release's keys moves into the store, and the keys stay", async ({ browser }) => {
+  const KINDS = {
+    "synod.exercises": "code",
+    "synod.chapters": "chapters",
+    "synod-course": "first-course",
+    "synod-playlists": "playlists",
+    "synod-lessons": "lessons",
+    "synod-own-raft": "clusters",
+  };
+  for (const release of [
+    "27b35a5c",
+    "d60f3611",
+    "debd4afc",
+    "4fefe6d5",
+    "a49579a7",
+    "8caf3ed1",
+    "88185d29",
+  ]) {
+    const file = read(release, "storage.json");
+    const items = file.localStorage ?? { ...file.exercises.localStorage, ...file.own.localStorage };
+    const page = await browser.newPage();
+    await storeListed(page, { localStorage: items });
+    await page.goto("./#/work");
+    const { kinds } = await backupOf(page);
+    for (const [key, kind] of Object.entries(KINDS).filter(([key]) => key in items)) {
+      expect(kinds, release).toHaveProperty([kind]);
+      expect(await page.evaluate((key) => localStorage[key], key)).toBe(items[key]);
+    }
+    for (const [exercise, works] of Object.entries(JSON.parse(items["synod.exercises"] ?? "{}")))
+      for (const [language, { code }] of Object.entries(works))
+        expect(kinds.code.find(({ id }) => id === `${exercise} ${language}`).value.code).toBe(code);
+    expect((await all(page, "listWork")).filter(({ failure }) => failure)).toEqual([]);
+    await page.close();
+  }
+});
 
 test("the draft of an offline tab of 4fefe6d5 opens with its conflict and its comment", async ({ page }) => {
   const { doc, text, conflict, commented, comment } = read("4fefe6d5", "expected.json").draft;

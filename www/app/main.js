@@ -73,7 +73,8 @@ onFailure(() => {
   failure.abort();
   failure = new AbortController();
   const words = "This browser's storage is full or blocked. Your latest work may get lost when you leave.";
-  if (hasFailed()) notice(words, { bad: true, stays: true, signal: failure.signal });
+  const actions = [{ label: "Back it up", run: () => void (location.hash = routeHash("work")) }];
+  if (hasFailed()) notice(words, { bad: true, stays: true, actions, signal: failure.signal });
 });
 
 /** The storage key of the run that was open before a reload. */

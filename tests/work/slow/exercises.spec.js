@@ -51,7 +51,7 @@ test("either Export has all work, and the workbench opens all of it", async ({ b
   const file = await exportOf(page);
   // The list leads to the student's code, and not to the starter that was open last.
   await page.goto("./#/exercise-list");
-  await page.locator("a[href*='lesson=paxos']").first().click();
+  await page.locator("#exercise-list a[href*='lesson=paxos']").first().click();
   await expect(content(page)).toContainText("mine = 1");
 
   const other = await (await browser.newContext()).newPage();
