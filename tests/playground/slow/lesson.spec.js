@@ -54,6 +54,7 @@ test("play, name the stops, and then open, link, embed, save and edit the lesson
   await expect(page.locator(".saved-lessons li")).toHaveCount(0);
   await page.getByLabel("open a lesson file").setInputFiles(path);
   await expect(page.locator("#gallery")).toBeHidden();
+  await expect(page.locator("#scenarios")).toHaveText("A <b>write</b>");
   await button(page, "Share").click();
   await button(page, "Edit the lesson").click();
   await expect(field(page, "Step")).toHaveValue("Ask");

@@ -42,7 +42,7 @@ test("a chapter warns of a guess, a part and a message that are not drawn, and t
   predict.guesses[1].part = "node 4 hat";
   predict.stops[0].mark = { outline: ["node 9"], messages: [{ kind: "Promise" }] };
   await openChapter(page, chapter);
-  await expect(page.locator(".notice")).toContainText(/line 1.*“node 4 hat”.*“node 9”.*And 1 more/);
+  await expect(page.locator("#notices")).toContainText(/line 1.*“node 4 hat”.*“node 9”.*And 1 more/);
   await page.getByRole("button", { name: "Dismiss" }).click();
   await page.getByRole("group", { name: "Other answers" }).getByRole("button", { name: "Node 4" }).click();
   await expect(page.locator(".figure-caption .is-right")).toBeVisible();

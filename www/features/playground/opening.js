@@ -241,7 +241,12 @@ async function openShared(run, route, isLeft) {
   if (missing) return missing;
   const wrong = openScenario(run, scenario, { at_ms, position, ahead_ms, play });
   if (wrong) return `The run of this link cannot be played here. ${wrong}`;
-  run.player.restoreChanges(run.workedOn);
+  const { player, current } = run;
+  // After a failure of the simulator, the link has the run that the tab has kept as a branch too.
+  const twin = run.workedOn && player.branches.find(({ id }) => id === current.changed?.last?.id);
+  if (twin && JSON.stringify(twin.scenario.script) === JSON.stringify(scenario.script))
+    player.succeed(twin, player.branches);
+  player.restoreChanges(run.workedOn);
   run.workedOn = false;
   // Free play has no end.
   if (play) run.player.endAt(Infinity);
