@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { button } from "../common/controls.js";
 import { chooseOnNode, failOnErrors, openRun } from "../common/runs.js";
-import { deleteEverything } from "./kept.js";
+import { deleteEverything, keptOf } from "./kept.js";
 
 failOnErrors();
 
@@ -123,6 +123,19 @@ test("a quiz keeps its answers in all tabs, and starts again with a way back", a
   for (const tab of [page, other]) await expect(answered(tab)).toBeHidden();
   await button(page, "Undo").click();
   await expect(answered(await reopen(page, "quizzes"))).toBeVisible();
+});
+
+test("an unfinished puzzle survives the tab, and “Start again” keeps it", async ({ page }) => {
+  await page.goto("./#/learn?puzzle=figure-8");
+  await expect(page.locator(".puzzle")).toBeFocused();
+  for (const key of "nd") await page.keyboard.press(key);
+  const played = await page.locator(".puzzle-brief").innerText();
+  const [{ value }] = await keptOf(page, "puzzles");
+  expect(value.moves).toBe("v1-n1d");
+  const next = await reopen(page, "puzzles");
+  await expect(next.locator(".puzzle-brief")).toHaveText(played, { useInnerText: true });
+  await button(next, "Start again").click();
+  expect([await listed(next, "puzzles"), await listed(next, "puzzles-earlier")]).toEqual([[], [value.title]]);
 });
 
 test("a position survives the tab, and one that is cleared stays as an earlier version", async ({ page }) => {

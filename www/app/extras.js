@@ -99,6 +99,7 @@ addKinds({
   code: async () => (await import("../exercises/workbench/kept-code.js")).keptCode,
   chapters: async () => (await import("../extras/course/progress.js")).keptChapters,
   "first-course": async () => (await import("../extras/course/progress.js")).keptFirstCourse,
+  puzzles: async () => (await import("../extras/course/puzzle/games.js")).games,
   quizzes: async () => (await import("../extras/position/quiz/answers.js")).quizzes,
   positions: async () => (await import("../extras/position/stored.js")).positions,
   playlists: async () => playlists,

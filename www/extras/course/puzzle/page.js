@@ -70,6 +70,7 @@ export class PuzzlePages {
     const { name, puzzle } = listed;
     this.closePuzzle = mountPuzzle(this.box, puzzle, {
       moves,
+      name: name === OWN ? undefined : name,
       takesFocus: true,
       addressOf: (packed) => puzzleAddress(name, packed),
       onSolved: (count) => {

@@ -28,6 +28,7 @@ import { puzzleAddress, readPuzzle } from "./files.js";
 import { shortestOf } from "./format.js";
 import { drawOutcome } from "./outcome.js";
 import { NewerMovesError, packChoices, unpackSolution } from "./solution.js";
+import { games } from "./games.js";
 import { recordSolved } from "./solved.js";
 import { Table } from "./table.js";
 
@@ -39,6 +40,7 @@ import { Table } from "./table.js";
  * @property {(moves: number) => void} [onSolved] called each time that the learner solves the puzzle; a replay does not count
  * @property {(moves: string) => string} [addressOf] the route that replays a packed solution
  * @property {string | null} [moves] a packed solution to replay first
+ * @property {string} [name] under which an unfinished game is stored
  * @property {boolean} [takesFocus] whether the puzzle takes the focus when it appears, so that its keys work at once
  */
 
@@ -68,7 +70,13 @@ export function mountPuzzle(element, puzzle, options = {}) {
       options.onSolved?.(moves);
     };
     await loadProtocol(data.run.protocol);
-    if (!isClosed) view = new PuzzleView(host, data, { addressOf, ...options, onSolved });
+    if (!isClosed)
+      view = new PuzzleView(host, data, {
+        addressOf,
+        ...(isNamed && { name: puzzle }),
+        ...options,
+        onSolved,
+      });
   };
   open().catch((error) =>
     render(
@@ -103,6 +111,7 @@ export class PuzzleView {
       redraw: () => drawSoon(this.drawPicture),
     });
     host.addEventListener("keydown", (event) => this.onKey(event));
+    this.resume();
     if (options.moves == null) this.update();
     else this.openLink(options.moves);
     if (options.takesFocus) host.focus({ preventScroll: true });
@@ -112,6 +121,27 @@ export class PuzzleView {
     clearTimeout(this.timer);
     this.table.game.close();
     this.board.close();
+  }
+
+  /** Goes on with the stored game, if there is one. */
+  resume() {
+    const stored = games.get(this.options.name ?? "");
+    try {
+      if (stored) this.table.resume(stored.moves);
+    } catch {
+      // Moves that cannot be read count as not made.
+    }
+  }
+
+  /** Stores the learner's game. @param {string} [cause] why the stored one stays as an earlier version */
+  keep(cause) {
+    const { game, replay, puzzle } = this.table;
+    const { name } = this.options;
+    if (!name || replay) return;
+    const isOpen = game.choices.length > 0 && !game.isSolved;
+    const value = isOpen ? { title: puzzle.title, moves: packChoices(game.choices) } : null;
+    if (cause) games.replace(name, value, cause);
+    else games.put(name, value);
   }
 
   /** @param {string} packed */
@@ -146,6 +176,7 @@ export class PuzzleView {
   move(play) {
     const { game } = this.table;
     play(game);
+    this.keep();
     this.mistake = "";
     this.update();
     this.host.querySelector(".puzzle-outcome")?.scrollIntoView({ block: "nearest" });
@@ -154,7 +185,9 @@ export class PuzzleView {
 
   /** @param {number} turn */
   goBack(turn) {
+    const isRestart = turn === 0 && this.table.game.moves > 0;
     this.table.goBack(turn);
+    this.keep(isRestart ? "starting again" : undefined);
     this.play(false);
   }
 

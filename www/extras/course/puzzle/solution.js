@@ -81,20 +81,24 @@ export const packChoices = (choices) =>
     .join("")
     .replaceAll(/n+/g, ({ length }) => `n${length}`);
 
-/** Returns the choices in a link. Throws unless they solve the puzzle. @param {Puzzle} puzzle @param {string} versioned */
-export function unpackSolution(puzzle, versioned) {
+/** Throws if the choices cannot be read. @param {string} versioned @returns {Choice[]} */
+export function unpackChoices(versioned) {
   const [, version = 1, packed] = /^(?:v([1-9]\d{0,5})-)?(.*)$/s.exec(versioned) ?? [];
   if (Number(version) > MOVES_VERSION)
     throw new NewerMovesError(
       `The solution in this link has version ${version}, and this Synod reads version ${MOVES_VERSION}. Open the link in a newer Synod, or solve the puzzle yourself.`,
     );
   if (!/^(h|[dt]\d?|[rcs]\d|n\d{1,3}){1,200}$/.test(packed)) throw new Error("Its moves cannot be read.");
-  /** @type {Choice[]} */
-  const choices = [...packed.matchAll(/(\D)(\d*)/g)].flatMap(([, letter, number]) => {
+  return [...packed.matchAll(/(\D)(\d*)/g)].flatMap(([, letter, number]) => {
     const verb = VERBS.find((each) => LETTERS[each] === letter);
     if (!verb) return Array(Number(number)).fill({ do: "next" });
     return [number ? { do: verb, which: Number(number) } : { do: verb }];
   });
+}
+
+/** Returns the choices in a link. Throws unless they solve the puzzle. @param {Puzzle} puzzle @param {string} versioned */
+export function unpackSolution(puzzle, versioned) {
+  const choices = unpackChoices(versioned);
   const game = played(puzzle, choices.slice(0, TURNS_MAX));
   game.close();
   if (game.turns.length < choices.length)

@@ -1,7 +1,7 @@
 // One learner at one puzzle: the game, undo, hints and replays. It draws nothing.
 
 import { Game, played } from "./game.js";
-import { movesOf, playMoves, withRule } from "./solution.js";
+import { movesOf, playMoves, unpackChoices, withRule } from "./solution.js";
 
 /** @typedef {import("./game.js").Choice} Choice */
 
@@ -38,6 +38,11 @@ export class Table {
   /** Goes back to the start of a turn. @param {number} turn counted from 0 */
   goBack(turn) {
     this.put(played(this.game.puzzle, this.game.choices.slice(0, Math.max(0, turn))));
+  }
+
+  /** Goes on with a game from its packed choices, as far as they are possible. @param {string} moves */
+  resume(moves) {
+    this.put(played(this.puzzle, unpackChoices(moves)));
   }
 
   /** @param {Game} game */
