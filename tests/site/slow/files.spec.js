@@ -81,6 +81,18 @@ test("a lesson that is opened twice on the start page is stored once", async ({ 
   }
 });
 
+test("a drop counts even if the page has just changed under the pointer", async ({ page }) => {
+  await page.goto("./#/work");
+  await expect(headline(page)).toHaveText("Your work");
+  await page.evaluate(() => {
+    const style = "position: fixed; inset: 0";
+    const cover = () => document.body.append(Object.assign(document.createElement("div"), { style }));
+    for (const type of ["dragenter", "dragover"]) addEventListener(type, cover);
+  });
+  await drop(page, PLAYLIST);
+  await expect(page).toHaveURL(/#\/playlist/);
+});
+
 test("the editor inserts a log, but no export", async ({ page }) => {
   await page.goto("./#/editor?doc=mine");
   await drop(page, written("a.log", FINE));

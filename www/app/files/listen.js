@@ -23,7 +23,8 @@ export function listenForFiles(shell) {
     void open([...target.files]);
     target.value = ""; // So that the same file can be chosen again.
   });
-  for (const type of /** @type {const} */ (["dragover", "dragleave", "drop"]))
+  // When the page redraws under the pointer, the last event before the drop can be `dragenter`. So that must accept it too.
+  for (const type of /** @type {const} */ (["dragenter", "dragover", "dragleave", "drop"]))
     addEventListener(type, (event) => {
       // A run in somebody else's page must not turn into another page.
       if (!event.dataTransfer?.types.includes("Files") || (shell.shown === "embed" && parent !== window))
