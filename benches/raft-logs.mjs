@@ -1,4 +1,4 @@
-// `synod check` on long logs of a Raft, beside `wc -w`. SYNOD_PROGRAM may name a program that is already built. Fails only on a
+// `synod check` on long logs of a Raft, and on the output of many tests, beside `wc -w`. SYNOD_PROGRAM may name a program that is already built. Fails only on a
 // wrong verdict.
 import { appendFileSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,20 +8,37 @@ import { measure, optimisedProgram } from "./histories/measure.mjs";
 const NODES = [0, 1, 2, 3, 4];
 
 /**
- * The lines of a correct run. Each leader commits 1,000 entries, and each node keeps its last 11 to 20.
- * @param {boolean} hasCommands
+ * What a line has: `log` with terms or with commands too, or only the new entries, as the printers in `examples` write it.
+ * @typedef {"terms" | "commands" | "changes"} Form
  */
-function* states(hasCommands) {
+
+/**
+ * The lines of a correct run. Each leader commits 1,000 entries, and each node keeps its last 11 to 20.
+ * @param {Form} form
+ */
+function* states(form) {
   const termOf = (/** @type {number} */ index) => Math.ceil(index / 1000);
   for (let last = 1; ; last++) {
     const [term, snapshot] = [termOf(last), Math.max(0, 10 * Math.floor((last - 11) / 10))];
     const leader = term % NODES.length;
     const indexes = Array.from({ length: last - snapshot }, (_, k) => snapshot + k + 1);
-    const log = indexes.map((index) => (hasCommands ? [termOf(index), `x=${index}`] : termOf(index)));
+    const log = indexes.map((index) => (form === "terms" ? termOf(index) : [termOf(index), `x=${index}`]));
     for (const commit of [last - 1, last])
       for (const node of NODES.map((k) => (leader + k) % NODES.length)) {
         const role = node === leader ? "leader" : "follower";
-        yield JSON.stringify({ node, nodes: 5, boot: "a", term, role, vote: leader, commit, snapshot, log });
+        const change = commit < last ? { from: last, log: log.slice(-1) } : { from: last + 1, log: [] };
+        const entries = form === "changes" ? change : { log };
+        yield JSON.stringify({
+          node,
+          nodes: 5,
+          boot: "BOOT",
+          term,
+          role,
+          vote: leader,
+          commit,
+          snapshot,
+          ...entries,
+        });
       }
   }
 }
@@ -31,31 +48,51 @@ const folder = mkdtempSync(join(tmpdir(), "synod-bench-"));
 const file = join(folder, "raft.log");
 const mb = (/** @type {number} */ bytes) => `${Math.round(bytes / 1e6)} MB`;
 
-/**
- * @param {number} count of lines
- * @param {boolean} hasCommands
- */
-async function compareWithWc(count, hasCommands) {
-  const lines = states(hasCommands);
-  writeFileSync(file, "");
-  for (let written = 0; written < count; written += 1000)
-    appendFileSync(file, Array.from({ length: 1000 }, () => `${lines.next().value}\n`).join(""));
+/** @param {string} what the file has */
+async function compareWithWc(what) {
   const [ours, wc] = [await measure(synod, ["check", file]), await measure("wc", ["-w", file])];
   if (ours.code !== 0) process.exitCode = 1;
   console.log(
-    `${count.toLocaleString("en")} lines ${hasCommands ? "with" : "without"} commands (${mb(statSync(file).size)}): ` +
-      `exit code ${ours.code}, ${ours.seconds.toFixed(2)} s, ${mb(ours.bytes)}, ` +
+    `${what} (${mb(statSync(file).size)}): exit code ${ours.code}, ${ours.seconds.toFixed(2)} s, ${mb(ours.bytes)}, ` +
       `${(ours.seconds / wc.seconds).toFixed(1)} times as long as wc -w`,
   );
   return ours.seconds;
 }
 
+/** @param {number} count of lines @param {Form} form */
+function oneRun(count, form) {
+  const lines = states(form);
+  writeFileSync(file, "");
+  for (let written = 0; written < count; written += 1000)
+    appendFileSync(file, Array.from({ length: 1000 }, () => `${lines.next().value}\n`).join(""));
+  return compareWithWc(`${count.toLocaleString("en")} lines with ${form}`);
+}
+
+/** 1,000 tests of 1 MB each, as `go test -v` prints them. @param {Form} form */
+function manyRuns(form) {
+  const lines = states(form);
+  let run = NODES.map(
+    (node) => `{"node":${node},"boot":"BOOT","term":0,"role":"follower","commit":0,"log":[]}\n`,
+  ).join("");
+  // Ten lines commit an entry.
+  while (run.length < 1e6) run += Array.from({ length: 10 }, () => `${lines.next().value}\n`).join("");
+  writeFileSync(file, "");
+  for (let test = 1000; test < 2000; test++)
+    appendFileSync(
+      file,
+      `=== RUN   Test${test}\n${run.replaceAll("BOOT", `${test}`)}--- PASS: Test${test} (1.00s)\n`,
+    );
+  return compareWithWc(`1,000 runs with ${form}`);
+}
+
 try {
-  for (const hasCommands of [false, true]) {
-    const short = await compareWithWc(100_000, hasCommands);
-    const long = await compareWithWc(1_000_000, hasCommands);
+  for (const form of /** @type {Form[]} */ (["terms", "commands"])) {
+    const short = await oneRun(100_000, form);
+    const long = await oneRun(1_000_000, form);
     console.log(`  Ten times the lines take ${(long / short).toFixed(1)} times as long`);
   }
+  for (const form of /** @type {Form[]} */ (["terms", "commands", "changes"])) await manyRuns(form);
+  console.log("  The budget for 1,000 runs: 150 MB, and 3 times as long as wc -w");
 } finally {
   rmSync(folder, { recursive: true });
 }

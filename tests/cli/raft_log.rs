@@ -53,9 +53,94 @@ fn several_files_are_one_run_if_their_nodes_differ() {
 
     let (code, said, _) = synod(&["check", &a, "-", "examples/raft.log"], EXAMPLE);
     assert!(code == 1 && said.ends_with("3 runs: 2 break a rule, 1 has no verdict.\n"), "{said}");
-    let (code, said, _) = synod(&["check", &a, "-"], &lines_of(0));
+    let (code, said, _) = synod(&["check", &a, &write(&folder, "n0.log.1", lines_of(0))], "");
     assert!(code == 3 && said.contains("Several files have node 0, so each is checked"), "{said}");
     assert!(synod(&["open", &a, history], "").2.contains("this is no Raft log"));
+}
+
+/// A clean run, as a test with this name and this end.
+fn test_run(name: &str, end: &str) -> String {
+    let states = EXAMPLE.lines().take(28).filter(|line| line.contains(r#""node":"#));
+    format!("=== RUN   {name}\n{}\n{end}\n", Vec::from_iter(states).join("\n"))
+        .replace(r#""boot":"a""#, &format!(r#""boot":"{name}""#))
+}
+
+fn json_lines(text: &str) -> Vec<Value> {
+    text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+}
+
+#[test]
+fn a_failed_test_is_quoted_and_never_passes() {
+    let failed = test_run("TestA", "    a.go:7: no agreement\n--- FAIL: TestA (1s)");
+    let (code, said, _) = synod(&["check"], &failed);
+    assert!(code == 3 && said.contains("a.go:7: no agreement") && said.contains("TestA"), "{said}");
+    let [line] = &json_lines(&synod(&["check", "--json"], &failed).1)[..] else {
+        panic!("one run")
+    };
+    assert_eq!(Vec::from_iter(line.as_object().expect("an object").keys()).len(), 3);
+    assert_eq!(
+        json!([line["raft"]["verdict"], line["raft"]["test"]["result"]]),
+        json!(["unknown", "failed"])
+    );
+
+    let both = failed + &test_run("TestB", "--- PASS: TestB (1s)\nFAIL");
+    let (code, said, _) = synod(&["check", "--json", "-"], &both);
+    let runs = json_lines(&said);
+    let runs =
+        Vec::from_iter(runs.iter().map(|it| json!([it["run"]["name"], it["raft"]["verdict"]])));
+    assert_eq!((code, runs), (3, vec![json!(["TestA", "unknown"]), json!(["TestB", "yes"])]));
+    let (code, page, _) = synod(&["check", "--html", "-"], &both);
+    assert!(code == 3 && page.contains("Raft log: TestA") && page.contains("2 runs: 1 failed"));
+}
+
+#[test]
+fn a_folder_is_summed_up_with_the_bad_runs_first() {
+    let folder = folder("raft-folder");
+    for run in 1..=50 {
+        let log = if run % 20 == 0 { EXAMPLE.to_owned() } else { test_run("TestA", "PASS") };
+        write(&folder, &format!("run_{run}.log"), log);
+    }
+    write(&folder, "client.log", "get x\n");
+    write(&folder, ".old/run.log", EXAMPLE);
+    let (code, said, advice) = synod(&["check", &folder.to_string_lossy()], "");
+    let lines = Vec::from_iter(said.lines());
+    assert!(code == 1 && lines[..2].concat().contains(&format!("run_20.log{FINDING}")), "{said}");
+    assert!(
+        said.matches(FINDING).count() == 1 && said.contains("This happens in 2 runs"),
+        "{said}"
+    );
+    assert!(
+        said.contains("TestA, 48 runs") && said.contains("client.log") && lines.len() < 30,
+        "{said}"
+    );
+    assert_eq!(lines.last(), Some(&"50 runs: 2 break a rule, 48 are clean."));
+    assert!(advice.contains("synod open"));
+}
+
+#[test]
+fn the_model_raft_finds_the_logs_in_the_folder_of_a_test() {
+    let folder = folder("raft-store");
+    write(&folder, "1/history.edn", "0 :invoke :read nil\n0 :ok :read nil\n");
+    write(&folder, "1/jepsen.log", EXAMPLE);
+    for node in 0..3 {
+        write(&folder, &format!("1/node-logs/n{node}.log"), lines_of(node));
+    }
+    let (code, said, _) = synod(&["check", "-m", "raft", &folder.join("1").to_string_lossy()], "");
+    assert!(code == 0 && said.contains("n0.log and 2 more: No rule of Raft is broken"), "{said}");
+    // Its logs alone must not pass a folder of tests.
+    assert_eq!(synod(&["check", &folder.to_string_lossy()], "").0, 2);
+}
+
+/// Only its start shows what a long file is.
+#[test]
+fn a_history_at_the_end_of_a_long_log_is_checked_too() {
+    let log = test_run("TestA", &"other output\n".repeat(9_000));
+    let file = write(&folder("raft-long"), "out.log", log + "0 :invoke :read nil\n0 :ok :read 2\n");
+    let (code, said, _) = synod(&["check", &file], "");
+    assert!(
+        code == 1 && said.contains("linearizable") && said.contains("No rule of Raft"),
+        "{said}"
+    );
 }
 
 #[test]

@@ -3,10 +3,37 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use synod::check::Answer;
-use synod::check::raft::{Logs, decode, is_log};
+use synod::check::raft::{Input, Logs, Runs, Standing, decode, is_log};
 
 /// Panics if the check mishandles `input`.
 pub fn check(input: &[u8]) {
+    check_as_many_runs(input);
+    check_as_one_run(input);
+}
+
+fn check_as_many_runs(input: &[u8]) {
+    let inputs = [Input::of_bytes("log".to_owned(), input)];
+    let all = Runs::check(&inputs, &|_| ());
+    assert!(!Runs::paragraphs(&all.ranked()).is_empty(), "there is neither a run nor a refusal");
+    assert_eq!(all.table()["runs"].as_array().map(Vec::len), Some(all.runs.len()));
+    for run in &all.runs {
+        assert!(
+            run.test.failure.is_none() || run.standing() != Standing::Valid,
+            "a failed test is green"
+        );
+        // The page reads a run again. A line of another run that cannot be read may then get it refused.
+        if let (Ok(report), Ok(logs)) = (&run.result, run.logs(&inputs)) {
+            let again = logs.run.check();
+            assert!(
+                !report.notes.is_empty() || report.summary == again.summary,
+                "the page has another run"
+            );
+            logs.recording(&again);
+        }
+    }
+}
+
+fn check_as_one_run(input: &[u8]) {
     let logs = match Logs::read([("log".to_owned(), input)]) {
         Ok(logs) => logs,
         Err(refusal) => return assert!(!refusal.advice.is_empty(), "no advice: {refusal}"),

@@ -11,6 +11,7 @@ mod overruns;
 mod rules;
 mod simulated;
 mod slips;
+mod splitting;
 mod stalls;
 mod table;
 mod unread;
@@ -93,8 +94,22 @@ fn random_states_have_the_fuzzers_properties() {
                 .push(format!("{node} {term} {role} {vote} {commit} {} {more} {from}", json!(log)));
         }
         let text = lines(&states.join(";"));
-        let texts = [text.clone(), format!("{text}--- FAIL: TestAgree (1.00s)\n")];
-        let result = std::panic::catch_unwind(|| texts.map(|it| raft_logs::check(it.as_bytes())));
-        assert!(result.is_ok(), "seed {seed}:\n{text}");
+        let failed = format!("{text}--- FAIL: TestAgree (1.00s)\n");
+        let testers = [
+            "",
+            "",
+            "",
+            "=== RUN TestA\n",
+            "Test: b\n",
+            "PASS\n",
+            "--- FAIL: TestA\n",
+            "panic: c\n",
+        ];
+        let twice = text.repeat(2);
+        let tested = twice.lines().map(|line| format!("{}{line}\n", draws.one(&testers)));
+        for text in [&text, &failed, &tested.collect()] {
+            let result = std::panic::catch_unwind(|| raft_logs::check(text.as_bytes()));
+            assert!(result.is_ok(), "seed {seed}:\n{text}");
+        }
     }
 }

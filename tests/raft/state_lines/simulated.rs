@@ -6,6 +6,7 @@ use crate::common::seeds::seeds;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use synod::base::{Chance, Draws, NodeId};
+use synod::check::raft::{Input, Runs};
 use synod::scenario::{BUDGET, Scenario, build};
 
 /// Each node's line after each step that may have changed its state.
@@ -122,6 +123,47 @@ fn the_real_raft_is_not_accused_in_a_few_runs() {
 #[ignore = "slow"]
 fn the_real_raft_is_not_accused() {
     accuses_nobody(seeds(200));
+}
+
+/// Joins the runs into one file, as four kinds of tester would. Each must come out again as one clean run.
+fn accuses_nobody_in_joined_runs(seeds: &[u64]) {
+    let runs = Vec::from_iter(seeds.iter().map(|seed| printed(&scenario(*seed))));
+    for style in 0..4 {
+        let mut text = String::new();
+        for (seed, lines) in seeds.iter().zip(&runs) {
+            let more = [
+                String::new(),
+                format!("\"boot\":{seed},"),
+                String::new(),
+                format!("\"run\":{seed},"),
+            ];
+            let (title, end) = (format!("Test (3B): {seed} ...\n"), "  ... Passed --\n");
+            let mut lines = Vec::from_iter(
+                lines.iter().map(|it| it.1.replacen('{', &format!("{{{}", more[style]), 1)),
+            );
+            match style {
+                0 => lines.insert(0, format!("=== RUN   Test{seed}\n")),
+                1 => lines.insert(1, title),
+                2 => lines = [vec![title], lines, vec![end.to_owned()]].concat(),
+                _ => {}
+            }
+            text.extend(lines);
+        }
+        let all = Runs::check(&[Input::of_bytes("a.log".to_owned(), text.as_bytes())], &|_| ());
+        let outcomes = Vec::from_iter(all.runs.iter().map(|run| outcome(&run.result)));
+        assert_eq!(outcomes, vec!["ok"; seeds.len()], "seeds {seeds:?}, style {style}");
+    }
+}
+
+#[test]
+fn the_real_raft_is_not_accused_in_a_few_joined_runs() {
+    accuses_nobody_in_joined_runs(&[3, 4]);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_real_raft_is_not_accused_in_files_of_many_runs() {
+    Vec::from_iter(seeds(200)).chunks(10).for_each(accuses_nobody_in_joined_runs);
 }
 
 /// Five mutants break no rule that a state line shows: they elect nobody, give stale reads, or set back only the state machine.

@@ -7,6 +7,9 @@
 //! 2. No `boot` has lines on both sides. One test may print several headings for one cluster.
 //! 3. The cluster starts over: each node's first line has one of the first terms, and no entries until a leader appears.
 //! 4. The part before had a candidate, a leader or a verdict.
+//!
+//! A test that fails may skip its clean-up, so its nodes print during later tests. Their `boot` gives them away, and `split`
+//! leaves them out. Only after `--- FAIL` does that happen before a cut, because the whole can then no longer pass.
 
 use super::fields::{Size, State};
 use super::run::{Index, Role, Term};
@@ -105,20 +108,24 @@ impl Past {
                 || self.is_whole()
                 || state.nodes.zip(self.size).is_some_and(|(new, old)| new != old);
         };
-        let vote = state.vote.as_deref().unwrap_or_default();
-        let votes_anew = !vote.is_empty() && !before.vote.is_empty() && vote != before.vote
-            || state.role == Role::Candidate && before.role != Role::Candidate;
-        state.boot.is_some()
-            || (state.term, state.last()) < (before.term, before.last)
-            || state.term == before.term && votes_anew
+        state.boot.is_some() || before.is_ahead_of(state)
+    }
+
+    /// Whether a process of this run goes on printing. Otherwise a later one may only have the same `boot`.
+    pub fn goes_on_with(&self, state: &State) -> bool {
+        let starts_over = |it: &Last| self.is_early(state) && it.is_ahead_of(state);
+        self.has_boot(state) && !self.node(state).is_some_and(starts_over)
+    }
+
+    fn is_early(&self, state: &State) -> bool {
+        state.term <= 2 && !self.has_entries(state)
     }
 
     /// What one line can tell. It rules out nearly all lines, so that few need a look ahead.
     pub fn may_end_before(&self, state: &State, gap: Gap) -> bool {
         (self.has_stood || gap.has_verdict)
             && state.role != Role::Down
-            && state.term <= 2
-            && !self.has_entries(state)
+            && self.is_early(state)
             && !self.has_boot(state)
             && (gap.is_marked || self.is_break(state, gap))
     }
@@ -126,17 +133,24 @@ impl Past {
     /// Whether this run ends before these lines. It reads them until each node has printed, and the tester too.
     pub fn ends_before<'a>(&self, lines: impl Iterator<Item = Ahead<'a>>, gap: Gap) -> bool {
         let (mut is_marked, mut has_break, mut has_leader) = (gap.is_marked, false, false);
-        let (mut firsts, mut size, mut highest) = (BTreeSet::new(), usize::MAX, 0);
+        let (mut size, mut highest) = (self.nodes.len(), 0);
+        // The nodes that have a line, and those that have one beyond term 0.
+        let (mut printed, mut firsts) = (BTreeSet::new(), BTreeSet::new());
         for line in lines {
             match line {
                 Ahead::Tester(said) if said.is_heading() => is_marked = true,
                 Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if !is_marked => return false,
+                Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if printed.len() >= size => {
+                    break;
+                }
                 Ahead::Tester(_) | Ahead::State(State { role: Role::Down, .. }) => {}
                 Ahead::State(state) => {
                     let has_entries = self.has_entries(state);
                     if self.has_boot(state) || has_entries && !is_marked {
                         return false;
                     }
+                    has_leader |= state.role == Role::Leader;
+                    printed.insert(&state.node);
                     let is_new = !firsts.contains(&state.node);
                     has_break |= is_new && self.is_break(state, gap);
                     if is_new && (state.term > 0 || has_entries) {
@@ -149,14 +163,22 @@ impl Past {
                         size = nodes as usize;
                     }
                     highest = highest.max(state.term);
-                    has_leader |= state.role == Role::Leader;
                 }
             }
-            let size = if size == usize::MAX { self.nodes.len() } else { size };
             if is_marked && firsts.len() >= size {
                 break;
             }
         }
         is_marked && has_break
+    }
+}
+
+impl Last {
+    /// Whether the next state goes back, or begins the election of the same term again.
+    fn is_ahead_of(&self, state: &State) -> bool {
+        let vote = state.vote.as_deref().unwrap_or_default();
+        let votes_anew = !vote.is_empty() && !self.vote.is_empty() && vote != self.vote
+            || state.role == Role::Candidate && self.role != Role::Candidate;
+        (state.term, state.last()) < (self.term, self.last) || state.term == self.term && votes_anew
     }
 }

@@ -47,8 +47,14 @@ pub fn lines_of(text: &str) -> impl Iterator<Item = &str> {
 
 /// What a line has to do with Raft.
 pub fn objects_in(line: &str) -> Vec<Found> {
-    let has_bad_bytes = !line.is_ascii() && line.contains(BAD_BYTE);
-    if !has_bad_bytes && !has_other_encoding(line) {
+    let is_ascii = line.is_ascii();
+    let has_bad_bytes = !is_ascii && line.contains(BAD_BYTE);
+    // A line that is one object has no room for a part in another encoding.
+    let is_object = is_ascii && line.starts_with('{') && line.ends_with('}');
+    if is_object && let Some(state) = plain::state_in(line) {
+        return vec![Found::State(state)];
+    }
+    if !is_object && !has_bad_bytes && !has_other_encoding(line) {
         if memchr::memchr3(b'"', b'\'', b'\\', line.as_bytes()).is_none() {
             return Vec::new();
         }

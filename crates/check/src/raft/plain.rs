@@ -9,7 +9,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 
 /// The state of a line such as `12:00:01 {"node":1,"term":4,"role":"follower","commit":0,"log":[1]}`.
 pub fn state_in(line: &str) -> Option<Box<State>> {
-    let start = memchr::memchr2(b'{', b'"', line.as_bytes())?;
+    let start = line.bytes().position(|it| matches!(it, b'{' | b'"'))?;
     let (mut rest, mut state, mut seen) = (Rest(&line[start..]), Box::<State>::default(), 0u16);
     rest.skip(b'{')?;
     loop {
@@ -24,7 +24,7 @@ pub fn state_in(line: &str) -> Option<Box<State>> {
     }
     rest.skip(b'}')?;
     let is_whole = seen & 0b11111 == 0b11111 && !state.node.is_empty() && state.role != Role::Down;
-    (is_whole && !rest.0.contains(['{', '"'])).then_some(state)
+    (is_whole && !rest.0.contains(['{', '"', '\0'])).then_some(state)
 }
 
 /// What is left of the line.

@@ -6,12 +6,14 @@ use super::overrun;
 use super::refusal::Refusal;
 use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run, Unread, Vote};
 use super::slips::{self, Sorting};
+use super::tester::Test;
 use super::whole::{
     SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_cluster, second_test,
 };
 use crate::read::values::shortened;
 use serde_json::Value;
 use std::collections::{BTreeSet, VecDeque};
+use synod_types::words::counted;
 
 const NODES_MAX: usize = 64;
 const LINES_MAX: usize = 1_000_000;
@@ -344,6 +346,18 @@ impl Reader {
             before.committed.min(same).max(line.commit.min(line.last)).max(line.snapshot);
     }
 
+    /// Like [`Reader::finish`], with what the tester has said, and the lines that nodes of earlier tests have printed.
+    pub(super) fn finish_with(mut self, test: Test, strays: &[u32]) -> Result<Run, Refusal> {
+        self.run.test = test;
+        self.run.notes.extend(strays.first().map(|first| {
+            let lines = counted(strays.len(), "state line");
+            format!(
+                "Nodes of an earlier test print {lines}, from line {first} on. Those are left out."
+            )
+        }));
+        self.finish()
+    }
+
     /// Ends the reading.
     ///
     /// # Errors
@@ -387,6 +401,10 @@ impl Reader {
         // Lines in a wrong order can look like a second test.
         let order = slips::in_order(run, &self.times, &self.sorting);
         let start = self.second_start.clone().filter(|it| (it.0 as usize) < run.lines.len());
+        let has_lost = |line: &Line| line.is_restart && line.kept < run.before(line).committed;
+        if start.as_ref().is_some_and(|it| has_lost(run.line(it.0))) {
+            return start;
+        }
         match second_test(run) {
             Some(second) => start.or(order).or(Some(second)),
             None => (start.or(order).or_else(|| extra_node(run)).or_else(|| second_cluster(run)))

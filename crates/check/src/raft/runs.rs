@@ -6,13 +6,15 @@
 use super::fields::Cluster;
 use super::files::{Input, has_invocation, is_source};
 use super::line::{lines_of, objects_in};
-use super::logs::Logs;
+use super::logs::{Logs, Selection};
 use super::refusal::Refusal;
 use super::report::Report;
-use super::split::{Splitter, Splitting};
+use super::split::{Part, Splitter, Splitting};
 use super::tester::Test;
 use crate::read::encoding::starts_with_zeros;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex};
+use std::thread::{Builder, JoinHandle};
 
 /// The results for all runs in some files.
 #[derive(Default)]
@@ -39,12 +41,11 @@ pub struct Checked {
     pub test: Test,
     /// The report, or why there is none.
     pub result: Result<Report, Refusal>,
-    pub(super) cluster: Cluster,
+    pub(super) selection: Selection,
     pub(super) states: usize,
     pub(super) nodes: usize,
     /// Whether this is only a test that has failed before its first state.
     pub(super) is_bare_test: bool,
-    last_line: u32,
 }
 
 /// The runs of some files, and what tells whether they belong to other files.
@@ -57,6 +58,8 @@ struct Reading {
     /// Whether a line is meant as a state, or a part of the file is lost.
     has_traces: bool,
     has_history: bool,
+    /// It checks the last runs, while the next one is read.
+    thread: Option<JoinHandle<Vec<Checked>>>,
 }
 
 impl Runs {
@@ -152,46 +155,49 @@ impl Reading {
                     *number = number.saturating_add(1);
                     splitter.read_line(*number, objects_in(line), line);
                 }
-                reading.check_ended(&mut splitter, places);
+                reading.check_ended(&mut splitter, places, cfg!(not(target_arch = "wasm32")));
                 on_progress(reading.runs.len());
                 true
             });
             reading.has_traces |= result.is_err() || splitter.has_traces;
             splitter.end_file(result.err());
         }
-        reading.check_ended(&mut splitter, places);
+        reading.check_ended(&mut splitter, places, false);
         reading.has_states = splitter.states > 0;
         reading
     }
 
-    fn check_ended(&mut self, splitter: &mut Splitter, places: &[usize]) {
-        for mut part in std::mem::take(&mut splitter.ended) {
-            // A `run` that names its test is right also if tests run in parallel.
-            if let Some(name) = part.cluster.run.as_ref().filter(|it| it.starts_with("Test"))
-                && part.test.name.as_ref() != Some(name)
-            {
-                (part.test.name, part.test.title) = (Some(name.clone()), None);
-            }
-            let (run, names) = (splitter.finish(&mut part), part.past.names());
-            let is_bare_test = names.len() == 0 && part.test.failure.is_some();
-            self.lacks_nodes |= !part.past.is_whole() && (!is_bare_test || splitter.states == 0);
-            self.nodes.extend(names.map(|name| (part.cluster.clone(), name.to_owned())));
-            let (line, last_line) =
-                if places.len() > 1 { (1, u32::MAX) } else { (part.first, part.last) };
-            self.runs.push(Checked {
-                inputs: places.to_vec(),
-                files: splitter.files.clone(),
-                line,
-                last_line,
-                states: run.as_ref().map_or(0, |run| run.lines.len()),
-                nodes: part.past.names().len(),
-                result: run.map(|run| run.check()),
-                test: part.test,
-                cluster: part.cluster,
-                is_bare_test,
-            });
+    /// Checking takes about as long as reading, so a second thread halves the time.
+    fn check_ended(&mut self, splitter: &mut Splitter, places: &[usize], may_wait: bool) {
+        let parts = splitter.take_ended();
+        if parts.is_empty() && may_wait {
+            return;
+        }
+        for part in &parts {
+            self.lacks_nodes |=
+                !part.past.is_whole() && (!is_bare_test(part) || splitter.states == 0);
+            self.nodes
+                .extend(part.past.names().map(|name| (part.cluster.clone(), name.to_owned())));
+        }
+        if let Some(thread) = self.thread.take() {
+            self.runs.extend(thread.join().unwrap_or_else(|it| std::panic::resume_unwind(it)));
+        }
+        // If the system refuses a thread, this one still has the parts.
+        let parts = Arc::new(Mutex::new(parts));
+        let (places, files) = (places.to_vec(), splitter.files.clone());
+        let check = move || {
+            let mut parts = parts.lock().expect("only one thread takes them");
+            Vec::from_iter(parts.drain(..).map(|part| Checked::of(part, &places, &files)))
+        };
+        self.thread = may_wait.then(|| Builder::new().spawn(check.clone()).ok()).flatten();
+        if self.thread.is_none() {
+            self.runs.extend(check());
         }
     }
+}
+
+fn is_bare_test(part: &Part) -> bool {
+    part.past.names().len() == 0 && part.test.failure.is_some()
 }
 
 /// A compiled program has the text of its printer, and a recording has the states of a run that is also in the logs.
@@ -200,6 +206,29 @@ fn is_no_text(start: &str) -> bool {
 }
 
 impl Checked {
+    fn of(mut part: Part, places: &[usize], files: &[String]) -> Checked {
+        // A `run` that names its test is right also if tests run in parallel.
+        if let Some(name) = part.cluster.run.as_ref().filter(|it| it.starts_with("Test"))
+            && part.test.name.as_ref() != Some(name)
+        {
+            (part.test.name, part.test.title) = (Some(name.clone()), None);
+        }
+        let run = part.finish();
+        let (line, last) = if places.len() > 1 { (1, u32::MAX) } else { (part.first, part.last) };
+        let nodes = part.past.names().len();
+        Checked {
+            inputs: places.to_vec(),
+            files: files.to_vec(),
+            line,
+            is_bare_test: is_bare_test(&part),
+            states: run.as_ref().map_or(0, |run| run.lines.len()),
+            nodes,
+            result: run.map(|run| run.check()),
+            test: part.test,
+            selection: Selection { lines: line..=last, cluster: part.cluster, strays: part.strays },
+        }
+    }
+
     /// Reads the run again, with its text. `inputs` are those of [`Runs::check`].
     ///
     /// # Errors
@@ -207,8 +236,6 @@ impl Checked {
     pub fn logs(&self, inputs: &[Input]) -> Result<Logs, Refusal> {
         self.result.as_ref().map_err(Refusal::clone)?;
         let own = Vec::from_iter(self.inputs.iter().map(|place| &inputs[*place]));
-        let mut logs = Logs::of_part(&own, self.line..=self.last_line, Some(&self.cluster))?;
-        logs.run.test = self.test.clone();
-        Ok(logs)
+        Logs::of_part(&own, Some((&self.selection, &self.test)))
     }
 }

@@ -18,6 +18,8 @@ const AHEAD: (usize, usize) = (200, 256 << 10);
 /// A `run` has ended when the others have printed so many states since its last one.
 const IDLE_MAX: usize = 100_000;
 const OPEN_MAX: usize = 1_000;
+/// The nodes of so many earlier tests are remembered.
+const EARLIER_MAX: usize = 100;
 /// The last line of a run that listens.
 const OPEN_END: u32 = u32::MAX;
 
@@ -43,8 +45,12 @@ pub struct Part {
     pub last: u32,
     pub test: Test,
     pub past: Past,
-    /// The run before the cut.
-    earlier: Past,
+    /// The lines that nodes of earlier tests have printed meanwhile.
+    pub strays: Vec<u32>,
+    /// The runs before the cut.
+    earlier: Vec<Past>,
+    /// The line of its `--- FAIL`.
+    failed: Option<u32>,
     reader: Result<Reader, Refusal>,
     /// The line of its last state, and how many states all runs had then.
     printed: (u32, usize),
@@ -58,8 +64,7 @@ pub struct Splitter {
     pub files: Vec<String>,
     file: usize,
     open: Vec<Part>,
-    /// The runs that have ended. The caller takes them.
-    pub ended: Vec<Part>,
+    ended: Vec<Part>,
     forgotten: BTreeSet<Cluster>,
     /// The files without states.
     empty: Vec<(usize, Option<Refusal>)>,
@@ -85,6 +90,7 @@ struct Now {
     start: Option<u32>,
     heading: Option<u32>,
     mark: u32,
+    last_heading: u32,
     last_state: u32,
     /// Go prints a failure's message above `--- FAIL` with `-v`, and below it without.
     message: Option<Quote>,
@@ -143,13 +149,12 @@ impl Splitter {
         }
     }
 
-    /// Ends the reading of a run.
-    pub fn finish(&self, part: &mut Part) -> Result<Run, Refusal> {
-        let mut reader = std::mem::replace(&mut part.reader, Ok(Reader::default()))?;
-        self.empty.iter().for_each(|(file, loss)| reader.lose_file(*file, loss.clone()));
-        let mut run = reader.finish()?;
-        run.test = part.test.clone();
-        Ok(run)
+    /// Takes the runs that have ended.
+    pub fn take_ended(&mut self) -> Vec<Part> {
+        for reader in self.ended.iter_mut().flat_map(|part| &mut part.reader) {
+            self.empty.iter().for_each(|(file, loss)| reader.lose_file(*file, loss.clone()));
+        }
+        std::mem::take(&mut self.ended)
     }
 
     fn push(&mut self, number: u32, item: Item, text: &str) {
@@ -171,9 +176,12 @@ impl Splitter {
                 if !is_at_end && (self.queue.len() < AHEAD.0 || self.queued_bytes < AHEAD.1) {
                     return;
                 }
+                let is_reused =
+                    matches!(item, Item::Object(Found::State(it)) if part.reuses_boot(it));
                 let ahead = self.queue.iter().filter_map(|(_, item, _)| match item {
                     Item::Object(Found::State(it)) if it.cluster == part.cluster => {
                         Some(Ahead::State(it))
+                            .filter(|_| is_reused || !part.is_stray(it, &self.now))
                     }
                     Item::Tester(said) => Some(Ahead::Tester(said)),
                     Item::Object(_) => None,
@@ -193,7 +201,8 @@ impl Splitter {
         let part = &self.open[self.place_of(state)?];
         let is_marked = self.now.mark > part.printed.0;
         let gap = Gap { is_marked, has_verdict: part.test.result.is_some() };
-        part.past.may_end_before(state, gap).then_some((part, gap))
+        (part.past.may_end_before(state, gap) && !part.is_stray(state, &self.now))
+            .then_some((part, gap))
     }
 
     fn place_of(&self, state: &State) -> Option<usize> {
@@ -227,6 +236,9 @@ impl Splitter {
 
     fn take_state(&mut self, number: u32, state: Box<State>, text: &str, is_cut: bool) {
         let place = match self.place_of(&state) {
+            Some(place) if self.open[place].is_stray(&state, &self.now) => {
+                return self.open[place].strays.push(number);
+            }
             Some(place) if !is_cut => place,
             before => self.begin(number, &state, before),
         };
@@ -247,12 +259,8 @@ impl Splitter {
         {
             part.reader.iter_mut().for_each(|it| it.note_second_test(first, second));
         }
-        if part.earlier.has_boot(&state) && part.reader.is_ok() {
-            let problem = "a node of the test before still prints".to_owned();
-            let advice =
-                "A stopped node must not print. Or print `run`, with a new value for each test.";
-            part.reader = Err(refusal(&self.files[self.file], number, (problem, advice.into())));
-        }
+        // The same `boot` in the next test is a constant, and no sign of an earlier node.
+        part.failed.take_if(|line| *line < now.last_heading);
         part.past.see(&state);
         (self.states, now.states, now.heading) = (self.states + 1, now.states + 1, None);
         if state.role != Role::Down {
@@ -271,7 +279,14 @@ impl Splitter {
         self.listeners().filter(|it| it.test.result.is_some()).for_each(|it| it.last = first - 1);
         if let Some(mut old) = before.map(|place| self.open.remove(place)) {
             old.last = old.last.min(first - 1).max(old.printed.0);
-            (part.past, part.earlier) = (old.past.next(), old.past.clone());
+            part.strays = old.strays.split_off(old.strays.partition_point(|it| *it < first));
+            part.past = old.past.next();
+            if !old.reuses_boot(state) {
+                part.earlier = std::mem::take(&mut old.earlier);
+            }
+            part.earlier.drain(..part.earlier.len().saturating_sub(EARLIER_MAX));
+            part.earlier.push(old.past.clone());
+            old.earlier.clear();
             self.ended.push(old);
         }
         let (is_full, states) = (self.open.len() == OPEN_MAX, self.states);
@@ -300,7 +315,9 @@ impl Splitter {
             last: OPEN_END,
             test: Test::default(),
             past: Past::default(),
-            earlier: Past::default(),
+            strays: Vec::new(),
+            earlier: Vec::new(),
+            failed: None,
             reader: Ok(Reader::for_files(self.files.clone())),
             printed: (0, self.states),
             start: None,
@@ -339,7 +356,8 @@ impl Splitter {
                     }
                 }
                 (now.start, now.message) = (if is_new { Some(number) } else { now.start }, None);
-                (now.mark, now.heading) = (number, now.heading.or(Some(number)));
+                (now.mark, now.last_heading) = (number, number);
+                now.heading.get_or_insert(number);
             }
         }
     }
@@ -351,6 +369,9 @@ impl Splitter {
             for part in &mut self.open {
                 part.last = if is_named(part) { OPEN_END } else { part.last.min(quote.line) };
             }
+        }
+        if self.splitting == Splitting::ByTesterToo && ending == Ending::Failed && name.is_some() {
+            self.listeners().for_each(|part| part.failed = Some(quote.line));
         }
         let now = &mut self.now;
         now.test.name = name.cloned().or(now.test.name.take());
@@ -386,6 +407,29 @@ impl Splitter {
 }
 
 impl Part {
+    /// Ends the reading.
+    pub fn finish(&mut self) -> Result<Run, Refusal> {
+        let reader = std::mem::replace(&mut self.reader, Ok(Reader::default()))?;
+        reader.finish_with(self.test.clone(), &self.strays)
+    }
+
+    /// If a new test has the `boot` of an earlier one, the values say nothing about a line's test.
+    fn reuses_boot(&self, first: &State) -> bool {
+        self.earlier.iter().any(|it| it.has_boot(first))
+    }
+
+    /// Whether a state is from a node whose test has ended.
+    fn is_stray(&self, state: &State, now: &Now) -> bool {
+        let is_over = self.failed.is_some_and(|line| line < now.last_heading);
+        let is_old = || self.earlier.iter().any(|it| it.goes_on_with(state));
+        state.cluster.run.is_none()
+            && (is_over && self.past.goes_on_with(state)
+                || !self.earlier.is_empty()
+                    && state.boot.is_some()
+                    && !self.past.has_boot(state)
+                    && is_old())
+    }
+
     fn read(&mut self, file: usize, number: u32, object: Found, text: &str) {
         if let Ok(reader) = &mut self.reader
             && let Err(refusal) = reader.read_object(file, number, object, text)

@@ -6,7 +6,7 @@ use crate::report::judgement::Answer;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use synod_types::words::{counted, joined};
+use synod_types::words::{counted, flag, joined};
 
 /// Up to so many runs get a line each. More of them get a line for each test, and so many lines at most.
 const CLEAN_LINES_MAX: usize = 30;
@@ -44,8 +44,9 @@ impl Checked {
 
     /// The name of its test, with its `run` and `group`.
     pub fn label(&self) -> Option<String> {
-        let run = self.cluster.run.as_ref().filter(|it| Some(*it) != self.test.name.as_ref());
-        let group = self.cluster.group.as_ref().map(|it| format!("group {it}"));
+        let run =
+            self.selection.cluster.run.as_ref().filter(|it| Some(*it) != self.test.name.as_ref());
+        let group = self.selection.cluster.group.as_ref().map(|it| format!("group {it}"));
         let parts = [self.test.label(), run.map(|it| format!("run {it}")), group];
         Some(joined(parts.into_iter().flatten(), ", ")).filter(|it| !it.is_empty())
     }
@@ -77,7 +78,7 @@ impl Checked {
 
     /// What tells it from the other runs of its file, as JSON.
     pub fn about(&self) -> Value {
-        let Checked { cluster, test, line, .. } = self;
+        let (Checked { test, line, .. }, cluster) = (self, &self.selection.cluster);
         json!({
             "name": self.name(), "line": line, "run": cluster.run, "group": cluster.group, "test": test,
             "verdict": self.standing(),
@@ -94,7 +95,11 @@ impl Checked {
     }
 
     fn name_and_place(&self) -> String {
-        self.label().map_or(self.place(), |label| format!("{label} ({})", self.place()))
+        let failed = flag(
+            self.test.failure.is_some() && self.standing() != Standing::Failed,
+            "[test failed]",
+        );
+        self.label().map_or(self.place(), |label| format!("{label} ({})", self.place())) + &failed
     }
 
     /// Runs of one kind differ only in numbers.
@@ -143,7 +148,12 @@ fn list(runs: &[&Checked], most: usize) -> Vec<String> {
     let mut lines = Vec::from_iter(tests.iter().take(most).map(|runs| {
         let name = runs[0].test.label().map(|it| it + ", ").unwrap_or_default();
         let places = some_of(runs.iter().map(|run| run.place()), 3);
-        format!("{name}{} ({places})", counted(runs.len(), "run"))
+        let failed = runs.iter().filter(|run| run.test.failure.is_some()).count();
+        format!(
+            "{name}{} ({places}){}",
+            counted(runs.len(), "run"),
+            flag(failed > 0, &format!("[{failed} failed]"))
+        )
     }));
     let more: usize = tests.iter().skip(most).map(Vec::len).sum();
     lines.extend((more > 0).then(|| format!("{} of other tests", counted(more, "run"))));
@@ -151,10 +161,10 @@ fn list(runs: &[&Checked], most: usize) -> Vec<String> {
 }
 
 impl Runs {
-    /// The runs with the worst first.
+    /// The runs with the worst first. Among those with a finding, a failed test is worse than one that has passed.
     pub fn ranked(&self) -> Vec<&Checked> {
         let mut runs = Vec::from_iter(&self.runs);
-        runs.sort_by_key(|run| run.standing());
+        runs.sort_by_key(|run| (run.standing(), run.test.failure.is_none()));
         runs
     }
 
@@ -195,7 +205,10 @@ impl Runs {
         let (clean, bad): (Vec<&Checked>, Vec<_>) =
             runs.iter().partition(|run| run.standing() == Standing::Valid);
         let mut paragraphs = Vec::from_iter(grouped(bad, |run| run.kind()).iter().map(|runs| {
-            let mut lines = [vec![runs[0].name_and_place()], runs[0].lines()].concat();
+            let (mut lines, heading) = (runs[0].lines(), runs[0].name_and_place());
+            if !lines[0].starts_with(&heading) {
+                lines.insert(0, heading);
+            }
             if let Ok(report) = &runs[0].result {
                 // The last states explain only a stall.
                 let is_stall = runs[0].standing() == Standing::Failed;

@@ -78,10 +78,17 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
         }
         emptied.len() >= if is_alone { 1 } else { 3 - usize::from(had_leader) }
     })?;
-    let problem =
-        format!("node {} starts again with nothing, as in a new test", run.name(line.node));
-    let advice = "If a new test starts here, keep the tester's lines in the log (2>&1), or print `run`. \
-        If this is one test, the nodes do not store their state.";
+    let problem = format!("node {} starts again with nothing", run.name(line.node));
+    let advice = match run.test.label() {
+        Some(_) => {
+            "The tester starts no new test there, so the nodes do not store their state, or do not read it at a start. \
+            If the test builds a new cluster, print `run`."
+        }
+        None => {
+            "If a new test starts here, keep the tester's lines in the log (2>&1), or print `run`. \
+            If this is one test, the nodes do not store their state."
+        }
+    };
     Some((line.id, (problem, advice.to_owned())))
 }
 
