@@ -34,8 +34,8 @@ test("a bad byte in a comment does not keep code from opening", async () => {
 
 test("a file without code is refused with the cause", async () => {
   for (const [name, content, cause] of [
-    ["a.zip", "x", /opens code/],
-    ["constructor", "x", /opens code/],
+    ["a.zip", "x", /Code is in/],
+    ["constructor", "x", /Code is in/],
     ["a.py", " \n", /no code/],
     ["a.py", "PK\x03\x04\0\0", /not a text file/],
     ["a.js", Buffer.from("// é\nx = 'é'", "latin1"), /line 2 .*save it as UTF-8/],
