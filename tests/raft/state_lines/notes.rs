@@ -25,6 +25,14 @@ fn a_vote_that_is_cleared_within_its_term() {
 }
 
 #[test]
+fn a_vote_for_a_candidate_that_is_behind_and_loses() {
+    expect(&[
+        ("2 2 C 2 0 []; 1 2 F 2 0 [1]; 2 3 C 2 0 []", "Node 1 votes for 2, although its own log"),
+        ("2 2 C 2 0 []; 1 2 F - 0 [1]; 2 3 C 2 0 []", ""),
+    ]);
+}
+
+#[test]
 fn applied() {
     let applied = "1 1 F 0 1 [1] applied=1";
     expect(&[

@@ -42,6 +42,10 @@ fn terms_and_votes() {
         ("2 1 C 2 0 []; 0 1 F 2 1 [1]", "two-votes:11"),
         ("2 2 C 2 0 []; 1 2 F 2 0 [1]", "vote-for-behind:11"),
         ("2 2 C 2 0 []; 1 2 F 2 0 [1] boot=2", "ok"),
+        // A vote that comes with its term may have been refused, if the cluster goes on without that candidate's win.
+        ("2 2 C 2 0 []; 1 2 F 2 0 [1]; 2 3 C 2 0 []", "ok"),
+        ("2 2 C 2 0 []; 1 2 F 2 0 [1]; 1 3 C 1 0 [1]; 0 3 F 1 1 [1]; 1 3 L 1 0 [1]", "ok"),
+        ("2 2 C 2 0 []; 1 2 F - 0 [1]; 1 2 F 2 0 [1]; 2 3 C 2 0 []", "vote-for-behind:12"),
         // The term of a snapshot's last entry is that of the committed one.
         ("1 1 F 0 1 [] snapshot=1; 2 2 C 2 0 []; 1 2 F 2 1 [] snapshot=1", "vote-for-behind:12"),
         ("0 2 L 0 1 [1]", "leads-without-votes:10"),

@@ -81,9 +81,28 @@ fn second_votes<'a>(
     })
 }
 
-/// Section 5.4.1. The voter's line before shows its log at the time of the vote, unless the log has changed in other ways
-/// than by growing.
+/// Section 5.4.1.
 pub fn vote_for_behind(survey: &Survey) -> Option<Breach> {
+    first_vote_for_behind(survey, false)
+}
+
+pub fn stores_vote_for_behind(survey: &Survey) -> Option<Breach> {
+    let breach = first_vote_for_behind(survey, true)?;
+    let doubt = "That candidate did not win. Either the logs are compared wrongly, or the vote is stored and then refused";
+    Some(Breach { text: format!("{}. {doubt}", breach.text), ..breach })
+}
+
+/// Some programs store the candidate along with its higher term, compare the logs afterwards, and refuse. That wastes their
+/// vote, but it is safe. The lines cannot tell it from a granted vote if the cluster went on without that candidate's win.
+fn may_be_refused(survey: &Survey, vote: &Line, candidate: NodeId) -> bool {
+    let last = survey.node(candidate).lines.last().map(|id| survey.line(*id));
+    survey.before(vote).term < vote.term
+        && survey.reign(candidate, vote.term).is_none()
+        && (last.is_some_and(|it| it.term > vote.term) || !survey.reigns(vote.term..).is_empty())
+}
+
+/// The voter's line before shows its log at the time of the vote, unless the log has changed in other ways than by growing.
+fn first_vote_for_behind(survey: &Survey, is_doubtful: bool) -> Option<Breach> {
     let end_of = |line: &Line| Some((survey.last_term(line)?, line.last));
     // Each candidate's best log in each term. One that is not known may be the best of all.
     let mut candidates: BTreeMap<(NodeId, Term), &Line> = BTreeMap::new();
@@ -100,7 +119,8 @@ pub fn vote_for_behind(survey: &Survey) -> Option<Breach> {
         let (own, other) = (end_of(before)?, end_of(rival)?);
         let has_changed =
             line.is_restart || line.kept < before.last || line.snapshot != before.snapshot;
-        (other < own && !has_changed && survey.last_term(line)? < line.term).then(|| {
+        let is_behind = other < own && !has_changed && survey.last_term(line)? < line.term;
+        (is_behind && may_be_refused(survey, line, candidate) == is_doubtful).then(|| {
             let [own, other] = [own, other].map(|(term, index)| match index {
                 0 => "is empty".to_owned(),
                 _ => format!("ends with entry {index} of term {term}"),

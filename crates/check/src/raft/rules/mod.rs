@@ -179,11 +179,12 @@ pub const RULES: [Rule; 17] = [
 ];
 
 /// What is unusual, and breaks no rule.
-pub const NOTES: [fn(&Survey) -> Option<Breach>; 10] = [
+pub const NOTES: [fn(&Survey) -> Option<Breach>; 11] = [
     commits::commit_falls,
     commits::commits_in_steps,
     elections::takes_back_own_vote,
     elections::clears_vote,
+    elections::stores_vote_for_behind,
     logs::snapshot_drops_matching,
     logs::entry_not_printed_by_leader,
     applying::applied_falls,
