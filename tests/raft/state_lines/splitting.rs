@@ -198,6 +198,7 @@ fn the_failure_is_quoted_and_belongs_to_its_own_test() {
             Ending::Failed,
         ),
         (format!("    {why}\n{race}--- FAIL: TestA (1s)\n"), why, Ending::Failed),
+        (format!("a print    {why}\n12:00 b.go:2: own\n--- FAIL: TestA\n"), why, Ending::Failed),
         ("Fatal: lost\n--- FAIL: TestA (1s)\n".to_owned(), "Fatal: lost", Ending::Failed),
         ("  ... Passed\n--- FAIL: TestA (1s)\n".to_owned(), "--- FAIL: TestA (1s)", Ending::Failed),
         ("exit status 1\nFAIL\traft\n".to_owned(), "FAIL\traft", Ending::Failed),

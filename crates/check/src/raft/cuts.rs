@@ -11,7 +11,7 @@
 //! A test that fails may skip its clean-up, so its nodes print during later tests. Their `boot` gives them away, and `split`
 //! leaves them out. Only after `--- FAIL` does that happen before a cut, because the whole can then no longer pass.
 
-use super::fields::{Size, State};
+use super::fields::{Size, State, is_same};
 use super::run::{Index, Role, Term};
 use super::tester::{Kind, Said};
 use std::collections::BTreeSet;
@@ -70,7 +70,8 @@ impl Past {
     }
 
     pub fn see(&mut self, state: &State) {
-        let place = self.names().position(|it| it == state.node).unwrap_or(self.nodes.len());
+        let place =
+            self.names().position(|it| is_same(it, &state.node)).unwrap_or(self.nodes.len());
         if place == NODES_MAX || state.role == Role::Down {
             return;
         }
@@ -89,7 +90,7 @@ impl Past {
     }
 
     fn node(&self, state: &State) -> Option<&Last> {
-        self.nodes.iter().find(|it| it.node == state.node)
+        self.nodes.iter().find(|it| is_same(&it.node, &state.node))
     }
 
     /// Whether the process that printed a state has lines in this run.
@@ -130,8 +131,13 @@ impl Past {
             && (gap.is_marked || self.is_break(state, gap))
     }
 
-    /// Whether this run ends before these lines. It reads them until each node has printed, and the tester too.
-    pub fn ends_before<'a>(&self, lines: impl Iterator<Item = Ahead<'a>>, gap: Gap) -> bool {
+    /// Whether this run ends before these lines. It reads them until each node has printed, and the tester too. If they are
+    /// too few for that, the error has the best guess.
+    pub fn ends_before<'a>(
+        &self,
+        lines: impl Iterator<Item = Ahead<'a>>,
+        gap: Gap,
+    ) -> Result<bool, bool> {
         let (mut is_marked, mut has_break, mut has_leader) = (gap.is_marked, false, false);
         let (mut size, mut highest) = (self.nodes.len(), 0);
         // The nodes that have a line, and those that have one beyond term 0.
@@ -139,15 +145,17 @@ impl Past {
         for line in lines {
             match line {
                 Ahead::Tester(said) if said.is_heading() => is_marked = true,
-                Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if !is_marked => return false,
+                Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if !is_marked => {
+                    return Ok(false);
+                }
                 Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if printed.len() >= size => {
-                    break;
+                    return Ok(has_break);
                 }
                 Ahead::Tester(_) | Ahead::State(State { role: Role::Down, .. }) => {}
                 Ahead::State(state) => {
                     let has_entries = self.has_entries(state);
                     if self.has_boot(state) || has_entries && !is_marked {
-                        return false;
+                        return Ok(false);
                     }
                     has_leader |= state.role == Role::Leader;
                     printed.insert(&state.node);
@@ -155,7 +163,7 @@ impl Past {
                     has_break |= is_new && self.is_break(state, gap);
                     if is_new && (state.term > 0 || has_entries) {
                         if state.term > highest.max(1) + 1 || has_entries && !has_leader {
-                            return false;
+                            return Ok(false);
                         }
                         firsts.insert(&state.node);
                     }
@@ -166,10 +174,10 @@ impl Past {
                 }
             }
             if is_marked && firsts.len() >= size {
-                break;
+                return Ok(has_break);
             }
         }
-        is_marked && has_break
+        Err(is_marked && has_break)
     }
 }
 

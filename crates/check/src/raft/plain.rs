@@ -76,6 +76,11 @@ impl<'a> Rest<'a> {
         }
         let mut log = Vec::with_capacity(32);
         loop {
+            // Most of a long log is like this.
+            while let [term @ b'0'..=b'9', b',', ..] = self.0.as_bytes() {
+                log.push((u32::from(term - b'0'), None));
+                self.take(2);
+            }
             let has_command = self.skip(b'[').is_some();
             log.push((self.number()?, if has_command { self.command()? } else { None }));
             if self.skip(b',').is_none() {
@@ -98,17 +103,20 @@ impl<'a> Rest<'a> {
         self.skip(b']').map(|()| command)
     }
 
+    #[inline]
     fn skip_space(&mut self) {
         while let Some(rest) = self.0.strip_prefix(' ') {
             self.0 = rest;
         }
     }
 
+    #[inline]
     fn skip(&mut self, sign: u8) -> Option<()> {
         self.skip_space();
         (self.0.as_bytes().first() == Some(&sign)).then(|| self.0 = &self.0[1..])
     }
 
+    #[inline]
     fn take(&mut self, length: usize) -> &'a str {
         let taken;
         (taken, self.0) = self.0.split_at(length);
@@ -121,6 +129,7 @@ impl<'a> Rest<'a> {
     }
 
     /// A string without escapes.
+    #[inline]
     fn string(&mut self) -> Option<&'a str> {
         self.skip(b'"')?;
         let length = self.0.bytes().position(|it| matches!(it, b'"' | b'\\' | ..b' '))?;
@@ -129,6 +138,7 @@ impl<'a> Rest<'a> {
     }
 
     /// The digits of a whole number that fits 64 bits.
+    #[inline]
     fn digits(&mut self) -> Option<&'a str> {
         self.skip_space();
         let bytes = self.0.as_bytes();
@@ -137,6 +147,7 @@ impl<'a> Rest<'a> {
         (is_plain && !matches!(bytes[length], b'.' | b'e' | b'E')).then(|| self.take(length))
     }
 
+    #[inline]
     fn number(&mut self) -> Option<u32> {
         let number = self.digits()?.bytes().fold(0, |sum, it| 10 * sum + u64::from(it - b'0'));
         u32::try_from(number).ok().filter(|it| *it <= NUMBER_MAX)

@@ -1,6 +1,6 @@
 //! Reads logs into a [`Run`]. It refuses what would lead to a false accusation, such as two tests in one file.
 
-use super::fields::{EXAMPLE, NEEDED, Problem, Size, State};
+use super::fields::{EXAMPLE, NEEDED, Problem, Size, State, is_same};
 use super::line::{Found, objects_in};
 use super::overrun;
 use super::refusal::Refusal;
@@ -295,7 +295,7 @@ impl Reader {
 
     fn id_of(&mut self, name: &str) -> Result<NodeId, Rejection> {
         let nodes = &mut self.run.nodes;
-        let id = nodes.iter().position(|node| node.name == name).unwrap_or(nodes.len());
+        let id = nodes.iter().position(|node| is_same(&node.name, name)).unwrap_or(nodes.len());
         if id == 2 * NODES_MAX {
             return refuse("its votes name more than 64 nodes", VOTE_ADVICE);
         }

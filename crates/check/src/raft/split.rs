@@ -163,9 +163,14 @@ impl Splitter {
         }
         self.queued_bytes += text.len() + 1;
         self.queue.push_back((number, item, text.to_owned()));
-        if self.queue.len() >= AHEAD.0 && self.queued_bytes >= AHEAD.1 {
+        // A few lines usually decide. Each try reads all of them, so the tries get rarer.
+        if self.queue.len().is_power_of_two() || self.is_queue_full() {
             self.drain(false);
         }
+    }
+
+    fn is_queue_full(&self) -> bool {
+        self.queue.len() >= AHEAD.0 && self.queued_bytes >= AHEAD.1
     }
 
     /// Takes lines from the queue, up to a possible cut with too few lines behind it.
@@ -173,9 +178,6 @@ impl Splitter {
         while let Some((_, item, _)) = self.queue.front() {
             let mut is_cut = false;
             if let Some((part, gap)) = self.before_cut(item) {
-                if !is_at_end && (self.queue.len() < AHEAD.0 || self.queued_bytes < AHEAD.1) {
-                    return;
-                }
                 let is_reused =
                     matches!(item, Item::Object(Found::State(it)) if part.reuses_boot(it));
                 let ahead = self.queue.iter().filter_map(|(_, item, _)| match item {
@@ -186,7 +188,11 @@ impl Splitter {
                     Item::Tester(said) => Some(Ahead::Tester(said)),
                     Item::Object(_) => None,
                 });
-                is_cut = part.past.ends_before(ahead, gap);
+                is_cut = match part.past.ends_before(ahead, gap) {
+                    Ok(is_cut) => is_cut,
+                    Err(guess) if is_at_end || self.is_queue_full() => guess,
+                    Err(_) => return,
+                };
             }
             let Some((number, item, text)) = self.queue.pop_front() else { return };
             self.queued_bytes -= text.len() + 1;

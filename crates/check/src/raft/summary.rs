@@ -89,7 +89,9 @@ impl Checked {
     fn place(&self) -> String {
         match self.result.as_ref().ok().and_then(|it| it.findings.first()) {
             Some(finding) => format!("{}:{}", finding.file, finding.line),
-            None if self.line > 1 => format!("{}:{}", self.files[0], self.line),
+            None if self.line > 1 || self.files.len() == 1 && self.label().is_some() => {
+                format!("{}:{}", self.files[0], self.line)
+            }
             None => self.file_names(),
         }
     }

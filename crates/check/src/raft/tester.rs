@@ -87,11 +87,9 @@ impl Said {
         let text = line.trim_start();
         let from = |mark: &str| text.contains(mark).then(|| &text[text.find(mark).unwrap_or(0)..]);
         let marked = MARKS.iter().find_map(|(mark, kind)| Some((*kind, from(mark)?)));
-        let is_indented = text.len() < line.len();
-        let (kind, text) = match marked.filter(|it| it.0 != Kind::Title || is_title(it.1)) {
-            Some(marked) => marked,
-            None => (kind_by_start(text, is_indented)?, text),
-        };
+        let (kind, text) = (marked.filter(|it| it.0 != Kind::Title || is_title(it.1)))
+            .or_else(|| Some((kind_by_start(text)?, text)))
+            .or_else(|| Some((Kind::Message, message_in(&line)?)))?;
         Some(Said { kind, text: text.chars().take(WORDS_MAX).collect() })
     }
 
@@ -116,7 +114,7 @@ const MARKS: [(&str, Kind); 7] = [
     ("Test (", Kind::Title),
 ];
 
-fn kind_by_start(text: &str, is_indented: bool) -> Option<Kind> {
+fn kind_by_start(text: &str) -> Option<Kind> {
     let starts = |marks: &[&str]| marks.iter().any(|mark| text.starts_with(mark));
     // A program's own "FAIL to send" is no verdict. Go's has a tab, or spaces after a copy, before the package.
     let is_total = text == "FAIL"
@@ -130,7 +128,6 @@ fn kind_by_start(text: &str, is_indented: bool) -> Option<Kind> {
             Kind::Verdict(Ending::Crashed, Detail::Cause)
         }
         _ if is_title(text) => Kind::Title,
-        _ if is_indented && is_message(text) => Kind::Message,
         _ => return None,
     })
 }
@@ -144,9 +141,13 @@ fn is_title(text: &str) -> bool {
     !part.starts_with(char::is_lowercase) && !part.contains(' ')
 }
 
-fn is_message(text: &str) -> bool {
-    let place = text.split_once(": ").and_then(|(place, _)| place.split_once(".go:"));
-    place.is_some_and(|(file, line)| !file.contains(' ') && line.parse::<u32>().is_ok())
+/// `    config.go:600: …`. Go indents it, unlike a program's own log. A print without a line end may stand before it.
+fn message_in(line: &str) -> Option<&str> {
+    let (before, after) = line.contains(".go:").then(|| line.split_once(".go:"))??;
+    let (start, file) = before.rsplit_once([' ', '\t'])?;
+    let is_indented = start.ends_with("   ") || start.trim().is_empty();
+    let has_number = after.split_once(": ")?.0.parse::<u32>().is_ok();
+    (is_indented && has_number).then(|| &line[before.len() - file.len()..])
 }
 
 impl Quote {
