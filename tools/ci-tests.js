@@ -4,7 +4,7 @@
 /** By their paths below `tests`, without `slow/`. */
 const IN_CI = [
   // Stored data
-  /^released\//,
+  /^(released|work)\//,
   /^editor\/(files|kept|offline|persistence)\./,
   /^playground\/(stored|older-runs)\./,
   // Safety: the systems and their sentences, merges, verdicts, and shared texts

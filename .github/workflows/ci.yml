@@ -81,6 +81,7 @@ jobs:
             simulator,
             site,
             tools,
+            work,
             workbench,
           ]
     steps:

@@ -55,7 +55,6 @@ test("another file under such a name is refused, and not imported as a text", as
   assert.deepEqual(read, {
     kind: "refused",
     why: "notes.synod was not opened. It is damaged, or was not saved by Synod.",
-    bad: true,
   });
 });
 

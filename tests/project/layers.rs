@@ -34,7 +34,7 @@ const WWW_FLOORS: &[(&str, &[&str])] = &[
     ("system", &["lib"]),
     ("exercises/grader", &["system", "exercises", "wasm", "lib", "pkg"]),
     ("exercises/workspace", &["exercises/grader", "system", "exercises", "run", "lib"]),
-    ("package", &["exercises/workspace", "system", "lib", "pkg"]),
+    ("package", &["exercises/workspace", "exercises/grader", "system", "lib", "pkg"]),
     // The build's configuration.
     ("", &["tools"]),
 ];

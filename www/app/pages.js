@@ -85,5 +85,5 @@ addKinds({
   clusters: async () => clusters,
   runs: async () => changedRuns,
   lessons: async () => lessons,
-  texts: async () => (await import("../features/editor/storage/backup.js")).texts,
+  texts: async () => (await import("../features/editor/panels/texts/backup.js")).texts,
 });

@@ -65,7 +65,9 @@ fn unfinished(args: &ArgMatches, command: &str, file: &Path, end: End) -> Outcom
     let cause = end.cause();
     let advice = match (end.is_lack_of_memory(), command) {
         (false, _) => "",
-        (true, "check") => " Free some memory, lower --memory, or check a shorter history.",
+        (true, "check") => {
+            " Free some memory, or check a shorter file. For a history, also try a lower --memory."
+        }
         (true, _) => " Free some memory, or make the run shorter.",
     };
     if command == "check" && args.get_flag("json") {

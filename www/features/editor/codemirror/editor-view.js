@@ -6,7 +6,7 @@ import { search } from "@codemirror/search";
 import { EditorState, Transaction } from "@codemirror/state";
 import { EditorView, drawSelection, dropCursor, keymap, placeholder, tooltips } from "@codemirror/view";
 import { SEARCH_LABELS } from "../../../lib/search-labels.js";
-import { carryComments } from "../model/comments/carry.js";
+import { carryComments } from "./carry-comments.js";
 import { noteDeletion } from "../model/merges/conflicts.js";
 import { editWithMoves } from "../model/merges/moves.js";
 import { resolveAnchor } from "../model/passages.js";

@@ -1,13 +1,13 @@
 // The texts in "Your work" and in backups. A backup has each text as a .synod file, so it has the history and no key.
 
-import { fromBase64, toBase64 } from "../../../lib/bytes.js";
-import { fieldsOf } from "../../../lib/unchecked.js";
-import { routeHash } from "../../../run/links/route.js";
-import { startTexts, textReplica } from "../../../wasm/text.js";
-import { freshReplicaName } from "../model/people/names.js";
-import { readVersion } from "../model/version-vector.js";
-import { announceMerge } from "../panels/texts/background.js";
-import { Annotations } from "./annotations.js";
+import { fromBase64, toBase64 } from "../../../../lib/bytes.js";
+import { fieldsOf } from "../../../../lib/unchecked.js";
+import { routeHash } from "../../../../run/links/route.js";
+import { startTexts, textReplica } from "../../../../wasm/text.js";
+import { freshReplicaName } from "../../model/people/names.js";
+import { readVersion } from "../../model/version-vector.js";
+import { announceMerge } from "./background.js";
+import { Annotations } from "../../storage/annotations.js";
 import {
   IDENTITY,
   freeName,
@@ -17,14 +17,14 @@ import {
   listTexts,
   recordUse,
   storedDocs,
-} from "./catalog.js";
-import { packText, unpackText, withoutTitle } from "./files/synod-file.js";
-import { docOfKey } from "./offline/drafts.js";
-import { rescued, rescuedKeys } from "./rescue.js";
-import { SAMPLE_REPLICA } from "./sample.js";
-import { TextStore, storageErrorWords } from "./text-store.js";
+} from "../../storage/catalog.js";
+import { packText, unpackText, withoutTitle } from "../../storage/files/synod-file.js";
+import { docOfKey } from "../../storage/offline/drafts.js";
+import { rescued, rescuedKeys } from "../../storage/rescue.js";
+import { SAMPLE_REPLICA } from "../../storage/sample.js";
+import { TextStore, storageErrorWords } from "../../storage/text-store.js";
 
-/** @typedef {import("./catalog.js").ListedText} ListedText */
+/** @typedef {import("../../storage/catalog.js").ListedText} ListedText */
 /** @typedef {{ replica: TextReplica, shelf: TextStore, annotations: Annotations }} Parts */
 
 /** Without a storage, the open texts are all. */
@@ -38,7 +38,7 @@ async function allTexts() {
   return listTexts([...new Set([...stored, ...open.map(({ doc }) => doc)])]);
 }
 
-/** @type {import("../../../lib/work/backup.js").Source} */
+/** @type {import("../../../../lib/work/backup.js").Source} */
 export const texts = {
   kind: {
     name: "texts",
@@ -58,7 +58,7 @@ export const texts = {
     const file = await unpackText(fromBase64(String(fieldsOf(value).file)));
     return withParts("", (parts) => mergeText(parts, id, file, time));
   },
-  remove: async (doc) => (await import("../panels/texts/actions.js")).deleteStored(doc),
+  remove: async (doc) => (await import("./actions.js")).deleteStored(doc),
 };
 
 /** @template T @param {string} doc @param {(parts: Parts) => Promise<T>} work */
@@ -121,7 +121,7 @@ async function pack({ replica, shelf, annotations }, title) {
  * same name may have nothing to do with each other.
  * @param {Parts} parts empty ones
  * @param {string} address the text's in the other browser
- * @param {import("./files/synod-file.js").TextFile} file
+ * @param {import("../../storage/files/synod-file.js").TextFile} file
  * @param {number} usedAt
  */
 async function mergeText({ replica, shelf, annotations }, address, file, usedAt) {

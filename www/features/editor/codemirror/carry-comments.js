@@ -1,11 +1,11 @@
-// Keeps comments on their words when a paste replaces their lines (codemirror/narrow-paste.js). The pasted letters are new,
+// Keeps comments on their words when a paste replaces their lines (narrow-paste.js). The pasted letters are new,
 // so the comment's anchors lose them. The writer who pastes finds the words again, and gives the comment another place.
 
 import { presentableDiff } from "@codemirror/merge";
-import { passageOf } from "../passages.js";
-import { addPlace, commentsOf } from "./comments.js";
+import { passageOf } from "../model/passages.js";
+import { addPlace, commentsOf } from "../model/comments/comments.js";
 
-/** @import { Range } from "../passages.js" */
+/** @import { Range } from "../model/passages.js" */
 
 /**
  * Call this before the changes reach the replica, and call its result after that.
@@ -16,7 +16,7 @@ import { addPlace, commentsOf } from "./comments.js";
 export function carryComments(text, changes, doc) {
   /** @type {[id: string, range: Range][]} */
   const carried = [];
-  /** @type {import("./comments.js").Comment[] | undefined} */
+  /** @type {import("../model/comments/comments.js").Comment[] | undefined} */
   let comments;
   changes.iterChanges((start, end, newStart, _newEnd, inserted) => {
     if (start === end || inserted.length < 2) return;
