@@ -11,7 +11,7 @@
     )
 
 3. Run: python3 my_tests.py 2>&1 | tee out.log | synod check
-   If the output has several tests, pass `run` too, with a new value for each test.
+   If the output has several tests, pass `run` too, with the name of each test.
 
 Indexes count from 1, so 0 means none. `log` has no placeholder. If you take snapshots, add `snapshot`, the last index in
 it; `log` then starts behind it. Other fields, such as `applied` and `group`, are printed as they are.

@@ -223,6 +223,50 @@ fn the_failure_is_quoted_and_belongs_to_its_own_test() {
 }
 
 #[test]
+fn each_subtest_gets_its_own_verdict() {
+    let (a, b, c) = (clean(1), clean(2), clean(3));
+    let states =
+        format!("=== RUN T\n=== RUN T/a\n{a}=== RUN T/b\n{b}    a.go:1: no\n=== RUN T/c\n{c}");
+    let verdicts = |b| format!("--- PASS: T/a (1s)\n--- {b}: T/b (1s)\n--- PASS: T/c (1s)\n");
+    let (parent, one_fails) = ("--- FAIL: T (3s)\n", verdicts("FAIL"));
+    // `-json` prints the parent last.
+    for end in [format!("{parent}{one_fails}FAIL\n"), format!("{one_fails}{parent}FAIL\n")] {
+        let text = format!("{states}{end}");
+        assert_eq!(split(&text), ["T/a=ok", "T/b=undecided", "T/c=ok"]);
+        assert!(runs_in(&[("a.log", &text)]).runs[1].lines()[0].contains("a.go:1: no"));
+    }
+    let only_parent = format!("{states}{parent}{}", verdicts("PASS"));
+    assert_eq!(split(&only_parent), ["T/a=ok", "T/b=ok", "T/c=undecided"]);
+}
+
+#[test]
+fn a_failure_in_python_belongs_to_the_run_that_it_names() {
+    let states = ["test_a", "t.py::test_b"].map(|run| with(START, &format!("run={run}"))).concat();
+    let total = "=== 1 failed, 1 passed in 0.17s ===\n";
+    assert_eq!(split(&format!("{states}{total}"))[0], "run test_a=undecided");
+    for (end, wanted) in [
+        (format!("FAILED t.py::test_a - no\n{total}"), [false, true]),
+        (format!("ERROR t.py::test_b - no\n{total}"), [true, false]),
+        ("FAIL: test_a (t.T.test_a)\nAssertionError\nFAILED (failures=1)\n".into(), [false, true]),
+        ("ERROR: test_b (t.T.test_b)\nFAILED (errors=1)\n".into(), [true, false]),
+        (total.into(), [false, false]),
+        ("AssertionError: no agreement\n".into(), [false, false]),
+        ("ERROR: no peer\n2 failed in a row\n=== 2 passed in 0.1s ===\n".into(), [true, true]),
+    ] {
+        let passes = split(&format!("{states}{end}")).into_iter().map(|it| it.ends_with("=ok"));
+        assert_eq!(Vec::from_iter(passes), wanted, "{end}");
+    }
+}
+
+#[test]
+fn two_tests_that_write_into_one_file_do_not_pass() {
+    let late = lines("2 1 F 0 1 [1] boot=2; 1 4 L 1 0 [] boot=1");
+    let end = "--- PASS: A\n--- PASS: B\n";
+    let results = split(&format!("=== RUN A\n{}=== RUN B\n{}{late}{end}", clean(1), clean(2)));
+    assert!(results[1].ends_with("=refused:22"), "{results:?}");
+}
+
+#[test]
 fn a_test_that_fails_without_states_is_a_bad_run() {
     let bare = "=== RUN   TestB\n    a.go:1: no port\n--- FAIL: TestB (0s)\n";
     let good = format!("=== RUN   TestA\n{}--- PASS: TestA (1s)\n", clean(1));

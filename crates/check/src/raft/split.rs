@@ -49,8 +49,12 @@ pub struct Part {
     pub strays: Vec<u32>,
     /// The runs before the cut.
     earlier: Vec<Past>,
+    /// The last of them, if it has no verdict. Further lines of its nodes show two tests at once.
+    unfinished: Option<Past>,
     /// The line of its `--- FAIL`.
     failed: Option<u32>,
+    /// The last message of a subtest that has no verdict yet.
+    message: Option<Quote>,
     reader: Result<Reader, Refusal>,
     /// The line of its last state, and how many states all runs had then.
     printed: (u32, usize),
@@ -64,6 +68,8 @@ pub struct Splitter {
     pub files: Vec<String>,
     file: usize,
     open: Vec<Part>,
+    /// The runs of subtests that have ended, and wait for their verdicts.
+    subtests: Vec<Part>,
     ended: Vec<Part>,
     forgotten: BTreeSet<Cluster>,
     /// The files without states.
@@ -96,6 +102,9 @@ struct Now {
     message: Option<Quote>,
     is_below_failure: bool,
     has_failure: bool,
+    /// The `--- FAIL` of a test with subtests. It counts only if none of them has failed.
+    parent: Option<Quote>,
+    has_failed_subtest: bool,
 }
 
 impl Splitter {
@@ -126,6 +135,8 @@ impl Splitter {
             self.push(cut, Item::Object(Found::Broken { is_cut: true }), "");
         }
         self.drain(true);
+        self.judge_parent();
+        self.ended.append(&mut self.subtests);
         if self.now.states == 0 || loss.is_some() {
             self.empty.push((self.file, loss));
         }
@@ -243,7 +254,19 @@ impl Splitter {
     fn take_state(&mut self, number: u32, state: Box<State>, text: &str, is_cut: bool) {
         let place = match self.place_of(&state) {
             Some(place) if self.open[place].is_stray(&state, &self.now) => {
-                return self.open[place].strays.push(number);
+                let part = &mut self.open[place];
+                if part.reader.is_ok()
+                    && part.unfinished.as_ref().is_some_and(|it| it.has_boot(&state))
+                {
+                    let problem =
+                        "a node of the test before still prints, and that test has no verdict"
+                            .to_owned();
+                    let advice =
+                        "Give each test that runs in parallel a file of its own, or print `run`.";
+                    part.reader =
+                        Err(refusal(&self.files[self.file], number, (problem, advice.into())));
+                }
+                return part.strays.push(number);
             }
             Some(place) if !is_cut => place,
             before => self.begin(number, &state, before),
@@ -292,8 +315,13 @@ impl Splitter {
             }
             part.earlier.drain(..part.earlier.len().saturating_sub(EARLIER_MAX));
             part.earlier.push(old.past.clone());
+            part.unfinished = old.test.result.is_none().then(|| old.past.clone());
             old.earlier.clear();
-            self.ended.push(old);
+            if old.is_subtest() && old.test.result.is_none() && self.subtests.len() < OPEN_MAX {
+                self.subtests.push(old);
+            } else {
+                self.ended.push(old);
+            }
         }
         let (is_full, states) = (self.open.len() == OPEN_MAX, self.states);
         let is_idle = |it: &Part| {
@@ -323,7 +351,9 @@ impl Splitter {
             past: Past::default(),
             strays: Vec::new(),
             earlier: Vec::new(),
+            unfinished: None,
             failed: None,
+            message: None,
             reader: Ok(Reader::for_files(self.files.clone())),
             printed: (0, self.states),
             start: None,
@@ -332,8 +362,17 @@ impl Splitter {
 
     fn hear(&mut self, number: u32, said: Said) {
         let name = said.name().map(str::to_owned);
-        let quote = Quote { file: self.files[self.file].clone(), line: number, text: said.text };
+        let file = self.files[self.file].clone();
+        let quote = Quote { file, line: number, text: said.text.clone() };
         let is_below_failure = std::mem::take(&mut self.now.is_below_failure);
+        if let (Kind::Verdict(ending, _), Some(name)) = (said.kind, &name)
+            && self.hear_subtest(ending, name, &quote)
+        {
+            return;
+        }
+        if !name.as_ref().is_some_and(|it| it.contains('/')) {
+            self.judge_parent();
+        }
         match said.kind {
             Kind::Message if is_below_failure => {
                 self.judge(Ending::Failed, Detail::Message, &quote, None)
@@ -341,6 +380,7 @@ impl Splitter {
             Kind::Message if quote.is_by_go() && self.now.message.is_some() => {}
             Kind::Message => self.now.message = Some(quote),
             Kind::Verdict(ending, detail) => {
+                self.address(&said, number);
                 self.judge(ending, detail, &quote, name.as_ref());
                 let message = self.now.message.take().filter(|_| self.now.is_below_failure);
                 message.inspect(|it| self.judge(ending, Detail::Message, it, name.as_ref()));
@@ -348,6 +388,13 @@ impl Splitter {
             }
             Kind::Start | Kind::Title => {
                 let is_new = name.as_ref().is_some_and(|it| !it.contains('/'));
+                if is_new {
+                    self.ended.append(&mut self.subtests);
+                    self.now.has_failed_subtest = false;
+                }
+                if let Some(message) = self.now.message.take() {
+                    self.listeners().for_each(|part| part.message = Some(message.clone()));
+                }
                 if self.splitting == Splitting::ByTesterToo {
                     if is_new || self.now.test.result.is_some() {
                         self.end_test();
@@ -361,21 +408,60 @@ impl Splitter {
                         now.test.title = Some(quote.text.trim_end_matches(['.', ' ']).to_owned())
                     }
                 }
-                (now.start, now.message) = (if is_new { Some(number) } else { now.start }, None);
+                now.start = if is_new { Some(number) } else { now.start };
                 (now.mark, now.last_heading) = (number, number);
                 now.heading.get_or_insert(number);
             }
         }
     }
 
-    /// Gives a verdict to the runs that listen. Tests in parallel are told apart if their `run` is their name.
-    fn judge(&mut self, ending: Ending, detail: Detail, quote: &Quote, name: Option<&String>) {
-        let is_named = |part: &Part| name.is_some() && part.cluster.run.as_ref() == name;
+    /// Go prints the verdicts of all subtests at the end of their parent, beside its own. Returns whether this is one that is
+    /// not meant for the runs that listen.
+    fn hear_subtest(&mut self, ending: Ending, name: &str, quote: &Quote) -> bool {
+        let has_failed = ending != Ending::Passed;
+        let is_child = |part: &mut Part| {
+            part.test
+                .name
+                .as_ref()
+                .and_then(|it| it.strip_prefix(name))
+                .is_some_and(|it| it.starts_with('/'))
+        };
+        if self.listeners().any(is_child) {
+            self.now.parent = has_failed.then(|| quote.clone());
+            return true;
+        }
+        self.now.has_failed_subtest |= has_failed && name.contains('/');
+        let mut is_found = false;
+        for part in self.subtests.iter_mut().filter(|it| it.test.name.as_deref() == Some(name)) {
+            part.test.end(ending, Detail::Test, quote);
+            part.message.iter().for_each(|it| part.test.end(ending, Detail::Message, it));
+            self.now.has_failure |= has_failed;
+            is_found = true;
+        }
+        // A subtest may have started a further cluster.
+        is_found && !self.listeners().any(|it| it.test.name.as_deref() == Some(name))
+    }
+
+    fn judge_parent(&mut self) {
+        if let Some(quote) = self.now.parent.take().filter(|_| !self.now.has_failed_subtest) {
+            self.judge(Ending::Failed, Detail::Test, &quote, None);
+        }
+    }
+
+    /// If a verdict names some runs by their `run` or `group`, only those listen. That tells tests in parallel apart.
+    fn address(&mut self, verdict: &Said, line: u32) {
+        let is_named = |Part { cluster, .. }: &Part| {
+            cluster.run.iter().chain(&cluster.group).any(|it| verdict.names(it))
+        };
         if self.open.iter().any(is_named) {
             for part in &mut self.open {
-                part.last = if is_named(part) { OPEN_END } else { part.last.min(quote.line) };
+                part.last = if is_named(part) { OPEN_END } else { part.last.min(line) };
             }
         }
+    }
+
+    /// Gives a verdict to the runs that listen.
+    fn judge(&mut self, ending: Ending, detail: Detail, quote: &Quote, name: Option<&String>) {
         if self.splitting == Splitting::ByTesterToo && ending == Ending::Failed && name.is_some() {
             self.listeners().for_each(|part| part.failed = Some(quote.line));
         }
@@ -417,6 +503,10 @@ impl Part {
     pub fn finish(&mut self) -> Result<Run, Refusal> {
         let reader = std::mem::replace(&mut self.reader, Ok(Reader::default()))?;
         reader.finish_with(self.test.clone(), &self.strays)
+    }
+
+    fn is_subtest(&self) -> bool {
+        self.test.name.as_ref().is_some_and(|it| it.contains('/'))
     }
 
     /// If a new test has the `boot` of an earlier one, the values say nothing about a line's test.

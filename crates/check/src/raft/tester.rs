@@ -99,8 +99,24 @@ impl Said {
 
     /// The test that `=== RUN`, `--- PASS` or `--- FAIL` names.
     pub fn name(&self) -> Option<&str> {
-        let names = self.text.starts_with("===") || self.text.starts_with("---");
+        let names = self.kind == Kind::Start || self.text.starts_with("---");
         self.text.split_whitespace().nth(2).filter(|_| names)
+    }
+
+    /// Whether this verdict is about the run with this `run` or `group`. Python's testers name their failures at the very end,
+    /// as in `FAILED test_raft.py::test_agree - …` or `FAIL: test_agree (test_raft.Tests.test_agree)`.
+    pub fn names(&self, run: &str) -> bool {
+        let in_python = || {
+            let test = self.text.split_once(' ')?.1.split(" - ").next()?.split(" (").next()?;
+            test.rsplit("::").next()
+        };
+        match self.name() {
+            Some(name) => name == run,
+            None => in_python().is_some_and(|name| {
+                name == run
+                    || name.starts_with("test") && run.split([':', '.', ' ']).any(|it| it == name)
+            }),
+        }
     }
 }
 
@@ -119,17 +135,37 @@ fn kind_by_start(text: &str) -> Option<Kind> {
     // A program's own "FAIL to send" is no verdict. Go's has a tab, or spaces after a copy, before the package.
     let is_total = text == "FAIL"
         || starts(&["FAIL\t", "FAIL  ", "FAIL: ", "FAILED (", "test result: FAILED"])
-        || text.starts_with("FAILED ") && text.contains(".py::");
+        || starts(&["FAILED ", "ERROR "]) && is_pytests_name(text)
+        || starts(&["ERROR: test_"])
+        || is_pytests_total(text);
     Some(match text {
         "PASS" => Kind::Verdict(Ending::Passed, Detail::Total),
         _ if is_total => Kind::Verdict(Ending::Failed, Detail::Total),
-        _ if starts(&["Fatal:"]) => Kind::Verdict(Ending::Failed, Detail::Cause),
+        _ if starts(&["Fatal:", "AssertionError"]) => Kind::Verdict(Ending::Failed, Detail::Cause),
         _ if starts(&["panic:", "fatal error:", "apply error"]) => {
             Kind::Verdict(Ending::Crashed, Detail::Cause)
         }
         _ if is_title(text) => Kind::Title,
         _ => return None,
     })
+}
+
+fn is_pytests_name(text: &str) -> bool {
+    text.split(' ').nth(1).is_some_and(|it| it.contains(".py::"))
+}
+
+/// `=== 2 failed, 3 passed in 0.17s ===`
+fn is_pytests_total(text: &str) -> bool {
+    let text = text.trim_matches(['=', ' ']);
+    let Some((counts, time)) =
+        text.starts_with(char::is_numeric).then(|| text.split_once(" in ")).flatten()
+    else {
+        return false;
+    };
+    let is_bad =
+        |count: &str| matches!(count.split_once(' '), Some((_, "failed" | "error" | "errors")));
+    counts.split(", ").any(is_bad)
+        && time.split_once('s').is_some_and(|it| it.0.parse::<f64>().is_ok())
 }
 
 /// `Test (3B): …`, `Test: …` or `TestBackup: …`, but not `Tester: …`.

@@ -409,9 +409,7 @@ fn a_stored_test_has_its_own_verdict_where_no_model_shows_the_failure() {
         let (bytes, options) =
             (format!("\u{feff}{}", history(script)).into_bytes(), CheckOptions::default());
         let judgement =
-            stored::examine_test(bytes.into(), &test, &options, Default::default(), &|_| {})
-                .expect(script)
-                .judgement;
+            stored::examine_test(bytes.into(), &test, &options).expect(script).judgement;
         let is_noted = judgement.notes.iter().any(|note| note.text.contains("Every request"));
         format!(
             "{} {:?}{}",

@@ -61,7 +61,7 @@ export const drawInstructions = (page, news) =>
     <h2>What to print</h2>
     <p>
       Copy a printer beside your Raft. Its first lines say how to call it. It prints only what has changed, so
-      long runs stay small. Then save what your tests print: <code>go test -run 3B > out.log 2>&1</code>
+      long runs stay small. Then save what your tests print: <code>go test -v -run 3B > out.log 2>&1</code>
     </p>
     <p>
       ${["state_printer.go", "state_printer.py"].map((name) => html`<button @click=${() => page.download(name)}>Download ${name}</button> `)}
