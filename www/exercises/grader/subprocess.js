@@ -159,7 +159,7 @@ export function pythonPaths() {
 /** The process can read only Synod's own code. It can write no file and start no program. @param {string[]} python */
 function nodeFlags(python, heap_mb = HEAP_MB) {
   const own = ["package.json", "www/exercises", "www/lib", "www/pkg", "www/wasm"];
-  const paths = [...own.map((path) => join(ROOT, path)), ...python, ...parserFolders()];
+  const paths = [...own.map((path) => join(ROOT, path)), ...python, ...libraryFolders()];
   // Before Node 20.7, the flag takes one list.
   const lists = /^20\.[0-6]\./.test(process.versions.node) ? [paths.join(",")] : paths;
   const permission = process.allowedNodeEnvironmentFlags.has("--permission")
@@ -169,8 +169,8 @@ function nodeFlags(python, heap_mb = HEAP_MB) {
   return [permission, ...reads, `--max-old-space-size=${heap_mb}`, "--no-warnings"];
 }
 
-/** The folders of the JavaScript parser and of its dependencies, with the links that lead to them. */
-function parserFolders() {
+/** The folders of core-js, of the JavaScript parser and of its dependencies, with the links that lead to them. */
+function libraryFolders() {
   const folders = new Set();
   const visit = (/** @type {string} */ from, /** @type {string} */ name) => {
     const { resolve } = createRequire(from);
@@ -181,5 +181,8 @@ function parserFolders() {
   };
   const parser = visit(import.meta.url, "@lezer/javascript");
   for (const name of ["@lezer/lr", "@lezer/highlight"]) visit(visit(parser, name), "@lezer/common");
+  const { resolve } = createRequire(import.meta.url);
+  const home = resolve.paths("core-js")?.find((folder) => existsSync(join(folder, "core-js")));
+  folders.add(dirname(resolve("core-js"))).add(join(home ?? "", "core-js"));
   return [...folders];
 }

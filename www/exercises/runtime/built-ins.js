@@ -4,12 +4,20 @@
 /** The globals that code can still use afterwards. */
 const STANDARD = new Set(
   `AggregateError Array ArrayBuffer Atomics BigInt BigInt64Array BigUint64Array Boolean DOMException DataView Date Error
-  EvalError Float16Array Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Intl Iterator JSON
+  EvalError Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Intl Iterator JSON
   Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set SharedArrayBuffer String
   SuppressedError Symbol SyntaxError TextDecoder TextEncoder TypeError URIError Uint16Array Uint32Array Uint8Array
   Uint8ClampedArray WeakMap WeakSet atob btoa decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval
   isFinite isNaN parseFloat parseInt structuredClone undefined unescape`.split(/\s+/),
 );
+/** What browsers have, and grader/polyfills.js does not give to Node 20. No check has these, so the page and the grader agree. */
+const NOT_IN_NODE =
+  `Atomics.pause Date.prototype.toTemporalInstant Intl.DurationFormat Intl.v8BreakIterator JSON.isRawJSON
+  JSON.rawJSON Intl.Locale.prototype.firstDayOfWeek Intl.Locale.prototype.getCalendars Intl.Locale.prototype.getCollations
+  Intl.Locale.prototype.getHourCycles Intl.Locale.prototype.getNumberingSystems Intl.Locale.prototype.getTextInfo
+  Intl.Locale.prototype.getTimeZones Intl.Locale.prototype.getWeekInfo Intl.Locale.prototype.variants`.split(
+    /\s+/,
+  );
 const FUNCTION_KINDS = [function () {}, function* () {}, async function () {}, async function* () {}];
 /** Such as `Array.prototype.last =`. */
 const ADDITION =
@@ -38,6 +46,7 @@ export function freezeBuiltIns(code) {
   const additions = code.match(ADDITION) ?? [];
   if (prepared) return additions.every((name) => prepared?.includes(name));
   prepared = additions;
+  for (const name of NOT_IN_NODE) Reflect.deleteProperty(...placeOf(name));
   additions.forEach(prepareAddition);
   disableEval();
   // Properties such as `RegExp.$1` hold the last match of any node.
@@ -65,11 +74,16 @@ export function hostGlobalsIn(code) {
   return [...words].filter((word) => word in globalThis && !STANDARD.has(word));
 }
 
-/** @param {string} fullName */
-function prepareAddition(fullName) {
+/** @param {string} fullName @returns {[owner: object, name: string]} */
+function placeOf(fullName) {
   const path = fullName.split(".");
   const name = /** @type {string} */ (path.pop());
-  const owner = path.reduce((object, part) => Reflect.get(object, part), globalThis);
+  return [path.reduce((object, part) => Reflect.get(object, part), globalThis), name];
+}
+
+/** @param {string} fullName */
+function prepareAddition(fullName) {
+  const [owner, name] = placeOf(fullName);
   if (name in owner) return;
   Object.defineProperty(owner, name, {
     get: () => added?.get(fullName),
