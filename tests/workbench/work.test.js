@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { WorkStore, keptCode } from "../../www/exercises/workbench/kept-code.js";
+import { markOf } from "../../www/exercises/workbench/mark.js";
+import { starters } from "../../www/exercises/workbench/starters.js";
 import { answersOf } from "../../www/extras/course/progress.js";
 import { exportText, takeExport } from "../../www/lib/work/hand-in.js";
 import { hasFailed, isStored } from "../../www/lib/work/store.js";
@@ -41,12 +43,37 @@ test("an export replaces only its own style, keeps what it replaces, and brings 
     { chapters: { paxos: { a: { done: true } } } },
   );
   const { words } = await takeExport(file, "a.json");
-  assert.match(words, /Paxos.* and the progress in the course\. “Earlier code”/);
+  assert.match(
+    words,
+    /Paxos.* and the progress in the course\. .*replaced your work on “Paxos”.*earlier versions/,
+  );
   await takeExport(file, "a.json");
   const { code, set_aside, hints } = store.workOn("paxos", "python");
   assert.deepEqual([code, set_aside, hints], ["older handlers", CLASS, 2]);
   assert.deepEqual(earlierOf("paxos"), ["newer handlers"]);
   assert.ok(answersOf("paxos").a.done);
+});
+
+test("a starter never displaces written code, nor unfinished code that which is done", async () => {
+  starters.set("raft", ["def start():\n    pass"]);
+  const done = workOf("done", { mark: markOf({ checks: [] }, "done", []) });
+  const starter = workOf("def start():\r\n\tpass\n", { hints: 1 });
+  for (const [worse, better, earlier] of [
+    [starter, workOf("mine"), []],
+    [workOf("begun"), done, ["begun"]],
+  ])
+    for (const [here, python] of [
+      [worse, better],
+      [better, worse],
+    ]) {
+      useStorage({});
+      store.keep("raft", "python", here);
+      const { words } = await takeExport(exportOf({ raft: { python } }), "a.json");
+      assert.deepEqual([store.workOn("raft", "python").code, earlierOf("raft")], [better.code, earlier]);
+      assert.equal(/work on “Raft/.test(words), earlier.length > 0);
+      for (const { cause } of store.earlier("raft", "python"))
+        assert.equal(cause, here === worse ? "opening a.json" : "from a.json");
+    }
 });
 
 test("an export may have only the course, and a damaged one changes nothing", async () => {

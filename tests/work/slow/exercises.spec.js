@@ -4,7 +4,7 @@ import { expect, test } from "@playwright/test";
 import { button } from "../../common/controls.js";
 import { failOnErrors } from "../../common/runs.js";
 import { content, open, type } from "../../workbench/workbench.js";
-import { all, backupOf, savedBy, tabOf } from "../kept.js";
+import { all, backupOf, call, savedBy, tabOf } from "../kept.js";
 
 failOnErrors();
 
@@ -76,4 +76,39 @@ test("a key after a backup keeps the style that the backup has brought", async (
   await type(page, "# more handlers");
   await page.getByLabel("Language").selectOption("class");
   await expect(content(page)).toContainText("mine = 1");
+});
+
+test("a backup's code displaces a starter with a hint, and opens in its language", async ({
+  browser,
+  page,
+}) => {
+  const lab = await tabOf(await browser.newContext(), "./#/exercises?lesson=echo&language=javascript");
+  await expect(content(lab)).toContainText("function");
+  await type(lab, "// mine");
+  const backup = await backupOf(lab);
+  await lab.close();
+  await page.goto("./#/exercises?lesson=echo&language=javascript");
+  await button(page, /Hint 1/).click();
+  await page.evaluate(() => localStorage.setItem("synod-exercises-language", "python"));
+  const next = await tabOf(page.context());
+  await page.close();
+  await all(next, "restore", backup, "a.json");
+  await next.goto("./#/exercises?lesson=echo");
+  await expect(content(next)).toHaveText("// mine");
+  await next.getByLabel("Language").selectOption("python");
+  await next.reload();
+  await expect(content(next)).toContainText("def ");
+});
+
+test("a backup has no key of a playlist's link, and changes nothing beside the original", async ({
+  context,
+}) => {
+  const page = await tabOf(context);
+  const items = [{ link: "#/editor?key=ESHwcR4Q0gRs8Yj6UrQ1SILvVvBG", title: "", note: "" }];
+  for (const title of ["Monday", "Tuesday"])
+    await call(page, "playlists", "replace", "a", { title, items }, "a test");
+  const backup = await backupOf(page);
+  expect(JSON.stringify(backup)).not.toContain("ESHwcR4Q");
+  expect((await all(page, "restore", backup, "a.json")).words).toContain("nothing new");
+  expect((await call(page, "playlists", "get", "a")).items).toEqual(items);
 });

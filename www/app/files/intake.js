@@ -12,6 +12,9 @@ import { Sorting, namesOf } from "./sorting.js";
 
 /** @import { Opening } from "../../lib/files" */
 
+/** A notice with more characters cannot be read before it disappears. */
+const PASSING_MAX = 120;
+
 /** The words on the last files stay until the user leaves the page, or opens others. */
 let told = new AbortController();
 
@@ -56,6 +59,7 @@ export async function openFiles(shell, given, drop) {
   closeDialog(); // It would cover the notices.
   const { signal } = told;
   addEventListener("hashchange", () => told.abort(), { signal });
-  if (opened.some(Boolean)) notice(opened.join(" ").trim(), { stays: opened.length > 1, signal });
-  if (refused.length > 0) notice(refused.join(" "), { bad: true, stays: true, signal });
+  const words = opened.filter(Boolean).join("\n");
+  if (words) notice(words, { stays: opened.length > 1 || words.length > PASSING_MAX, signal });
+  if (refused.length > 0) notice(refused.join("\n"), { bad: true, stays: true, signal });
 }

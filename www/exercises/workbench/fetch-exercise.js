@@ -3,6 +3,8 @@
 import { readExercise } from "../judge/read.js";
 import { withDepth } from "../judge/stages.js";
 import { fetched } from "../runtime/python-files.js";
+import { starters } from "./starters.js";
+import { starterWork, stylesOf } from "./styles.js";
 
 /** @param {string} path below the folder of exercises */
 export const fetchFile = async (path) =>
@@ -11,6 +13,10 @@ export const fetchFile = async (path) =>
 /** @param {string} id */
 export async function fetchExercise(id) {
   const exercise = await readExercise(id, fetchFile);
+  starters.set(
+    id,
+    stylesOf(exercise).map(([style]) => starterWork(exercise, style).code),
+  );
   // Browser tests shorten the search. Neither a link nor stored work can set this.
   const depth = Reflect.get(window, "synodSearchDepth");
   return typeof depth === "number" ? withDepth(exercise, depth) : exercise;

@@ -2,11 +2,12 @@
 
 import { html, nothing, saveFile } from "../../lib/dom.js";
 import { fileText } from "../../lib/encoding.js";
-import { listed } from "../../lib/format.js";
+import { capital, listed } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
 import { errorWords } from "../../lib/notices.js";
 import { lastExport, mayBeDeleted, timeWords } from "../../lib/persistence.js";
 import { handIn, takeExport } from "../../lib/work/hand-in.js";
+import { originWords } from "../../lib/work/shelf.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { classIn } from "../runtime/classes.js";
 import { keptCode } from "./kept-code.js";
@@ -130,7 +131,7 @@ export class Files {
     if (!whole || others.length === 0) return nothing;
     const items = () =>
       others.map(({ value: { code }, cause, time }) => ({
-        label: `Before ${cause}`,
+        label: capital(originWords(cause)),
         hint: time > 0 ? timeWords(time) : "",
         run: () => {
           this.place(whole, language, code, "bringing back earlier code");

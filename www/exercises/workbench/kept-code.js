@@ -7,7 +7,8 @@ import { Shelf, earlierId } from "../../lib/work/shelf.js";
 import { routeHash } from "../../run/links/route.js";
 import { CLASSES, classIn } from "../runtime/classes.js";
 import { fetched } from "../runtime/python-files.js";
-import { CHECKS_VERSION } from "./mark.js";
+import { CHECKS_VERSION, isMarkOf } from "./mark.js";
+import { isWritten, starters } from "./starters.js";
 import { LANGUAGES, codesOf, readWorks, workIn } from "./work.js";
 
 /** @import { Work, Works } from "./work.js" */
@@ -36,6 +37,14 @@ export const keptCode = new Shelf({
     return { title, detail, href: `${routeHash("exercises", { lesson })}&language=${language}` };
   },
   merge,
+  async prepare(id) {
+    const [exercise] = partsOf(id);
+    // Without its exercise, a starter counts as written code.
+    if (!starters.has(exercise))
+      await import("./fetch-exercise.js")
+        .then(({ fetchExercise }) => fetchExercise(exercise))
+        .catch(() => {});
+  },
   handIn: {
     write: () => new WorkStore().works,
     async read(file) {
@@ -82,21 +91,38 @@ function oldVersions() {
 }
 
 /**
- * The newer code stays open. The older work fills the style of Python that the newer one lacks, and the rest of its code
- * becomes earlier versions.
- * @param {Work} newer @param {Work} older @param {(lost: Work) => void} keep @param {string} id
+ * The best code is open: see `rankOf`. Among equals, that is the newer one. The best code in the other style of Python is
+ * set aside, and the rest becomes earlier versions.
+ * @param {Work} newer @param {Work} older @param {(lost: Work, from: Work) => void} keep @param {string} id
+ * @param {boolean} [isFile]
  */
-function merge(newer, older, keep, id) {
+function merge(newer, older, keep, id, isFile) {
   const [exercise, language] = partsOf(id);
   const isClass = (/** @type {string} */ code) =>
     language === "python" && CLASSES[classIn(code) ?? ""] === exercise;
-  const set_aside = newer.set_aside ?? codesOf(older).find((code) => isClass(code) !== isClass(newer.code));
-  for (const code of codesOf(older)) if (code !== newer.code && code !== set_aside) keep(bare(code));
+  // Done code wins only where a file is opened. Otherwise no tab could edit it, and no earlier version could come back.
+  const rankOf = (/** @type {string} */ code) =>
+    !isWritten(exercise, code)
+      ? 0
+      : isFile && [newer, older].some(({ mark }) => isMarkOf(mark, code))
+        ? 2
+        : 1;
+  const all = [newer, older].flatMap((work) =>
+    codesOf(work).map((code) => ({ code, work, rank: rankOf(code) })),
+  );
+  const [best, ...rest] = all.sort((a, b) => b.rank - a.rank);
+  const written = rest.filter(({ code, rank }) => rank > 0 && code !== best.code);
+  const other = written.find(({ code }) => isClass(code) !== isClass(best.code));
+  const set_aside = other?.code ?? (best.code === newer.code ? newer.set_aside : undefined);
+  for (const { code, work } of written) if (code !== set_aside) keep(bare(code), work);
+  const open = best.code === best.work.code ? best.work : bare(best.code);
+  const marks = [newer.mark, older.mark];
+  const mark = marks.find((it) => isMarkOf(it, best.code)) ?? marks.find(Boolean);
   const part_hints = { ...older.part_hints };
   for (const [part, count] of Object.entries(newer.part_hints ?? {}))
     part_hints[part] = Math.max(count, part_hints[part] ?? 0);
   const hints = Math.max(newer.hints, older.hints);
-  return workIn({ ...newer, set_aside, hints, part_hints, mark: newer.mark ?? older.mark });
+  return workIn({ ...open, set_aside, hints, part_hints, mark });
 }
 
 /** The same work, by exercise and language. */

@@ -50,7 +50,7 @@ export function markIn(stored) {
  * @param {Mark | undefined} mark
  * @param {string} code the text that runs
  */
-const isMarkOf = (mark, code) => mark?.code === hashOf(code);
+export const isMarkOf = (mark, code) => mark?.code === hashOf(code);
 
 /**
  * @param {Exercise} exercise

@@ -18,6 +18,7 @@ import { capital } from "../../lib/format.js";
 import { drawSoon, drawWithin } from "../../lib/frames.js";
 import { followPersistence } from "../../lib/persistence.js";
 import { prefer, preference } from "../../lib/preferences.js";
+import { recall, remember } from "../../lib/session.js";
 import { Change, changeStyles } from "./change.js";
 import { drawChange, drawChangeTask, openChange } from "./change-view.js";
 import { unreachedLines } from "./covered.js";
@@ -41,6 +42,7 @@ import { drawRequirements } from "./requirements.js";
 import { drawResults, drawStatus } from "./results.js";
 import { StagePanel } from "./stage-panel.js";
 import { standingOf } from "./standing.js";
+import { isWritten } from "./starters.js";
 import { hasSolution, inStyle, isStarter, languageOf, starterWork, styleOf, stylesOf } from "./styles.js";
 import { drawSyntaxError } from "./syntax-error.js";
 import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
@@ -59,6 +61,8 @@ import { onRoute, routeHash } from "../../run/links/route.js";
 const PAUSE_MS = 250;
 /** How often the page shows the progress of the deep search, in milliseconds. */
 const PROGRESS_MS = 200;
+/** The `sessionStorage` key of the exercise whose language the learner has chosen last. */
+const CHOSEN = "synod-language-chosen";
 
 export class ExercisesPage {
   /** @param {HTMLElement} host */
@@ -161,6 +165,7 @@ export class ExercisesPage {
         if (named && id === this.wanted && !this.host.hidden)
           writeRoute(routeHash("exercises", { lesson: id }));
       } else if (id !== this.exercise?.id || this.change) await this.open(id);
+      else if (this.languageFor(id) !== this.language) this.turn(this.languageFor(id));
       if (route.part !== null && route.lesson === this.exercise?.id) this.openPart(route.part);
       const isSet = new URLSearchParams(route.query).has("homework") && !this.host.hidden;
       if (isSet && this.exercise?.id === route.lesson) openHomework(this.exercise);
@@ -188,7 +193,18 @@ export class ExercisesPage {
     if (id !== this.wanted) return;
     this.whole = exercise;
     this.change = null;
-    this.turn(language ?? languageOf(this.preferred));
+    if (language) remember(CHOSEN, id);
+    this.turn(language ?? this.languageFor(id));
+  }
+
+  /** The preferred language, unless only the other has written code. A choice for this exercise stands. @param {string} id */
+  languageFor(id) {
+    const preferred = languageOf(this.preferred);
+    const hasCode = (/** @type {Language} */ language) => {
+      const work = this.shelf.workOn(id, language);
+      return work && codesOf(work).some((code) => isWritten(id, code));
+    };
+    return recall(CHOSEN) === id ? preferred : ([preferred, ...LANGUAGES].find(hasCode) ?? preferred);
   }
 
   /** @param {Change} change */
@@ -244,6 +260,7 @@ export class ExercisesPage {
     const saved = whole && shelf.workOn(whole.id, language);
     if (saved) this.replace(whole, language, inStyle(whole, saved, style), "changing the style");
     this.preferred = style;
+    remember(CHOSEN, whole?.id);
     this.turn(language);
   }
 

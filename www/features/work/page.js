@@ -101,7 +101,8 @@ export class WorkPage {
         <div class="work-actions">
           <button class="primary" @click=${this.backUp}>Back up everything</button>
           <p>
-            Saves one file. It has no keys of shared texts, so keep their links too.
+            Saves one file. It has no keys of shared texts, so keep their links too. A link that you wrote
+            into a text stays whole.
             ${backedUp ? `Last backup: ${backedUp}.` : "You have made no backup yet."}
           </p>
           ${fileButton()}

@@ -5,7 +5,9 @@ import { counted } from "../format.js";
 import { errorWords } from "../notices.js";
 import { noteExport } from "../persistence.js";
 import { fieldsOf, isRecord } from "../unchecked.js";
+import { asideWords, mergeFromFile } from "./from-file.js";
 import { KINDS } from "./kinds.js";
+import { withoutSecrets } from "./link-secrets.js";
 import { Shelf } from "./shelf.js";
 import { hasRead, isStored, openWork } from "./store.js";
 
@@ -24,7 +26,7 @@ const FORMAT = 1;
  * @property {(id: string, value: unknown, cause: string, time: number) => Merged | Promise<Merged>} mergeIn throws for a damaged value
  * @property {(id: string) => unknown} remove
  */
-/** @typedef {{ hasChanged: boolean, hasReplaced?: boolean }} Merged */
+/** @typedef {import("./from-file.js").Merged} Merged */
 
 /** @param {string} name */
 export async function shelfOf(name) {
@@ -103,7 +105,7 @@ export async function backUp() {
     }
   }
   if (!hasRead()) left.push("This browser's storage does not answer, so the backup may lack older work.");
-  saveFile("synod-backup.json", `${JSON.stringify({ synod_backup: FORMAT, kinds })}\n`);
+  saveFile("synod-backup.json", `${await withoutSecrets(JSON.stringify({ synod_backup: FORMAT, kinds }))}\n`);
   if (left.length === 0) noteExport("backup");
   return { left };
 }
@@ -134,7 +136,12 @@ export async function restore(json, file) {
         try {
           if (typeof id !== "string" || typeof time !== "number") throw new Error("It is damaged.");
           // Another computer's clock may be ahead.
-          merged.push(await source.mergeIn(id, value, `opening ${file}`, Math.min(time, Date.now())));
+          const at = Math.min(time, Date.now());
+          merged.push(
+            await (source instanceof Shelf
+              ? mergeFromFile(source, id, value, file, at)
+              : source.mergeIn(id, value, `opening ${file}`, at)),
+          );
         } catch (error) {
           left.push(`“${id ?? "An entry"}” of “${source.kind.title}” was not opened. ${errorWords(error)}`);
         }
@@ -143,8 +150,7 @@ export async function restore(json, file) {
   const count = merged.filter(({ hasChanged }) => hasChanged).length;
   const words = [
     `Opened the backup ${file}: ${count > 0 ? `${counted(count, "thing")} added or changed` : "it has nothing new"}.`,
+    ...asideWords(merged),
   ];
-  if (merged.some(({ hasReplaced }) => hasReplaced))
-    words.push("Where two versions differed, the older one is under “Your work”.");
   return { words: words.join(" "), left };
 }

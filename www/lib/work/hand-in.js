@@ -6,7 +6,9 @@ import { errorWords, notice } from "../notices.js";
 import { noteExport } from "../persistence.js";
 import { FILE_VERSION, resultsFile } from "../results.js";
 import { fieldsOf, isRecord } from "../unchecked.js";
+import { asideWords, mergeFromFile } from "./from-file.js";
 import { KINDS } from "./kinds.js";
+import { withoutSecrets } from "./link-secrets.js";
 import { Shelf } from "./shelf.js";
 import { openWork } from "./store.js";
 
@@ -30,7 +32,7 @@ export async function exportText() {
     field,
     shelf.kind.handIn?.write() ?? Object.fromEntries(shelf.list().map(({ id, value }) => [id, value])),
   ]);
-  return resultsFile(Object.fromEntries(written));
+  return withoutSecrets(resultsFile(Object.fromEntries(written)));
 }
 
 export async function handIn() {
@@ -70,14 +72,14 @@ export async function takeExport(json, name) {
       parts.push({ shelf, id, value: shelf.parse(id, JSON.stringify(found)) });
   }
   const [titles, hrefs] = [/** @type {Set<string>} */ (new Set()), /** @type {string[]} */ ([])];
-  let hasReplaced = false;
+  const merged = [];
   for (const { shelf, id, value } of parts.filter((part) => part.value !== null)) {
-    hasReplaced = shelf.mergeIn(id, value, `opening ${name}`).hasReplaced || hasReplaced;
+    merged.push(await mergeFromFile(shelf, id, value, name));
     const { title, href } = await shelf.kind.describe(value, id);
     titles.add(shelf.kind.handIn ? `“${title}”` : "the progress in the course");
     hrefs.push(href);
   }
   if (titles.size === 0) throw new Error(["This file has no work in it.", ...left].join(" "));
-  const back = hasReplaced ? " “Earlier code” brings back what was there." : "";
-  return { words: `Opened ${name}: ${listed([...titles])}.${back}`, left, href: hrefs[0], hrefs };
+  const words = [`Opened ${name}: ${listed([...titles])}.`, ...asideWords(merged)].join(" ");
+  return { words, left, href: hrefs[0], hrefs };
 }

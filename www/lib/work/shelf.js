@@ -1,5 +1,6 @@
 // One kind of work in the store, such as code or playlists. The kind says how its values are read, described and merged.
 
+import { capital } from "../format.js";
 import { askForPersistence } from "../persistence.js";
 import { hashOf } from "../text.js";
 import { fieldsOf } from "../unchecked.js";
@@ -21,8 +22,10 @@ import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.j
  * @property {(value: unknown, id: string) => T | null} read throws or returns null for a damaged value
  * @property {(value: T, id: string) => Description | Promise<Description>} describe
  * @property {(id: string) => unknown} [open] prepares its `href`
- * @property {(newer: T, older: T, keep: (lost: T) => void, id: string) => T} [merge] for two values of which neither was made from
- *   the other. It passes to `keep` what its result lacks. By default, the older one becomes an earlier version
+ * @property {(newer: T, older: T, keep: (lost: T, from?: T) => void, id: string, isFile?: boolean) => T} [merge] for two
+ *   values of which neither was made from the other. It passes to `keep` what its result lacks, and `newer` if that had it.
+ *   By default, the older one becomes an earlier version
+ * @property {(id: string) => Promise<unknown>} [prepare] loads what `merge` needs
  * @property {(value: T) => unknown} [gist] the part that the user has made. A change of the rest, such as a verdict,
  *   does not make the value newer
  * @property {boolean} [isPassing] whether it arises by the way, so that no browser should ask the user about keeping it
@@ -32,15 +35,24 @@ import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.j
  * @property {OldKeys} [oldEarlier] the same for earlier versions, whose ids `earlierId` makes
  * @property {boolean} [isSecret] whether it stays out of lists and backups
  */
-/** `cause` says what replaced the value, such as "opening raft.py". @template T @typedef {{ of: string, value: T, cause: string }} Earlier */
+/** `cause` says what replaced the value, such as "opening raft.py", or where it is "from". @template T @typedef {{ of: string, value: T, cause: string }} Earlier */
 
 const CONCURRENT = "a change in another tab";
 
 /** Equal versions get the same id, so none is kept twice. @param {string} id @param {unknown} value */
 export const earlierId = (id, value) => `${id} ${hashOf(JSON.stringify(value))}`;
 
-/** @param {string} cause */
-const mergeFor = (cause) => ({ cause, spare: /** @type {Set<string>} */ (new Set()), hasReplaced: false });
+/** Such as "before Reset" or "from monday.json". @param {string} cause of an earlier version */
+export const originWords = (cause) => (cause.startsWith("from ") ? cause : `before ${cause}`);
+
+/** @param {string} cause @param {{ name: string, json: string | null }} [file] with the value that it brings */
+const mergeFor = (cause, file) => ({
+  cause,
+  file,
+  spare: /** @type {Set<string>} */ (new Set()),
+  hasReplaced: false,
+  hasYielded: false,
+});
 
 /** @template T */
 export class Shelf {
@@ -100,16 +112,21 @@ export class Shelf {
   /**
    * Merges a value from elsewhere. Throws if it is damaged.
    * @param {string} id @param {unknown} found @param {string} cause @param {number} [time] of its last change
+   * @param {string} [file] the name of the one that has it
    */
-  mergeIn(id, found, cause, time) {
+  mergeIn(id, found, cause, time, file) {
     const [here, value] = [itemOf(this.kind.name, id), this.parse(id, JSON.stringify(found))];
     if (value === null) throw new Error("It is damaged.");
     const item = newItem(this.kind.name, id, JSON.stringify(value));
-    const merging = mergeFor(cause);
+    const merging = mergeFor(cause, file ? { name: file, json: item.json } : undefined);
     if (item.json !== here?.json)
       this.storeMerged({ ...item, time: time ?? Math.max(item.time, here?.time ?? 0) }, merging);
-    const { hasReplaced } = merging;
-    return { hasReplaced, hasChanged: hasReplaced || itemOf(this.kind.name, id)?.json !== here?.json };
+    const { hasReplaced, hasYielded } = merging;
+    return {
+      hasReplaced,
+      hasYielded,
+      hasChanged: hasYielded || itemOf(this.kind.name, id)?.json !== here?.json,
+    };
   }
 
   /** @param {import("./store.js").Item} item @param {Shelf<T>["merging"]} merging */
@@ -156,13 +173,16 @@ export class Shelf {
     const [a, b] = [this.parse(id, newer), this.parse(id, older)];
     if (b === null || JSON.stringify(a) === JSON.stringify(b)) return newer;
     if (a === null) return older;
-    const keep = (/** @type {T} */ lost) => {
+    const keep = (/** @type {T} */ lost, /** @type {T} */ from = b) => {
       const [{ merging, versions }, version] = [this, earlierId(id, lost)];
-      if (!versions || versions.get(version) || merging.spare.has(version)) return;
-      merging.hasReplaced = true;
-      this.keepEarlier(id, lost, merging.cause);
+      if (!versions || merging.spare.has(version)) return;
+      const isFiles = merging.file?.json === (from === a ? newer : older);
+      if (!isFiles) merging.hasReplaced = true;
+      if (versions.get(version)) return;
+      if (isFiles) merging.hasYielded = true;
+      this.keepEarlier(id, lost, isFiles ? `from ${merging.file?.name}` : merging.cause);
     };
-    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep, id));
+    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep, id, Boolean(this.merging.file)));
     keep(b);
     return newer;
   }
@@ -209,7 +229,7 @@ function versionsOf(shelf) {
     },
     async describe({ of, value, cause }) {
       const { detail, ...rest } = await describe(value, of);
-      return { ...rest, detail: detail ? `${detail}, before ${cause}` : `Before ${cause}` };
+      return { ...rest, detail: detail ? `${detail}, ${originWords(cause)}` : capital(originWords(cause)) };
     },
     open(id) {
       const version = shelf.versions?.get(id);
