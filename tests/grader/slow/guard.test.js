@@ -142,6 +142,19 @@ test("the grader has the newer built-ins of browsers, and they are frozen too", 
     assert.equal(failure?.text, undefined);
 });
 
+test("a check refuses the syntax that only browsers have, so both give one verdict", async () => {
+  const lines = [
+    "{ using a = null; }",
+    "/(?i:a)/;",
+    "/(?<a>x)|(?<a>y)/;",
+    "const using = /\\(?i:[(?i:](?<a>x)(?:y)/;",
+  ];
+  const codes = lines.map((line) => `\n${line}\nfunction on_request(client) { reply(client, "right"); }`);
+  const texts = (await gradeInOneFile(asking("right"), codes)).map(([{ failure }]) => failure?.text);
+  for (const text of texts.slice(0, 3)) assert.match(text, / in line 2 is too new for a check/);
+  assert.equal(texts[3], undefined);
+});
+
 test("code that blocks without computing is stopped", async () => {
   const code = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
   const [[{ failure }]] = await grade(asking("right"), "javascript", code);
