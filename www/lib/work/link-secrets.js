@@ -1,8 +1,8 @@
 // Keeps the secrets of links out of backups and exports. A user can paste a link into any kind of work, so this looks at
 // the JSON and knows no kinds.
 //
-// `#/editor?key=TOKEN` becomes `#/editor?room=none-XXXXX`, and the `seed` of quiz sheets becomes `set=none`. Their pages
-// then say that the address works only in another browser. XXXXX is the end of the token, which is its checksum. By that,
+// `#/editor?key=TOKEN` becomes `#/editor?room=none-3f9a1`, and the `seed` of quiz sheets becomes `set=none`. Their pages
+// then say that the address works only in another browser. 3f9a1 is the end of the token, which is its checksum. By that,
 // a browser that still has the link puts the key back. A seed gets no such name, because one could try all seeds.
 
 import { pack, unpack } from "../packed.js";
