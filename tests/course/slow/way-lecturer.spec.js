@@ -27,6 +27,8 @@ const watched = (page) => page.on("pageerror", (error) => errors.push(String(err
 async function makeLesson(page) {
   await page.goto("./");
   await page.getByRole("link", { name: "Playground" }).click();
+  // The start page has a button "Write" too, and stays until the playground is ready.
+  await page.getByRole("button", { name: "Scenarios", exact: true }).waitFor();
   await press(page, "Write");
   for (const words of ["has added", "has stored", "commits"]) {
     await press(page, "Next step");
