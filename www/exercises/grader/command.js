@@ -12,7 +12,7 @@ import { LAYOUTS } from "./layouts.js";
 import { gradeAll, searchDepth } from "./pool.js";
 import { Progress } from "./progress.js";
 import { CSV_FORMAT, csvOf, jsonOf, tableOf, totalsOf } from "./reports.js";
-import { resultOf, takeVerdicts } from "./results.js";
+import { markOf, resultOf, takeVerdicts } from "./results.js";
 import { readSubmissions } from "./submissions.js";
 
 /** @typedef {import("./submissions.js").Row} Row */
@@ -179,7 +179,7 @@ async function gradeClass(rows, works, { jobs, seconds }, { print, write }) {
       // A spreadsheet may have locked the file for a while. The last write reports an error that stays.
     }
   };
-  for (const row of rows) {
+  for (const row of [...rows]) {
     if (row.code !== undefined) {
       await graded.get(keyOf(/** @type {WorkRow} */ (row)))?.then(
         (verdicts) => takeVerdicts(row, verdicts),
@@ -187,8 +187,30 @@ async function gradeClass(rows, works, { jobs, seconds }, { print, write }) {
       );
       timer ??= setTimeout(writeNow, pause_ms);
     }
+    // An export has a row for each style of Python. Only the better one stays.
+    const place = rows.indexOf(row);
+    if (areStyles(row, rows[place + 1])) continue;
+    const other = rows[place - 1];
+    const best = areStyles(row, other) && rankOf(other) >= rankOf(row) ? other : row;
+    if (areStyles(row, other)) rows.splice(place - 1, 2, best);
     progress.clear();
-    print(row);
+    print(best);
   }
   clearTimeout(timer);
+}
+
+/** @param {Row} a @param {Row | undefined} b */
+const areStyles = (a, b) =>
+  a.code !== undefined &&
+  b?.code !== undefined &&
+  a.student === b.student &&
+  a.file === b.file &&
+  a.exercise?.id === b.exercise?.id &&
+  a.language === b.language;
+
+/** A style without a mark may yet pass, so it ranks above one that fails. @param {Row} row */
+function rankOf(row) {
+  const mark = markOf(row);
+  if (!mark) return 1;
+  return mark.isDone ? 2 : mark.passed / mark.total;
 }
