@@ -13,7 +13,7 @@ const IN_CI = [
   /^relay\/editor-safety\./,
   /^(editor|checker|positions|relay|harness)\/.*\.test\.js$/,
   /^exercises\/(quick-checks|raft-search|rule-changes|values)\./,
-  /^hunt\/(hunt|explore-module)\.test/,
+  /^hunt\/(hunt|explore-module|every-run)\.test/,
   // The first steps of a new user
   /^course\/(door\.|lecture.*\.test)/,
   // These four files would add a quarter of an hour on one core.

@@ -30,5 +30,7 @@ export const boundsFor = ({ bounds }, rule) => bounds.find(({ label }) => label 
  */
 export function exploreBounds(chapter, search, { label: _, ...limits }, rule) {
   const { protocol = "", nodes, options = {} } = scenarioOf(chapter, (rule ?? search).run);
-  return { protocol, nodes, options, properties: [search.property], ...limits };
+  // The search tries every order of events, so it refuses times such as `back_off_ms`.
+  const rules = Object.fromEntries(Object.entries(options).filter(([name]) => !name.endsWith("_ms")));
+  return { protocol, nodes, options: rules, properties: [search.property], ...limits };
 }
