@@ -7,7 +7,10 @@ import { loadAdvice } from "../../lib/single-file.js";
 export function listenForFiles(shell) {
   /** Files open in the order in which they came. */
   let last = Promise.resolve();
-  /** @param {(File | FileSystemDirectoryEntry)[]} given @param {DragEvent} [drop] */
+  /**
+   * @param {(File | FileSystemDirectoryEntry)[]} given
+   * @param {DragEvent} [drop]
+   */
   const open = (given, drop) =>
     (last = last
       .then(async () => (await import("./intake.js")).openFiles(shell, given, drop))

@@ -34,7 +34,10 @@ export class Sorting {
     this.page = page;
   }
 
-  /** @param {{ name: string }[]} files @param {unknown} reason */
+  /**
+   * @param {{ name: string }[]} files
+   * @param {unknown} reason
+   */
   refuse(files, reason) {
     const words = errorWords(reason);
     this.refused.set(words, [...(this.refused.get(words) ?? []), ...files]);

@@ -33,7 +33,11 @@ export function goToLesson({ protocol, packed }) {
   navigate(hash);
 }
 
-/** Keeps a lesson in this browser, and opens it. @param {import("./format.js").OwnLesson} lesson @param {string} [replaced] an id */
+/**
+ * Keeps a lesson in this browser, and opens it.
+ * @param {import("./format.js").OwnLesson} lesson
+ * @param {string} [replaced] an id
+ */
 export function saveAndOpen({ scenario, source: { packed } }, replaced) {
   const [protocol, title] = [scenario.protocol ?? "", scenario.title ?? ""];
   saveLesson({ protocol, title, packed }, replaced);
@@ -44,7 +48,11 @@ export function saveAndOpen({ scenario, source: { packed } }, replaced) {
   });
 }
 
-/** Throws if the file has a mistake. @param {string} name @param {Blob} content */
+/**
+ * Throws if the file has a mistake.
+ * @param {string} name
+ * @param {Blob} content
+ */
 export async function openLessonFile(name, content) {
   const { checkMarks, lessonOfFile } = await import("./file.js");
   const lesson = await lessonOfFile(name, content);

@@ -97,7 +97,7 @@ export class Files {
   }
 
   /**
-   * Opens an export, and returns the words for that. Throws a sentence if the file is none.
+   * Opens an export, and returns a message for the user. Throws if the file is not an export.
    * @param {File} file
    * @param {import("../../lib/files").Opening} opening
    */

@@ -8,7 +8,10 @@ import { onwardHash, orderOf, quizzes, tabKey } from "./answers.js";
 /** @import { Order, Task, Verdict } from "./types" */
 /** @typedef {import("../../../wasm/position-engine.js").PositionEngine} Engine */
 
-/** The address at which this tab has left a quiz unfinished, or else any tab. Null if there is none. @param {string} protocol */
+/**
+ * The link to this tab's unfinished quiz, or else to the latest one of any tab, or null.
+ * @param {string} protocol
+ */
 export function unfinishedHash(protocol) {
   const { resume } = fieldsOf(recall(tabKey(protocol)));
   if (resume !== undefined) return typeof resume === "string" ? resume : null;
