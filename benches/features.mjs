@@ -42,9 +42,9 @@ async function printRow({ name, size, make, ending = "txt" }, through, time) {
   const title = `${name.replace("#", `${cell(size)} and ${cell(10 * size)}`)} | ${through}`;
   if (words.length > 0 && !words.some((word) => title.includes(word))) return;
   const timeAt = async (/** @type {number} */ count) => {
-    const [text, file] = [make?.(count) ?? "", join(folder, `input.${ending}`)];
-    writeFileSync(file, text);
-    return time({ count, text, file });
+    const [content, file] = [(await make?.(count)) ?? "", join(folder, `input.${ending}`)];
+    writeFileSync(file, content);
+    return time({ count, text: typeof content === "string" ? content : "", file });
   };
   try {
     // The first call loads and compiles the code.

@@ -17,13 +17,14 @@ const untilIdle = (page) =>
 
 /** @param {Browser} browser @param {string} address @param {WebAction} action @param {Input} input */
 export async function timeInBrowser(browser, address, { route, prepare, act }, input) {
-  const page = await browser.newPage({
+  const context = await browser.newContext({
     baseURL: address,
     viewport: { width: 1280, height: 720 },
     serviceWorkers: "block",
     reducedMotion: "reduce",
   });
-  page.setDefaultTimeout(120_000);
+  context.setDefaultTimeout(Number(process.env.T ?? 120_000));
+  const page = await context.newPage();
   try {
     await page.goto(route, { waitUntil: "networkidle" });
     await prepare?.(page, input);
@@ -40,7 +41,7 @@ export async function timeInBrowser(browser, address, { route, prepare, act }, i
     const ms = performance.now() - start;
     return { ms, longestMs: longestTask(JSON.parse(String(await browser.stopTracing())).traceEvents) };
   } finally {
-    await page.close();
+    await context.close();
   }
 }
 

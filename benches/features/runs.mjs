@@ -1,0 +1,141 @@
+// Simulated runs: links, reloads, frames and fuzzing.
+import { run } from "../../www/package/node.js";
+import { packRun } from "../../www/run/links/share.js";
+import { STEADY } from "../../www/run/player/pace.js";
+import { showClocks } from "./actions.mjs";
+
+/** @import { Page } from "@playwright/test" */
+/** @import { Feature } from "./list.mjs" */
+
+/** A run with two clients. The web app opens a link to its end. @param {string} protocol @param {number} size @returns {Feature} */
+function runOf(protocol, size) {
+  let link = "";
+  return {
+    name: `${protocol}, # nodes for 10 s`,
+    size,
+    ending: "json",
+    make: (nodes) =>
+      JSON.stringify({ version: 4, protocol, nodes, seed: 11, clients: { count: 2 }, until_ms: 10_000 }),
+    web: {
+      route: `#/${protocol}?cluster=new`,
+      async prepare(_, { text }) {
+        const scenario = JSON.parse(text);
+        const { events } = (await run(scenario)).counts;
+        link = `#/${protocol}?run=${await packRun({ scenario, position: events, now_ms: scenario.until_ms })}`;
+      },
+      async act(page) {
+        await page.goto(link);
+        await page.waitForFunction(() => window.synod.player.now >= 9000);
+      },
+    },
+    args: ({ file }) => ["run", file],
+    call: ({ text }) => run(JSON.parse(text)),
+  };
+}
+
+/** Lets time pass in the user's own cluster, with traffic. @param {Page} page @param {number} minutes on screen */
+const age = (page, minutes) =>
+  page.evaluate(
+    (ms) => {
+      const { page: playground, player } = window.synod;
+      playground.session.setSwitch("traffic", true);
+      player.seek(player.now + ms);
+    },
+    minutes * 60_000 * STEADY,
+  );
+
+/** @param {string} protocol @returns {Feature} */
+const reloadOf = (protocol) => ({
+  name: `${protocol}, a reload after # minutes`,
+  size: 6,
+  web: {
+    route: `#/${protocol}?cluster=own`,
+    prepare: (page, { count }) => age(page, count),
+    async act(page) {
+      await page.reload();
+      await page.locator("#stage [data-node]").first().waitFor({ state: "attached" });
+    },
+  },
+});
+
+/** @param {string} protocol @returns {Feature} */
+const framesOf = (protocol) => ({
+  name: `${protocol}, 120 frames with # nodes`,
+  size: 3,
+  web: {
+    route: `#/${protocol}?cluster=own`,
+    async prepare(page, { count }) {
+      await page.evaluate((nodes) => window.synod.player.replayWith({ nodes }), count);
+      await age(page, 1);
+    },
+    act: (page) =>
+      page.evaluate(async () => {
+        window.synod.player.play();
+        for (let frame = 0; frame < 120; frame++) await new Promise(requestAnimationFrame);
+        window.synod.player.pause();
+      }),
+  },
+});
+
+/** A run of Raft with two clients, packed for a link to its end. @param {number} nodes @param {number} seed */
+async function packedRaft(nodes, seed) {
+  const scenario = { version: 4, protocol: "raft", nodes, seed, clients: { count: 2 }, until_ms: 10_000 };
+  const { events } = (await run(scenario)).counts;
+  return packRun({ scenario, position: events, now_ms: scenario.until_ms });
+}
+
+/** @type {Feature} */
+const timeline = {
+  name: "the whole timeline with vector clocks, # nodes",
+  size: 5,
+  web: {
+    route: "#/raft?cluster=new",
+    async prepare(page, { count }) {
+      await page.goto(`#/raft?run=${await packedRaft(count, 11)}`);
+      await page.waitForFunction(() => window.synod.player.now >= 9000);
+    },
+    act: showClocks,
+  },
+};
+
+/** @returns {Feature} */
+function comparison() {
+  let link = "";
+  return {
+    name: "two runs side by side, # nodes",
+    size: 5,
+    web: {
+      route: "#/compare?protocol=raft&mutant=half_quorum",
+      async prepare(_, { count }) {
+        link = `#/compare?left=${await packedRaft(count, 11)}&right=${await packedRaft(count, 12)}`;
+      },
+      async act(page) {
+        await page.goto(link);
+        await page.waitForFunction(() => window.synod.compare.clock.now >= 9000);
+      },
+    },
+  };
+}
+
+/** @type {Feature[]} */
+export const RUNS = [
+  ...["raft", "paxos", "kv", "locks", "sequence"].map((protocol) => runOf(protocol, 5)),
+  runOf("pbft", 3),
+  ...["raft", "pbft"].map(reloadOf),
+  ...["raft", "sequence"].map(framesOf),
+  timeline,
+  comparison(),
+  {
+    name: "fuzzing Raft for # events",
+    size: 300_000,
+    web: {
+      route: "#/hunt?protocol=raft",
+      async act(page, { count }) {
+        await page.locator("#hunt-start").click();
+        await page.waitForFunction((events) => window.synod.hunt.pool?.total.events >= events, count);
+        await page.locator("#hunt-stop").click();
+      },
+    },
+    args: ({ count }) => ["hunt", "raft", "--seeds", "2", "--events", String(count)],
+  },
+];
