@@ -17,6 +17,8 @@ const ENTRY = /^ {2,6}(\S.*?)(?: {2,}(.*))?$/;
 const COMMON = /--help$|--version$|^--color |^help$/;
 /** A link in place of fewer rows would save nothing. */
 const SHARED_ROWS_MIN = 3;
+/** Every command of `synod locks` has this option, so the manual describes it once. */
+const OF_ALL_LOCKS = "`--nodes <ADDRESSES>`";
 const LABELS = { "possible values": "Values", alias: "Alias" };
 
 const program = await findProgram();
@@ -60,16 +62,31 @@ function entriesOf(help) {
   return entries.filter(([name]) => !COMMON.test(name));
 }
 
-function optionsIn(help, place) {
-  const rows = entriesOf(help).map(([name, meaning]) => {
+function optionRows(help) {
+  return entriesOf(help).map(([name, meaning]) => {
     const [, byDefault = ""] = /\[default: (.*?)\]/.exec(meaning) ?? [];
     const words = meaning
       .replace(/ ?\[default: .*?\]/, "")
       .replaceAll(/ ?\[(possible values|alias): (.*?)\]/g, (_, label, list) => `. ${LABELS[label]}: ${list}`);
     return [code(name), plain(words.replace(/^\. /, "") + (byDefault && `. Default: ${byDefault}`))];
   });
+}
+
+const isOfAllLocks = ([name]) => name === OF_ALL_LOCKS;
+
+function optionsIn(help, place) {
+  const rows = optionRows(help).filter((cells) => !isOfAllLocks(cells));
   assert.ok(rows.length > 0, help);
   return paragraphs(code(/^usage: (.*)/im.exec(help)[1]), optionTable(["option", "meaning"], rows, place));
+}
+
+/** The option that all commands of `synod locks` share. */
+function optionOfAllLocks() {
+  const rows = entriesOf(nativeHelp("locks")).map(([name]) =>
+    optionRows(nativeHelp("locks", name)).find(isOfAllLocks),
+  );
+  for (const each of rows) assert.deepEqual(each, rows[0]);
+  return table(["option of each command", "meaning"], [rows[0]]);
 }
 
 const commands = entriesOf(nativeHelp());
@@ -102,12 +119,11 @@ async function protocolTables(protocol, place) {
     valuesOf(option) + (option.optional ? ", or null" : ""),
     plain(meaningOf(option)),
   ]);
-  const mutantRows = mutants.map(({ name, label }) => [code(name), plain(label)]);
   return paragraphs(
     invariants.length > 0 && `Properties: ${invariants.map(code).join(", ")}.`,
     workloads.length > 0 && `Workloads: ${workloads.map(code).join(", ")}.`,
     optionTable(["option", "default", "values", "meaning"], rows, place),
-    mutants.length > 0 && table(["`mutant`", "what changes"], mutantRows),
+    mutants.length > 0 && `Mutants: ${mutants.map(({ name }) => code(name)).join(", ")}.`,
   );
 }
 
@@ -116,19 +132,12 @@ const SYSTEMS = Object.entries(JSON.parse(read("www/content/protocols.json"))).f
 /** What a system is for, its paper and its core. */
 function about(protocol, { purpose, paper }) {
   const core = `src/protocol/${protocol}/mod.rs`;
-  return `${plain(purpose)} The paper is [${paper.title}](${paper.href}). [The core's header](../../${core}) has the design, further sources and all simplifications.`;
+  return `${plain(purpose)} The paper is [${paper.title}](${paper.href}). The code starts in [${code(core)}](../../${core}).`;
 }
 
 /** How each generated part is made, by its name. */
 const PARTS = new Map([
-  [
-    "synod",
-    () =>
-      table(
-        ["command", "what it does"],
-        commands.map(([name, about]) => [`[${code(name)}](#synod-${name})`, plain(about)]),
-      ),
-  ],
+  ["synod locks", optionOfAllLocks],
   ...commands
     .flatMap(([name]) =>
       name === "locks" ? entriesOf(nativeHelp(name)).map(([it]) => [name, it]) : [[name]],

@@ -11,7 +11,10 @@ import { Viewer } from "./viewer.js";
 import "./recording.css";
 import "./raft/raft.css";
 
-/** The test that www/content/recording.json has recorded. */
+/**
+ * The test that www/content/recording.json has recorded. That file is the test's recording, unpacked, without the field
+ * `whole`, and with `store/latest` as its folder.
+ */
 const EXAMPLE_COMMAND = "synod test --challenge 3c --bin examples/broadcast.py --seed 1";
 
 /**
