@@ -129,10 +129,10 @@ async function protocolTables(protocol, place) {
 
 const SYSTEMS = Object.entries(JSON.parse(read("www/content/protocols.json"))).filter(([, { home }]) => home);
 
-/** What a system is for, its paper and its core. */
-function about(protocol, { purpose, paper }) {
+/** A system's paper, and its code. */
+function about(protocol, { paper }) {
   const core = `src/protocol/${protocol}/mod.rs`;
-  return `${plain(purpose)} The paper is [${paper.title}](${paper.href}). The code starts in [${code(core)}](../../${core}).`;
+  return `The paper is [${paper.title}](${paper.href}). The code starts in [${code(core)}](../../${core}).`;
 }
 
 /** How each generated part is made, by its name. */
