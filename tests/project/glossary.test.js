@@ -1,17 +1,34 @@
-// The page, the commands and the manual use the glossary's names: docs/README.md lists the retired ones under "not".
+// The web app, the CLI and the manual use one name for each thing.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parser } from "@lezer/javascript";
 import { MEANINGS } from "../../www/common/search/glossary.js";
-import { COMMON, keyCap } from "../../www/lib/keys.js";
 import { filesBelow } from "../../www/system/files.js";
 import { PAGES, proseOf, read } from "./manual.js";
 
-const [INDEX, GLOSSARY] = read("docs/README.md").split("\n## Glossary\n");
-const ROWS = GLOSSARY.match(/^\| .*\|$/gm)
-  .map((row) => row.split("|").slice(1, -1))
-  .map((cells) => cells.map((cell) => cell.trim()))
-  .filter((cells) => cells.at(-1) !== "not");
+/** For each term or label, the other names that must not stand for it. */
+const OTHER_NAMES = {
+  heal: ["mend", "restore links"],
+  "deliberate bug": ["wrong on purpose"],
+  "failing schedule": ["a find"],
+  lecturer: ["teacher"],
+  "list of scenarios": ["gallery"],
+  misconception: ["wrong rule"],
+  node: ["servers"],
+  pause: ["freeze it", "freeze its holder"],
+  property: ["invariant", "guarantees hold"],
+  "start page": ["front door"],
+  step: ["remove this stop", "next stop"],
+  student: ["learner's code", "learners' work"],
+  submission: ["a work"],
+  "Start again": ["Rewind"],
+  Reset: ["Start over"],
+  "Put the rule back": ["Restore the rule"],
+  "Copy the link": ["Copy link"],
+  "Save as a file": ["Download this"],
+  "Edit position": ["Open on the board"],
+  "Open with all tools": ["Play with all tools", "Open as a full page"],
+};
 
 /** Matches a phrase and its plural, but no part of an identifier or a path. A label must match in its capitals. */
 function patternOf(phrase) {
@@ -19,8 +36,8 @@ function patternOf(phrase) {
   return new RegExp(`(?<![\\w./-])${words}s?(?![\\w/-]|\\.\\w)`, /^[A-Z]/.test(phrase) ? "" : "i");
 }
 
-const RETIRED = ROWS.flatMap((cells) =>
-  (cells.at(-1).match(/[^, ][^,]*/g) ?? []).map((phrase) => ({ term: cells[0], pattern: patternOf(phrase) })),
+const RETIRED = Object.entries(OTHER_NAMES).flatMap(([term, phrases]) =>
+  phrases.map((phrase) => ({ term, pattern: patternOf(phrase) })),
 );
 
 const retiredIn = (text) => RETIRED.filter(({ pattern }) => pattern.test(text));
@@ -108,7 +125,7 @@ test("the native program uses no retired name", () => {
 test("the manual uses no retired name, except where it describes the source code or earlier releases", () => {
   const pages = PAGES.filter((page) => !/internals|CHANGELOG/.test(page));
   assert.deepEqual(
-    complaintsAbout(pages, (page) => [page === "docs/README.md" ? INDEX : proseOf(page)]),
+    complaintsAbout(pages, (page) => [proseOf(page)]),
     [],
   );
 });
@@ -126,18 +143,13 @@ test("a retired name is found in a sentence or a label, but not in code", () => 
   );
 });
 
-test("the glossary lists the keys that pages share", () => {
-  for (const { label, keys } of Object.values(COMMON)) {
-    const listed = ROWS.find(([control]) => control === label)?.[1];
-    assert.equal(listed, keys.map((key) => `\`${keyCap(key).replaceAll(" ", "+")}\``).join(", "), label);
-  }
-});
-
 test("the manual defines no term of the page's glossary again", () => {
   const names = MEANINGS.flatMap(({ term, also = [] }) => [term, ...also]);
-  // A backup of one's work is not a backup of PBFT.
+  const [, glossary] = read("docs/README.md").split("\n## Glossary\n");
+  const terms = glossary.match(/(?<=^\| )[^|]+(?= \|)/gm).slice(1);
+  assert.ok(terms.includes("scenario"));
   assert.deepEqual(
-    ROWS.map(([term]) => term).filter((term) => names.includes(term)),
-    ["backup"],
+    terms.filter((term) => names.includes(term)),
+    [],
   );
 });
