@@ -1,4 +1,4 @@
-// The playground's keys, menus and dialogs do what docs/guides/play.md says. The effects are asked of the simulator.
+// The playground's keys, menus and dialogs do what they say. The effects are asked of the simulator.
 // The steps of a test share one page, because opening it takes most of the time. laws.test.js has the laws behind them.
 import { expect, test } from "@playwright/test";
 import { unpackRun } from "../../www/run/links/share.js";
