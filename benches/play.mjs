@@ -38,12 +38,15 @@ async function sessionOf(protocol) {
 
 /** @param {string} protocol */
 async function measure(protocol) {
-  const { player, director, view } = await sessionOf(protocol);
+  const session = await sessionOf(protocol);
+  const { director, view } = session;
+  // It measures the player itself.
+  const player = /** @type {import("../www/run/player/player.js").Player} */ (session.player);
   const { traffic, picture } = view.play ?? {};
   if (!traffic) return console.log(`${protocol} has no traffic`);
   const own = new OwnCluster(player, view);
   own.startFresh();
-  director.begin(null);
+  session.setLesson(null);
   /** Draws the moment after a change. @param {unknown} [_] the result of that change */
   const show = (_) => {
     player.judgeNow();
@@ -62,7 +65,7 @@ async function measure(protocol) {
     const actions = traffic(randomOf([turn]), { turn, client: player.you, nodes, options });
     for (const isKept of [false, true]) {
       times.action.push(timed(() => show(player.act(actions))));
-      for (let k = 0; k < 5; k++) times.Next.push(timed(() => show(director.guide.step(1))));
+      for (let k = 0; k < 5; k++) times.Next.push(timed(() => show(session.step(1))));
       if (!isKept) times.undo.push(timed(() => show(player.undo())));
     }
     times.save.push(timed(() => own.kept.flush()));

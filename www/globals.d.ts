@@ -38,7 +38,7 @@ type PbftView = import("./pkg/types").PbftView;
 type KvView = import("./pkg/types").KvView;
 type SequenceView = import("./pkg/types").SequenceView;
 
-type Player = import("./run/player/player.js").Player;
+type Player = import("./run/player/types").ReadOnlyPlayer;
 type Play = import("./run/play/types").Play;
 type SharedPlay = import("./run/player/shared.js").SharedPlay;
 type Branch = import("./run/player/branches.js").Branch;
@@ -64,8 +64,8 @@ type Reader<State> = import("./run/picture/types").Reader<State>;
 type Mark = import("./run/picture/types").Mark;
 type MessageLabel = import("./run/picture/types").MessageLabel;
 type Drawing = import("./run/picture/drawing.js").Drawing;
-type Director = import("./run/story/director.js").Director;
-type Guide = import("./run/story/types").Guide;
+type Director = import("./run/story/types").ReadOnlyDirector;
+type Guide = import("./run/story/types").ReadOnlyGuide;
 type Story = import("./run/story/types").Story;
 type Lesson = import("./run/story/lessons.js").Lesson;
 

@@ -51,7 +51,7 @@ async function play(lines, { names = ["0", "1", "2"], files, stalls } = {}) {
     raft: { states, findings: [], stalls, summary: "", report: [] },
   };
   const recording = await readRecording(new Blob([JSON.stringify({ synod_recording: 1, whole })]));
-  return new Playback(recording.whole, null, () => {});
+  return new Playback(recording.whole, null, { onChange() {} });
 }
 
 const times = (count, term) => Array(count).fill(term);

@@ -26,6 +26,11 @@ export const lessonsOf = (protocol) =>
     throw mistake;
   });
 
+const sessions = new WeakMap();
+
+/** The session of a director that `directorOf` has made. */
+export const sessionOf = (director) => sessions.get(director);
+
 /** Returns a director whose player has loaded a scenario. */
 export async function directorOf(scenario, lesson = null, rule = -1) {
   const { protocol } = scenario;
@@ -34,11 +39,9 @@ export async function directorOf(scenario, lesson = null, rule = -1) {
   const fail = (_, error) => {
     throw error;
   };
-  const { player, director } = new Session(
-    protocolInfo(protocol),
-    { onTrouble: fail },
-    await viewFor(protocol),
-  );
+  const session = new Session(protocolInfo(protocol), { onTrouble: fail }, await viewFor(protocol));
+  const { player, director } = session;
+  sessions.set(director, session);
   player.load(scenario);
   director.begin(lesson, rule);
   return director;

@@ -120,6 +120,30 @@ const SCRIPTS = {
     ["goToPlace", { step: "recap" }],
     ["openSequel"],
   ],
+  // What comparisons, chapters, lectures and exercises do.
+  pages: [
+    `#/paxos?lesson=${ONE}`,
+    ["showStep", 2],
+    ["returnTo", ({ director }) => ({ ...director.spot, reached: 1 })],
+    ["setLesson", null],
+    ["seekEvent", 12],
+    ["seek", { position: 10, now: 10 }],
+    ["advanceTo", 30],
+    ["goToFoundStep", ({ director }) => director.findStops()[0]],
+    ["setSteps", [{ place: { position: 10, now: 10 }, name: "Mine", headline: "A step of the page" }]],
+    ["goToStep", 0],
+    ["setLesson", null],
+    ["setSpeed", 1],
+    ["endAt", 25],
+    ["play", 1000],
+    ["playAlong", { playing: false }],
+    ["apply", { do: "crash", node: 1 }],
+    ["restore", ({ player }) => player.snapshot()],
+    ["open", SMALL],
+    ["keepDraft", { title: "Mine" }],
+    ["markChanged", true],
+    ["adoptBranches", ({ player }) => [{ ...player.branch, name: "Adopted" }]],
+  ],
   files: [
     "#/paxos",
     ["open", { ...SMALL, nodes: 0 }],
@@ -142,8 +166,11 @@ const SCRIPTS = {
   ],
 };
 
-/** The methods that change nothing, that make a frame, or that only a subclass calls. */
-const OTHERS = "constructor link fetchLessons close tick updateStory begin attempt report".split(" ");
+/** The methods that change none of the facts below, that make a frame, or that only a subclass calls. */
+const OTHERS = [
+  ..."constructor link fetchLessons close listen limitPicture pauseAtViolations markBranchEnd".split(" "),
+  ..."tick playOn playTo checkHistory updateStory begin attempt report".split(" "),
+];
 
 /** What a page would show, by its name. */
 function factsOf(tab) {
@@ -158,6 +185,7 @@ function factsOf(tab) {
     run: `${title ?? "No title"}, ${nodes} nodes, seed ${seed}`,
     time: `${player.now.toFixed(1)} ms, event ${player.position}`,
     plays: player.playing,
+    ...(player.speed === 1 && { "in real time until": player.until }),
     script: script.filter(({ at_ms }) => at_ms < player.now + 100).map((entry) => entry.do),
     faults: faultsIn(tab),
     branches: player.branches.map(({ id, name }) => (id === player.current ? `[${name}]` : name)),

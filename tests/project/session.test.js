@@ -19,6 +19,17 @@ test("only a session makes a player or a director, apart from the player of a re
   );
 });
 
+test("only a session and the folders below it can change a run: all others have the read-only types", () => {
+  const isBelow = (path) => /^www\/run\/(session|play|links|picture|player)\//.test(path);
+  const writable =
+    /(import \{[^}]*\b(Player|Director|Guide)\b[^}]*\} from "[^"]*\/(player\/player\.js|director\.js|story\/types)"|(player\.js|director\.js|story\/types)"\)\.(Player|Director|Guide)\b)/;
+  const moved = /\bplayer\??\.simulation\.(seek_\w+|advance_ms|step|step_back)\(/;
+  assert.deepEqual(
+    [...filesWith(writable), ...filesWith(moved)].filter((path) => !isBelow(path)),
+    ["www/extras/recording/playback.js"],
+  );
+});
+
 test("nothing outside www/run/story reaches into a guide", () => {
   const part = "\\b(found|free|tour|leader)\\b";
   const [read, destructured] = [

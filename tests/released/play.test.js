@@ -10,7 +10,7 @@ import { parseRoute } from "../../www/run/links/route.js";
 import { unpackRun } from "../../www/run/links/share.js";
 import { OwnCluster } from "../../www/run/play/own-cluster.js";
 import { setViews } from "../../www/run/catalog/views.js";
-import { directorOf, guided } from "../common/lessons.js";
+import { directorOf, guided, sessionOf } from "../common/lessons.js";
 import { started } from "../common/modules.js";
 import { linkOf, read, readJson, useStorage } from "./samples.js";
 
@@ -78,7 +78,7 @@ for (const [release, kind] of [
   });
 
 test("the stored draft of a lesson keeps its author's words", async () => {
-  const draft = new Draft(await openCluster("raft"), "cluster");
+  const draft = new Draft(sessionOf(await openCluster("raft")), "cluster");
   const { scenario, steps } = draft.file();
   draft.free();
   // The page writes the words of the other steps.

@@ -11,7 +11,7 @@ import { encloses } from "../../www/run/picture/geometry.js";
 import { setProgram } from "../../www/wasm/nodes.js";
 import { setOwnCodeLoader } from "../../www/wasm/simulator.js";
 import { exerciseOf, program, run } from "../exercises/run.js";
-import { directorOf } from "../common/lessons.js";
+import { directorOf, sessionOf } from "../common/lessons.js";
 
 const known = new Program({ traced: true });
 
@@ -56,7 +56,7 @@ export async function failing(id, name, edit, style = "javascript") {
   setProgram(program);
   const { scenario, failure } = shrinkFailure(run, work[0], work[1], runCheck(run, ...work), () => true);
   const director = await staged(scenario);
-  director.stopAt(stopsOf(director.player, failure));
+  director.stopAt(stopsOf(sessionOf(director), failure));
   director.player.seek(0);
   return director;
 }

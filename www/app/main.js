@@ -17,6 +17,7 @@ import { allowTranslation } from "../lib/translation.js";
 import { TITLES } from "../run/catalog/titles.js";
 import { IS_SINGLE_FILE, loadAdvice } from "../lib/single-file.js";
 import { mayBeDamaged, onRoute, parseRoute, routeHash } from "../run/links/route.js";
+import { onStart } from "../run/play/start.js";
 import { Playground } from "../features/playground/page.js";
 import { loadProtocol, setViews } from "../run/catalog/views.js";
 import { loadView, viewOf } from "./views.js";
@@ -91,6 +92,8 @@ onFailure(() => {
 const LEFT_RUN = "synod-left-run";
 
 export class Shell {
+  /** What "Play from here" has left for the playground. @type {import("../run/play/start.js").Start | undefined} */
+  start;
   constructor() {
     /** @type {Playground | null} */
     this.run = null;
@@ -164,10 +167,10 @@ export class Shell {
   /** Pauses playback while the user reads a link's title and note. @param {{ title: string, note: string }} said */
   greet(said) {
     const { turns } = this;
-    const player = { run: this.session?.player, compare: window.synod.compare?.clock }[this.shown];
-    const plays = player?.playing;
-    player?.pause();
-    openGreeting(said, () => void (plays && turns === this.turns && player?.play()));
+    const session = { run: this.session, compare: window.synod.compare?.pair?.session }[this.shown];
+    const plays = session?.player.playing;
+    session?.pause();
+    openGreeting(said, () => void (plays && turns === this.turns && session?.play()));
   }
 
   /**
@@ -269,12 +272,15 @@ export class Shell {
     // The address may have changed during loading.
     if (!routeIs(route)) return;
     this.run ??= new Playground(protocol, drawNav);
-    return this.run.go(route);
+    const { start } = this;
+    this.start = undefined;
+    return this.run.go(route, start?.cluster.protocol === protocol ? start : undefined);
   }
 }
 
 async function start() {
   const shell = new Shell();
+  onStart((start) => (shell.start = start));
   Object.assign(window, { synod: Object.assign(faceOf(shell), { openFiles: listenForFiles(shell) }) });
   const keep = once(() => keepOffline(() => shell.link()));
   // A phone that only follows a lecture may pay for its data, so it fetches only what it shows.

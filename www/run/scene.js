@@ -69,7 +69,8 @@ export class Scene {
     const [story, stage, bar] = /** @type {HTMLElement[]} */ ([...host.children]);
     this.headline = story.children[0];
     this.watch = story.children[1];
-    this.list = new StepList(story, () => /** @type {Director} */ (this.director), callbacks.goToStop);
+    const { goToStop = (stop) => this.session?.goToFoundStep(stop) } = callbacks;
+    this.list = new StepList(story, () => /** @type {Director} */ (this.director), goToStop);
     this.bar = bar;
     /** That of the protocol which is shown. @type {Session | null} */
     this.session = null;
@@ -123,7 +124,7 @@ export class Scene {
   /**
    * Loads a scenario. Returns an error message, or "" on success.
    * @param {Scenario} scenario
-   * @param {Parameters<Player["load"]>[1]} [how]
+   * @param {import("./session/session.js").OpenOptions} [how]
    * @returns {Promise<string>}
    */
   open(scenario, how) {
@@ -153,7 +154,7 @@ export class Scene {
     const error = open(session);
     if (error) return error;
     this.restart = restart;
-    session.player.setSpeed(keptSpeed());
+    session.setSpeed(keptSpeed());
     return "";
   }
 
@@ -190,6 +191,7 @@ export class Scene {
     return (this.session = new Session(protocolInfo(protocol), {
       onChange: () => this.redraw(),
       onJump: () => (this.writtenAt = 0),
+      isInterrupted: this.stage.isInUse,
       onNotice: notice,
       onAct: () => this.callbacks.acted?.(),
       onTrouble: (kind, error) => {
@@ -228,7 +230,7 @@ export class Scene {
       [this.writtenAt, this.writtenVersion] = [realNow, player.version];
       render(this.callbacks.bar?.() ?? this.drawBar(session), this.bar);
     }
-    if (this.timeBar.host.isConnected) this.timeBar.draw(director, realNow);
+    if (this.timeBar.host.isConnected) this.timeBar.draw(session, realNow);
     const { picture, notes, wrong, presents } = this.state.now;
     const { mark, isStep } = session.story;
     const own = {
@@ -266,9 +268,10 @@ export class Scene {
     const more = this.callbacks.more?.() ?? nothing;
     if (this.callbacks.moves) {
       const back = { label: "Back", isPossible: guide.hasPrevious, run: () => session.step(-1) };
+      const next = nextMove(guide, () => session.next());
       const steps = drawSteps(guide, (index) => session.goToStep(index));
       return html`<div class="transport">
-          ${drawTransport(player, back, nextMove(guide), !this.callbacks.quiet)}
+          ${drawTransport(session, back, next, !this.callbacks.quiet)}
           <button aria-label="Start again" title="Start again" @click=${() => this.restart()}>
             ${icon(RotateCcw)}
           </button>
@@ -315,7 +318,7 @@ export class Scene {
     const verbs = this.callbacks.actions ? messageVerbs(message) : [];
     const items = itemsOf(verbs, ({ intent }) => this.act(...(actionsIn(intent) ?? [])));
     const canGoBack = this.callbacks.actions && this.callbacks.moves;
-    const back = canGoBack ? backToSending(player, message, () => this.openMessage(id, at)) : [];
+    const back = canGoBack ? backToSending(this.session, message, () => this.openMessage(id, at)) : [];
     player.frame();
     showMenu({ ...at, ...messageHead(message, view, momentOf(player, story)) }, [...items, ...back]);
   }

@@ -16,7 +16,7 @@ async function open(content) {
   const { whole } = await readRecording(
     new Blob([new RaftLogs(["out.log"], [Buffer.from(content)]).recording(0)]),
   );
-  return new Playback(whole, null, () => {});
+  return new Playback(whole, null, { onChange() {} });
 }
 
 /** A node's log at the current moment. */

@@ -7,6 +7,7 @@ import { obstacleOf } from "../../../www/features/start/stuck.js";
 import { STEPS } from "../../../www/features/start/tasks.js";
 import { GoalWatch } from "../../../www/run/story/goal.js";
 import { FREE_SIZES, freePlay } from "../../common/free-play.js";
+import { sessionOf } from "../../common/lessons.js";
 
 const WRITE = { do: "request", client: 0, node: 0, op: { put: ["x", 42] } };
 const KEY_STEPS = STEPS.filter(({ when }) => when).map(({ title }) => title);
@@ -15,7 +16,7 @@ const KEY_STEPS = STEPS.filter(({ when }) => when).map(({ title }) => title);
 async function reader() {
   const run = await freePlay("raft");
   const { player } = run;
-  const lesson = new StartLesson(run.director);
+  const lesson = new StartLesson(sessionOf(run.director));
   const pauses = [];
   /** Plays until the lesson pauses or changes its step, or until some virtual time has passed. */
   const wait = (ms) => {
@@ -129,7 +130,7 @@ test("the lesson's picture has no match index, and one's own cluster has it", as
   const hasMatch = () =>
     run.paint(run.view.play.picture, FREE_SIZES.laptop).texts.some(({ text }) => text === "match index");
   assert.ok(hasMatch());
-  new StartLesson(run.director);
+  new StartLesson(sessionOf(run.director));
   assert.ok(!hasMatch());
 });
 

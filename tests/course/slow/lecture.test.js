@@ -4,9 +4,9 @@ import { test } from "node:test";
 import { mirrorRun, slideOf } from "../../../www/common/lecture/mirror.js";
 import { Poll, nextVote } from "../../../www/common/lecture/poll.js";
 import { elsewhere, isSlide } from "../../../www/common/lecture/slide.js";
-import { PROTOCOLS, directorOf, guided, lessonsOf } from "../../common/lessons.js";
+import { PROTOCOLS, directorOf, guided, lessonsOf, sessionOf } from "../../common/lessons.js";
 
-const sent = (director) => JSON.parse(JSON.stringify(slideOf([{ director }])));
+const sent = (director) => JSON.parse(JSON.stringify(slideOf([{ session: sessionOf(director) }])));
 
 function screenOf(director) {
   const { player } = director;
@@ -26,7 +26,7 @@ function followerOf(lecturer) {
     if (JSON.stringify(source) !== loaded) {
       loaded = JSON.stringify(source);
       director = await directorOf(source.scenario);
-      mirror = mirrorRun(director, source);
+      mirror = mirrorRun(sessionOf(director), source);
     }
     mirror.tick(slide.positions[0], 0);
     assert.deepEqual(screenOf(director), screenOf(lecturer), source.scenario.title);
@@ -62,7 +62,7 @@ for (const protocol of PROTOCOLS.filter((name) => name !== "custom"))
 test("during playback, a follower moves steadily and never passes the lecturer", async () => {
   const { content, positions } = sent(await directorOf(lessonsOf("raft")[0].scenario));
   const director = await directorOf(content.runs[0].scenario);
-  const mirror = mirrorRun(director, content.runs[0]);
+  const mirror = mirrorRun(sessionOf(director), content.runs[0]);
   mirror.tick(positions[0], 0);
   const target = { ...positions[0], now: 3, isMoving: true };
   const times = [0, 100, 200, 9000].map((ms) => (mirror.tick(target, ms), director.player.now));

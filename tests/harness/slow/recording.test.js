@@ -24,7 +24,7 @@ const read = (/** @type {any} */ content) => readRecording(new Blob([content]));
 async function open(whole = sample().whole, subject = whole.failure?.subject) {
   const { whole: run } = await read(JSON.stringify({ synod_recording: 1, whole }));
   assert.ok(run);
-  return new Playback(run, subject, () => {});
+  return new Playback(run, subject, { onChange() {} });
 }
 
 /** @param {Playback} playback */

@@ -9,7 +9,7 @@ import { packRun } from "../../../www/run/links/share.js";
 import { cutAlong, cutAround } from "../../../www/run/picture/drawn-line.js";
 import { centreOf } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
-import { STEADY, keepSpeed, setStopsAtSteps } from "../../../www/run/player/pace.js";
+import { STEADY, setStopsAtSteps } from "../../../www/run/player/pace.js";
 import { lessonsOf } from "../../common/lessons.js";
 import { assertSame, futureIn, momentIn, seenIn } from "./seen.js";
 import { FRAME_MS, Tab } from "./tab.js";
@@ -36,12 +36,12 @@ promise("one's own cluster opens playing, at the speed that was chosen last", OW
   };
   const usual = passed(tab);
   assert.equal(usual.toFixed(1), ((4 * FRAME_MS) / 70).toFixed(1), "A seventieth of real time");
-  keepSpeed(tab.player, 1.5 * STEADY);
+  tab.session.setSpeed(1.5 * STEADY, true);
   assert.ok(Math.abs(passed(tab) / usual - 1.5) < 0.05);
   const { speed } = tab.player;
   tab = await tab.reload();
   assert.equal(tab.player.speed, speed);
-  keepSpeed(tab.player, STEADY);
+  tab.session.setSpeed(STEADY, true);
   return tab;
 });
 
@@ -151,7 +151,7 @@ promise("time stands still while the user is busy, and then goes on", OWN, (tab)
   session.play();
   for (const isBusy of [true, false]) {
     const { now } = player;
-    player.isInterrupted = () => isBusy;
+    session.listen({ isInterrupted: () => isBusy });
     tab.watch(3);
     assert.deepEqual([player.now > now, player.playing], [!isBusy, true]);
   }
@@ -284,7 +284,7 @@ promise("a run of the table stops at its end, and Play goes on from there", "#/p
   const situation = situationNamed("write");
   session.openSituation(scenarioOfCell(situation, "paxos"), situation, null);
   session.pause();
-  guideCell(director, situation, "paxos");
+  guideCell(session, situation, "paxos");
   const { until_ms } = player.scenario;
   session.seek(until_ms - 1);
   tab.press("Space");

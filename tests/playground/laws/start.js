@@ -12,7 +12,7 @@ const OWN = "#/raft?cluster=own";
 test("start page: the lesson leads through all steps, and each key step is true of the cluster", async () => {
   const tab = await Tab.open(OWN);
   const { player, session } = tab;
-  const lesson = new StartLesson(tab.director);
+  const lesson = new StartLesson(tab.session);
   const follow = (_) => {
     tab.draw();
     lesson.look();
@@ -54,7 +54,7 @@ test("start page: the lesson leads through all steps, and each key step is true 
 test("start page: it offers a repair exactly if no majority is connected, and the repair ends all faults", async () => {
   const tab = await Tab.open(OWN);
   const { player, session } = tab;
-  const lesson = new StartLesson(tab.director);
+  const lesson = new StartLesson(tab.session);
   for (const first of ["crash", "pause", "isolate"])
     for (const second of ["crash", "pause", "isolate"]) {
       for (const [node, fault] of [first, second].entries()) {

@@ -6,7 +6,7 @@ import { resultsOf } from "../../../www/features/compare/details.js";
 import { guidesOf } from "../../../www/features/compare/guides.js";
 import { Pair } from "../../../www/features/compare/pair.js";
 import { bothWays } from "../../../www/run/story/rules.js";
-import { PROTOCOLS, directorOf, lessonsOf } from "../../common/lessons.js";
+import { PROTOCOLS, directorOf, lessonsOf, sessionOf } from "../../common/lessons.js";
 import { sampleOf } from "../../common/sample.js";
 
 async function pairOf(scenarios, lessons) {
@@ -18,7 +18,7 @@ async function pairOf(scenarios, lessons) {
     director.player.seek(end);
   });
   const hasRecap = directors.map((_, side) => guides?.[side]?.isWhole === true);
-  return new Pair(directors, hasRecap, end, 0);
+  return new Pair(directors.map(sessionOf), hasRecap, end, 0);
 }
 
 /** Moves to one end, and returns the step of each run at every stop. */

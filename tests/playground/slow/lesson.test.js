@@ -23,7 +23,7 @@ import { markupOf } from "../../../www/run/picture/slide.js";
 import { usesOf } from "../../../www/run/picture/uses.js";
 import { setViews } from "../../../www/run/catalog/views.js";
 import { FREE_SIZES, FreeRun, freePlay } from "../../common/free-play.js";
-import { PROTOCOLS, directorOf, guided, lessonsOf } from "../../common/lessons.js";
+import { PROTOCOLS, directorOf, guided, lessonsOf, sessionOf } from "../../common/lessons.js";
 import { randomMove } from "../../common/random-moves.js";
 import { seeded } from "../../common/truth.js";
 import { readJson } from "../../released/samples.js";
@@ -34,7 +34,7 @@ const SYSTEMS = PROTOCOLS.filter((name) => existsSync(`www/protocols/${name}/pla
 const RUNS = process.env.SYNOD_LONG ? 200 : 4;
 
 const pictureOf = ({ view, player, picture }) => pictureName(view, player.scenario.options, picture);
-const draftOf = (director) => new Draft(director, pictureOf(director));
+const draftOf = (director) => new Draft(sessionOf(director), pictureOf(director));
 const lastClientOf = ({ scenario }) => Math.max(-1, ...scenario.script.map(({ client }) => client ?? -1));
 const json = (value) => JSON.parse(JSON.stringify(value));
 
@@ -71,9 +71,9 @@ async function receiverOf({ player }) {
 }
 
 async function followerOf(director) {
-  const { content, positions } = json(slideOf([{ director }]));
+  const { content, positions } = json(slideOf([{ session: sessionOf(director) }]));
   const follower = await directorOf(content.runs[0].scenario);
-  mirrorRun(follower, content.runs[0]).tick(positions[0], 0);
+  mirrorRun(sessionOf(follower), content.runs[0]).tick(positions[0], 0);
   return follower;
 }
 
@@ -192,7 +192,7 @@ test("a comparison stops at each side's own action", async () => {
     run.stops(3);
     directors.push(await receiverOf(run));
   }
-  const pair = new Pair(directors, [false, false], 2000, 0);
+  const pair = new Pair(directors.map(sessionOf), [false, false], 2000, 0);
   pair.seek(pair.parting.at_ms);
   const headlines = directors.map((director) => screenOf(director).headline);
   assert.deepEqual(headlines, ["You crashed node 1", "You crashed node 0"]);

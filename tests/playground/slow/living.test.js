@@ -174,10 +174,10 @@ test("a read lease leaves the picture when it ends", async () => {
 test("time stands still while the user aims, and does not catch up", async () => {
   const { film, player, run } = await running("raft");
   const { now } = player;
-  player.isInterrupted = () => true;
+  player.listener.isInterrupted = () => true;
   film.take(500);
   assert.deepEqual([player.now, player.playing], [now, true]);
-  player.isInterrupted = () => false;
+  player.listener.isInterrupted = () => false;
   run.director.guide.tick(player.lastTick + 60_000);
   assert.ok(player.now > now && player.now < now + 1);
 });

@@ -9,7 +9,7 @@ import { PROTOCOLS, SYSTEMS } from "../../../www/run/catalog/titles.js";
 import { parseRoute } from "../../../www/run/links/route.js";
 import { encloses } from "../../../www/run/picture/geometry.js";
 import { FreeRun } from "../../common/free-play.js";
-import { SIZES, directorOf, faultsOf, painted } from "../../common/lessons.js";
+import { SIZES, directorOf, faultsOf, painted, sessionOf } from "../../common/lessons.js";
 import { allAre, isServed, messagesFor, outcomeOf, played, pointOf, timeOf } from "../six-ways.js";
 
 const CELLS = TABLE.situations
@@ -233,7 +233,7 @@ async function opened(situation, system) {
   const scenario = scenarioOfCell(situation, system);
   const run = new FreeRun(await directorOf(scenario));
   run.player.seek(scenario.open_ms);
-  guideCell(run.director, situation, system);
+  guideCell(sessionOf(run.director), situation, system);
   return run;
 }
 

@@ -10,7 +10,7 @@ import { bothWays } from "../../../www/run/story/rules.js";
 import { chapterFile, sourceOf } from "../../course/chapter-player.js";
 import { Film } from "../../common/film.js";
 import { FreeRun } from "../../common/free-play.js";
-import { SIZES, directorOf, guided, lessonsOf } from "../../common/lessons.js";
+import { SIZES, directorOf, guided, lessonsOf, sessionOf } from "../../common/lessons.js";
 
 const lessonNamed = (name) => lessonsOf("raft").find((lesson) => lesson.name === name);
 const upTo = (last) => Array.from({ length: last }, (_, k) => k + 1);
@@ -102,7 +102,12 @@ test("a comparison plays both runs on one clock, and passes each stop", async ()
     directors.push(await directorOf(scenario, guides[side].lesson));
     directors[side].player.seek(scenario.until_ms);
   }
-  const pair = new Pair(directors, [true, true], Math.max(...scenarios.map(({ until_ms }) => until_ms)), 0);
+  const pair = new Pair(
+    directors.map(sessionOf),
+    [true, true],
+    Math.max(...scenarios.map(({ until_ms }) => until_ms)),
+    0,
+  );
   const [left, right] = pair.players;
   const tick = (realNow) => {
     pair.tick(realNow);

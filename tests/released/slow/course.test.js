@@ -82,14 +82,16 @@ test("a teacher's puzzle plays", async () => {
 test("a recording plays, with its whole and its shrunk run", async () => {
   const { whole, shrunk } = await readRecording(new Blob([readFileSync(pathOf(RELEASE, recording.file))]));
   assert.ok(shrunk.messages.length < whole.messages.length);
-  const stories = [whole, shrunk].map((run) => new Playback(run, run.failure.subject, () => {}).story());
+  const stories = [whole, shrunk].map((run) =>
+    new Playback(run, run.failure.subject, { onChange() {} }).story(),
+  );
   assertShows(stories, recording.shows.slice(0, 1));
 });
 
 for (const { file, state_line } of readJson("88185d29", "expected.json").recordings)
   test(`${file} of 88185d29 opens at the line of its finding`, async () => {
     const { whole } = await readRecording(new Blob([readFileSync(pathOf("88185d29", file))]));
-    const { excerpt, player } = new Playback(whole, null, () => {});
+    const { excerpt, player } = new Playback(whole, null, { onChange() {} });
     const state = whole.raft.states[excerpt.events[player.position - 1].about];
     assert.equal(state, whole.raft.findings[0].state);
     assert.ok(whole.logs[state.row].text.includes(state_line));

@@ -7,7 +7,7 @@ import { printsOf } from "../../../www/exercises/workbench/walk/prints.js";
 import { actingNode, answeringStep, neighbourStep } from "../../../www/exercises/workbench/walk/steps.js";
 import { startPython } from "../../exercises/run.js";
 import { checkAt, staged, textsIn } from "../stage.js";
-import { faultsOf, painted } from "../../common/lessons.js";
+import { faultsOf, painted, sessionOf } from "../../common/lessons.js";
 
 await startPython();
 
@@ -55,7 +55,7 @@ test("a long run has a few named stops that lead up to its failure", async () =>
   const step = { node: 2, action: 'Node 2 accepted "red".', input: { kind: "message", who: 0, text: "" } };
   const failure = { kind: "rule", rule: "Keep the order.", text: step.action, at_ms: 405, step };
   const earlier = [{ node: 2, at_ms: 354, text: "Node 2 promises ballot 2." }];
-  const stops = storyOf(director, { ...failure, earlier });
+  const stops = storyOf(sessionOf(director), { ...failure, earlier });
   assert.deepEqual(
     stops.map(({ headline }) => headline),
     [
@@ -90,7 +90,11 @@ const TURNS = {
 for (const [id, [name, expected]] of Object.entries(TURNS))
   test(`${id}: the stops before a failure tell the protocol's turns`, async () => {
     const director = await checkAt(id, name);
-    const stops = storyOf(director, { kind: "progress", text: "Term 1.", at_ms: director.player.now });
+    const stops = storyOf(sessionOf(director), {
+      kind: "progress",
+      text: "Term 1.",
+      at_ms: director.player.now,
+    });
     assert.match(stops.map(({ headline }) => headline).join(), expected);
     assert.ok(stops.length <= 6);
   });

@@ -124,7 +124,7 @@ export class ExplorationView {
     const toggle = () => {
       this.showsWitness = !showsWitness;
       this.onChange();
-      if (showsWitness) scene.player?.pause();
+      if (showsWitness) scene.session?.pause();
       else scene.restart();
     };
     const save = () =>

@@ -6,9 +6,10 @@ import { scenarioOf } from "../../run/story/director.js";
 import { leftOut } from "../../run/catalog/views.js";
 import { SEND_MS } from "./slide.js";
 
+/** @import { Session } from "../../run/session/session.js" */
 /** @typedef {import("./slide.js").Position} Position */
 /** @typedef {import("./slide.js").RunSource} RunSource */
-/** A run on the lecturer's screen, or the board. @typedef {{ director?: Director | null, picture?: string, board?: import("./slide.js").SharedPosition }} ShownRun */
+/** A run on the lecturer's screen, or the board. @typedef {{ session?: Session | null, picture?: string, board?: import("./slide.js").SharedPosition }} ShownRun */
 
 /** A follower takes a little longer than the next position does, so that the motion is steady. In real milliseconds. */
 const GLIDE_MS = 1.5 * SEND_MS;
@@ -16,7 +17,8 @@ const GLIDE_MS = 1.5 * SEND_MS;
 /** Returns the slide of the runs on a screen, or null if there is none. @param {ShownRun[]} shown @returns {import("./slide.js").Slide | null} */
 export function slideOf(shown) {
   const [runs, positions] = [/** @type {RunSource[]} */ ([]), /** @type {Position[]} */ ([])];
-  for (const { director, picture, board } of shown) {
+  for (const { session, picture, board } of shown) {
+    const director = session?.director;
     if (board) return { content: { runs: [], board }, positions: [] };
     if (!director?.player.sim || director.player.dead) return null;
     runs.push(sourceOf(director));
@@ -54,18 +56,17 @@ export function positionOf({ now, position, playing, held, isOver }, { reached, 
   return { now, position, reached, isAtStep, isMoving: playing && held === 0, isOver, picture };
 }
 
-/** Starts a director whose player has loaded the source's scenario, and returns its mirror. @param {Director} director @param {RunSource} source */
-export function mirrorRun(director, { scenario, steps, recap, touched, acted, play: sent }) {
-  const { player } = director;
+/** Returns the mirror of a session that has opened the source's scenario. @param {Session} session @param {RunSource} source */
+export function mirrorRun(session, { scenario, steps, recap, touched, acted, play: sent }) {
   const play = readPlay(sent, scenario);
   const guide = /** @type {Lesson["guide"]} */ ({ steps });
-  director.begin(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide, play } : null);
-  player.restoreChanges(touched, acted, play);
+  session.setLesson(steps.length > 0 ? { name: "", scenario, answer: recap, rules: [], guide, play } : null);
+  session.markChanged(touched, acted, play);
   // A step also loads its script.
-  return new Mirror(player, (step) => director.showStep(step));
+  return new Mirror(session, (step) => session.showStep(step));
 }
 
-/** Keeps a player at the lecturer's position. It never runs ahead, so the devices need no common clock. */
+/** Keeps a run at the lecturer's position. It never runs ahead, so the devices need no common clock. */
 export class Mirror {
   /** @type {Position | null} */
   target = null;
@@ -74,15 +75,16 @@ export class Mirror {
   /** The player's version when it arrived. */
   version = -1;
 
-  /** @param {Player} player @param {(index: number) => void} showStep */
-  constructor(player, showStep) {
-    this.player = player;
+  /** @param {Session} session @param {(index: number) => void} showStep */
+  constructor(session, showStep) {
+    this.session = session;
     this.showStep = showStep;
   }
 
   /** Call this in each frame. @param {Position} target @param {number} realNow */
   tick(target, realNow) {
-    const { player } = this;
+    const { session } = this;
+    const { player } = session;
     if (target !== this.target) {
       if (target.reached !== this.target?.reached) this.showStep(target.reached);
       const glides = this.target && target.isMoving && target.now > player.now;
@@ -90,27 +92,22 @@ export class Mirror {
       [this.target, this.version] = [target, -1];
     }
     const share = (realNow - this.start.realNow) / GLIDE_MS;
-    player.endAt(target.isOver ? target.now : Infinity);
-    player.follow({ playing: target.isMoving });
-    if (share < 1) this.advanceTo(this.start.now + share * (target.now - this.start.now));
+    session.endAt(target.isOver ? target.now : Infinity);
+    session.playAlong({ playing: target.isMoving });
+    if (share < 1) session.advanceTo(this.start.now + share * (target.now - this.start.now));
     else if (player.version !== this.version) this.arrive(target);
-  }
-
-  /** @param {number} ms */
-  advanceTo(ms) {
-    const { player } = this;
-    if (ms > player.now) player.guard(() => player.simulation.advance_ms(ms - player.now));
   }
 
   /** @param {Position} target */
   arrive(target) {
-    const { player } = this;
-    player.seek(target.now);
+    const { session } = this;
+    const { player } = session;
+    session.seek(target.now);
     // A run with custom code stops where the sandbox has stopped. This asks it for more, and the player then changes.
-    if (player.now < target.now - 1) this.advanceTo(target.now);
-    else player.seekPlace(target);
+    if (player.now < target.now - 1) session.advanceTo(target.now);
+    else session.seek(target);
     player.frame();
-    player.judge(0);
+    if (!player.playing) session.checkHistory();
     this.version = player.version;
   }
 }

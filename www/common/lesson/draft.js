@@ -9,6 +9,7 @@ import { order } from "../../run/story/stepper.js";
 import { IDEA, LIST_MAX, RUN_MAX, STEPS_MAX, TEXT_MAX, VERSION } from "./format.js";
 import { AFTERMATH_MS, PlayedRun } from "./played-run.js";
 
+/** @import { Session } from "../../run/session/session.js" */
 /** @import { PlayedStop } from "./played-run.js" */
 
 /** What the user has changed at a stop. An empty text stands for the stop's own. @typedef {{ name?: string, headline?: string, why?: string, picture?: string, mark?: Mark, isRemoved?: boolean }} StopEdit */
@@ -25,10 +26,11 @@ import { AFTERMATH_MS, PlayedRun } from "./played-run.js";
 const WORDS = /** @type {const} */ (["name", "headline", "why"]);
 
 export class Draft {
-  /** Throws if the run is too long. @param {Director} director @param {string} picture the one that the page shows */
-  constructor(director, picture) {
+  /** Throws if the run is too long. @param {Pick<Session, "director" | "keepDraft">} session @param {string} picture the one that the page shows */
+  constructor(session, picture) {
+    const { director } = session;
     const { player, view, lesson, steps, guide } = director;
-    this.player = player;
+    this.session = session;
     /** Whether the user changes only the words of a lesson, not its run. */
     this.isRevision = Boolean(lesson?.play) && guide.steps.length > 0;
     const end = this.isRevision
@@ -86,7 +88,7 @@ export class Draft {
   /** @param {Partial<Edits>} change */
   change(change) {
     this.edits = { ...this.edits, ...change };
-    this.player.keepDraft(this.edits);
+    this.session.keepDraft(this.edits);
   }
 
   /** @param {PlayedStop[]} stops @param {StopEdit} change */

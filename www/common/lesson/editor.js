@@ -30,9 +30,9 @@ const NARROW_PAGE = "(max-width: 700px)";
 
 /** @param {Session} session */
 export function openEditor(session) {
-  const { player, director, view } = session;
+  const { player, view } = session;
   session.pause();
-  const draft = new Draft(director, pictureName(view, player.scenario.options, session.picture));
+  const draft = new Draft(session, pictureName(view, player.scenario.options, session.picture));
   if (draft.stops.length === 0) {
     draft.free();
     return notice("This run has no steps yet. Do something in the picture first.");
@@ -119,7 +119,7 @@ class Editor {
     const before = revised ?? earlier?.packed;
     if (before) await updatePlaylists(before, lesson);
     // The words of a revision are all in the lesson now.
-    if (draft.isRevision) session.player.keepDraft(undefined);
+    if (draft.isRevision) session.keepDraft(undefined);
     else draft.change({ saved: hashOf(lesson.source.packed), ...(isTaken && { title }) });
     saveAndOpen(lesson, earlier?.id);
     close();

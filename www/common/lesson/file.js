@@ -23,11 +23,12 @@ export async function lessonOfFile(name, content) {
 
 /** Draws each step once, and warns of the marks that its picture lacks. @param {import("./format.js").OwnLesson} lesson */
 export const checkMarks = (lesson) =>
-  sketch(lesson.scenario, (director) => {
-    director.begin(lesson);
+  sketch(lesson.scenario, (session) => {
+    const { director } = session;
+    session.setLesson(lesson);
     const { steps } = /** @type {import("./format.js").LessonFile} */ (lesson.source.file);
     const warnings = steps.flatMap(({ mark = {} }, k) => {
-      director.goTo(k);
+      session.goToStep(k);
       director.player.frame();
       const drawing = paint(
         director.view,

@@ -42,13 +42,13 @@ export class PlayedRun {
       throw error;
     };
     this.session = new Session(protocolInfo(view.protocol), { onTrouble }, view);
-    const player = (this.player = this.session.player);
+    this.player = this.session.player;
     this.play = play;
     this.session.load(kept, { play });
-    player.endAt(Infinity);
+    this.session.endAt(Infinity);
     this.goTo(end);
     // A last step just before an event is found by that event, so the trace needs it.
-    player.simulation.step();
+    this.session.stepEvent(1);
     this.goTo(end);
     this.stops = this.findStops();
   }
@@ -59,8 +59,8 @@ export class PlayedRun {
 
   /** @param {Place} place */
   goTo(place) {
-    this.player.seekPlace(place);
-    this.player.judgeNow();
+    this.session.seek(place);
+    this.session.checkHistory();
   }
 
   /** @returns {PlayedStop[]} */
@@ -130,7 +130,7 @@ export class PlayedRun {
     const last = places[places.length - 1];
     this.goTo(last);
     // A step just before an action needs that action.
-    if (Object(whens.findLast((when) => when !== undefined)).before) sim.step();
+    if (Object(whens.findLast((when) => when !== undefined)).before) this.session.stepEvent(1);
     const { played } = sim.progress();
     return {
       whens,

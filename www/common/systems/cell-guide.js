@@ -3,11 +3,11 @@
 import { cellOf } from "./situations.js";
 
 /**
- * @param {Director} director its player has just opened the cell's scenario
+ * @param {Pick<import("../../run/session/session.js").Session, "setSteps">} session it has just opened the cell's scenario
  * @param {import("./types").Situation} situation
  * @param {string} system
  */
-export function guideCell(director, situation, system) {
+export function guideCell(session, situation, system) {
   const { point, shows: why, tone } = cellOf(situation, system);
   if (!point) return;
   const { at_ms: now, position, headline, clients } = point;
@@ -20,5 +20,5 @@ export function guideCell(director, situation, system) {
     broken,
     mark: broken ? { wrong: parts } : { outline: parts },
   };
-  director.stopAtPoint(stop, situation.story);
+  session.setSteps([stop], situation.story);
 }

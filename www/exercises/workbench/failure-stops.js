@@ -6,6 +6,7 @@ import { formatValue } from "../judge/judge.js";
 import { LeadUp, SAME_MS } from "./lead-up.js";
 import { isEqual } from "../judge/rules/monitor.js";
 
+/** @import { Session } from "../../run/session/session.js" */
 /** @import { Failure } from "../judge/judge.js" */
 /** @typedef {import("../../run/story/stepper.js").Stop} Stop */
 /** @typedef {import("../judge/rules/index.js").BrokenStep} BrokenStep */
@@ -17,17 +18,17 @@ const [BEFORE_MAX, BETWEEN_MAX] = [5, 2];
 
 /**
  * Moves the player while it searches.
- * @param {Player} player it has simulated the whole run
+ * @param {Session} session it has simulated the whole run
  * @param {Failure} failure
  * @returns {Stop[]}
  */
-export function stopsOf(player, { rule, step, harm, text, detail, at_ms }) {
-  const first = rule && step && ruleStop(player, rule, step, at_ms);
-  if (!first && rule && detail) return [symptomStop(player, ruleHeadline(rule), detail, at_ms)];
-  if (!first) return [symptomStop(player, "The check fails here", text, at_ms)];
+export function stopsOf(session, { rule, step, harm, text, detail, at_ms }) {
+  const first = rule && step && ruleStop(session, rule, step, at_ms);
+  if (!first && rule && detail) return [symptomStop(session, ruleHeadline(rule), detail, at_ms)];
+  if (!first) return [symptomStop(session, "The check fails here", text, at_ms)];
   if (!harm) return [first];
   const second = {
-    ...symptomStop(player, "Later in this run", harm.text, harm.at_ms),
+    ...symptomStop(session, "Later in this run", harm.text, harm.at_ms),
     label: "Play on",
   };
   return second.place.now > first.place.now ? [first, second] : [first];
@@ -35,14 +36,14 @@ export function stopsOf(player, { rule, step, harm, text, detail, at_ms }) {
 
 /**
  * Like `stopsOf`, with the few steps that lead up to the failure and to its harm. For the long runs of a search.
- * @param {Director} director
+ * @param {Session} session
  * @param {Failure} failure
  * @returns {Stop[]}
  */
-export function storyOf(director, failure) {
-  const [failed, harm] = stopsOf(director.player, failure);
+export function storyOf(session, failure) {
+  const [failed, harm] = stopsOf(session, failure);
   const { position } = failed.place;
-  const leadUp = new LeadUp(director, failure, position, (harm ?? failed).place.position);
+  const leadUp = new LeadUp(session, failure, position, (harm ?? failed).place.position);
   const why = [failed.why, leadUp.lateness(leadUp.failing)];
   const stops = [
     ...leadUp.between(0, position, BEFORE_MAX),
@@ -67,8 +68,9 @@ function eventsAt({ simulation }, at_ms) {
   return simulation.trace(0, simulation.length).filter((event) => Math.abs(event.at_ms - at_ms) < SAME_MS);
 }
 
-/** @param {Player} player @param {string} rule @param {BrokenStep} step @param {number} at_ms @returns {Stop | undefined} */
-function ruleStop(player, rule, { node, action, input, output }, at_ms) {
+/** @param {Session} session @param {string} rule @param {BrokenStep} step @param {number} at_ms @returns {Stop | undefined} */
+function ruleStop(session, rule, { node, action, input, output }, at_ms) {
+  const { player } = session;
   const { simulation } = player;
   const events = eventsAt(player, at_ms).filter((it) => it.node === node && it.kind === EVENTS[input.kind]);
   const isInput = (/** @type {TraceEvent} */ { message }) =>
@@ -76,7 +78,7 @@ function ruleStop(player, rule, { node, action, input, output }, at_ms) {
     isMessage(simulation.message(message), "from", input.who, JSON.parse(input.text || "null"));
   const event = events.find(isInput) ?? events[0];
   if (!event) return undefined;
-  player.seekEvent(event.id);
+  session.seekEvent(event.id);
   const copies = player
     .frame()
     .everyFlight()
@@ -130,17 +132,18 @@ function isMessage(message, end, peer, value) {
   );
 }
 
-/** A stop at an error in the code, at a wrong answer, or after a silence. @param {Player} player @param {string} headline @param {string} why @param {number} at_ms @returns {Stop} */
-function symptomStop(player, headline, why, at_ms) {
+/** A stop at an error in the code, at a wrong answer, or after a silence. @param {Session} session @param {string} headline @param {string} why @param {number} at_ms @returns {Stop} */
+function symptomStop(session, headline, why, at_ms) {
+  const { player } = session;
   const events = eventsAt(player, at_ms);
   const failed = events.find(({ kind, name }) => kind === "milestone" && name === "failed");
   const event = failed ?? events.find(({ kind }) => kind === "answer" || kind === "refused");
   const focus = { failure: why };
   if (!event) {
-    player.seek(at_ms);
+    session.seek(at_ms);
     return { place: player.place, headline, why, mark: { focus } };
   }
-  player.seekEvent(event.id);
+  session.seekEvent(event.id);
   const id = events.find((cause) => cause.id === event.cause)?.message ?? null;
   const mark = {
     wrong: [failed ? `node ${event.node}` : `client ${event.client}`],

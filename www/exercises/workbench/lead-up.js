@@ -31,12 +31,14 @@ export const SAME_MS = 0.002;
 export class LeadUp {
   /**
    * Moves the player.
-   * @param {Director} director its player has simulated the whole run
+   * @param {import("../../run/session/session.js").Session} session it has simulated the whole run
    * @param {import("../judge/judge.js").Failure} failure
    * @param {number} failed the position of the failure's stop
    * @param {number} end the position of the last stop
    */
-  constructor({ player, view }, failure, failed, end) {
+  constructor(session, failure, failed, end) {
+    const { player, view } = session;
+    this.session = session;
     this.player = player;
     this.view = view;
     this.failure = failure;
@@ -65,7 +67,7 @@ export class LeadUp {
       const { event, name, headline, why, outline } = candidate;
       if (chosen.size === count) break;
       if (event.id < from || event.id >= to) continue;
-      player.seekEvent(event.id);
+      this.session.seekEvent(event.id);
       const { place } = player;
       if (place.position >= to || chosen.has(place.position)) continue;
       const mark = { outline, messages: event.message === null ? [] : [{ id: event.message }] };
@@ -108,7 +110,7 @@ export class LeadUp {
     /** @type {Map<string, Candidate & { nodes: number[] }>} */
     const byAction = new Map();
     for (const event of turnOf ? events.slice(-EVENTS_MAX).filter(isStep) : []) {
-      player.simulation.seek_event(event.id);
+      this.session.seekEvent(event.id);
       const node = Number(event.node);
       const turn = turnOf?.(player.simulation.node(node), event.kind === "boot");
       if (!turn) continue;

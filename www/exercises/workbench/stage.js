@@ -202,14 +202,13 @@ export class Stage {
     const first = skipsStart ? Math.min(at_ms, ...scenario.script.map((entry) => entry.at_ms)) : 0;
     const restart = () => this.play(scenario, failure, isLong);
     const session = await this.load({ ...scenario, until_ms }, first, restart);
-    const { player, director } = session;
-    const stops = !failure ? [] : isLong ? storyOf(director, failure) : stopsOf(player, failure);
-    const guide = director.stopAt(stops);
+    const stops = failure ? (isLong ? storyOf : stopsOf)(session, failure) : [];
+    session.setSteps(stops);
     this.line = failure?.line ?? undefined;
     this.isNoticed = failure?.isNoticed === true;
     this.failedAt = stops.findIndex(({ broken = true }) => broken);
     session.seek(Math.max(0, first - BEFORE_MS));
-    if (stops.length === 0 || (guide.reached < 0 && !isLong)) session.play();
+    if (stops.length === 0 || (session.guide.reached < 0 && !isLong)) session.play();
     else session.goToStep(0);
   }
 
@@ -231,7 +230,7 @@ export class Stage {
     const scene = await this.open();
     const loaded = this.loading.then(() => {
       trustCode(scenario);
-      return scene.open(scenario);
+      return scene.open(scenario, { ahead_ms: scenario.until_ms });
     });
     this.loading = loaded.catch(() => {});
     const problem = await loaded;
@@ -240,9 +239,7 @@ export class Stage {
     if (restart) scene.restart = restart;
     this.timeline?.diagram.reset();
     Object.assign(this, { session, loads: this.loads + 1, line: undefined, failedAt: -1 });
-    const { player } = session;
-    player.lookAhead(scenario.until_ms);
-    player.setSpeed(clamp((scenario.until_ms - from_ms) / PLAYS_MS, STEADY, SPEED_MAX));
+    session.setSpeed(clamp((scenario.until_ms - from_ms) / PLAYS_MS, STEADY, SPEED_MAX));
     return session;
   }
 }

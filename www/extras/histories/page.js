@@ -19,7 +19,7 @@ import { openServedHistory } from "./served.js";
 import { ALL_KEYS } from "./tools.js";
 import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
 import { blamesOrder } from "./words.js";
-import { offerOtherDefault, withdrawOffer } from "../../run/panels/earlier-default.js";
+import { DefaultOffer } from "../../run/panels/earlier-default.js";
 import { notice } from "../../lib/notices.js";
 import { writeRoute } from "../../run/links/address-bar.js";
 import { routeHash } from "../../run/links/route.js";
@@ -37,6 +37,8 @@ const SHOWN_MAX = 200_000;
 const DRAFT = "synod-history-draft";
 
 export class HistoriesPage {
+  #defaultOffer = new DefaultOffer();
+
   judge = new Judge(() => this.redraw());
   /** @type {Judgement | null} */
   judgement = null;
@@ -284,7 +286,7 @@ export class HistoriesPage {
    */
   async ask(question, { title, about, example }, asking = this.judge.ask(question)) {
     const request = ++this.requests;
-    withdrawOffer();
+    this.#defaultOffer.withdraw();
     this.busy = true;
     this.stopped = false;
     this.wrong = null;
@@ -335,7 +337,7 @@ export class HistoriesPage {
     await startRuns(scenario.protocol ?? "");
     if (requests !== this.requests) return;
     const until_ms = "text" in question ? 0 : (question.until_ms ?? 0);
-    offerOtherDefault([scenario], until_ms, ([other]) => {
+    this.#defaultOffer.show([scenario], until_ms, ([other]) => {
       const again = "text" in question ? { text: JSON.stringify(other) } : { scenario: other };
       void this.ask({ ...question, ...again }, heading);
     });

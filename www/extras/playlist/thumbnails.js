@@ -4,7 +4,7 @@ import { ref } from "lit-html/directives/ref.js";
 import { html, keyed, render } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
 import { readStored } from "../../run/catalog/counterexamples.js";
-import { goToPlace, ruleIndex } from "../../run/links/place.js";
+import { ruleIndex } from "../../run/links/place.js";
 import { nameOfPage } from "../../run/links/playlist.js";
 import { namesPosition, parseRoute } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
@@ -17,10 +17,12 @@ import { TITLES, hasOwnCluster } from "../../run/catalog/titles.js";
 import { loadProtocol, viewOf } from "../../run/catalog/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
 
+/** @import { Session } from "../../run/session/session.js" */
+
 /** A later moment would keep the page busy for too long, in virtual milliseconds. */
 const TIME_MS_MAX = 60_000;
 
-/** A run, and the way to the moment that its picture shows. @typedef {{ scenario: Scenario, play?: SharedPlay, go: (director: Director) => void }} Subject */
+/** A run, and the way to the moment that its picture shows. @typedef {{ scenario: Scenario, play?: SharedPlay, go: (session: Session) => void }} Subject */
 
 /** The markup of each link's picture; "" if it has none. @type {Map<string, Promise<string>>} */
 const known = new Map();
@@ -78,7 +80,7 @@ async function subjectOf(route) {
     }
     const subject = subjectAt(scenario, Number(route.at ?? now));
     // Free play has several stops at one time.
-    const go = (/** @type {Director} */ { player }) => player.seekPlace({ position, now });
+    const go = (/** @type {Session} */ session) => session.seek({ position, now });
     return subject && { ...subject, play, ...(play && route.run !== null && { go }) };
   }
   const protocol = isRun ? route.page : (route.protocol ?? "");
@@ -102,7 +104,7 @@ async function ownSubject(protocol, route) {
 
 /** @param {Scenario} scenario @param {number} ms @returns {Subject | null} */
 const subjectAt = (scenario, ms) =>
-  ms <= TIME_MS_MAX ? { scenario, go: ({ player }) => player.seek(ms) } : null;
+  ms <= TIME_MS_MAX ? { scenario, go: (session) => session.seek(ms) } : null;
 
 /** @param {string} protocol @param {Route} route @returns {Promise<Subject | null>} */
 async function lessonSubject(protocol, route) {
@@ -114,9 +116,9 @@ async function lessonSubject(protocol, route) {
 function stepSubject(lesson, route) {
   if (!(Number(route.at) <= TIME_MS_MAX)) return null;
   const rule = ruleIndex(lesson, route.rule ?? (route.page === "compare" ? "1" : null));
-  const go = (/** @type {Director} */ director) => {
-    toKeyStep(lesson, rule)(director);
-    goToPlace(director, { step: route.step, at: route.at });
+  const go = (/** @type {Session} */ session) => {
+    toKeyStep(lesson, rule)(session);
+    session.goToPlace({ step: route.step, at: route.at });
   };
   return { scenario: scenarioOf(lesson, rule), play: lesson.play, go };
 }

@@ -116,7 +116,7 @@ export function drawMoves({ playback, state }) {
   const { excerpt, player } = playback;
   const back = { label: "Back", ...playback.move(-1) };
   const next = { label: "Next step", ...playback.move(1) };
-  return html`<div class="transport">${drawTransport(player, back, next)}</div>
+  return html`<div class="transport">${drawTransport(playback, back, next)}</div>
     <div class="steps-host">
       ${playback.isGuided || playback.hasFindings ? drawSteps(playback, (index) => playback.goTo(index)) : nothing}
     </div>

@@ -72,7 +72,7 @@ export class RecordingPage {
     this.showsExample = !file && Boolean(example);
     if (file) await this.open(fetchServedFile(file).then(({ content }) => content));
     else if (example) await this.open(fetchExample(example, "broadcast", "recording.json"));
-    else this.viewer.playback?.player.pause();
+    else this.viewer.playback?.pause();
   }
 
   /** @param {File[]} files */

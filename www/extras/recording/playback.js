@@ -1,4 +1,8 @@
 // Plays one recorded run through one filter, and leads through the steps of its failure. It draws nothing.
+//
+// It stands in for a session (run/session), with the same names for its commands. A session needs a simulator: its
+// guides search a second copy of the run, and its commands edit the script. A recording has neither, and each test's
+// HTML report would carry that code unused.
 
 import { counted } from "../../lib/format.js";
 import { Player } from "../../run/player/player.js";
@@ -27,9 +31,10 @@ const INFO = /** @type {ProtocolInfo} */ (
 export class Playback {
   picture = "cluster";
   isRecap = false;
+  #player;
 
-  /** @param {Run} run @param {Subject | null} subject @param {() => void} onChange */
-  constructor(run, subject, onChange) {
+  /** @param {Run} run @param {Subject | null} subject @param {{ onChange: () => void, isInterrupted?: () => boolean }} listener */
+  constructor(run, subject, listener) {
     this.excerpt = new Excerpt(run, subject);
     this.trail = trailOf(this.excerpt);
     const findings = findingSteps(this.excerpt);
@@ -39,15 +44,14 @@ export class Playback {
     this.isGuided = this.steps.length > 1 && !this.hasFindings;
     this.view = viewOf(this.excerpt, this.trail);
     this.replay = new Replay(this.excerpt);
-    // A recording can only be watched. A session would add the simulator's guides to the script of each report.
-    this.player = new Player(INFO, {
-      onChange,
+    this.#player = new Player(INFO, {
+      ...listener,
       onJump: () => this.tour?.leave(),
       onTrouble: (_, error) => reportError(error),
       onForgotten: () => {},
     });
     // A replay has only the methods for watching a simulation.
-    this.player.open(/** @type {Simulation} */ (/** @type {unknown} */ (this.replay)));
+    this.#player.open(/** @type {Simulation} */ (/** @type {unknown} */ (this.replay)));
     const from = subject ? 0 : (run.operations[0]?.start ?? 0);
     /** The first event of the workload, or of the subject. */
     this.first = this.excerpt.events.findIndex(({ kind, at }) => kind === "send" && at >= from);
@@ -61,8 +65,31 @@ export class Playback {
       place: k === 0 && !this.hasFindings ? { position: -1, now: 0 } : this.placeAfter(event),
     }));
     /** @type {Stepper} */
-    this.tour = new Stepper(this.player, stops, { seek: (index) => this.player.seekEvent(events[index]) });
+    this.tour = new Stepper(this.player, stops, { seek: (index) => this.seekEvent(events[index]) });
     this.goTo(0);
+  }
+
+  /** @returns {import("../../run/player/types").ReadOnlyPlayer} */
+  get player() {
+    return this.#player;
+  }
+
+  togglePlay() {
+    this.#player.toggle();
+  }
+
+  pause() {
+    this.#player.pause();
+  }
+
+  /** @param {number} ms */
+  seek(ms) {
+    this.#player.seek(ms);
+  }
+
+  /** @param {number} id */
+  seekEvent(id) {
+    this.#player.seekEvent(id);
   }
 
   /** @param {number} event */
@@ -92,14 +119,14 @@ export class Playback {
     let id = player.position - 1 + way;
     // The user's own lines do not change the picture of a log.
     while (run.isLog && events[id]?.kind === "log") id += way;
-    return { isPossible: id >= -1 && id < player.length, run: () => player.seekEvent(id) };
+    return { isPossible: id >= -1 && id < player.length, run: () => this.seekEvent(id) };
   }
 
   /** Goes to an event. In a plain log, it goes to the last state up to there. @param {number} id */
   seekState(id) {
     const { events, run } = this.excerpt;
     while (run.isLog && id > 0 && events[id].kind === "log") id--;
-    this.player.seekEvent(id);
+    this.seekEvent(id);
   }
 
   /** Moves by a step, or by an event if the run has no steps. @param {1 | -1} way */
@@ -111,7 +138,7 @@ export class Playback {
 
   /** @param {number} realNow @param {number} speed a share of real time, or 0 for the automatic speed */
   tick(realNow, speed) {
-    const { player } = this;
+    const player = this.#player;
     if (!player.playing) return void player.tick(realNow);
     // From the overview and from the end, Play starts at the beginning.
     if ((this.index === 0 && !this.hasFindings) || player.goesOn) {

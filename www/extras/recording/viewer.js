@@ -72,7 +72,7 @@ export class Viewer {
     this.tools = tools;
     render(LAYOUT, host);
     const redraw = () => drawSoon(this.draw);
-    const seek = (/** @type {number} */ ms) => this.playback.player.seek(ms);
+    const seek = (/** @type {number} */ ms) => this.playback.seek(ms);
     this.state = new Store(
       { ...NO_SELECTION, face: "cluster", side: "events", speed: 0, follows: true, quiet: false },
       () => this.playback.player.changed(),
@@ -126,7 +126,10 @@ export class Viewer {
 
   /** @param {Run} run @param {Subject | null} [subject] */
   play(run, subject = run.failure?.subject ?? null) {
-    this.playback = new Playback(run, subject, () => drawSoon(this.draw));
+    this.playback = new Playback(run, subject, {
+      onChange: () => drawSoon(this.draw),
+      isInterrupted: this.stage.isInUse,
+    });
     this.written = { at: 0, version: -1, list: "" };
     this.matches = memoizeLast();
     this.state.set(NO_SELECTION);
@@ -138,7 +141,7 @@ export class Viewer {
     const { excerpt, player } = this.playback;
     this.play(excerpt.run, subject);
     // Without the filter, the user sees what else happens at the same moment.
-    if (!subject) this.playback.player.seek(player.now);
+    if (!subject) this.playback.seek(player.now);
     drawNow();
     this.part(".recording-filter button").focus();
   }
@@ -151,7 +154,7 @@ export class Viewer {
 
   /** @param {number} id */
   openEvent(id) {
-    this.playback.player.seekEvent(id);
+    this.playback.seekEvent(id);
     this.state.set({ side: "events" });
   }
 
@@ -175,12 +178,12 @@ export class Viewer {
     const { playback, state } = this;
     const [next, previous] = [playback.move(1), playback.move(-1)];
     return [
-      { ...COMMON.play, run: () => playback.player.toggle() },
+      { ...COMMON.play, run: () => playback.togglePlay() },
       { ...COMMON.next, run: next.run, when: () => next.isPossible },
       { ...COMMON.previous, run: previous.run, when: () => previous.isPossible },
       { ...COMMON.on, run: () => this.moveByEvent(1) },
       { ...COMMON.back, run: () => this.moveByEvent(-1) },
-      { ...COMMON.start, run: () => playback.player.seek(0) },
+      { ...COMMON.start, run: () => playback.seek(0) },
       {
         ...COMMON.face,
         run: () => state.set({ face: state.now.face === "time" ? "cluster" : "time" }),

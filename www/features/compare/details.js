@@ -28,7 +28,7 @@ export function resultsOf({ player: { simulation, violations }, view }) {
 
 /** @param {Pair} pair @param {{ title: string, results: Outcome }[]} sides */
 export function openDetails(pair, sides) {
-  pair.clock.pause();
+  pair.session.pause();
   const nodes = differingNodes(pair.directors).map(({ id, states }) => [`Node ${id}`, ...states]);
   const more = nodes.length - LISTED_MAX;
   const tableOf = (/** @type {string} */ first, /** @type {unknown[][]} */ rows) =>

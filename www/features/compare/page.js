@@ -15,7 +15,7 @@ import { momentAddress } from "../../run/links/address.js";
 import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { routeHash } from "../../run/links/route.js";
 import { speedButton } from "../../run/panels/time-bar.js";
-import { offerOtherDefault } from "../../run/panels/earlier-default.js";
+import { DefaultOffer } from "../../run/panels/earlier-default.js";
 import { drawSteps, drawTransport, nextMove, stepCount } from "../../run/panels/transport.js";
 import { pictureName, picturesOf } from "../../run/picture/paint.js";
 import { Scene } from "../../run/scene.js";
@@ -35,6 +35,8 @@ const LENGTH_MS_MAX = 60_000;
 const NAMES = ["First run", "Second run"];
 
 export class ComparePage {
+  #defaultOffer = new DefaultOffer();
+
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
@@ -87,7 +89,7 @@ export class ComparePage {
   /** @param {Scenario[]} scenarios @param {number} now_ms @param {Route} route @param {(SharedPlay | undefined)[]} [plays] */
   async open(scenarios, now_ms, route, plays = []) {
     const { turns, sides } = this;
-    this.clock?.pause();
+    this.pair?.session.pause();
     this.pair = null;
     const ends = scenarios.map(({ until_ms }) => Number(until_ms ?? 0) + AFTER_MS);
     const end = Math.min(LENGTH_MS_MAX, Math.max(now_ms, ...ends));
@@ -101,22 +103,22 @@ export class ComparePage {
     const lessons = protocol === "custom" ? [] : await lessonsOf(protocol).catch(console.warn);
     if (turns !== this.turns) return;
     const guides = lessons?.length ? guidesOf(scenarios, lessons) : null;
-    const directors = sides.map((side, k) => {
-      const director = /** @type {Director} */ (side.scene.director);
-      director.begin(guides?.[k]?.lesson);
-      director.player.endAt(end);
-      director.player.seek(end);
-      Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(director) });
-      return director;
+    const sessions = sides.map((side, k) => {
+      const session = /** @type {Pair["session"]} */ (side.scene.session);
+      session.setLesson(guides?.[k]?.lesson);
+      session.endAt(end);
+      session.seek(end);
+      Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(session.director) });
+      return session;
     });
     const hasRecap = sides.map((_, k) => guides?.[k]?.isWhole === true);
-    const pair = (this.pair = new Pair(directors, hasRecap, end, now_ms));
+    const pair = (this.pair = new Pair(sessions, hasRecap, end, now_ms));
     this.query = route.query;
-    offerOtherDefault(scenarios, end, (others) => void this.open(others, now_ms, route, plays));
+    this.#defaultOffer.show(scenarios, end, (others) => void this.open(others, now_ms, route, plays));
     const missing = goToPlace(pair, route);
     if (missing) notice(missing, { bad: true });
     if (pair.steps.length === 0 && route.at === null && route.step === null && !isInPlaylist())
-      pair.clock.play();
+      pair.session.play();
   }
 
   /** Changes the place or the picture, and writes both into the address. @param {() => void} change */
@@ -141,7 +143,7 @@ export class ComparePage {
       isPossible: guide.hasPrevious,
       run: () => this.change(() => guide.step(-1)),
     };
-    return [back, nextMove(guide, () => this.change(() => {}))];
+    return [back, nextMove(guide, () => guide.glide(() => this.change(() => {})))];
   }
 
   /** @param {Pair} pair @returns {import("../../lib/keys.js").Command[]} */
@@ -150,7 +152,7 @@ export class ComparePage {
     const seek = (/** @type {number} */ ms) => this.change(() => pair.seek(ms));
     const [back, next] = this.movesOf(pair);
     const commands = [
-      { ...COMMON.play, run: () => pair.clock.toggle() },
+      { ...COMMON.play, run: () => pair.session.togglePlay() },
       { ...COMMON.next, run: next.run, when: () => next.isPossible },
       { ...COMMON.previous, run: back.run, when: () => back.isPossible },
       // The two runs have different events, so these keys move by a millisecond.
@@ -215,7 +217,7 @@ export class ComparePage {
   drawBar(pair) {
     const [back, next] = this.movesOf(pair);
     return html`<div class="transport">
-        ${drawTransport(pair.clock, back, next)}
+        ${drawTransport(pair.session, back, next)}
         <button
           aria-label="Start again"
           title="Start again"
@@ -236,7 +238,7 @@ export class ComparePage {
   drawTime(pair) {
     const { clock } = pair;
     const seek = (/** @type {Event} */ event) => {
-      clock.pause();
+      pair.session.pause();
       this.change(() => pair.seek(Number(valueOf(event))));
     };
     return html`<div class="comparison-time">
@@ -250,7 +252,7 @@ export class ComparePage {
         .value=${String(clock.now)}
         @input=${seek}
       />
-      ${this.state.now.showsSpeed ? speedButton(clock) : nothing}
+      ${this.state.now.showsSpeed ? speedButton(pair.session) : nothing}
     </div>`;
   }
 
@@ -272,14 +274,14 @@ export class ComparePage {
 
   /** @param {Pair} pair @returns {import("../../lib/menu.js").MenuItem[]} */
   moreItems(pair) {
-    const { parting, clock, players } = pair;
+    const { parting, players } = pair;
     const { showsSpeed } = this.state.now;
     const toParting = () => {
-      clock.pause();
+      pair.session.pause();
       this.change(() => pair.seek(parting?.at_ms ?? 0));
     };
     const openRun = async (/** @type {Player} */ player) => {
-      clock.pause();
+      pair.session.pause();
       location.hash = await momentAddress(player);
     };
     return [

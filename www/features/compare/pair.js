@@ -4,6 +4,8 @@ import { firstDifference } from "../../lib/search.js";
 import { SAME_MS } from "../../run/player/player.js";
 import { Stepper } from "../../run/story/stepper.js";
 
+/** @import { Session } from "../../run/session/session.js" */
+
 /** How long before the runs diverge a comparison without steps starts, in virtual milliseconds. */
 const BEFORE_MS = 15;
 
@@ -19,13 +21,17 @@ const BEFORE_MS = 15;
 /** The left run's player leads the tour, and the right one follows. @extends {Stepper<Stop>} */
 export class Pair extends Stepper {
   /**
-   * @param {Director[]} directors their players have simulated the runs up to `end`
+   * @param {Session[]} sessions they have simulated the runs up to `end`
    * @param {boolean[]} hasRecap for each run
    * @param {number} end in virtual milliseconds
    * @param {number} now_ms where to start if the runs are the same
    */
-  constructor(directors, hasRecap, end, now_ms) {
+  constructor(sessions, hasRecap, end, now_ms) {
+    const directors = sessions.map(({ director }) => director);
     super(directors[0].player, stopsOf(directors), { hasRecap: true, seek: (index) => this.seekStop(index) });
+    this.sessions = sessions;
+    /** The left run's, which takes Play and Pause. */
+    this.session = sessions[0];
     this.directors = directors;
     this.players = directors.map(({ player }) => player);
     this.hasRecap = hasRecap;
@@ -41,7 +47,7 @@ export class Pair extends Stepper {
 
   /** The left run's player, which sets the time for both runs. */
   get clock() {
-    return this.player;
+    return this.session.player;
   }
 
   /** The pair itself, unless a playlist wraps it. @returns {Pair} */
@@ -86,14 +92,14 @@ export class Pair extends Stepper {
   }
 
   restart() {
-    this.clock.pause();
+    this.session.pause();
     if (this.isOn) this.show(0);
     else this.seek(this.start);
   }
 
   /** @param {import("../../run/story/playlist-trail.js").Spot} spot */
   goToSpot({ reached, isAtStep, now }) {
-    this.clock.pause();
+    this.session.pause();
     if (reached >= 0) this.show(reached);
     if (!isAtStep) this.seek(now);
   }
@@ -108,16 +114,16 @@ export class Pair extends Stepper {
   seekStop(index) {
     const isRecap = index === this.stops.length;
     const { place, reached } = this.stops[isRecap ? index - 1 : index];
-    this.directors.forEach((director, side) => {
-      const { steps, player } = director;
+    this.sessions.forEach((session, side) => {
+      const { steps, player } = session.director;
       const showsRecap = isRecap && this.hasRecap[side];
       // The step also loads its script.
-      director.showStep(showsRecap ? steps.length : reached[side]);
-      player.endAt(this.end);
+      session.showStep(showsRecap ? steps.length : reached[side]);
+      session.endAt(this.end);
       if (showsRecap || (reached[side] >= 0 && isSame(player.now, place.now))) return;
       // Several events can have the same time. Equal runs must stop at the same one.
-      if (place.position <= (this.parting?.position ?? Infinity)) player.seekPlace(place);
-      if (place.position !== player.position || !isSame(player.now, place.now)) player.seek(place.now);
+      if (place.position <= (this.parting?.position ?? Infinity)) session.seek(place);
+      if (place.position !== player.position || !isSame(player.now, place.now)) session.seek(place.now);
     });
   }
 
@@ -130,12 +136,12 @@ export class Pair extends Stepper {
     [this.last, this.trail] = [reached, []];
     if (reached >= 0 && isSame(this.stops[reached].place.now, now)) return;
     this.leave();
-    for (const director of this.directors) {
-      const { player } = director;
-      player.seek(now);
+    for (const session of this.sessions) {
+      const { player, director } = session;
+      session.seek(now);
       // Routine events at the same time would hide a stop of free play.
       const stop = player.branch.shared && director.latestStop;
-      if (stop && isSame(stop.place.now, now)) player.seekPlace(stop.place);
+      if (stop && isSame(stop.place.now, now)) session.seek(stop.place);
     }
   }
 
@@ -160,7 +166,7 @@ export class Pair extends Stepper {
     if (this.isOn) return super.step(way);
     const { now } = this.clock;
     const trail = way > 0 ? [...this.trail, now] : this.trail.slice(0, -1);
-    this.clock.pause();
+    this.session.pause();
     // Back undoes the last move. A search backwards could stop in between.
     this.seek((way < 0 ? this.trail.at(-1) : undefined) ?? this.nearestHeadline(way));
     this.trail = trail;
@@ -169,9 +175,9 @@ export class Pair extends Stepper {
   /** Returns the time of the nearest new headline of either run. It moves the players. @param {1 | -1} way */
   nearestHeadline(way) {
     const { now } = this.clock;
-    const headlines = this.directors.map(({ guide, player }) => {
-      guide.step(way);
-      return player.now;
+    const headlines = this.sessions.map((session) => {
+      session.step(way);
+      return session.player.now;
     });
     const times = [...headlines, this.parting?.at_ms ?? now, this.start, this.end];
     const ahead = times.filter((ms) => (ms - now) * way > SAME_MS);
@@ -180,10 +186,10 @@ export class Pair extends Stepper {
 
   /** Advances playback. Play at the end starts again. @param {number} realNow */
   tick(realNow) {
-    const [clock, other] = this.players;
+    const [{ player: clock }, other] = this.sessions;
     if (clock.playing && (this.isRecap || clock.goesOn)) {
       this.restart();
-      clock.play();
+      this.session.play();
     }
     const { now } = clock;
     super.tick(realNow);
@@ -192,7 +198,7 @@ export class Pair extends Stepper {
       this.trail = [];
     }
     // A picture depends on whether its run plays.
-    other.follow(clock);
+    other.playAlong(clock);
   }
 }
 

@@ -8,7 +8,7 @@ import { lessonLink, momentAddress } from "../../run/links/address.js";
 import { greetingOf } from "../../run/links/greeting.js";
 import { namesPosition, withFields } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
-import { offerOtherDefault } from "../../run/panels/earlier-default.js";
+import { DefaultOffer } from "../../run/panels/earlier-default.js";
 import { TIMELINE } from "../../run/picture/paint.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { openingOf } from "../../run/story/headline.js";
@@ -18,6 +18,8 @@ import { SceneTimeline } from "../../run/scene/scene-timeline.js";
 const AFTER_MS = 1000;
 
 export class EmbedPage {
+  #defaultOffer = new DefaultOffer();
+
   /** @param {HTMLElement} host */
   constructor(host) {
     this.host = host;
@@ -109,7 +111,7 @@ export class EmbedPage {
   async open(scenario, how) {
     const wrong = await this.scene.open(scenario, how);
     if (wrong) throw new Error(wrong);
-    offerOtherDefault([scenario], how.at_ms, ([other]) => void this.open(other, how));
+    this.#defaultOffer.show([scenario], how.at_ms, ([other]) => void this.open(other, how));
     this.scene.session?.pause();
     this.scene.restart = () => this.open(scenario, how);
     if (this.scene.player?.until === Infinity) this.extend();
@@ -117,26 +119,29 @@ export class EmbedPage {
 
   /** Gives the run an end that leaves time for the effects of what has just happened. */
   extend() {
-    const { player } = this.scene;
-    player?.endAt(Math.max(player.now + AFTER_MS, player.until < Infinity ? player.until : 0));
+    const { session } = this.scene;
+    if (!session) return;
+    const { now, until } = session.player;
+    session.endAt(Math.max(now + AFTER_MS, until < Infinity ? until : 0));
   }
 
   /** Advances playback. It stops at the end, and Play there starts again. @param {number} realNow */
   tick(realNow) {
-    const director = /** @type {Director} */ (this.scene.director);
-    const { player } = director;
+    const { session } = this.scene;
+    if (!session) return;
+    const { player, director } = session;
     if (player.playing && (director.guide.isRecap || player.goesOn)) {
-      if (director.steps.length > 0) director.showStep(0);
-      else player.seek(openingOf(player.scenario));
+      if (director.steps.length > 0) session.showStep(0);
+      else session.seek(openingOf(player.scenario));
     }
-    director.guide.tick(realNow);
+    session.playOn(realNow);
   }
 
   /** Opens the run at its current state in a new tab. */
   async openWhole() {
     const { player, director } = this.scene;
     if (!player || !director) return;
-    player.pause();
+    this.scene.session?.pause();
     open(
       lessonLink(director, this.view) || withFields(await momentAddress(player), { view: this.view }),
       "_blank",

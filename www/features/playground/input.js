@@ -68,7 +68,7 @@ export class PlaygroundInput extends StageInput {
   messageActions = (message, at) => {
     const { id } = message;
     const show = () => (at ? this.openMessage(id, at) : this.session.selectMessage(id));
-    return [...this.items(messageVerbs(message)), ...backToSending(this.session.player, message, show)];
+    return [...this.items(messageVerbs(message)), ...backToSending(this.session, message, show)];
   };
 
   /** What can be done to the whole cluster. @returns {MenuItem[]} */

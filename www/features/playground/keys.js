@@ -1,7 +1,6 @@
 // The keyboard shortcuts. Help and a part of the menu "More" are made from the same table.
 
 import { COMMON, asSlides, binding, presenting } from "../../lib/keys.js";
-import { keepSpeed } from "../../run/player/pace.js";
 import { openBranches } from "../../run/panels/branches.js";
 import { openLinks } from "./panels/links.js";
 import { openOptions } from "./panels/options.js";
@@ -37,8 +36,8 @@ export function shortcuts(session, layout, input, { openEvent, toggleEvents, sav
       { ...COMMON.previous, run: () => backOf(session).run(), when: () => backOf(session).isPossible },
       { ...COMMON.start, run: () => session.seek(0) },
       { ...binding("end", "Go to the end", "End"), run: () => session.seek(player.end) },
-      { ...binding("slower", "Slower", "["), run: () => keepSpeed(player, player.speed / 1.5) },
-      { ...binding("faster", "Faster", "]"), run: () => keepSpeed(player, player.speed * 1.5) },
+      { ...binding("slower", "Slower", "["), run: () => session.setSpeed(player.speed / 1.5, true) },
+      { ...binding("faster", "Faster", "]"), run: () => session.setSpeed(player.speed * 1.5, true) },
     ],
     Cluster: [
       { ...COMMON.undo, run: () => session.undo(), when: () => player.canUndo },

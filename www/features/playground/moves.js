@@ -11,7 +11,7 @@ import { nextMove } from "../../run/panels/transport.js";
 /** @param {PlaygroundSession} session @returns {Move} */
 export function nextOf(session) {
   const { director, player, guide, sequel } = session;
-  const step = { ...nextMove(guide), run: () => session.next() };
+  const step = nextMove(guide, () => session.next());
   // A run without an end would hold a clicker for ever.
   if (isInPlaylist())
     return {

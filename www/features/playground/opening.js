@@ -12,7 +12,6 @@ import { lessonFields, ruleIndex } from "../../run/links/place.js";
 import { parseRoute, routeHash, withFields } from "../../run/links/route.js";
 import { fetchServedFile } from "../../run/links/served-file.js";
 import { unpackRun } from "../../run/links/share.js";
-import { offerOtherDefault } from "../../run/panels/earlier-default.js";
 import { newScenario } from "../../run/play/scenario.js";
 import { contains } from "../../run/player/selector.js";
 import { simulateAhead } from "../../run/player/places.js";
@@ -26,6 +25,7 @@ import { openOwn } from "./own.js";
  * @typedef {object} Navigation
  * @property {() => boolean} isLeft whether the user has meanwhile gone to another page or protocol
  * @property {(scenario: Scenario) => PlaygroundSession} sessionFor a link or a file may have a run of another protocol
+ * @property {import("../../run/play/start.js").Start} [start] what "Play from here" has left for the own cluster
  * @property {boolean} isUsersLink whether a failure of the simulator has put the user's changed run into the address
  */
 
@@ -52,7 +52,7 @@ export async function openRoute(session, route, navigation) {
       const { scenario, end } = own.comingSnapshot ?? {};
       if (scenario) await simulateVisibly(scenario, Number(end), isLeft);
       if (isLeft()) return;
-      openOwn(session);
+      openOwn(session, navigation.start);
     } else {
       const error = session.openNew(newScenario(info.name, own.play, route));
       if (error) return error;
@@ -184,7 +184,7 @@ async function joinSituation(session, name, isLeft) {
   if (isLeft() || !situation?.cells[system]?.until_ms) return;
   const { title, script, options, nodes, seed } = scenarioOfCell(situation, system);
   if (!contains(session.player.scenario, { title, script, options, nodes, seed })) return;
-  guideCell(session.director, situation, system);
+  guideCell(session, situation, system);
   session.setSituation(situation);
 }
 
@@ -198,7 +198,7 @@ async function openSituation(session, { situation: name, view }, isLeft) {
   if (!cell?.until_ms)
     return `“${situation.title}” has no run for “${session.view.title}”. ${cell?.shows ?? ""}`;
   const error = session.openSituation(scenarioOfCell(situation, system), situation, view);
-  if (!error) guideCell(session.director, situation, system);
+  if (!error) guideCell(session, situation, system);
   return error;
 }
 
@@ -235,11 +235,12 @@ export async function openOwnScenario(scenario, sessionFor, keep) {
  * @param {Scenario} scenario
  * @param {import("../../run/session/session.js").OpenOptions} options
  * @param {boolean} isExact
+ * @param {import("../../run/panels/earlier-default.js").DefaultOffer} offer
  */
-export function afterOpen(session, scenario, { lesson, rule = -1, ...how }, isExact) {
+export function afterOpen(session, scenario, { lesson, rule = -1, ...how }, isExact, offer) {
   const protocol = session.info.name;
   const reopen = (/** @type {Scenario[]} */ [other]) => void session.open(other, how);
-  if (!offerOtherDefault([{ ...scenario, protocol }], how.at_ms ?? 0, reopen) && !isExact)
+  if (!offer.show([{ ...scenario, protocol }], how.at_ms ?? 0, reopen) && !isExact)
     notice(
       `This version of Synod does not replay the link as it was: event ${how.position} is not at ${how.at_ms} ms here. What you see may differ from what was shared.`,
       LASTING,

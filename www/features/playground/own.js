@@ -5,16 +5,14 @@ import { notice } from "../../lib/notices.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { dropPageNotices } from "../../run/links/page-notice.js";
 import { showBranch } from "../../run/panels/branches.js";
-import { takeStart } from "../../run/play/start.js";
 import { isPlaygroundShown } from "./layout.js";
 import { takePause } from "./reload.js";
 
 /** @import { PlaygroundSession } from "../../run/session/playground.js" */
 
-/** Opens the cluster as the user left it, or in the position of "Play from here". The protocol must have one. @param {PlaygroundSession} session */
-export function openOwn(session) {
+/** Opens the cluster as the user left it, or in the position of "Play from here". The protocol must have one. @param {PlaygroundSession} session @param {import("../../run/play/start.js").Start} [start] */
+export function openOwn(session, start) {
   const { name } = session.info;
-  const start = takeStart(name);
   const started = session.openOwn({ start, isPaused: takePause(name) });
   if (!started) return;
   const shown = new AbortController();

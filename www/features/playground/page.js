@@ -30,6 +30,7 @@ import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { pageAddress, routeHash } from "../../run/links/route.js";
 import { drawBranchName, fullWords, showBranch } from "../../run/panels/branches.js";
 import { drawCode, hasCode } from "../../run/panels/code.js";
+import { DefaultOffer } from "../../run/panels/earlier-default.js";
 import { StepList } from "../../run/panels/step-list.js";
 import { TimeBar } from "../../run/panels/time-bar.js";
 import { TIMELINE } from "../../run/picture/paint.js";
@@ -72,6 +73,7 @@ export class Playground {
   #story = null;
   /** Whether the user had changed the run in the address before the simulator failed. */
   #isUsersLink;
+  #defaultOffer = new DefaultOffer();
   #changesOf;
   #onProtocol;
 
@@ -86,11 +88,15 @@ export class Playground {
     this.#isUsersLink = touched;
     this.#onProtocol = onProtocol;
     this.session = this.#newSession(protocol);
-    this.session.player.adopt(branches);
+    this.session.adoptBranches(branches);
     this.#changesOf = keepOverReload(current);
     this.layout = new Layout(refresh);
     this.input = new PlaygroundInput(current, { redraw, inspector: this.layout.panel("inspect") });
-    this.stepList = new StepList(byId("story"), () => this.session.director);
+    this.stepList = new StepList(
+      byId("story"),
+      () => this.session.director,
+      (step) => this.session.goToFoundStep(step),
+    );
     this.timeBar = new TimeBar(byId("timeline"), {
       seek: (ms) => this.session.pauseAt(ms),
       show: (branch) => showBranch(this.session, branch),
@@ -162,15 +168,20 @@ export class Playground {
 
   // Protocols and routes.
 
-  /** Opens a route whose protocol is loaded. If its run is invalid, returns an error message and keeps the current run. @param {Route} route */
-  async go(route) {
+  /** Opens a route whose protocol is loaded. If its run is invalid, returns an error message and keeps the current run. @param {Route} route @param {import("../../run/play/start.js").Start} [start] */
+  async go(route, start) {
     const [{ hash }, visit] = [location, currentVisit()];
     if (Object.hasOwn(TITLES, route.page)) this.#switchTo(route.page);
     // The page drew nothing while another page was shown.
     this.redraw();
     const { session, sessionFor } = this;
     const isLeft = () => session !== this.session || !isPlaygroundShown() || location.hash !== hash;
-    const error = await openRoute(session, route, { isLeft, sessionFor, isUsersLink: this.#isUsersLink });
+    const error = await openRoute(session, route, {
+      isLeft,
+      sessionFor,
+      start,
+      isUsersLink: this.#isUsersLink,
+    });
     if (!error && route.run !== null) this.#isUsersLink = false;
     if (session !== this.session) return error;
     if (!error) session.restoreChanges(this.#changesOf(hash));
@@ -218,8 +229,9 @@ export class Playground {
     const listener = {
       onChange: this.redraw,
       onJump: this.refresh,
+      isInterrupted: () => this.input.stage.isInUse(),
       onNotice: notice,
-      onOpen: (scenario, how, isExact) => afterOpen(session, scenario, how, isExact),
+      onOpen: (scenario, how, isExact) => afterOpen(session, scenario, how, isExact, this.#defaultOffer),
       onStep: () => writeStep(session),
       onAct(isBranch) {
         if (isBranch && !session.player.isOwn)
@@ -252,7 +264,6 @@ export class Playground {
     const { stage } = this.input;
     if (!session.isLoaded || !isPlaygroundShown()) return;
     layout.showPicture(session.selection.picture);
-    player.isInterrupted = stage.isInUse;
     if (!session.tick(realNow)) return;
     const { version, playing } = player;
     session.updateStory(realNow);
@@ -263,7 +274,7 @@ export class Playground {
       this.drawPanels();
     }
     if (!playing || isDue) fitStory();
-    this.timeBar.draw(director, realNow, session.noReturn.result);
+    this.timeBar.draw(session, realNow, session.noReturn.result);
     const { picture, story, selection } = session;
     const { presents } = layout.now;
     const node = layout.shows("inspect") ? selection.marked : -1;

@@ -67,7 +67,7 @@ export class Guide {
     const problem = await this.scene.open(scenario, { at_ms: scenario.open_ms ?? 0, fields });
     if (problem) return problem;
     const isFirst = !this.lesson;
-    const lesson = (this.lesson = new StartLesson(this.session.director));
+    const lesson = (this.lesson = new StartLesson(this.session));
     if (isFirst) lesson.resume();
     this.look();
     if (!prefersStillness() && !lesson.step.when) this.session.play();

@@ -4,7 +4,6 @@
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { actionsOf } from "../../run/controls/press.js";
-import { defineLesson } from "../../run/picture/uses.js";
 import { prefersStillness } from "../../run/player/pace.js";
 import { isEvent } from "../../run/player/selector.js";
 import { obstacleOf } from "./stuck.js";
@@ -34,12 +33,13 @@ export class StartLesson {
   /** Why the lesson cannot go on, or "". */
   obstacle = "";
 
-  /** @param {Director} director of a new cluster */
-  constructor(director) {
-    this.director = director;
-    this.player = director.player;
+  /** @param {import("../../run/session/session.js").Session} session of a new cluster */
+  constructor(session) {
+    this.session = session;
+    this.director = session.director;
+    this.player = session.player;
     const buttons = STEPS.flatMap(({ way }) => (way ? { do: way } : []));
-    defineLesson(this.player, this.player.scenario, { buttons, hides: ["match index"] });
+    session.limitPicture(this.player.scenario, { buttons, hides: ["match index"] });
     this.advance();
   }
 
@@ -73,7 +73,7 @@ export class StartLesson {
     const { shown, guess } = fieldsOf(recall(KEPT));
     if (!Array.isArray(shown) || shown.length < 2 || shown.length >= STEPS.length) return;
     try {
-      this.player.restore(shown.at(-1).run);
+      this.session.restore(shown.at(-1).run);
     } catch {
       // The run is of another version, or damaged. The lesson starts again.
       return;
@@ -96,9 +96,9 @@ export class StartLesson {
   /** Plays on. A second press, or one without motion, goes to the next key step at once. */
   next() {
     const { player, index } = this;
-    if (!STEPS[index + 1].when || !(player.playing || prefersStillness())) return player.play();
+    if (!STEPS[index + 1].when || !(player.playing || prefersStillness())) return this.session.play();
     for (let stops = 0; stops < JUMP_MAX && this.index === index; stops++) {
-      this.director.step(1);
+      this.session.step(1);
       this.look();
     }
   }
@@ -108,10 +108,10 @@ export class StartLesson {
     const index = STEPS.findLastIndex(({ when }, k) => k === 0 || (when && k < this.index));
     this.shown.length = index + 1;
     this.isRepeated = false;
-    this.player.restore(this.shown[index].run);
+    this.session.restore(this.shown[index].run);
     this.seen = this.player.position;
-    if (this.step.when) this.player.pause();
-    else this.player.play();
+    if (this.step.when) this.session.pause();
+    else this.session.play();
   }
 
   /** @param {number} guess */
@@ -183,7 +183,7 @@ export class StartLesson {
           (!key || mark.focus?.key === key),
       );
     if (stop && (step.when || this.isDone || isDone(step, director))) {
-      director.goToStop(stop);
+      this.session.goToFoundStep(stop);
       this.advance();
     } else if (step.when && player.now - shown[this.index].place.now > STEP_TIMEOUT_MS) {
       while (!this.step.way) shown.pop();

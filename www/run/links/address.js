@@ -35,9 +35,8 @@ export function lessonLink(director, view) {
   return position === player.position ? link({ at: String(at) }) : "";
 }
 
-/** Pauses a run, and returns the address of that moment. @param {Player} player */
+/** Returns the address of a run's current moment. @param {Player} player */
 export async function momentAddress(player, page = player.info.name) {
-  player.pause();
   return routeHash(page, { run: await packRun(player.moment) });
 }
 

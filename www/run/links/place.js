@@ -3,6 +3,8 @@
 import { fileName } from "../../lib/format.js";
 import { RECAP, isStepId } from "../story/step-id.js";
 
+/** @import { Director } from "../story/director.js" */
+
 /** A step from a file in the earlier layout has no id. @typedef {{ id?: string, name: string }} Named */
 
 /** Returns the index of the rule that a link names, or -1. @param {Lesson} lesson @param {string | null} rule counted from 1 */
@@ -34,7 +36,7 @@ export function findStep(steps, field) {
   return index >= 0 ? index : steps.findIndex(({ name }) => fileName(name) === field);
 }
 
-/** Returns the fields that name the director's scenario, variant and step. @param {Director} director */
+/** Returns the fields that name the director's scenario, variant and step. @param {import("../story/types").ReadOnlyDirector} director */
 export function lessonFields({ lesson, rule, guide: { index, steps } }) {
   return {
     ...(lesson?.source && { run: lesson.source.packed }),

@@ -50,7 +50,7 @@ function lastPair({ branch, branches, current }) {
 async function openBeside(session, pair) {
   const { player } = session;
   session.pause();
-  player.remember();
+  session.markBranchEnd();
   const branches = pair.map((wanted) => player.branches.find(({ id }) => id === wanted) ?? player.branch);
   const [left, right] = branches.map(({ scenario, name, end_ms, isOwn }) => ({
     ...scenario,
@@ -69,7 +69,7 @@ async function openBeside(session, pair) {
 /** @param {PlaygroundSession} session */
 export function openBranches(session) {
   const { player } = session;
-  player.remember();
+  session.markBranchEnd();
   let pair = lastPair(player);
   /** @type {ReturnType<typeof memoizeLast<ReturnType<typeof compare>>>} */
   const compared = memoizeLast();

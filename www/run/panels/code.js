@@ -2,8 +2,9 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { nodesListed } from "../../lib/format.js";
-import { codeOf, litLines } from "../story/code.js";
+import { litLines } from "../story/code.js";
 
+/** @import { Session } from "../session/session.js" */
 /** @import { Line, Rule } from "../story/types" */
 
 /**
@@ -42,12 +43,11 @@ export function drawLitRules(rules, { events, player }) {
   );
 }
 
-/** Whether the run's system has pseudocode. @param {{ director: Director }} run */
-export const hasCode = ({ director }) => director.view.play?.story?.code !== undefined;
+/** Whether the run's system has pseudocode. @param {Pick<Session, "view">} session */
+export const hasCode = ({ view }) => view.play?.story?.code !== undefined;
 
-/** Draws the pseudocode beside a free run. The headline names the node, so the lines do not. @param {{ director: Director }} run */
-export function drawCode({ director }) {
-  const { rules, lit } = codeOf(director);
+/** Draws the pseudocode beside a free run. The headline names the node, so the lines do not. @param {Pick<Session, "pseudocode">} session */
+export function drawCode({ pseudocode: { rules, lit } }) {
   const used = html`<span class="hidden">(just used)</span>`;
   return rules.map((rule) =>
     drawRule(rule, (line) => {
@@ -57,8 +57,8 @@ export function drawCode({ director }) {
   );
 }
 
-/** The line that has decided, for a page without room for all of them. @param {{ director: Director }} run */
-export function litLine({ director }) {
-  const last = codeOf(director).lit.at(-1);
+/** The line that has decided, for a page without room for all of them. @param {Pick<Session, "pseudocode">} session */
+export function litLine({ pseudocode }) {
+  const last = pseudocode.lit.at(-1);
   return last ? { title: last.rule.title, code: last.line.code.trim() } : null;
 }

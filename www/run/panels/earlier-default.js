@@ -4,39 +4,43 @@ import { FIXED_DEFAULTS_VERSION } from "../links/share.js";
 import { earlierDefault } from "../../wasm/simulator.js";
 import { notice } from "../../lib/notices.js";
 
-let shown = new AbortController();
+export class DefaultOffer {
+  #shown = new AbortController();
 
-/** Removes the notice about the scenario that was opened before. */
-export const withdrawOffer = () => shown.abort();
+  /** Removes the notice about the scenario that was opened before. */
+  withdraw() {
+    this.#shown.abort();
+  }
 
-/**
- * Shows a notice if one of the scenarios has two meanings. Returns whether it did.
- * @param {Scenario[]} scenarios as they were stored; their protocols have been started
- * @param {number} now_ms the time that is shown, which may be after their end
- * @param {(scenarios: Scenario[]) => void} open opens the scenarios with the other default
- */
-export function offerOtherDefault(scenarios, now_ms, open) {
-  withdrawOffer();
-  const choices = scenarios.map((scenario) => choiceOf(scenario, now_ms));
-  const choice = choices.find(Boolean);
-  if (!choice) return false;
-  const { option, value, played } = choice;
-  const others = scenarios.map((scenario, k) =>
-    choices[k]
-      ? { ...scenario, options: { ...scenario.options, [option]: played ? !value : value } }
-      : scenario,
-  );
-  const outcome = played
-    ? `Its expected results need the earlier default, ${value}, so it plays with that.`
-    : `It plays with today’s default, ${!value}. Its author may have seen a different run.`;
-  const label = played ? "Use today’s default" : "Use the earlier default";
-  shown = new AbortController();
-  addEventListener("hashchange", withdrawOffer, { signal: shown.signal });
-  notice(`This older run does not set the option ${option}, whose default has changed. ${outcome}`, {
-    actions: [{ label, run: () => open(others) }],
-    signal: shown.signal,
-  });
-  return true;
+  /**
+   * Shows a notice if one of the scenarios has two meanings. Returns whether it did.
+   * @param {Scenario[]} scenarios as they were stored; their protocols have been started
+   * @param {number} now_ms the time that is shown, which may be after their end
+   * @param {(scenarios: Scenario[]) => void} open opens the scenarios with the other default
+   */
+  show(scenarios, now_ms, open) {
+    this.withdraw();
+    const choices = scenarios.map((scenario) => choiceOf(scenario, now_ms));
+    const choice = choices.find(Boolean);
+    if (!choice) return false;
+    const { option, value, played } = choice;
+    const others = scenarios.map((scenario, k) =>
+      choices[k]
+        ? { ...scenario, options: { ...scenario.options, [option]: played ? !value : value } }
+        : scenario,
+    );
+    const outcome = played
+      ? `Its expected results need the earlier default, ${value}, so it plays with that.`
+      : `It plays with today’s default, ${!value}. Its author may have seen a different run.`;
+    const label = played ? "Use today’s default" : "Use the earlier default";
+    this.#shown = new AbortController();
+    addEventListener("hashchange", () => this.withdraw(), { signal: this.#shown.signal });
+    notice(`This older run does not set the option ${option}, whose default has changed. ${outcome}`, {
+      actions: [{ label, run: () => open(others) }],
+      signal: this.#shown.signal,
+    });
+    return true;
+  }
 }
 
 /** @param {Scenario} scenario @param {number} now_ms */

@@ -48,7 +48,7 @@ export class StepList {
    * @param {() => Director} director
    * @param {(stop: FreeStop) => void} goTo
    */
-  constructor(band, director, goTo = (stop) => director().goToStop(stop)) {
+  constructor(band, director, goTo) {
     this.band = band;
     this.director = director;
     this.goTo = goTo;

@@ -2,8 +2,10 @@
 
 import { html, render } from "../../lib/dom.js";
 import { menuButton } from "../../lib/menu.js";
-import { STEADY, clockWords, factorWords, keepSpeed, setStopsAtSteps, stopsAtSteps } from "../player/pace.js";
+import { STEADY, clockWords, factorWords, setStopsAtSteps, stopsAtSteps } from "../player/pace.js";
 import { Timeline } from "../stage/timeline.js";
+
+/** @import { Session } from "../session/session.js" */
 
 /** The factors on the steady speed that the menu offers. */
 const FACTORS = [0.25, 0.5, 1, 2, 4, 16, 1 / STEADY];
@@ -11,15 +13,16 @@ const FACTORS = [0.25, 0.5, 1, 2, 4, 16, 1 / STEADY];
 const DRAW_MS = 100;
 
 /**
- * @param {Player} player
+ * @param {Pick<Session, "player" | "setSpeed">} session
  * @param {boolean} [isGliding]
  */
-export function speedButton(player, isGliding) {
+export function speedButton(session, isGliding) {
+  const { player } = session;
   const items = () => [
     ...FACTORS.map((factor) => ({
       label: factor === 1 / STEADY ? "Real time" : `×${factor}`,
       checked: player.speed === factor * STEADY,
-      run: () => keepSpeed(player, factor * STEADY),
+      run: () => session.setSpeed(factor * STEADY, true),
     })),
     { label: "Stop at each step", checked: stopsAtSteps(), run: () => setStopsAtSteps(!stopsAtSteps()) },
   ];
@@ -41,17 +44,17 @@ export class TimeBar {
   }
 
   /**
-   * @param {Director} director
+   * @param {Pick<Session, "player" | "director" | "setSpeed" | "goToFoundStep">} session
    * @param {number} realNow
-   * @param {import("../player/fates.js").NoReturn | null} [doom]
+   * @param {import("../player/fates.js").NoReturn | null} [noReturn]
    */
-  draw(director, realNow, doom = null) {
-    const { player } = director;
+  draw(session, realNow, noReturn = null) {
+    const { player, director } = session;
     if (player.playing && realNow - this.drawnAt < DRAW_MS) return;
     this.drawnAt = realNow;
     const clock = html`<span class="clock" aria-hidden="true">${clockWords(player.now)}</span>`;
-    render([this.timeline.host, clock, speedButton(player, director.guide.isGliding)], this.host);
+    render([this.timeline.host, clock, speedButton(session, director.guide.isGliding)], this.host);
     const steps = director.playedStops;
-    this.timeline.draw(player, doom, steps && { steps, goTo: (k) => director.goToStop(steps[k]) });
+    this.timeline.draw(player, noReturn, steps && { steps, goTo: (k) => session.goToFoundStep(steps[k]) });
   }
 }

@@ -10,27 +10,27 @@ const [SHOWN, NAMED] = [25, 7];
 /** @typedef {Pick<Guide, "reached" | "index" | "isRecap" | "namesMax"> & { steps: { name: string, mark?: Mark }[] }} Standing */
 /** A move through a run. @typedef {{ label: string, isPossible: boolean, run: () => void, isGliding?: boolean, isPlain?: boolean }} Move */
 
-/** What Next does. @param {Omit<Guide, "story" | "found">} guide @param {() => void} [then] is called when it has reached a named step @returns {Move} */
-export function nextMove(guide, then) {
+/** What Next does. @param {Omit<Guide, "story">} guide @param {() => void} run @returns {Move} */
+export function nextMove(guide, run) {
   const { label = "Next step", hasNext, isGliding, isPlain } = guide;
-  return { label, isPossible: hasNext, isGliding, isPlain, run: () => guide.glide(then) };
+  return { label, isPossible: hasNext, isGliding, isPlain, run };
 }
 
 /**
- * @param {Pick<Player, "playing" | "toggle">} player
+ * @param {{ player: Pick<Player, "playing">, togglePlay: () => void }} session
  * @param {Move} back
  * @param {Move} next
  * @param {boolean} [isPrimary] whether Next is the page's dark button
  */
-export function drawTransport(player, back, next, isPrimary = true) {
-  const plays = player.playing && !next.isGliding;
+export function drawTransport(session, back, next, isPrimary = true) {
+  const plays = session.player.playing && !next.isGliding;
   // A disabled button would lose the focus, and with it the keyboard's place.
   const button = (/** @type {Move} */ { label, isPossible, run }, /** @type {string} */ kind) =>
     html`<button class=${kind} aria-disabled=${!isPossible} @click=${() => isPossible && run()}>
       ${label}
     </button>`;
   return html`${button(back, "back")}
-    <button class="play" aria-label=${plays ? "Pause" : "Play"} @click=${() => player.toggle()}>
+    <button class="play" aria-label=${plays ? "Pause" : "Play"} @click=${() => session.togglePlay()}>
       ${icon(plays ? Pause : Play)} <span>${plays ? "Pause" : "Play"}</span>
     </button>
     ${button(next, isPrimary && !next.isPlain ? "next primary" : "next")}`;

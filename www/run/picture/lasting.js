@@ -11,7 +11,7 @@ const NOTED_MAX = 4;
 /** A node is distant if all messages to it take at least this many times as long as usual. */
 const DISTANT_FACTOR = 4;
 
-/** The indexes of each script's entries that set a clock, a link or a conduct. A script with traffic is long. @type {WeakMap<ScriptEntry[], number[]>} */
+/** A cache of the indexes of each script's entries that set a clock, a link or a conduct. A script with traffic is long. @type {WeakMap<ScriptEntry[], number[]>} */
 const settings = new WeakMap();
 
 /** The entries that have set one of those by now. @param {Moment} moment */

@@ -37,7 +37,7 @@ class Cache {
   }
 }
 
-/** @type {WeakMap<Source, Cache>} */
+/** A cache of what was read from each simulation. @type {WeakMap<Source, Cache>} */
 const caches = new WeakMap();
 
 /** @param {Source} player */

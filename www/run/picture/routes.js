@@ -26,7 +26,7 @@ const ARCS_UP_TO = 14;
 /** Crossing a wall is as bad as this many hidden points of a route. */
 const WALL_COST = 3;
 
-/** @type {WeakMap<Drawing, Map<string, Curve | null>>} */
+/** A cache. @type {WeakMap<Drawing, Map<string, Curve | null>>} */
 const known = new WeakMap();
 
 /** The name of the part at one end of a flight. Clients have negative numbers. @param {number} end */

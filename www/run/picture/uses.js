@@ -35,8 +35,7 @@ import { markedParts } from "./marks.js";
  * @property {boolean} hasClients whether a step is about a client, or the reader can make a request
  */
 
-/** For each player: what its lesson uses, and the same with the requests of the script as it is now. @type {WeakMap<object, { defined: Uses, now?: Uses, script?: ScriptEntry[] }>} */
-const lessons = new WeakMap();
+/** A player's `uses`: what its lesson uses, and the same with the requests of the script as it is now. @typedef {{ defined: Uses, now?: Uses, script?: ScriptEntry[] }} LessonUses */
 
 /** A change of the members is a request too. @param {Action[]} actions */
 const opsOf = (actions) =>
@@ -46,12 +45,12 @@ const opsOf = (actions) =>
 
 /**
  * Says which lesson a player shows. Without one, its pictures draw everything.
- * @param {Player} player
+ * @param {import("../player/player.js").Player} player
  * @param {Scenario} [scenario] before the user has changed it
  * @param {Definition} [definition]
  */
 export function defineLesson(player, scenario, definition) {
-  if (!scenario || !definition) return void lessons.delete(player);
+  if (!scenario || !definition) return void (player.uses = undefined);
   const {
     steps = [],
     stops = [],
@@ -85,16 +84,16 @@ export function defineLesson(player, scenario, definition) {
       /client/i.test(`${parts} ${words}`) ||
       kinds.some((kind) => kind === "Request" || kind === "Reply"),
   };
-  lessons.set(player, { defined });
+  player.uses = { defined };
 }
 
 /**
  * Returns nothing for a run that is no lesson, such as one's own cluster. A lesson with the clients' cards allows any
  * request, so it counts only if it says what to hide.
- * @param {Pick<Player, "scenario"> & { hasCards?: boolean }} player
+ * @param {Pick<Player, "scenario"> & { hasCards?: boolean, uses?: unknown }} player
  */
 export function usesOf(player) {
-  const lesson = lessons.get(player);
+  const lesson = /** @type {LessonUses | undefined} */ (player.uses);
   if (!lesson || (player.hasCards && lesson.defined.hides.length === 0)) return undefined;
   const { defined } = lesson;
   const { script = [] } = player.scenario;

@@ -36,7 +36,7 @@ const NAMED_NODES_MAX = 20;
 const BRIDGE = 7;
 const PLANS_KEPT = 8;
 
-/** The walls of the last arrangements of cards. Most frames have the same one. @type {Map<string, ReturnType<typeof wallsBetween>>} */
+/** A cache of the walls of the last arrangements of cards. Most frames have the same one. @type {Map<string, ReturnType<typeof wallsBetween>>} */
 const plans = new Map();
 
 /** Draws the walls, unless they are drawn already. Call it after the cards. @param {Drawing} drawing @param {Moment} moment */
@@ -189,7 +189,7 @@ export function areApart({ sides }, from, to) {
   return a !== undefined && b !== undefined && a !== b;
 }
 
-/** @type {WeakMap<Curve, number[]>} */
+/** A cache. @type {WeakMap<Curve, number[]>} */
 const crossings = new WeakMap();
 
 /** @param {Drawing} drawing @param {Curve} curve */

@@ -13,6 +13,7 @@ import { isWorkedOn } from "../player/branches.js";
 import { readSnapshot, snapshotOf } from "../player/snapshot.js";
 import { asked, changedRuns, clusters, protocolOf, readRuns } from "./stored-runs.js";
 
+/** @import { Player } from "../player/player.js" */
 /** @import { StoredRuns } from "./stored-runs.js" */
 
 /** A change is stored after at most this long, in real milliseconds. */

@@ -6,6 +6,8 @@ import { Planner } from "./planner.js";
 import { OWN_TITLE, ownScenario } from "./scenario.js";
 import { restoreSnapshot } from "../player/snapshot.js";
 
+/** @import { Player } from "../player/player.js" */
+
 /** The share of a limit at which the warning begins. */
 const NEAR = 0.8;
 /** The size of a run that a link can still hold, in characters. */

@@ -22,7 +22,7 @@ import {
 import { branchName } from "../words/gestures.js";
 
 /** @import { Item } from "./script.js" */
-/** @import { Place } from "./player.js" */
+/** @import { Place, Player } from "./player.js" */
 /** @import { Change, RunSettings, Switches } from "./types" */
 
 /**

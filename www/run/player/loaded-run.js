@@ -20,6 +20,7 @@ import { Frame } from "../frame.js";
  * @property {() => void} onJump the player has jumped to another time or run
  * @property {(kind: "budget" | "panic" | "refused", error: unknown) => void} onTrouble
  * @property {(name: string, isKept: boolean) => void} onForgotten there were too many branches, so this one has left the list
+ * @property {() => boolean} [isInterrupted] time stands still while it returns true, such as while a menu is open
  * @property {() => void} [onFull] the next branch will push the oldest one out
  */
 
@@ -55,6 +56,8 @@ export class LoadedRun {
     this.wordsFor = () => () => "";
     /** The system's own words for a gesture. @type {import("../words/gestures.js").GestureWords | undefined} */
     this.gestureWords = undefined;
+    /** What the run's lesson needs of a picture. run/picture/uses.js writes and reads it. @type {unknown} */
+    this.uses = undefined;
     this.memos = { clients: memoizeLast(), namedClients: memoizeLast() };
   }
 

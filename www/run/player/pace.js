@@ -22,14 +22,8 @@ export const setStopsAtSteps = (isOn) => prefer("pace", isOn ? "key" : "none");
 /** The speed that the user has chosen last. */
 export const keptSpeed = () => Number(preference("speed")) || STEADY;
 
-/**
- * @param {Player} player
- * @param {number} speed
- */
-export function keepSpeed(player, speed) {
-  player.setSpeed(speed);
-  prefer("speed", String(player.speed));
-}
+/** @param {number} speed */
+export const keepSpeed = (speed) => prefer("speed", String(speed));
 
 export const prefersStillness = () =>
   globalThis.matchMedia?.("(prefers-reduced-motion: reduce)").matches === true;

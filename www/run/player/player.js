@@ -66,8 +66,6 @@ export class Player extends LoadedRun {
     this.lastTick = 0;
     /** How long time still stands still although the run plays, in real milliseconds. */
     this.held = 0;
-    /** Time also stands still while this returns true, such as during a gesture. */
-    this.isInterrupted = () => false;
     /** The scenario's end time, and whether the user has continued past it. */
     this.until = Infinity;
     this.goesOn = false;
@@ -261,7 +259,7 @@ export class Player extends LoadedRun {
     if (this.held > 0) {
       this.held -= passed;
       if (this.held <= 0) this.hold(0);
-    } else if (this.playing && !this.dead && !this.isInterrupted()) {
+    } else if (this.playing && !this.dead && !this.listener.isInterrupted?.()) {
       this.advance(passed * speed, place.now);
     }
     this.frame();
@@ -308,8 +306,10 @@ export class Player extends LoadedRun {
   /** Steps forward by one event. After the last event it moves to the scenario's end, and stays there. */
   stepOn() {
     this.pause();
-    if (this.isOver) return;
-    if (this.step() === false) this.seek(this.last);
+    if (this.isOver) return false;
+    const moved = this.step();
+    if (moved === false) this.seek(this.last);
+    return moved;
   }
 
   /** The scenario's end time; or the current time, if the run has no end or continues past it. */

@@ -4,6 +4,8 @@
 import { RunCopy } from "./copy.js";
 import { itemsFrom, scriptOf, withItems } from "./script.js";
 
+/** @import { Player } from "./player.js" */
+
 /**
  * A request, the time at which the user has asked for it, and its time in the script. It has none while its client is paused.
  * @typedef {{ action: Action, client: number, since_ms: number, at_ms: number | null }} Queued

@@ -9,6 +9,7 @@ import { actionIn, actorOf, itemsFrom } from "./script.js";
 import { entriesOf, withLocalRequests } from "./local-requests.js";
 import { Translator } from "./translator.js";
 
+/** @import { Player } from "./player.js" */
 /** @import { Item, Origin } from "./script.js" */
 
 /** An entry with this `after` comes after all other events of its time. */

@@ -7,6 +7,7 @@ import { errorKind } from "../../wasm/simulator.js";
 import { seekExactly, simulateAt } from "./places.js";
 import { ORIGINS, actionIn, gestureAt } from "./script.js";
 
+/** @import { Player } from "./player.js" */
 /** @import { Origin, Stopped } from "./script.js" */
 /** @import { Plan } from "./types" */
 

@@ -1,5 +1,6 @@
 // The changes that a user can make to a run, and what a player needs of free play (www/run/play).
 
+import type { Player } from "./player.js";
 import type { Item } from "./script.js";
 
 export interface Switches {
@@ -77,3 +78,18 @@ export interface Planner {
 }
 
 type Planned = { plan: Plan; items: Item[] };
+
+/** An object's fields, none of which can be assigned, and of its methods only the named ones. */
+export type ReadOnly<T, Methods extends keyof T = never> = {
+  readonly [K in keyof T as T[K] extends Function ? Extract<K, Methods> : K]: T[K];
+};
+
+/**
+ * A player as the pages see it: the global type `Player`. Its methods leave the run as it is; `changed` only asks for a
+ * frame. The files that change a player import its class, and tests/project/session.test.js says which may.
+ */
+export type ReadOnlyPlayer = ReadOnly<
+  Omit<Player, "edits" | "listener" | "keepers">,
+  | ("frame" | "snapshot" | "sharedEvents" | "originOf" | "gestureOf" | "requestsOf" | "opWords")
+  | ("atEnd" | "isStored" | "guard" | "attempt" | "changed")
+>;

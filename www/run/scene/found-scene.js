@@ -38,19 +38,20 @@ export class FoundScene extends Scene {
   async show(scenario, { isSilent = false, property } = {}) {
     const until_ms = Number(scenario.until_ms);
     const problem = await this.open(scenario, { ahead_ms: until_ms });
-    const { player } = this;
-    if (problem || !player) throw new Error(problem);
+    const { session } = this;
+    if (problem || !session) throw new Error(problem);
+    const { player } = session;
     if (isSilent) this.callbacks.followed = () => this.markWaiting(player);
-    player.narrate();
-    player.setSpeed(Math.max(STEADY, until_ms / PLAYS_MS));
+    session.pauseAtViolations();
+    session.setSpeed(Math.max(STEADY, until_ms / PLAYS_MS));
     this.restart = () => {
-      player.seek(0);
-      player.play();
+      session.seek(0);
+      session.play();
     };
     const first = player.violations.find(({ invariant }) => !property || invariant === property);
     this.state.set({ picture: PICTURES[first?.invariant ?? ""] ?? "" });
-    if (first) player.seekEvent(first.event);
-    else player.seek(until_ms);
+    if (first) session.seekEvent(first.event);
+    else session.seek(until_ms);
   }
 
   /** Marks the client whose request has had no response for a long time. @param {Player} player */

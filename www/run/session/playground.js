@@ -46,12 +46,12 @@ export class PlaygroundSession extends Session {
    */
   constructor(info, listener, isFramed = false) {
     super(info, listener);
-    this.player.narrate();
+    this.pauseAtViolations();
     this.followsStory = true;
     /** The user's own cluster, if the protocol offers one. */
-    this.own = this.view.play?.cluster ? new OwnCluster(this.player, this.view) : null;
+    this.own = this.view.play?.cluster ? new OwnCluster(this.writable, this.view) : null;
     // A user's code runs only after a question, which its link asks.
-    this.#changed = isFramed || info.name === "custom" ? null : new KeptRun(this.player, false);
+    this.#changed = isFramed || info.name === "custom" ? null : new KeptRun(this.writable, false);
   }
 
   async fetchLessons() {
@@ -63,7 +63,7 @@ export class PlaygroundSession extends Session {
   enter() {
     this.selectNode(0);
     this.setTrying(false);
-    this.player.setSpeed(keptSpeed());
+    this.setSpeed(keptSpeed());
   }
 
   /** Time stands still while another page or protocol is shown. */
@@ -103,7 +103,7 @@ export class PlaygroundSession extends Session {
     );
     /** @type {Action[]} */
     const actions = clients.map(({ id }) => ({ do: isOn ? "resume_client" : "pause_client", client: id }));
-    this.report(this.attempt(() => this.player.act(actions)));
+    this.report(this.attempt(() => this.writable.act(actions)));
   }
 
   /** @param {Branch} branch @param {string} name gets a number if it is taken; an empty one changes nothing */
@@ -113,9 +113,19 @@ export class PlaygroundSession extends Session {
     this.player.changed();
   }
 
+  /** Takes over the branches from before a reload. @param {Branch[]} branches */
+  adoptBranches(branches) {
+    this.writable.adopt(branches);
+  }
+
+  /** Records how far the current branch has run, so that it can be compared with others. */
+  markBranchEnd() {
+    this.writable.remember();
+  }
+
   /** @param {number} id */
   deleteBranch(id) {
-    this.player.forget(id);
+    this.writable.forget(id);
   }
 
   // Opening a run.
@@ -140,7 +150,7 @@ export class PlaygroundSession extends Session {
   openShared({ scenario, now_ms: at_ms, position, ahead_ms, play }, isUsers = false) {
     const error = this.open(scenario, { at_ms, position, ahead_ms, play });
     if (error) return `The run of this link cannot be played here. ${error}`;
-    const { player } = this;
+    const player = this.writable;
     // The tab has kept that run as a branch too.
     const twin = isUsers && player.branches.find(({ id }) => id === this.#changed?.last?.id);
     if (twin && JSON.stringify(twin.scenario.script) === JSON.stringify(scenario.script))
@@ -159,7 +169,7 @@ export class PlaygroundSession extends Session {
     if (error) return error;
     this.player.branch.isUnstored = true;
     this.showPicture("");
-    this.player.endAt(Infinity);
+    this.endAt(Infinity);
     this.pauseAt(0);
     return "";
   }
@@ -171,7 +181,7 @@ export class PlaygroundSession extends Session {
     this.#situation = situation;
     this.pause();
     // The time bar then shows how long the run is.
-    this.player.lookAhead(situation.cells[this.info.name].until_ms ?? 0);
+    this.writable.lookAhead(situation.cells[this.info.name].until_ms ?? 0);
     // The pictures of free play look alike, so they are easy to compare. So are timelines.
     const usual = this.selection.picture === TIMELINE ? TIMELINE : this.view.play?.picture;
     this.setTrying(false);
@@ -279,7 +289,7 @@ export class PlaygroundSession extends Session {
    * @param {Record<string, unknown>} [changes] from before the reload, not yet validated
    */
   restoreChanges(changes) {
-    const [player, changed] = [this.player, this.#changed];
+    const [player, changed] = [this.writable, this.#changed];
     if (!player.sim) return;
     const wanted = changed?.wanted;
     if (wanted) {

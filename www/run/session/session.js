@@ -7,8 +7,9 @@
 //     story      the headline, the sentence and the marks of this moment
 //     desk       what the user has typed into the picture's fields
 //
-// Anybody may read a session, but only its commands change it. A command draws nothing. It tells the listener that something
-// has changed, and the page draws in its next frame. For example, the user clicks "Crash" in the menu of node 0:
+// Anybody may read a session, but only its commands change it: `player`, `director` and `guide` have read-only types, so
+// `tsc` refuses `session.player.seek(0)`. A command draws nothing. It tells the listener that something has changed, and
+// the page draws in its next frame. For example, the user clicks "Crash" in the menu of node 0:
 //
 //     1. The menu calls `perform({ do: "crash", node: 0 })`.
 //     2. The player writes the action into the script, and plays it. A refusal comes back as a message, and changes nothing.
@@ -29,13 +30,18 @@ import { Desk } from "../controls/desk.js";
 import { goToPlace } from "../links/place.js";
 import { momentOf } from "../picture/moment.js";
 import { TIMELINE, pictureName } from "../picture/paint.js";
+import { defineLesson } from "../picture/uses.js";
+import { keepSpeed } from "../player/pace.js";
 import { Player } from "../player/player.js";
 import { isByUser, itemsFrom } from "../player/script.js";
+import { codeOf } from "../story/code.js";
 import { Director, scenarioOf } from "../story/director.js";
 import { FlickerGuard } from "../story/flicker-guard.js";
 import { openingOf } from "../story/headline.js";
 
 /** @import { Intent } from "../controls/types" */
+/** @import { Place } from "../player/player.js" */
+/** @import { Stop } from "../story/stepper.js" */
 
 /** @typedef {NonNullable<Parameters<Player["load"]>[1]> & { lesson?: Lesson, rule?: number }} OpenOptions */
 /** @typedef {Parameters<Player["replayWith"]>[0]} Settings */
@@ -53,7 +59,7 @@ import { openingOf } from "../story/headline.js";
 /** @type {Listener} */
 const SILENT = {
   ...{ onChange() {}, onJump() {}, onTrouble() {}, onForgotten() {} },
-  ...{ onNotice() {}, onOpen() {}, onStep() {}, onAct() {} },
+  ...{ isInterrupted: () => false, onNotice() {}, onOpen() {}, onStep() {}, onAct() {} },
 };
 
 /** No message, no explained event and no keyboard cursor. */
@@ -74,13 +80,17 @@ export class Session {
   story = { headline: "", watch: "", mark: {}, isStep: false };
   /** Whether the selection goes to the node that the story is about. @protected */
   followsStory = false;
+  #player;
+  #director;
   #guard = new FlickerGuard();
   /** Whether the run was just opened, and its first headline is still to be shown. */
   #isFresh = false;
   /** What the user has typed into the picture, and the title of its run. @type {{ title: Scenario["title"], desk: Desk } | null} */
   #typed = null;
+  /** The topic of the pseudocode that was lit last. @type {string | undefined} */
+  #topic;
   #selection = new Store(INITIAL_SELECTION, () => {
-    this.player.changed();
+    this.#player.changed();
     this.listener.onJump();
   });
 
@@ -88,37 +98,59 @@ export class Session {
   constructor(info, listener = {}, view = viewOf(info)) {
     this.info = info;
     this.view = view;
+    /** @protected */
     this.listener = { ...SILENT, ...listener };
-    this.player = new Player(info, this.listener);
-    this.director = new Director(this.player, view);
+    this.#player = new Player(info, this.listener);
+    this.#director = new Director(this.#player, view);
   }
 
   // Reading.
+
+  /** @returns {import("../player/types").ReadOnlyPlayer} */
+  get player() {
+    return this.#player;
+  }
+
+  /** The player, for the commands of a subclass. @protected */
+  get writable() {
+    return this.#player;
+  }
+
+  /** @returns {import("../story/types").ReadOnlyDirector} */
+  get director() {
+    return this.#director;
+  }
 
   /** @returns {Selection} */
   get selection() {
     return this.#selection.now;
   }
 
+  /** @returns {Guide} */
   get guide() {
-    return this.director.guide;
+    return this.#director.guide;
   }
 
   /** Whether there is a run to draw. */
   get isLoaded() {
-    return this.player.sim !== null && !this.player.dead;
+    return this.#player.sim !== null && !this.#player.dead;
   }
 
   /** Whether the picture has its controls: in the own cluster, and after "Try it yourself". */
   get canAct() {
-    return this.player.isOwn || this.selection.isTrying;
+    return this.#player.isOwn || this.selection.isTrying;
   }
 
   /** What the user has typed into the picture of this run; null while the picture has no controls. */
   get desk() {
-    const { title } = this.player.scenario;
+    const { title } = this.#player.scenario;
     if (!this.#typed || this.#typed.title !== title) this.#typed = { title, desk: new Desk(this.info) };
     return this.canAct ? this.#typed.desk : null;
+  }
+
+  /** The action that the intent `amend` would replace, or null. */
+  get openGesture() {
+    return this.#player.edits.open;
   }
 
   /** The name of the picture that is shown. */
@@ -129,11 +161,23 @@ export class Session {
     return pictureName(view, player.scenario.options, wanted);
   }
 
+  /** The pseudocode of the topic that was lit last, and its lines that the last step has used. */
+  get pseudocode() {
+    const code = codeOf(this.#director, this.#topic);
+    this.#topic = code.topic;
+    return code;
+  }
+
   /** What the menus of nodes, clients and links depend on. */
   get menuContext() {
     const { player, view, info, story } = this;
     player.frame();
     return { moment: momentOf(player, { mark: { focus: story.mark.focus } }), view, info };
+  }
+
+  /** Replaces some of the callbacks, for a page that shows a session which it has not made. @param {Partial<Listener>} listener */
+  listen(listener) {
+    Object.assign(this.listener, listener);
   }
 
   // Opening a run.
@@ -146,7 +190,7 @@ export class Session {
   /** Like `open`, but it throws. @param {Scenario} scenario @param {OpenOptions} [how] */
   load(scenario, how = {}) {
     const { lesson, rule, ...loading } = how;
-    const { exact } = this.player.load(scenario, loading);
+    const { exact } = this.#player.load(scenario, loading);
     this.begin(lesson, rule);
     this.listener.onOpen(scenario, how, exact);
   }
@@ -158,19 +202,47 @@ export class Session {
     if (error) return error;
     this.setTrying(false);
     this.resetPicture();
-    if (!this.director.start()) this.play();
+    if (!this.#director.start()) this.play();
     return "";
   }
 
   /** Goes to the step or the time that a link names in the open lesson. @param {Parameters<typeof goToPlace>[1]} place */
   goToPlace(place) {
-    return goToPlace(this.director, place);
+    return goToPlace(this.#director, place);
+  }
+
+  /** Makes a snapshot the current run, and keeps the old one as a branch. Throws if it is damaged. @param {unknown} snapshot */
+  restore(snapshot) {
+    this.#player.restore(snapshot);
+  }
+
+  /** Marks the open run as changed by its user, who sits at another screen. @type {Player["restoreChanges"]} */
+  markChanged(touched, acted, play) {
+    this.#player.restoreChanges(touched, acted, play);
+  }
+
+  /** Gives the open run the steps of a lesson, or none. Throws if a step does not happen. @type {Director["begin"]} */
+  setLesson(lesson, rule) {
+    this.#topic = undefined;
+    this.#director.begin(lesson, rule);
+  }
+
+  /** Gives it steps that a page has computed. With a `setting`, free play leads to the only one. @param {Stop[]} steps @param {string} [setting] */
+  setSteps(steps, setting) {
+    this.#topic = undefined;
+    if (setting === undefined) this.#director.stopAt(steps);
+    else this.#director.stopAtPoint(steps[0], setting);
+  }
+
+  /** Lets the picture draw only what a lesson's author has used. @param {Scenario} scenario @param {Parameters<typeof defineLesson>[2]} lesson */
+  limitPicture(scenario, lesson) {
+    defineLesson(this.#player, scenario, lesson);
   }
 
   /** Starts the guide and the words on a run that the player has just loaded. @protected @param {Lesson} [lesson] @param {number} [rule] */
   begin(lesson, rule) {
     try {
-      this.director.begin(lesson, rule);
+      this.setLesson(lesson, rule);
     } catch (error) {
       // The run plays without its steps.
       this.listener.onNotice(errorWords(error), { bad: true, stays: true });
@@ -182,56 +254,98 @@ export class Session {
 
   /** Frees the run's memory. */
   close() {
-    if (this.player.dead) return;
-    this.director.close();
-    this.player.close();
+    if (this.#player.dead) return;
+    this.#director.close();
+    this.#player.close();
   }
 
   // Time.
 
-  play() {
-    this.player.play();
+  /** @param {number} [delay_ms] how long time still stands still, in real milliseconds */
+  play(delay_ms) {
+    this.#player.play();
+    if (delay_ms) this.#player.hold(delay_ms);
   }
 
   pause() {
-    this.player.pause();
+    this.#player.pause();
   }
 
   togglePlay() {
-    this.player.toggle();
+    this.#player.toggle();
   }
 
-  /** Playback goes on if the run plays. @param {number} ms */
-  seek(ms) {
-    this.player.seek(ms);
+  /** Plays or pauses as another run does, which sets the time. @type {Player["follow"]} */
+  playAlong(other) {
+    this.#player.follow(other);
+  }
+
+  /** @param {number} speed @param {boolean} [isUsers] whether the user has chosen it, so that later runs get it too */
+  setSpeed(speed, isUsers = false) {
+    this.#player.setSpeed(speed);
+    if (isUsers) keepSpeed(this.#player.speed);
+  }
+
+  /** Sets the time at which playback stops. @param {number} ms */
+  endAt(ms) {
+    this.#player.endAt(ms);
+  }
+
+  pauseAtViolations() {
+    this.#player.narrate();
+  }
+
+  /** Goes to a time, or to an exact place. Playback goes on if the run plays. @param {number | Place} to */
+  seek(to) {
+    if (typeof to === "number") this.#player.seek(to);
+    else this.#player.seekPlace(to);
+  }
+
+  /** Pauses just after an event. @param {number} id */
+  seekEvent(id) {
+    this.#player.seekEvent(id);
   }
 
   /** @param {number} ms */
   pauseAt(ms) {
-    this.player.pauseAt(ms);
+    this.#player.pauseAt(ms);
   }
 
-  /** Goes over one event. @param {1 | -1} way */
+  /** Goes over one event. Returns whether there was one. @param {1 | -1} way */
   stepEvent(way) {
-    if (way > 0) this.player.stepOn();
-    else this.player.stepBack();
+    return way > 0 ? this.#player.stepOn() : this.#player.stepBack();
   }
 
   /** Goes to the next step at once, or to the previous one. @param {1 | -1} way */
   step(way) {
-    this.guide.step(way);
+    this.#director.guide.step(way);
     this.listener.onStep();
   }
 
   /** Goes to the next step, and lets the user see the messages travel. */
   next() {
-    this.guide.glide(() => this.listener.onStep());
+    this.#director.guide.glide(() => this.listener.onStep());
   }
 
-  /** Goes to a named step. If the user has changed the run, that run remains as a branch. @param {number} index */
+  /** Pauses at a named step. If the user has changed the run, that run remains as a branch. @param {number} index */
   goToStep(index) {
-    this.director.goTo(index);
+    this.#director.goTo(index);
     this.listener.onStep();
+  }
+
+  /** The same, but playback goes on. @param {number} index */
+  showStep(index) {
+    this.#director.showStep(index);
+  }
+
+  /** Pauses at a step that free play has found. @param {import("../story/types").FreeStop} step */
+  goToFoundStep(step) {
+    this.#director.goToStop(step);
+  }
+
+  /** Returns to where `director.spot` was. @type {Director["goToSpot"]} */
+  returnTo(spot) {
+    this.#director.goToSpot(spot);
   }
 
   // Changing the run.
@@ -239,12 +353,12 @@ export class Session {
   /** Does what a control asks for. The stage itself opens menus and dialogs. @param {Intent} intent @returns {string} */
   perform(intent) {
     if (Array.isArray(intent) || "do" in intent) return this.attempt(() => this.#act([intent].flat()));
-    if ("amend" in intent) return this.attempt(() => this.player.amend(intent.amend));
+    if ("amend" in intent) return this.attempt(() => this.#player.amend(intent.amend));
     if ("refuse" in intent) return intent.refuse;
     if ("options" in intent || "nodes" in intent) return this.attempt(() => this.#replay(intent, true));
     if ("card" in intent) return this.attempt(() => this.#openCard(intent.card));
     if ("history" in intent) this[intent.history]();
-    else if ("follow" in intent) this.director.follow(intent.follow.client);
+    else if ("follow" in intent) this.#director.follow(intent.follow.client);
     return "";
   }
 
@@ -253,12 +367,17 @@ export class Session {
     return this.report(this.perform(actions));
   }
 
+  /** Applies one action as it is: it connects no client, and waits for no request. Throws if it is refused. @param {Action} action */
+  apply(action) {
+    this.#player.apply(action);
+  }
+
   /** @param {Action[]} actions */
   #act(actions) {
     if (actions.length === 0) return;
-    const { cut } = this.player.act(actions);
+    const { cut } = this.#player.act(actions);
     // The event under the cursor is gone.
-    if (cut && this.selection.cursor >= this.player.position) this.setCursor(-1);
+    if (cut && this.selection.cursor >= this.#player.position) this.setCursor(-1);
     this.listener.onAct(cut);
   }
 
@@ -269,39 +388,44 @@ export class Session {
 
   /** @param {Settings} settings @param {boolean} tellsSize whether a new size gets a notice */
   #replay(settings, tellsSize) {
-    const { leftOut } = this.player.replayWith(settings);
+    const { leftOut } = this.#player.replayWith(settings);
     const misfits = leftOut === 1 ? "One of your actions does" : `${leftOut} of your actions do`;
     if (leftOut > 0) this.listener.onNotice(`The run was replayed. ${misfits} not fit it any more.`);
-    else if (tellsSize && settings.nodes && itemsFrom(this.player.branch, 0).some(isByUser))
+    else if (tellsSize && settings.nodes && itemsFrom(this.#player.branch, 0).some(isByUser))
       this.listener.onNotice("Your actions were replayed in a cluster of the new size.");
   }
 
   /** Shows the picture's controls, and opens the form of a client. @param {number | "new"} client */
   #openCard(client) {
     if (!this.canAct) this.setTrying(true);
-    this.desk?.open(client === "new" ? this.player.addClient() : client);
+    this.desk?.open(client === "new" ? this.#player.addClient() : client);
     this.listener.onChange();
   }
 
   /** Lets the scenario's script go on beside the user's actions, or stops it. @param {boolean} isOn */
   keepScript(isOn) {
-    this.report(this.attempt(() => this.player.keepScript(isOn)));
+    this.report(this.attempt(() => this.#player.keepScript(isOn)));
+  }
+
+  /** Keeps the user's words for a lesson with the current branch. @param {unknown} draft */
+  keepDraft(draft) {
+    this.#player.keepDraft(draft);
   }
 
   undo() {
-    if (this.report(this.attempt(() => this.player.undo()))) this.clearSelection();
+    if (this.report(this.attempt(() => this.#player.undo()))) this.clearSelection();
   }
 
   redo() {
-    if (this.report(this.attempt(() => this.player.redo()))) this.clearSelection();
+    if (this.report(this.attempt(() => this.#player.redo()))) this.clearSelection();
   }
 
   /** Switches to a branch, at the current time. Returns whether it can be shown. @param {number} id */
   showBranch(id) {
-    const wasOwn = this.player.isOwn;
-    const isShown = this.report(this.attempt(() => this.player.show(id)));
+    const wasOwn = this.#player.isOwn;
+    const isShown = this.report(this.attempt(() => this.#player.show(id)));
     if (isShown) this.clearSelection();
-    if (this.player.isOwn !== wasOwn) this.director.begin(null);
+    if (this.#player.isOwn !== wasOwn) this.setLesson(null);
     return isShown;
   }
 
@@ -312,7 +436,7 @@ export class Session {
 
   /** Turns a refusal into a notice. Returns whether there was none. @protected @param {string} refusal */
   report(refusal) {
-    if (refusal && !this.player.dead) this.listener.onNotice(refusal, { bad: true });
+    if (refusal && !this.#player.dead) this.listener.onNotice(refusal, { bad: true });
     return refusal === "";
   }
 
@@ -322,7 +446,7 @@ export class Session {
       work();
       return "";
     } catch (error) {
-      if (this.player.dead) this.listener.onTrouble("panic", error);
+      if (this.#player.dead) this.listener.onTrouble("panic", error);
       return wordsOf(error);
     }
   }
@@ -346,7 +470,7 @@ export class Session {
 
   /** Goes to just after an event, and selects it. @param {number} id */
   selectEvent(id) {
-    const { player } = this;
+    const player = this.#player;
     player.seekEvent(id);
     const [event] = player.guard(() => player.simulation.trace(id, id + 1)) ?? [];
     this.#selection.set({ ...NOTHING, event: id, cursor: id, marked: event?.node ?? this.selection.node });
@@ -379,7 +503,7 @@ export class Session {
 
   /** @param {number} node */
   #isDown(node) {
-    return this.player.frameReader.everyNode()[node]?.status === "crashed";
+    return this.#player.frameReader.everyNode()[node]?.status === "crashed";
   }
 
   // A frame.
@@ -387,17 +511,38 @@ export class Session {
   /**
    * Lets time pass if the run plays, and checks the history. Returns false if the simulator has failed.
    * @param {number} realNow
-   * @param {(realNow: number) => void} [advance] takes the guide's place, such as the shared clock of a comparison
+   * @param {(realNow: number) => void} [advance] takes the place of `playOn`, such as the shared clock of a comparison
    */
   tick(realNow, advance) {
-    const { player } = this;
+    const player = this.#player;
     if (advance) advance(realNow);
     // The opening is shown before any time passes, or playback could skip its lead-in.
     else if (this.#isFresh) player.frame();
-    else this.guide.tick(realNow);
+    else this.playOn(realNow);
     if (player.dead) return false;
     player.judge(realNow);
     return true;
+  }
+
+  /** Lets the guide play one frame. @param {number} realNow */
+  playOn(realNow) {
+    this.#director.guide.tick(realNow);
+  }
+
+  /** Plays one frame without a guide, but not past a place. Returns whether it has arrived. @type {Player["playTo"]} */
+  playTo(place, realNow, speed) {
+    return this.#player.playTo(place, realNow, speed);
+  }
+
+  /** Simulates up to a later time. Unlike `seek`, it asks a user's code for more of its run. @param {number} ms */
+  advanceTo(ms) {
+    const player = this.#player;
+    if (ms > player.now) player.guard(() => player.simulation.advance_ms(ms - player.now));
+  }
+
+  /** Checks the clients' history at once, for a page that does not call `tick`. */
+  checkHistory() {
+    this.#player.judgeNow();
   }
 
   /** Call this after `tick`. Returns whether it has made `story` again. @param {number} realNow */
@@ -405,7 +550,7 @@ export class Session {
     const [isFresh, before] = [this.#isFresh, this.story];
     if (isFresh) this.#guard = new FlickerGuard();
     this.#isFresh = false;
-    if (!this.#guard.update(this.director, realNow)) return false;
+    if (!this.#guard.update(this.#director, realNow)) return false;
     this.story = this.#guard.story;
     if (this.followsStory && (isFresh || this.story.headline !== before.headline)) this.#followStory();
     return true;
@@ -415,9 +560,9 @@ export class Session {
   #followStory() {
     const { node, watched } = this.story;
     const isDown = this.#isDown(this.selection.node);
-    const isUsersNode = this.player.acted !== null && node === this.selection.node;
+    const isUsersNode = this.#player.acted !== null && node === this.selection.node;
     if (isDown && this.selection.pinned === "while up" && !isUsersNode) this.#selection.set({ pinned: "no" });
-    const next = node ?? (this.player.violationNow || isDown ? watched : null);
+    const next = node ?? (this.#player.violationNow || isDown ? watched : null);
     const { pinned, message, event } = this.selection;
     if (pinned === "no" && next != null && message < 0 && event < 0)
       this.#selection.set({ node: next, marked: next });

@@ -16,13 +16,13 @@ export const SIZE = { width: 704, height: 396 };
 
 /** The pictures wait for each other, so that the page stays responsive. */
 let queue = Promise.resolve("");
-/** @type {WeakMap<Lesson | View, Promise<unknown>>} */
+/** A cache. @type {WeakMap<Lesson | View, Promise<unknown>>} */
 const known = new WeakMap();
 
 /**
  * Returns the SVG markup of a moment. The protocol must be loaded.
  * @param {Scenario} scenario
- * @param {(director: Director) => void} go moves to the moment
+ * @param {(session: Session) => void} go moves to the moment
  * @param {string} [picture]
  * @param {SharedPlay} [play]
  */
@@ -34,7 +34,7 @@ export function sketch(scenario, go, picture, play) {
     const { player, director } = session;
     try {
       session.load(scenario, { play });
-      go(director);
+      go(session);
       player.frame();
       return markupOf(
         paint(director.view, picture ?? director.picture, momentOf(player, director.guide.story()), SIZE, {
@@ -70,11 +70,11 @@ const frameOf = (content) =>
  */
 export const toKeyStep =
   (lesson, rule = -1) =>
-  (/** @type {Director} */ director) => {
-    director.begin(lesson, rule);
+  (/** @type {Session} */ session) => {
+    session.setLesson(lesson, rule);
     const { steps, thumbnail } = lesson.guide ?? {};
     const key = rule < 0 && thumbnail ? steps?.findIndex(({ id }) => id === thumbnail) : undefined;
-    director.goTo(key ?? director.steps.length - 1);
+    session.goToStep(key ?? session.director.steps.length - 1);
   };
 
 /** The protocol must be loaded. @param {Lesson} lesson */
@@ -91,7 +91,7 @@ export function ownThumbnail(view) {
   const { protocol, play } = view;
   if (!play) return nothing;
   const scenario = ownScenario(protocol, play);
-  const go = (/** @type {Director} */ { player }) => player.seek(scenario.open_ms ?? 0);
+  const go = (/** @type {Session} */ session) => session.seek(scenario.open_ms ?? 0);
   const content =
     known.get(view) ?? contentOf(sketch(scenario, go, play.picture, playOf({ scenario, isOwn: true })));
   known.set(view, content);

@@ -20,7 +20,7 @@ export class RunDiagram extends Spacetime {
   /** The time of the latest action that is a stop of free play. @type {number | undefined} */
   actedAt = undefined;
 
-  /** @param {import("../story/director.js").Director} director its player's frame must have been read */
+  /** @param {Director} director its player's frame must have been read */
   drawRun(director) {
     const { player, view, guide } = director;
     const { nodes, clients } = player.frameReader;

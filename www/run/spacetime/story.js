@@ -49,7 +49,7 @@ const DECISION_WIDTH = 140;
 /** A shorter role is not drawn, in pixels. */
 const ROLE_MIN = 2;
 
-/** @type {WeakMap<TimelineView, import("../picture/types").Reader<Past>>} */
+/** A cache. @type {WeakMap<TimelineView, import("../picture/types").Reader<Past>>} */
 const readers = new WeakMap();
 
 /** Returns the roles and decisions of a run. @param {TimelineView} view @param {Moment} moment */

@@ -24,9 +24,8 @@ export class StageInput {
     return this.session.desk;
   }
 
-  /** The gesture that the intent `amend` would replace, or null. */
   get openGesture() {
-    return this.session.player.edits.open;
+    return this.session.openGesture;
   }
 
   /** Where a menu opens that belongs to no part of the picture. @returns {Point} */

@@ -87,16 +87,16 @@ export function messageHead(message, view, moment) {
 
 /**
  * The entry for a message that has arrived or is lost. It leads back to where the user can still act on the message.
- * @param {Player} player
+ * @param {{ seekEvent: (id: number) => void }} session
  * @param {MessageDetail} message
  * @param {() => void} show shows the message again
  * @returns {import("../../lib/menu.js").MenuItem[]}
  */
-export function backToSending(player, { fate, sent_by, sent_ms, due_ms }, show) {
+export function backToSending(session, { fate, sent_by, sent_ms, due_ms }, show) {
   // A message that ends at the time of its sending was never in flight.
   if (fate === "flying" || fate === "waiting" || due_ms === sent_ms) return [];
   const run = () => {
-    player.seekEvent(sent_by);
+    session.seekEvent(sent_by);
     show();
   };
   return [{ label: "Go back to its sending", run }];

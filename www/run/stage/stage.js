@@ -134,7 +134,6 @@ export class Stage {
     { picture = director.picture, node = -1, message = -1, presents = false, keepsDetails = false } = {},
   ) {
     const { player, view } = director;
-    player.isInterrupted = this.isInUse;
     if (!player.playing || this.size.width === 0) this.measure();
     if (this.size.width === 0 || this.size.height === 0) return;
     this.scale = scaleFor(this.size, presents, keepsDetails);

@@ -54,11 +54,12 @@ export const litLines = (rules, events, player) =>
     }),
   );
 
-/** The topic that was lit last in each run. @type {WeakMap<Director["tour"], string | undefined>} */
-const topics = new WeakMap();
-
-/** The pseudocode of the current topic, and its lines that the last step has used. @param {Director} director */
-export function codeOf({ player, view, guide, free, tour, lesson }) {
+/**
+ * The pseudocode of the current topic, and its lines that the last step has used.
+ * @param {import("./director.js").Director} director
+ * @param {string} [before] the topic that was lit last
+ */
+export function codeOf({ player, view, guide, free, lesson }, before) {
   const all = view.play?.story?.code?.(player.scenario.options ?? {}) ?? [];
   const isFree = guide.found ? !free.isRacing : lesson?.play && guide.index >= 0;
   const stop = isFree && ((!player.playing && free.stop) || free.log.deciding);
@@ -69,8 +70,8 @@ export function codeOf({ player, view, guide, free, tour, lesson }) {
   // One step can light several topics. The event that the stop is about decides.
   const decisive = events.filter(({ id }) => stop && id <= stop.event.id);
   const leading = litLines(all, decisive, player).at(-1) ?? lit.at(-1);
-  if (leading && (stop || guide.index >= 0)) topics.set(tour, leading.rule.topic);
-  const { topic } = all.find((rule) => rule.topic === topics.get(tour)) ?? all[0] ?? {};
+  const wanted = leading && (stop || guide.index >= 0) ? leading.rule.topic : before;
+  const { topic } = all.find((rule) => rule.topic === wanted) ?? all[0] ?? {};
   const rules = all.filter((rule) => rule.topic === topic || rule.topic === undefined);
-  return { rules, lit: lit.filter(({ rule }) => rules.includes(rule)) };
+  return { topic: wanted, rules, lit: lit.filter(({ rule }) => rules.includes(rule)) };
 }

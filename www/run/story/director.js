@@ -21,6 +21,9 @@ import { opWordsOf } from "./requests.js";
 import { without } from "./rules.js";
 import { placeSteps } from "./steps.js";
 
+/** @import { Guide } from "./types" */
+/** @import { Player } from "../player/player.js" */
+
 /** The scenario of a lesson, or of its variant with one rule changed. @param {Lesson} lesson @param {number} rule -1 for none */
 export const scenarioOf = ({ scenario, rules }, rule) =>
   rule < 0 ? scenario : without(scenario, rules[rule]);
@@ -57,9 +60,9 @@ export class Director {
     this.tour = new NamedSteps(this.free, this.steps, { scenario, play: lesson?.play }, this.recap);
   }
 
-  /** Gives stops to the current run, which has no lesson. Returns their guide. @param {import("./stepper.js").Stop[]} stops */
+  /** Gives stops to the current run, which has no lesson. @param {import("./stepper.js").Stop[]} stops */
   stopAt(stops) {
-    return (this.tour = new GivenStops(this.free, stops));
+    this.tour = new GivenStops(this.free, stops);
   }
 
   /** Makes the current run pause at one moment. @param {import("./stepper.js").Stop} point @param {string} setting see `PointGuide` */

@@ -1,6 +1,8 @@
 // Keeps the words on screen true of the moment that is drawn. It leaves out a sentence that would be gone before it is read,
 // but never keeps an old one. The headline always shows. If that flashes, the view must give those states one headline.
 
+/** @import { Director } from "./director.js" */
+
 /** While only time passes, the words are made again after this long. They may hold a countdown. In real milliseconds. */
 const REFRESH_MS = 120;
 /** A fast reader needs this long for a word. */

@@ -29,6 +29,7 @@ import { StepLogs } from "./step-log.js";
 import { StopFinder } from "./stop-finder.js";
 import { order } from "./stepper.js";
 
+/** @import { Player } from "../player/player.js" */
 /** @import { FreeStop } from "./types" */
 
 /** From a stop, Next looks this far for another. In virtual milliseconds, as the next two. */

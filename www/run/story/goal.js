@@ -107,6 +107,6 @@ export const isReached = (goals, player, start) =>
 
 /** The names of the properties that the run has broken so far. @param {Player} player */
 export function violationsOf(player) {
-  player.judgeNow();
+  /** @type {import("../player/player.js").Player} */ (player).judgeNow();
   return player.violations.filter(({ event }) => event < player.position).map(({ invariant }) => invariant);
 }

@@ -19,7 +19,7 @@ import { TITLES } from "../catalog/titles.js";
  * @property {{ packed: string, file: object }} [source] the link and the file of a lesson of either kind. It has no name
  */
 
-/** @type {Map<string, () => Promise<Lesson[]>>} */
+/** A cache, by protocol. @type {Map<string, () => Promise<Lesson[]>>} */
 const loaders = new Map();
 
 /** Fetches them once. After a failure, the next call tries again. @param {string} protocol */

@@ -25,7 +25,7 @@ import { SAME_MS } from "../player/player.js";
  * @property {SharedPlay} [play] who has made the entries of that run
  * @property {boolean} [hasRecap] whether a recap follows the last stop, at the same place
  * @property {boolean} [pauses] whether playback pauses at each stop, whatever the user prefers
- * @property {Pick<Guide, "tick">} [playsOn] advances playback after the last stop, in place of the player
+ * @property {{ tick(realNow: number): void }} [playsOn] advances playback after the last stop, in place of the player
  * @property {(index: number) => void} [seek] moves to a stop, if that takes more than moving the player to its place
  */
 
@@ -37,7 +37,8 @@ export const order = (a, b) =>
 export class Stepper {
   /** @param {Player} player @param {S[]} [stops] of the player's current run, in order @param {Style} [style] */
   constructor(player, stops = [], style = {}) {
-    this.player = player;
+    /** A guide moves the player, also one that a page has made. @protected */
+    this.player = /** @type {import("../player/player.js").Player} */ (player);
     this.stops = stops;
     this.style = style;
     /** The stops, if they have names. */

@@ -1,6 +1,8 @@
 // The guide of a run, and the types of a free run's story: its stops, its pseudocode, and why something waits.
 
 import type { Place } from "../player/player.js";
+import type { ReadOnly, ReadOnlyPlayer } from "../player/types";
+import type { Director } from "./director.js";
 import type { RequestId } from "../../types.js";
 import type { EventSelector, MessageSelector } from "../player/selector.js";
 
@@ -45,6 +47,13 @@ export interface Guide {
   /** How many names of steps fit on the slider. */
   namesMax?: number;
 }
+
+/** A guide and a director as the pages see them: the global types. Only a session moves them. */
+export type ReadOnlyGuide = ReadOnly<Omit<Guide, "found">, "story">;
+export type ReadOnlyDirector = { readonly player: ReadOnlyPlayer; readonly guide: ReadOnlyGuide } & ReadOnly<
+  Omit<Director, "player" | "guide" | "leader" | "free" | "tour">,
+  "findStops" | "findAllStops" | "findEarlierStops"
+>;
 
 /** The words and the marks of a moment. */
 export interface Story extends Omit<Headline, "mark"> {

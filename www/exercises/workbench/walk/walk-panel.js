@@ -40,13 +40,13 @@ export class WalkPanel {
   /** Opens at the current step. At a client's answer, that is the step which has sent it. */
   open() {
     const { stage, page } = this.panel;
-    const { player } = stage;
-    if (!player) return;
-    player.pause();
+    const { session } = stage;
+    if (!session) return;
+    session.pause();
     const { wrongLine } = stage;
     this.placeIn = (lines) => indexOfLine(lines, wrongLine);
-    const sent = answeringStep(player.simulation);
-    if (sent !== null) player.seekEvent(sent);
+    const sent = answeringStep(session.player.simulation);
+    if (sent !== null) session.seekEvent(sent);
     this.isOpen = true;
     void this.follow();
     const section = /** @type {HTMLElement | null} */ (page.host.querySelector(".walk"));

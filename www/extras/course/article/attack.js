@@ -124,7 +124,7 @@ export class Attack extends Playback {
     const { position: from, now } = player;
     this.earlier.push(player.moment);
     try {
-      for (const action of actions) player.apply(action);
+      for (const action of actions) this.session.apply(action);
     } catch (error) {
       this.undo();
       throw error;
@@ -132,12 +132,12 @@ export class Attack extends Playback {
     for (let k = 0; k < AT_ONCE_MAX; k++) {
       const [response] = this.waiting(this.data.by_hand?.at_once);
       if (!response || isReached(this.data.goal, player, this.start)) break;
-      player.apply({ do: "deliver", message: response.id });
+      this.session.apply({ do: "deliver", message: response.id });
     }
     this.from = from;
     this.turn = { end: this.endOfTurn(now + this.turn_ms), from };
     this.refusals.clear();
-    player.play();
+    this.session.play();
     if (this.turn_ms === 0) this.finishTurn();
   }
 
@@ -149,32 +149,31 @@ export class Attack extends Playback {
   endOfTurn(end_ms) {
     const { player, data, start } = this;
     const here = player.place;
-    player.seek(end_ms);
+    this.session.seek(end_ms);
     let end = player.place;
     const winsAfter = (/** @type {number} */ events) => {
-      player.seekEvent(here.position + events - 1);
+      this.session.seekEvent(here.position + events - 1);
       return isReached(data.goal, player, start);
     };
     const count = end.position - here.position;
     if (isReached(data.goal, player, start) && winsAfter(firstWhere(count, winsAfter))) end = player.place;
-    player.seekPlace(here);
+    this.session.seek(here);
     return end;
   }
 
   finishTurn() {
     const { player, turn } = this;
-    if (!player.playing || player.held > 0) return player.pause();
-    player.seekPlace(turn.end);
+    if (!player.playing || player.held > 0) return this.session.pause();
+    this.session.seek(turn.end);
     this.from = turn.from;
     this.rest();
     if (this.shows.length === 0 || this.isWon) return;
-    player.play();
-    player.hold(SHOW_PAUSE_MS);
+    this.session.play(SHOW_PAUSE_MS);
   }
 
   /** Pauses, and checks the goal. */
   rest() {
-    this.player.pause();
+    this.session.pause();
     this.refusals.clear();
     this.isWon = isReached(this.data.goal, this.player, this.start);
   }
@@ -189,8 +188,7 @@ export class Attack extends Playback {
     const place = this.beforeMove;
     const moment = this.earlier.pop();
     this.shows = [];
-    if (moment) this.player.load(moment.scenario);
-    this.player.endAt(Infinity);
+    if (moment) this.load(moment.scenario);
     this.seek(place);
     this.rest();
     this.isShown &&= this.hasPrevious;
@@ -209,7 +207,7 @@ export class Attack extends Playback {
     const { player } = this;
     this.shows = [];
     const here = player.place;
-    if (way > 0) player.seek(here.now + this.turn_ms);
+    if (way > 0) this.session.seek(here.now + this.turn_ms);
     const bound = way > 0 ? player.place : this.beforeMove;
     this.seek(here);
     this.stepWithin(way, bound);
@@ -226,8 +224,7 @@ export class Attack extends Playback {
   show() {
     this.restart();
     [this.shows, this.isShown] = [this.way, true];
-    this.player.play();
-    this.player.hold(SHOW_PAUSE_MS / 2);
+    this.session.play(SHOW_PAUSE_MS / 2);
   }
 
   /** Returns the actions of a stored move. Throws if the reader could not make it now. @param {Move} move @returns {Action[]} */
@@ -255,7 +252,7 @@ export class Attack extends Playback {
     const { player } = this;
     if (!player.playing) return;
     if (player.held === 0) return this.playTurn(realNow);
-    player.tick(realNow);
+    this.session.playTo({ now: Infinity }, realNow);
     const move = player.held === 0 && this.shows.shift();
     if (move) this.apply(this.actionsOf(move));
   }
@@ -264,7 +261,7 @@ export class Attack extends Playback {
   playTurn(realNow) {
     const { player, turn, turn_ms } = this;
     const { position } = player;
-    const isOver = player.playTo(turn.end, realNow, Math.max(player.speed, turn_ms / TURN_PLAYS_MS));
+    const isOver = this.session.playTo(turn.end, realNow, Math.max(player.speed, turn_ms / TURN_PLAYS_MS));
     if (player.position !== position) this.from = position;
     if (isOver) this.finishTurn();
   }

@@ -67,8 +67,11 @@ export class Figure {
   show(shown, rules) {
     this.shown?.close();
     [this.shown, this.rules] = [shown, rules];
-    shown.onChange = () => this.redraw();
-    shown.onTrouble = noticeError;
+    shown.session.listen({
+      onChange: () => this.redraw(),
+      onTrouble: (_, error) => noticeError(error),
+      isInterrupted: this.stage.isInUse,
+    });
     this.timeline = shown.figure.clocks ? new ClockFigure(shown, () => this.redraw()) : null;
     this.stage.motion.forget();
     this.drawStill();
@@ -131,6 +134,7 @@ export class Figure {
   async openRun() {
     const { shown } = this;
     const view = this.timeline ? TIMELINE : (shown?.picture ?? "");
+    shown?.session.pause();
     if (shown) location.hash = withFields(await momentAddress(shown.player), { view });
   }
 
@@ -149,7 +153,7 @@ export class Figure {
     const head = messageHead(message, shown.view, momentOf(shown.player, shown.caption()));
     const items = this.parts.messageMenu?.(message) ?? [];
     // The message must still be on its way when the reader chooses.
-    if (items.length > 0) shown.player.pause();
+    if (items.length > 0) shown.session.pause();
     showMenu({ ...at, ...head }, items);
   }
 }

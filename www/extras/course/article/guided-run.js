@@ -77,10 +77,10 @@ export class GuidedRun extends Playback {
 
   /** Plays or pauses. At the end, it plays from the start. */
   toggle() {
-    const { player, tour } = this;
-    if (player.playing) return player.pause();
+    const { session, player, tour } = this;
+    if (player.playing) return session.pause();
     if (!tour.hasNext) tour.show(0);
-    if (tour.hasNext) player.play();
+    if (tour.hasNext) session.play();
   }
 
   /** Advances playback. @param {number} realNow */

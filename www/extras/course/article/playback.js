@@ -3,7 +3,6 @@
 import { capital, peerName } from "../../../lib/format.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
-import { defineLesson } from "../../../run/picture/uses.js";
 import { Session } from "../../../run/session/session.js";
 import { scriptActionWords } from "../../../run/story/actions.js";
 import { opWordsOf } from "../../../run/story/requests.js";
@@ -28,22 +27,22 @@ export class Playback {
     this.view = viewOf(info);
     this.figure = figure;
     this.focus = chapter.focus;
-    this.onChange = () => {};
-    /** @type {(error: unknown) => void} */
-    this.onTrouble = (error) => {
+    const onTrouble = (/** @type {string} */ _, /** @type {unknown} */ error) => {
       throw error;
     };
-    this.session = new Session(
-      info,
-      { onChange: () => this.onChange(), onTrouble: (_, error) => this.onTrouble(error) },
-      this.view,
-    );
+    this.session = new Session(info, { onTrouble }, this.view);
     this.player = this.session.player;
-    this.session.load(scenario);
-    defineLesson(this.player, scenario, /** @type {import("./types").Watch} */ (figure));
-    this.player.endAt(Infinity);
+    this.scenario = scenario;
+    this.load(scenario);
     /** The first of the events that led to this moment. */
     this.from = 0;
+  }
+
+  /** Opens the figure's scenario, or a run that the reader has made of it. @param {Scenario} run */
+  load(run) {
+    this.session.load(run);
+    this.session.limitPicture(this.scenario, /** @type {import("./types").Watch} */ (this.figure));
+    this.session.endAt(Infinity);
   }
 
   /** @returns {string | undefined} */
@@ -64,8 +63,8 @@ export class Playback {
 
   /** @param {Place} place */
   seek(place) {
-    this.player.seekPlace(place);
-    this.player.judgeNow();
+    this.session.seek(place);
+    this.session.checkHistory();
     this.from = this.instantStart();
   }
 
@@ -80,13 +79,12 @@ export class Playback {
 
   /** Goes over one message or timer. @param {1 | -1} way @param {Place} bound it goes no further */
   stepWithin(way, bound) {
-    const { player } = this;
-    player.pause();
-    do if (!(way > 0 ? player.step() : player.stepBack())) return this.seek(bound);
+    const { session, player } = this;
+    do if (!session.stepEvent(way)) return this.seek(bound);
     while (way * (bound.position - player.position) > 0 && !lastStepOf(player).some(isNews));
     if (way * (bound.position - player.position) <= 0) this.seek(bound);
     this.from = lastStepOf(player)[0]?.id ?? 0;
-    player.judgeNow();
+    session.checkHistory();
     player.changed();
   }
 
@@ -154,7 +152,7 @@ export class Playback {
   }
 
   close() {
-    this.onChange = () => {};
+    this.session.listen({ onChange() {} });
     this.session.close();
   }
 }

@@ -63,7 +63,7 @@ export class PredictStep extends StepView {
     this.figure?.redraw();
     if (!run.isRight(guess)) return;
     run.unlock();
-    run.player.pause();
+    run.session.pause();
     run.tour.glide();
     // The targets disappear, and the keyboard needs a place.
     /** @type {HTMLElement | null} */ (this.box.querySelector(".figure-next"))?.focus({

@@ -8,8 +8,8 @@ import { control } from "./figure.js";
 /** @param {import("./figure.js").Figure} figure */
 export function drawTourControls(figure) {
   const run = /** @type {import("./guided-run.js").GuidedRun} */ (figure.shown);
-  const { tour } = run;
-  const { hasNext, hasPrevious, reached, stops, player } = tour;
+  const { tour, player } = run;
+  const { hasNext, hasPrevious, reached, stops } = tour;
   const plays = player.playing && !tour.isGliding;
   return html`<div class="figure-transport">
       ${control(icon(RotateCcw), hasPrevious, () => tour.goTo(0), { name: "Start again" })}

@@ -22,7 +22,7 @@ export class Answering {
     this.poll = poll;
     this.follower = follower;
     run.unlock();
-    const mirror = new Mirror(run.player, (index) => run.tour.goTo(index));
+    const mirror = new Mirror(run.session, (index) => run.tour.goTo(index));
     /** @type {QuestionView} */
     this.view = new QuestionView(question, {
       tick: (realNow) => void (this.target && mirror.tick(this.target, realNow)),

@@ -62,10 +62,10 @@ export class Asking {
 
   /** @returns {import("../../../common/lecture/slide.js").Slide} */
   get slide() {
-    const { player, reached, isAtStop } = this.tour;
+    const { reached, isAtStop } = this.tour;
     return {
       content: { runs: [], question: { ...this.name, counts: this.counts } },
-      positions: [positionOf(player, { reached, isAtStep: isAtStop }, this.run.picture)],
+      positions: [positionOf(this.run.player, { reached, isAtStep: isAtStop }, this.run.picture)],
     };
   }
 
@@ -86,7 +86,7 @@ export class Asking {
   get next() {
     const { tour, view, poll } = this;
     if (view.isSolved) return { label: "Back to the lecture", run: () => this.dialog.close() };
-    if (!view.isAtQuestion || tour.player.playing) return { label: "Next step", run: () => tour.step(1) };
+    if (!view.isAtQuestion || this.run.player.playing) return { label: "Next step", run: () => tour.step(1) };
     if (poll.isOpen) return { label: "Show the tally", run: () => this.closePoll() };
     return { label: "Play on", run: () => this.run.toggle() };
   }

@@ -42,11 +42,11 @@ export class FollowedRun {
       acted: onAct,
       goToStop: (stop) => {
         onAct();
-        this.director.goToStop(stop);
+        this.session.goToFoundStep(stop);
       },
       tick: (realNow) => {
         this.session.setTrying(this.isOwn && this.isAlone);
-        if (this.isOwn) this.session.guide.tick(realNow);
+        if (this.isOwn) this.session.playOn(realNow);
         else if (this.target) this.mirror?.tick(this.target, realNow);
       },
       drawn: () => void (scene.state.now.picture === TIMELINE && this.timeline.draw()),
@@ -76,8 +76,8 @@ export class FollowedRun {
     [this.mirror, this.target, this.isOwn, this.source] = [null, null, false, source];
     scene.session?.pause();
     const wrong = await scene.open(source.scenario);
-    if (wrong || !scene.director) throw new Error(wrong);
-    this.mirror = mirrorRun(scene.director, source);
+    if (wrong || !scene.session) throw new Error(wrong);
+    this.mirror = mirrorRun(scene.session, source);
     this.timeline.diagram.reset();
     // "Start again" returns to where the student has branched off.
     scene.restart = async () => {
@@ -104,11 +104,11 @@ export class FollowedRun {
 
   /** Gives the run to the student. */
   release() {
-    const { player, state } = this.scene;
+    const { session, state } = this.scene;
     [this.mirror, this.isOwn] = [null, true];
-    if (!player) return;
-    player.endAt(Infinity);
-    player.pause();
+    if (!session) return;
+    session.endAt(Infinity);
+    session.pause();
     // The space-time diagram has no nodes to act on.
     if (state.now.picture === TIMELINE) this.showPicture("");
   }

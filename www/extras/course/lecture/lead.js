@@ -155,7 +155,7 @@ export class Lecture {
   }
 
   chooseQuestion() {
-    return openQuestions(shownRuns(this.shell)[0]?.director?.view.protocol, (name) => {
+    return openQuestions(shownRuns(this.shell)[0]?.session?.view.protocol, (name) => {
       const asked = { ...name, poll: randomId(), votes: [], isOpen: true, reached: 0 };
       loadQuestion(name).then((question) => this.ask(question, asked), noticeError);
     });
@@ -164,7 +164,7 @@ export class Lecture {
   /** @param {import("./question.js").LoadedQuestion} question @param {import("./asking.js").Asked} asked */
   ask(question, asked) {
     if (this.asking || !this.isLed) return question.run.close();
-    for (const { director } of shownRuns(this.shell)) director?.player.pause();
+    for (const { session } of shownRuns(this.shell)) session?.pause();
     this.asking = new Asking(question, asked, {
       onChange: () => this.changed(),
       onClose: () => {

@@ -52,7 +52,7 @@ export class QuestionView {
       },
     );
     this.timeline = data.clocks ? new ClockFigure(run, () => this.redraw()) : null;
-    run.onChange = () => this.redraw();
+    run.session.listen({ onChange: () => this.redraw(), isInterrupted: this.stage.isInUse });
     this.redraw();
   }
 

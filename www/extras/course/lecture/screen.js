@@ -39,12 +39,12 @@ const RUN_FIELDS = /** @type {const} */ (["page", "lesson", "rule", "run", "clus
 /** Returns the runs or the position on the screen. @param {Shell} shell @returns {import("../../../common/lecture/mirror.js").ShownRun[]} */
 export function shownRuns({ session, shown }) {
   const { compare, embed, position } = window.synod;
-  if (shown === "run") return session?.player.sim ? [session] : [];
+  if (shown === "run") return session?.player.sim ? [{ session, picture: session.picture }] : [];
   const { view } = (shown === "embed" ? embed?.position : position) ?? {};
   if (view?.isShown) return [{ board: view.shared }];
   /** @type {{ scene: import("../../../run/scene.js").Scene }[]} */
   const sides = { compare: compare?.pair && compare.sides, embed: embed && [embed] }[shown] ?? [];
-  return sides.map(({ scene }) => ({ director: scene.director, picture: scene.state.now.picture }));
+  return sides.map(({ scene }) => ({ session: scene.session, picture: scene.state.now.picture }));
 }
 
 /** Names a page that the class cannot follow. It says nothing about the page's content. @param {Shell} shell */
@@ -124,16 +124,16 @@ export async function restoreScreen(shell, screen) {
 
 /** @param {PlaygroundSession} session @param {RunState} state */
 async function restoreRun(session, state) {
-  const { player, director } = session;
+  const { player } = session;
   const { snapshot, spot, hasLesson, isGuided, shown } = state;
   session.pause();
-  if (isGuided) director.goToSpot(spot);
-  else if (player.sim && hasScenario(session, state)) player.seekPlace(spot);
+  if (isGuided) session.returnTo(spot);
+  else if (player.sim && hasScenario(session, state)) session.seek(spot);
   else {
     const wrong = await fetchProtocol(snapshot.scenario);
     if (wrong) throw new Error(wrong);
-    player.restore(snapshot);
-    if (!hasLesson) director.begin(null);
+    session.restore(snapshot);
+    if (!hasLesson) session.setLesson(null);
   }
   session.setTrying(shown.trying);
   session.showPicture(shown.face);

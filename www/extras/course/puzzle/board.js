@@ -5,7 +5,6 @@ import { brokenWords } from "../../../run/words/broken.js";
 import { headlineOf } from "../../../run/story/view-state.js";
 import { plainLabel } from "../../../run/picture/chosen-messages.js";
 import { momentOf } from "../../../run/picture/moment.js";
-import { defineLesson } from "../../../run/picture/uses.js";
 import { StepLogs } from "../../../run/story/step-log.js";
 import { StopFinder } from "../../../run/story/stop-finder.js";
 import { Session } from "../../../run/session/session.js";
@@ -41,8 +40,8 @@ export class Board {
     const { player, view } = this;
     const { sim, next } = game;
     this.session.load(sim.scenario(), { at_ms: sim.now_ms, position: sim.position });
-    defineLesson(player, game.puzzle.run, game.puzzle);
-    player.judgeNow();
+    this.session.limitPicture(game.puzzle.run, game.puzzle);
+    this.session.checkHistory();
     const finder = new StopFinder(player, view, game.puzzle.focus);
     const { deciding: explained } = new StepLogs().after(
       finder.all().filter(({ place }) => place.now >= (game.puzzle.run.open_ms ?? 0)),

@@ -29,8 +29,7 @@ const BREAK = "Break a rule";
 
 /** @param {PlaygroundSession} session */
 export function drawMoves(session) {
-  const playback = { playing: session.player.playing, toggle: () => session.togglePlay() };
-  return drawTransport(playback, backOf(session), nextOf(session));
+  return drawTransport(session, backOf(session), nextOf(session));
 }
 
 /** A lesson has no time bar, so its clock shows while it plays. @param {PlaygroundSession} session */

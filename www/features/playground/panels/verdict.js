@@ -15,6 +15,7 @@ const NOTES_SHOWN = 5;
 
 /** Goes to where the clients' history is drawn, as far as the run is shown. @param {PlaygroundSession} session */
 export async function openHistory(session) {
+  session.pause();
   const address = await momentAddress(session.player, "histories");
   // The way back is to the run as it stands, not to the opening of a ready scenario.
   writeRoute(session.hash);
