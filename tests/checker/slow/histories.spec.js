@@ -325,6 +325,39 @@ test("of ten thousand operations those in sight are drawn", async ({ page }) => 
   expect(drawn).toBeLessThan(1000);
 });
 
+test("a long history arrives whole in parts, and is drawn with few strokes", async ({ page }) => {
+  await open(page, "overlap");
+  const line = (k) => JSON.stringify({ process: 0, op: "write", value: k, call: 2 * k, return: 2 * k + 1 });
+  const buffer = Buffer.from(Array.from({ length: 25_000 }, (_, k) => line(k)).join("\n"));
+  await page.evaluate(() => {
+    window.parts = [];
+    window.Worker = class extends Worker {
+      constructor(...given) {
+        super(...given);
+        this.addEventListener("message", ({ data }) => data.part && window.parts.push(data.part.length));
+      }
+    };
+  });
+  await page
+    .locator("#histories input[type=file]")
+    .setInputFiles({ name: "long.jsonl", mimeType: "text/plain", buffer });
+  await expect(page.locator(".history-verdicts")).toContainText("25,000 operations");
+  const { parts, isInOrder, drawn } = await page.evaluate(() => {
+    const { drawing, judgement } = window.synod.histories;
+    let drawn = 0;
+    drawing.drawInterval = () => drawn++;
+    drawing.draw();
+    return {
+      parts: window.parts,
+      isInOrder: judgement.operations.every(({ call }, k) => call === 2 * k),
+      drawn,
+    };
+  });
+  expect([parts, isInOrder]).toEqual([[10_000, 10_000, 5000], true]);
+  expect(drawn).toBeGreaterThan(100);
+  expect(drawn).toBeLessThan(500);
+});
+
 test("a narrower window keeps the time at the left edge", async ({ page }) => {
   await open(page, "map");
   const edge = () =>

@@ -4,7 +4,7 @@ import { Canvas, cross, pointOn, setFont, setPen, stroke } from "../../lib/canva
 import { currentPalette } from "../../lib/color.js";
 import { drawSoon } from "../../lib/frames.js";
 import { drawMargins, drawTimes } from "../../lib/process-lines.js";
-import { intervalsOf, rowsOf } from "./intervals.js";
+import { intervalsOf, rowsOf, thinned } from "./intervals.js";
 import { fitted, labelExcerpt, shadeFaults } from "./overlays.js";
 import { withRoom } from "./points.js";
 import { moment } from "./words.js";
@@ -32,6 +32,8 @@ const LABEL = 80;
 const ENLARGED = { size: 1.6, operationsMax: 16, rowsMax: 4, widthMin: 900 };
 /** Browsers do not scroll further than some millions of pixels. */
 const WIDTH_MAX = 8_000_000;
+/** The shortest interval, with its two ticks, covers this many pixels after its call. */
+const COVER = 3;
 const NUMBER_WIDTH_MIN = 15;
 /** How many operations stay visible before and after the selected one. */
 const NEIGHBOURS = 6;
@@ -193,7 +195,7 @@ export class Drawing {
       const y = this.y(row);
       setPen(pen, palette.grid);
       stroke(pen, this.left, y, width, y);
-      const intervals = this.visibleIntervals(row);
+      const intervals = thinned(this.visibleIntervals(row), COVER * this.unit, [this.chosen, this.hovered]);
       const taken = labelExcerpt(this, intervals);
       intervals.forEach((interval, n) => this.drawInterval(interval, intervals[n + 1], taken));
       // Draw the points last, so that no interval covers them.

@@ -16,7 +16,8 @@ export function rowsOf({ judgement: { operations, processes }, excerpt }) {
  */
 export function intervalsOf({ judgement, key, order, bad, worst, beside, cut, excerpt }, last, to, rows) {
   const points = pointsOf(judgement.operations, order, last);
-  const numbers = new Map(order.map((place, k) => [place, k + 1]));
+  const numbers = new Uint32Array(judgement.operations.length);
+  order.forEach((place, k) => (numbers[place] = k + 1));
   const [blamed, under] = [new Set(bad), new Set(beside)];
   const rowOf = new Map(rows.map((process, row) => [process, row]));
   const labels = new Map(excerpt.map(({ operation, label }) => [operation, label]));
@@ -39,8 +40,23 @@ export function intervalsOf({ judgement, key, order, bad, worst, beside, cut, ex
       alpha: labels.has(place) ? 1 : faded,
       words: said === "ok" || said === "done" ? op : `${op} → ${said}`,
       /** The linearization point. */
-      point: isShown && place !== worst ? points.get(place) : undefined,
-      number: numbers.get(place) ?? 0,
+      point: isShown && place !== worst ? points[place] : undefined,
+      number: numbers[place],
     };
+  });
+}
+
+/**
+ * Leaves out the intervals that an earlier one of the same look covers. A long history has hundreds in each pixel.
+ * @param {ReturnType<typeof intervalsOf>} row in order of their calls
+ * @param {number} cover the time that the shortest interval covers in the drawing
+ * @param {number[]} kept the places of those that must stay
+ */
+export function thinned(row, cover, kept) {
+  /** The last call that is drawn, by look. @type {Map<number, number>} */
+  const drawn = new Map();
+  return row.filter(({ place, call, end, alpha, isBad, isBeside, label }) => {
+    if (isBad || isBeside || label !== undefined || kept.includes(place)) return true;
+    return end >= (drawn.get(alpha) ?? -Infinity) + cover && drawn.set(alpha, call);
   });
 }

@@ -1,6 +1,5 @@
 // Runs the checker in a worker that can be cancelled.
 
-import { printable } from "./printable.js";
 import { loadAdvice } from "../../lib/single-file.js";
 
 /** @typedef {import("./answer.js").Question} Question */
@@ -44,14 +43,16 @@ export class Judge {
         resolve(answer);
       };
       this.stop = () => end(null);
+      /** @type {Judgement["operations"]} */
+      const operations = [];
       worker.onmessage = ({ data }) => {
+        if (data?.part) return void operations.push(...data.part);
         if (data && "done" in data) {
           this.done = data.done;
           return this.onProgress();
         }
-        // Do not escape the text: it goes into the text field unchanged.
-        const { judgement, scenario, text, error } = data ?? { error: NOT_LOADED };
-        end({ ...printable({ judgement, error }), scenario, text });
+        if (data?.judgement) data.judgement.operations = operations;
+        end(data ?? { error: NOT_LOADED });
       };
       worker.onerror = ({ message }) => end({ error: message ? { message } : NOT_LOADED });
       worker.postMessage(question);

@@ -4,7 +4,7 @@
  * @param {{ call: number, return: number | null, status: string }[]} operations
  * @param {number[]} order a valid order, as indices of operations
  * @param {number} last the end time for pending operations
- * @returns {Map<number, number>} the time of each operation's point
+ * @returns {(number | undefined)[]} the time of each operation's point
  */
 export function pointsOf(operations, order, last) {
   const ends = order.map((place) => {
@@ -14,12 +14,11 @@ export function pointsOf(operations, order, last) {
   const least = [];
   let earliest = -Infinity;
   for (const place of order) least.push((earliest = Math.max(earliest, operations[place].call)));
-  /** @type {Map<number, number>} */
-  const points = new Map();
+  const points = Array(operations.length);
   let latest = Infinity;
   for (let k = order.length - 1; k >= 0; k--) {
     latest = Math.min(latest, ends[k]);
-    points.set(order[k], (least[k] + Math.max(least[k], latest)) / 2);
+    points[order[k]] = (least[k] + Math.max(least[k], latest)) / 2;
   }
   return points;
 }
