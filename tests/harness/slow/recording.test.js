@@ -12,6 +12,7 @@ import { gapBetween } from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint } from "../../../www/run/picture/paint.js";
 import { Lives, MARK, Parts, SEEN, Stretch } from "../../../www/run/spacetime/data.js";
+import { breaksIn } from "../../common/breaks.js";
 import { sample, staleRead, treeBroadcast } from "../recordings.js";
 
 const SIZES = [
@@ -329,4 +330,8 @@ test("with the states of a Raft, a finding stands between the message that cause
   assert.equal(events[playback.player.position].kind, "send");
   for (const size of SIZES) assert.ok(drawn(playback, size).parts.has(`node ${to} entry 1`));
   assert.match(cardOf(drawn(playback), to), new RegExp(`${run.actors[to].name} term 3`));
+});
+
+test("decoding, parsing, checking and sorting a recording are separate tasks", async (t) => {
+  assert.ok((await breaksIn(t, () => read(JSON.stringify(sample())))) >= 4);
 });

@@ -8,12 +8,22 @@ import { authorsOf } from "./raft/names.js";
 /** A log line belongs to the message that its node received at most this long before, in milliseconds. */
 const HANDLING_MS = { virtual: 2, real: 20 };
 
+/** @type {WeakMap<Run, ReturnType<typeof sortedEvents>>} */
+const known = new WeakMap();
+
+/** @param {Run} run */
+export function eventsOf(run) {
+  const all = known.get(run) ?? sortedEvents(run);
+  known.set(run, all);
+  return all;
+}
+
 /**
  * @param {Run} run
  * @returns {{ events: RunEvent[], logsOf: Map<number, number[]> }} `logsOf`: by message, the log lines that its receiver
  *   wrote. All other lines are events.
  */
-export function eventsOf(run) {
+function sortedEvents(run) {
   if (run.isLog && run.raft) return { events: linesOf(run, run.raft), logsOf: new Map() };
   /** @type {RunEvent[]} */
   const events = run.faults.map(({ at, node }, about) => ({ at, kind: "fault", actor: node, about }));

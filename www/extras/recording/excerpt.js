@@ -18,14 +18,10 @@ const [NODE_NAME_MAX, FILE_NAME_MAX] = [16, 24];
 /** The event of a message that is filtered out or never ends. */
 export const NEVER = 2 ** 31 - 1;
 
-/** @type {WeakMap<Run, ReturnType<typeof eventsOf>>} */
-const known = new WeakMap();
-
 export class Excerpt {
   /** @param {Run} run @param {Subject | null} subject null shows everything */
   constructor(run, subject) {
-    const all = known.get(run) ?? eventsOf(run);
-    known.set(run, all);
+    const all = eventsOf(run);
     this.run = run;
     this.subject = subject;
     this.logsOf = all.logsOf;

@@ -1,7 +1,9 @@
 // Reads the file of a recording, and checks every field that the page uses.
 
 import { isGzip, streamBytes } from "../../lib/bytes.js";
-import { decodeText, lossyText } from "../../lib/encoding.js";
+import { encodingProblem, lossyText } from "../../lib/encoding.js";
+import { nextTask } from "../../lib/tasks.js";
+import { eventsOf } from "./events.js";
 
 /** @import { Failure, Fault, Message, Operation, RaftLog, RaftState, Recording, Run, StoryStep } from "./types" */
 
@@ -14,11 +16,19 @@ const FAULTS = /** @type {const} */ (["partition", "heal", "kill", "restart", "p
 const INCOMPLETE = "This recording is damaged or incomplete. Get a new copy of it.";
 const OTHER_FILE = "This file is not a recording. Choose recording.json.gz in the folder of a test.";
 
-/** Throws an error with a message for the user. @param {Blob} file @returns {Promise<Recording>} */
+/**
+ * Throws an error with a message for the user. Each stage is a task, and the last sorts the events of the run that opens first.
+ * @param {Blob} file
+ * @returns {Promise<Recording>}
+ */
 export async function readRecording(file) {
   const bytes = await unpacked(file);
-  if (!lossyText(bytes).includes('"synod_recording"')) throw new Error(OTHER_FILE);
-  const json = decodeText(bytes);
+  const json = lossyText(bytes);
+  if (!json.includes('"synod_recording"')) throw new Error(OTHER_FILE);
+  await nextTask();
+  const problem = encodingProblem(bytes);
+  if (problem) throw new Error(problem);
+  await nextTask();
   let data;
   try {
     data = JSON.parse(json);
@@ -30,8 +40,12 @@ export async function readRecording(file) {
     throw new Error(
       `This recording has version ${version}, and this Synod reads version ${VERSION}. Update Synod.`,
     );
+  await nextTask();
   const [whole, shrunk] = [data.whole, data.shrunk].map((run) => (run == null ? null : runOf(run)));
-  return whole || shrunk ? { whole, shrunk } : refuse("the run");
+  await nextTask();
+  eventsOf(shrunk ?? whole ?? refuse("the run"));
+  await nextTask();
+  return { whole, shrunk };
 }
 
 /** @param {Blob} file */

@@ -62,12 +62,16 @@ export function evidenceOf(run) {
 export function withPartners({ messages }, chosen) {
   const shown = new Uint8Array(messages.length);
   for (const { id } of chosen) shown[id] = 1;
+  const ids = new Set(chosen.map(({ body }) => headerOf(body, "in_reply_to") || headerOf(body, "msg_id")));
   /** The requests without a reply so far. @type {Map<string, number>} */
   const open = new Map();
   for (const { id, from, to, body } of messages) {
     const answered = headerOf(body, "in_reply_to");
+    const own = answered || headerOf(body, "msg_id");
+    // Most messages cannot be a partner.
+    if (!ids.has(own)) continue;
     if (answered === "") {
-      open.set(`${from} ${to} ${headerOf(body, "msg_id")}`, id);
+      open.set(`${from} ${to} ${own}`, id);
       continue;
     }
     const key = `${to} ${from} ${answered}`;
