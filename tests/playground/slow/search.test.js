@@ -14,9 +14,10 @@ import { EXAMPLES } from "../../../www/extras/histories/examples.js";
 import { TRANSACTION_EXAMPLES } from "../../../www/extras/histories/transaction-examples.js";
 import { parseRoute } from "../../../www/run/links/route.js";
 import { readJson } from "../../../www/system/files.js";
+import { breaksIn } from "../../common/breaks.js";
 
 const index = searchIndex(assert.ifError);
-const finder = new Finder(index);
+const finder = await Finder.of(index);
 const chapterOf = (name) => readJson(`www/content/course/chapters/${name}.json`);
 const fieldsOf = ({ href }) => Object.fromEntries(new URLSearchParams(parseRoute(href).query));
 
@@ -282,4 +283,8 @@ test("each title finds its scenario, and each result names a run that exists", (
         title,
       );
   }
+});
+
+test("the entries are indexed in many tasks", async (t) => {
+  assert.ok((await breaksIn(t, () => Finder.of(index))) > index.entries.length / 5);
 });

@@ -5,6 +5,7 @@
 // by the share of the question that the entry covers, so a section on all of it beats one that repeats a single word.
 
 import MiniSearch from "minisearch";
+import { inSlices, nextTask } from "../../lib/tasks.js";
 import { isAside } from "./passages.js";
 import { Language, wordsOf } from "./words.js";
 
@@ -31,8 +32,17 @@ const SYSTEM = { named: 2.5, mentioned: 2, open: 1.1 };
 const REPEATED = { title: 0.7, kind: 0.85 };
 
 export class Finder {
-  /** @param {Index} index */
-  constructor({ entries, vocabulary: { filler, comparing, synonyms, systems } }) {
+  /** Indexes the entries without blocking the user's keys. @param {Index} index */
+  static async of(index) {
+    const documents = index.entries.map(documentOf);
+    const finder = new Finder(index, documents.map(({ text, context }) => `${text} ${context}`).join(" "));
+    await nextTask();
+    for await (const document of inSlices(documents)) finder.index.add(document);
+    return finder;
+  }
+
+  /** @param {Index} index @param {string} all the text of all entries */
+  constructor({ entries, vocabulary: { filler, comparing, synonyms, systems } }, all) {
     this.entries = entries;
     this.comparing = new Set(comparing.split(" "));
     this.terms = entries.flatMap((entry) =>
@@ -46,15 +56,12 @@ export class Finder {
       ...Object.entries(systems).map(([system, names]) => [`@${system}`, names]),
       ...synonyms.map((phrases, k) => [`~${k}`, phrases]),
     ]);
-    const documents = entries.map((entry, id) => documentOf(entry, id, entries));
-    const all = documents.map(({ text, context }) => `${text} ${context}`).join(" ");
     this.language = new Language(`${filler} ${comparing}`, groups, all);
     this.index = new MiniSearch({
       fields: ["text", "context"],
       tokenize: (text) => this.language.tokensOf(text),
       searchOptions: { tokenize: (token) => [token], boost: { context: WEIGHT.context }, bm25: BM25 },
     });
-    this.index.addAll(documents);
   }
 
   /**

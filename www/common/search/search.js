@@ -23,7 +23,7 @@ const state = new Store(
 
 const loadFinder = once(async () => {
   const [{ Finder }, index] = await Promise.all([import("./finder.js"), loadIndex()]);
-  return new Finder(index);
+  return Finder.of(index);
 });
 
 const load = () =>
