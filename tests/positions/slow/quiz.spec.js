@@ -140,6 +140,22 @@ test("a question on the screen is printed without its seed", async ({ page }) =>
   await expect(page).toHaveURL(address);
 });
 
+test("sheets and their key are drawn one by one, and an unfinished pile is not printed", async ({ page }) => {
+  await page.goto("./#/quiz?protocol=paxos&seed=987654&sheets=3");
+  await expect(page.locator(".quiz-sheet")).toHaveCount(3);
+  await page.emulateMedia({ media: "print" });
+  await page.evaluate(() => {
+    const pile = document.querySelector(".quiz-pile");
+    window.seen = [];
+    const note = () =>
+      window.seen.push([pile.querySelectorAll(".quiz-reasons").length, pile.checkVisibility()]);
+    new MutationObserver(note).observe(pile, { childList: true, subtree: true });
+    location.hash = "#/quiz?protocol=paxos&seed=987654&sheets=3&key=1";
+  });
+  await expect(page.locator(".quiz-reasons")).toHaveCount(3);
+  expect(await page.evaluate(() => window.seen)).toEqual([0, 1, 2, 3].map((count) => [count, count === 3]));
+});
+
 test("one click prints the number of sheets that was just typed", async ({ page }) => {
   await page.goto("./#/quiz?protocol=paxos&seed=987654&sheets=1");
   await expect(page.locator(".quiz-sheet")).toHaveCount(1);

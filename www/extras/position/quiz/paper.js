@@ -1,7 +1,7 @@
 // What a teacher prints: a page for each sheet, and the answer key.
 
 import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
-import { html, nothing } from "../../../lib/dom.js";
+import { guard, html, nothing } from "../../../lib/dom.js";
 import { positionSvg } from "../../../common/position/paint.js";
 import { TITLES } from "../../../run/catalog/titles.js";
 import { LEVELS, RISING, quizHash } from "./address.js";
@@ -80,7 +80,7 @@ export const drawKey = (look, order, sheets) =>
         </tbody>
       </table>
     </article>
-    ${sheets.map((tasks, k) => drawReasons(look, tasks, k + 1))}`;
+    ${sheets.map((tasks, k) => guard([tasks], () => drawReasons(look, tasks, k + 1)))}`;
 
 /** @param {Look} look @param {Task[]} tasks @param {number} number */
 const drawReasons = (look, tasks, number) =>

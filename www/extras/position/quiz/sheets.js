@@ -4,6 +4,7 @@ import { live } from "lit-html/directives/live.js";
 import { copyText } from "../../../lib/copying.js";
 import { guard, html, nothing, render, valueOf } from "../../../lib/dom.js";
 import { notice } from "../../../lib/notices.js";
+import { nextTask } from "../../../lib/tasks.js";
 import { homeworkHash } from "../../../common/lecture/homework.js";
 import { pageAddress } from "../../../run/links/route.js";
 import { SHEETS_MAX, newSeed, quizHash } from "./address.js";
@@ -29,7 +30,7 @@ export class SheetsView {
   }
 
   /**
-   * Makes the sheets that are missing, and shows them all.
+   * Makes the sheets that are missing, and shows them one by one. Drawing all at once would block the page.
    * @param {Look} look
    * @param {Address} address
    * @param {() => boolean} isShown whether the page still shows this address
@@ -43,13 +44,14 @@ export class SheetsView {
     const { sheets } = this.made;
     await writeSheetsAddress(address);
     if (!isShown()) return;
-    while (sheets.length < address.sheets) {
-      this.draw(look, address);
-      const tasks = await this.make({ ...order, sheet: sheets.length + 1 });
+    for (let count = 0; count < address.sheets; count++) {
+      this.draw(look, address, count);
+      const tasks = sheets[count] ?? (await this.make({ ...order, sheet: count + 1 }));
+      await nextTask();
       if (!tasks || !isShown()) return;
-      sheets.push(tasks);
+      sheets[count] = tasks;
     }
-    this.draw(look, address);
+    this.draw(look, address, address.sheets);
     this.printIfReady();
   }
 
@@ -78,14 +80,16 @@ export class SheetsView {
     return tasks ?? null;
   }
 
-  /** @param {Look} look @param {Address} address */
-  draw(look, address) {
+  /** @param {Look} look @param {Address} address @param {number} count of the sheets to show */
+  draw(look, address, count) {
     const { order, isKey } = address;
-    const sheets = this.made.sheets.slice(0, address.sheets);
+    const sheets = this.made.sheets.slice(0, count);
     const isReady = sheets.length === address.sheets;
     this.ready = isReady ? quizHash(address) : "";
     const pages = () =>
-      isKey ? drawKey(look, order, sheets) : sheets.map((tasks, k) => drawSheet(look, tasks, k + 1));
+      isKey
+        ? drawKey(look, order, sheets)
+        : sheets.map((tasks, k) => guard([tasks], () => drawSheet(look, tasks, k + 1)));
     render(
       html`<main class="quiz-sheets">
         ${drawHead(address, "Sheets")}
@@ -98,7 +102,7 @@ export class SheetsView {
         </div>
         ${drawControls(this, address)}
         <p class="soft" role="status">${isReady ? nothing : `Making sheet ${sheets.length + 1}…`}</p>
-        <div class="quiz-pile">${isReady ? guard([quizHash(address)], pages) : nothing}</div>
+        <div class="quiz-pile" aria-busy=${isReady ? nothing : "true"}>${count > 0 ? pages() : nothing}</div>
       </main>`,
       this.host,
     );
