@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ChangeSet } from "@codemirror/state";
-import { BlockReader } from "../../www/features/editor/panels/preview/blocks.js";
+import { BlockReader, blocksOf as wholeBlocksOf } from "../../www/features/editor/panels/preview/blocks.js";
 import { findRuns, narrowChanges } from "../../www/features/editor/panels/preview/positions.js";
+import { breaksIn } from "../common/breaks.js";
 import { seeded } from "../common/truth.js";
 
 const blocksOf = (text) => new BlockReader().read(text);
@@ -59,6 +60,43 @@ test("after any edits, the blocks are those of a fresh reading", () => {
       assert.deepEqual(reader.read(text, changes), blocksOf(text), JSON.stringify({ seed, before, text }));
     }
   }
+});
+
+const linesOf = (line) => Array.from({ length: 1500 }, (_, k) => `${line(k)} has **some** words\n`).join("");
+
+test("a long paragraph or list is cut where that changes nothing, and an edit renders only a few parts", async () => {
+  const joined = (blocks) =>
+    blocks
+      .map(({ html, goesOn }) => (goesOn ? `${html}|` : html))
+      .join("")
+      .replaceAll("</p>\n|<p>", "<br>")
+      .replaceAll(/<\/[ou]l>\n\|<[ou]l.*\n/g, "");
+  const kinds = [
+    (k) => `Line ${k}`,
+    (k) => (k % 2 ? "7. no list" : `Line ${k}`),
+    (k) => `- item ${k}\n  - inner`,
+    (k) => `${k + 1}. item`,
+  ];
+  for (const line of kinds) {
+    const [reader, text] = [new BlockReader(), linesOf(line)];
+    const before = reader.read(text);
+    assert.ok(before.every(({ from, to }) => to - from < 10_000));
+    const at = text.indexOf("words", 20_000);
+    const insert = "more ".repeat(100);
+    const edited = text.slice(0, at) + insert + text.slice(at);
+    const after = reader.read(edited, ChangeSet.of({ from: at, insert }, text.length));
+    assert.ok(after.filter(({ html }) => !before.some((old) => old.html === html)).length <= 4);
+    assert.equal(joined(after), joined(await wholeBlocksOf(edited)));
+  }
+});
+
+test("a list is not cut if its parts would count anew, and a saved page has no cuts", async () => {
+  assert.equal(blocksOf(linesOf(() => "1. item")).length, 1);
+  assert.equal((await wholeBlocksOf(linesOf(() => "- item"))).length, 1);
+});
+
+test("the blocks of a saved page are read in many tasks", async (t) => {
+  assert.ok((await breaksIn(t, () => wholeBlocksOf("A paragraph.\n\n".repeat(100)))) >= 20);
 });
 
 test("rendered letters are found in their Markdown", () => {

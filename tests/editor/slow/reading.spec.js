@@ -98,6 +98,26 @@ test("a long text's preview appears in parts, whole, and at the editor's place",
   expect(await page.evaluate(() => window.counts.size)).toBeGreaterThan(2);
 });
 
+test("the parts of a long paragraph have no gaps, and long code is rendered only a few times", async ({
+  context,
+}) => {
+  const page = await openTab(context);
+  const lines = "A line of a long text.\n".repeat(1000);
+  await put(page, 0, `${lines}\n~~~\n${lines.repeat(20)}~~~\n`);
+  await page.evaluate(() => {
+    window.updates = 0;
+    const options = { attributeFilter: ["aria-busy"] };
+    new MutationObserver(() => window.updates++).observe(document.querySelector("#editor-preview"), options);
+  });
+  await choose(page, "Preview");
+  await expect(previewOf(page)).toHaveAttribute("aria-busy", "false");
+  const parts = await previewOf(page).locator("p").all();
+  const [first, last] = [await parts[0].boundingBox(), await parts.at(-1).boundingBox()];
+  expect(parts.length).toBeGreaterThan(2);
+  expect(last.y + last.height - first.y).toBe(1000 * 26);
+  expect(await page.evaluate(() => window.updates)).toBeLessThan(10);
+});
+
 test("the preview keeps its selection, focus and folds while others write", async ({ context }) => {
   const fold =
     "<details><summary>Costs</summary>\n\nThe hall costs 100 euros, see [prices](https://example.org).\n\n</details>\n\n";

@@ -5,7 +5,7 @@ import { Decoration } from "@codemirror/view";
 import { InlineWidget, markField } from "./fields.js";
 
 /** The time limit for comparing two long, very different texts. */
-const COMPARE_MS = 200;
+const COMPARE_MS = 100;
 /** The maximum number of deleted letters to show for one deletion. */
 const DELETION_LENGTH_MAX = 2000;
 

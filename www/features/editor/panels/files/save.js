@@ -62,7 +62,7 @@ export function askHowToSave(open) {
   }
   async function saveHtml() {
     const { pageOf } = await import("../preview/sanitise.js");
-    saveFile(`${title}.html`, pageOf(text(), open.title), "text/html");
+    saveFile(`${title}.html`, await pageOf(text(), open.title), "text/html");
   }
   openDialog("Save the text as a file", (close) => {
     const make = (/** @type {() => unknown} */ run) => async () => {

@@ -152,7 +152,8 @@ export class PreviewPane {
     this.#timer = setTimeout(() => this.#update(), waitsForPause ? PAUSE_MS : ms);
   }
 
-  #update(part = PART) {
+  /** Each update renders the last block again, so a long one must grow in few steps. */
+  #update(part = Math.max(PART, this.#rendering.lastLength)) {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     const view = this.#view;

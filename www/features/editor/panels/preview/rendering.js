@@ -48,7 +48,13 @@ export class Rendering {
       morphInner(old.element, elementOf(block), { preserveChanges: true });
       return { ...block, element: old.element };
     });
+    for (const { element, goesOn } of this.#blocks) element.classList.toggle("goes-on", goesOn);
     this.text = text;
+  }
+
+  /** The length of the block that grows when more text is shown. */
+  get lastLength() {
+    return this.text.length - (this.#blocks.at(-1)?.from ?? 0);
   }
 
   /** Each `<details>` element, with its start tag in the Markdown. */

@@ -2,7 +2,8 @@
 // or scripts. Pictures from other sites become links, because the page loads nothing from other sites.
 
 import DOMPurify from "dompurify";
-import { BlockReader, TAGS } from "./blocks.js";
+import { inSlices } from "../../../../lib/tasks.js";
+import { TAGS, blocksOf } from "./blocks.js";
 
 const purifier = DOMPurify(window);
 purifier.setConfig({
@@ -38,10 +39,10 @@ body { max-width: 42rem; margin: 2rem auto; padding: 0 1rem; font: 1.1rem/1.6 Ge
 pre { overflow: auto; } td, th { border: 1px solid; padding: 0.2em 0.6em; } table { border-collapse: collapse; }
 </style>`;
 
-/** @param {string} text in Markdown @param {string} title @returns {string} a self-contained HTML page */
-export function pageOf(text, title) {
+/** @param {string} text in Markdown @param {string} title @returns {Promise<string>} a self-contained HTML page */
+export async function pageOf(text, title) {
   const page = document.implementation.createHTMLDocument(title);
   page.head.insertAdjacentHTML("afterbegin", HEAD);
-  for (const { html } of new BlockReader().read(text)) page.body.append(sanitise(html));
+  for await (const { html } of inSlices(await blocksOf(text))) page.body.append(sanitise(html));
   return `<!doctype html>\n${page.documentElement.outerHTML}\n`;
 }
