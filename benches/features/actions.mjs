@@ -21,7 +21,18 @@ export async function showClocks(page) {
   await press(page, "Timeline");
   await page.getByLabel("Logical time").selectOption("vector");
   const diagram = page.locator("[role=application]").filter({ visible: true });
-  await diagram.press("0");
-  await diagram.press("End");
+  await diagram.press("ArrowLeft");
   await shows(page, ".tip", /Vector/);
+  await diagram.press("0");
 }
+
+/** @param {Page} page @param {string} selector of an editor @param {string} text replaces its selection */
+export const pasteInto = (page, selector, text) =>
+  page
+    .locator(`${selector} .cm-content`)
+    .first()
+    .evaluate((content, pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", pasted);
+      content.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    }, text);

@@ -13,6 +13,8 @@ const opensAs =
   (headline) =>
   async (page, { file }) => {
     await openFile(page, file);
+    // The page of histories starts with an example.
+    if (page.url().includes("histories")) await shows(page, ".history-verdicts", /input\./);
     await shows(page, "h1", headline);
   };
 
@@ -27,13 +29,13 @@ const historyOf = (name, lines, verdict) => ({
   call: ({ text }) => check(text),
 });
 
-/** Five clients take turns on one register. So the drawing has all operations in sight. @param {number} count */
-function turns(count) {
+/** Five clients take turns. So the drawing has all operations in sight. @param {number} count @param {number} [perKey] */
+function turns(count, perKey = count) {
   const line = (/** @type {number} */ k) => {
     const operation = k % 2 ? { op: "read", result: k - 1 } : { op: "write", value: k };
-    return `${JSON.stringify({ process: k % 5, key: "x", ...operation, call: 10 * k, return: 10 * k + 25 })}\n`;
+    return `${JSON.stringify({ process: k % 5, key: `k${Math.floor(k / perKey)}`, ...operation, call: 10 * k, return: 10 * k + 25 })}\n`;
   };
-  return Array.from({ length: count }, (_, k) => line(k)).join("");
+  return Array.from({ length: count }, (_, k) => line(k));
 }
 
 /** Each value takes 50 messages among 25 nodes. @param {number} messages */
@@ -56,10 +58,15 @@ export const CHECKS = [
     args: ({ file }) => ["check", file],
   },
   {
+    ...historyOf("a history with # keys", (keys) => turns(10 * keys, 10), /^Linearizable/),
+    size: 1000,
+    ending: "jsonl",
+  },
+  {
     name: "zooming and selecting among # operations",
     size: 10_000,
     ending: "jsonl",
-    make: turns,
+    make: (count) => turns(count).join(""),
     web: {
       route: "#/histories",
       prepare: opensAs(/^Linearizable/),

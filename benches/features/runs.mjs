@@ -107,11 +107,11 @@ function comparison() {
     web: {
       route: "#/compare?protocol=raft&mutant=half_quorum",
       async prepare(_, { count }) {
-        link = `#/compare?left=${await packedRaft(count, 11)}&right=${await packedRaft(count, 12)}`;
+        link = `#/compare?left=${await packedRaft(count, 11)}&right=${await packedRaft(count, 12)}&at=10000`;
       },
       async act(page) {
         await page.goto(link);
-        await page.waitForFunction(() => window.synod.compare.clock.now >= 9000);
+        await page.waitForFunction(() => window.synod.compare?.clock?.now >= 9000);
       },
     },
   };
@@ -127,7 +127,7 @@ export const RUNS = [
   comparison(),
   {
     name: "fuzzing Raft for # events",
-    size: 300_000,
+    size: 100_000,
     web: {
       route: "#/hunt?protocol=raft",
       async act(page, { count }) {

@@ -1,10 +1,11 @@
 // What students and lecturers use: positions, quizzes, the search, exercises, and their stored work.
+import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { promisify } from "node:util";
 import { textOf } from "../../www/exercises/judge/format.js";
 import { analyse } from "../../www/package/node.js";
 import { packRun } from "../../www/run/links/share.js";
-import { measure } from "../histories/measure.mjs";
-import { openFile, save, shows } from "./actions.mjs";
+import { openFile, pasteInto, save, shows } from "./actions.mjs";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Feature, Input } from "./list.mjs" */
@@ -121,22 +122,21 @@ export const TEACHING = [
       },
       async act(page, { text }) {
         await page.locator(".exercise-editor .cm-content").press("ControlOrMeta+a");
-        await page.keyboard.insertText(text);
+        await pasteInto(page, ".exercise-editor", text);
         await shows(page, ".exercise-status", /All checks pass/);
       },
     },
   },
   {
     name: "grading a class of #",
-    size: 2,
+    size: 1,
     async call({ count, file }) {
       const folder = `${file}-class-${count}`;
       for (let student = 0; student < count; student++) {
         mkdirSync(`${folder}/${student}`, { recursive: true });
         writeFileSync(`${folder}/${student}/echo.js`, `${solutionOf("echo")}// ${student}\n`);
       }
-      const { code } = await measure(process.execPath, [inCheckout("www/package/synod.js"), "grade", folder]);
-      if (code !== 0) throw new Error(`exit code ${code}`);
+      await promisify(execFile)(process.execPath, [inCheckout("www/package/synod.js"), "grade", folder]);
     },
   },
   ownWork("restoring a backup of # lessons", { act: restore }),

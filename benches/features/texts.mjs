@@ -1,7 +1,7 @@
 // The editor and the text library.
 import { packText } from "../../www/features/editor/storage/files/synod-file.js";
 import { TextReplica } from "../../www/package/node.js";
-import { openFile, press, save, shows } from "./actions.mjs";
+import { openFile, pasteInto, press, save, shows } from "./actions.mjs";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Feature, Input } from "./list.mjs" */
@@ -16,7 +16,7 @@ function markdown(kb) {
     .slice(0, 1000 * kb);
 }
 
-/** The preview cannot split a list into blocks. @param {number} kb */
+/** One block of Markdown, in lines of 50 characters. @param {number} kb */
 const oneList = (kb) =>
   Array.from(
     { length: 20 * kb },
@@ -45,7 +45,8 @@ const hasLetters = (page, length) =>
 /** @param {Page} page @param {Input} input */
 async function paste(page, { text }) {
   await hasLetters(page, 0);
-  await page.evaluate((insert) => window.synod.editor.view.dispatch({ changes: { from: 0, insert } }), text);
+  await pasteInto(page, "#editor", text);
+  await hasLetters(page, text.length);
 }
 
 /**
