@@ -66,7 +66,7 @@ type MessageLabel = import("./run/picture/types").MessageLabel;
 type Drawing = import("./run/picture/drawing.js").Drawing;
 type Director = import("./run/story/types").ReadOnlyDirector;
 type Guide = import("./run/story/types").ReadOnlyGuide;
-type Story = import("./run/story/types").Story;
+type Caption = import("./run/story/types").Caption;
 type Lesson = import("./run/story/lessons.js").Lesson;
 
 // Texts.

@@ -1,7 +1,7 @@
 // Plays a free run as a user does, without a browser: actions, Next, Back and Play.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { Desk } from "../../www/run/controls/desk.js";
+import { FormState } from "../../www/run/controls/form-state.js";
 import { routeHash, withFields } from "../../www/run/links/route.js";
 import { packRun } from "../../www/run/links/share.js";
 import { momentOf } from "../../www/run/picture/moment.js";
@@ -35,7 +35,7 @@ export async function freePlay(protocol, variant = {}) {
 export class FreeRun {
   constructor(director, own = null) {
     Object.assign(this, { director, own, player: director.player, view: director.view });
-    this.desk = new Desk(this.player.info);
+    this.desk = new FormState(this.player.info);
     this.player.narrate();
   }
 

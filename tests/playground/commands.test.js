@@ -169,7 +169,7 @@ const SCRIPTS = {
 /** The methods that change none of the facts below, that make a frame, or that only a subclass calls. */
 const OTHERS = [
   ..."constructor link fetchLessons close listen limitPicture pauseAtViolations markBranchEnd".split(" "),
-  ..."tick playOn playTo checkHistory updateStory begin attempt report".split(" "),
+  ..."tick playOn playTo checkHistory updateCaption begin attempt report".split(" "),
 ];
 
 /** What a page would show, by its name. */
@@ -196,7 +196,7 @@ function factsOf(tab) {
     ),
     pinned,
     picture: session.picture,
-    cards: session.desk?.opened ?? [],
+    cards: session.forms?.opened ?? [],
     can: Object.keys(can).filter((name) => can[name]),
     sequel: session.sequel?.label ?? "",
     situation: session.situation?.name ?? "",

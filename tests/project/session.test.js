@@ -30,6 +30,31 @@ test("only a session and the folders below it can change a run: all others have 
   );
 });
 
+/** The workbench's files that make the panels, or lead a run, are none. */
+const PANELS =
+  /^www\/(run\/panels|features\/playground\/panels|exercises\/workbench(?!\/(page|workbench|stage|failure-stops|lead-up)\.js))\//;
+const panelsWith = (pattern) => filesWith(pattern).filter((path) => PANELS.test(path));
+
+test("a panel's type names what it needs: it gets no page, and no whole session or workbench", () => {
+  const whole =
+    /import\("[^"]*\/(page|session|playground|workbench)\.js"\)\.(?!Part<)|import \{[^}]*\b(\w+Page|Playground|\w*Session|Workbench)\b/;
+  const isOnlyPicked = (path) => !/(?<!Pick<)\bSession[}|]/.test(readFileSync(path, "utf8"));
+  const mayPick = (path) => path.startsWith("www/run/panels/") && isOnlyPicked(path);
+  assert.deepEqual(
+    panelsWith(whole).filter((path) => !mayPick(path)),
+    [],
+  );
+});
+
+test("a panel assigns no field of what it gets", () => {
+  assert.deepEqual(
+    panelsWith(
+      /\b(session|workbench|change|guide|grader|hunter|panes|branch|work)(\.\w+)+( ([-+]|\?\?|\|\||&&)?= |\+\+|--)/,
+    ),
+    [],
+  );
+});
+
 test("nothing outside www/run/story reaches into a guide", () => {
   const part = "\\b(found|free|tour|leader)\\b";
   const [read, destructured] = [

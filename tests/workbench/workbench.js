@@ -89,7 +89,7 @@ export const choosePart = (page, number) =>
 /** Moves to the part of a check, and waits for the check's verdict. */
 export async function showCheck(page, name) {
   const number = await page.evaluate(
-    (name) => window.synod.exercises.exercise.checks.find((it) => it.name === name).part,
+    (name) => window.synod.exercises.workbench.exercise.checks.find((it) => it.name === name).part,
     name,
   );
   await choosePart(page, number);

@@ -224,15 +224,15 @@ export class Scene {
     this.callbacks.followed?.();
     // The callback may have moved the player.
     player.frame();
-    const isDue = realNow - this.writtenAt > BAR_MS || session.story.isStep !== director.guide.index >= 0;
-    if (session.updateStory(realNow)) this.drawStory(session);
+    const isDue = realNow - this.writtenAt > BAR_MS || session.caption.isStep !== director.guide.index >= 0;
+    if (session.updateCaption(realNow)) this.drawCaption(session);
     if (player.playing ? isDue : player.version !== this.writtenVersion) {
       [this.writtenAt, this.writtenVersion] = [realNow, player.version];
       render(this.callbacks.bar?.() ?? this.drawBar(session), this.bar);
     }
     if (this.timeBar.host.isConnected) this.timeBar.draw(session, realNow);
     const { picture, notes, wrong, presents } = this.state.now;
-    const { mark, isStep } = session.story;
+    const { mark, isStep } = session.caption;
     const own = {
       outline: [...(mark.outline ?? []), ...Object.keys(notes)],
       notes: { ...mark.notes, ...notes },
@@ -248,17 +248,17 @@ export class Scene {
   };
 
   /** Draws the headline and the sentence below it. @param {Session} session */
-  drawStory({ story, player: { violationNow: past }, guide, view }) {
+  drawCaption({ caption, player: { violationNow: past }, guide, view }) {
     // A scene has no line of properties, so its sentence names an earlier violation.
-    const isPast = past && !story.broken && !story.isStep && guide.index < 0;
+    const isPast = past && !caption.broken && !caption.isStep && guide.index < 0;
     const watch = isPast
       ? `✕ Earlier, at ${inMs(past.at_ms)}, this run violated the property “${past.invariant}”.`
-      : story.watch;
-    this.list.update(isPast ? { ...story, watch, isUrgent: true } : story);
-    setWords(this.headline, story.headline, []);
-    setWords(this.watch, watch, story.isStep ? [] : view.terms);
-    this.headline.classList.toggle("broken", story.broken === true);
-    this.watch.classList.toggle("broken", Boolean(isPast || story.broken));
+      : caption.watch;
+    this.list.update(isPast ? { ...caption, watch, isUrgent: true } : caption);
+    setWords(this.headline, caption.headline, []);
+    setWords(this.watch, watch, caption.isStep ? [] : view.terms);
+    this.headline.classList.toggle("broken", caption.broken === true);
+    this.watch.classList.toggle("broken", Boolean(isPast || caption.broken));
   }
 
   /** @param {Session} session */
@@ -312,7 +312,7 @@ export class Scene {
   /** @param {number} id @param {{ x: number, y: number }} at */
   openMessage(id, at) {
     if (!this.session) return;
-    const { player, view, story } = this.session;
+    const { player, view, caption } = this.session;
     const message = player.simulation.message(id);
     if (!message) return;
     const verbs = this.callbacks.actions ? messageVerbs(message) : [];
@@ -320,7 +320,7 @@ export class Scene {
     const canGoBack = this.callbacks.actions && this.callbacks.moves;
     const back = canGoBack ? backToSending(this.session, message, () => this.openMessage(id, at)) : [];
     player.frame();
-    showMenu({ ...at, ...messageHead(message, view, momentOf(player, story)) }, [...items, ...back]);
+    showMenu({ ...at, ...messageHead(message, view, momentOf(player, caption)) }, [...items, ...back]);
   }
 
   /** @param {number} client @param {{ x: number, y: number }} at */

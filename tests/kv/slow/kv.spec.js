@@ -119,7 +119,7 @@ test("what is chosen is what is shown: the key of another scenario, the node of 
   for (const id of [1, 0, 2]) {
     await page.evaluate((node) => {
       const { session, input } = window.synod.page;
-      session.desk.type(`client ${session.player.you}`, "asks", String(node));
+      session.forms.type(`client ${session.player.you}`, "asks", String(node));
       input.focusRequest();
     }, id);
     await expect(whom).toHaveValue(String(id));

@@ -1,6 +1,6 @@
 // What the laws compare: the run of a tab, and what its user sees of it.
 import assert from "node:assert/strict";
-import { Desk } from "../../../www/run/controls/desk.js";
+import { FormState } from "../../../www/run/controls/form-state.js";
 import { StepLogs } from "../../../www/run/story/step-log.js";
 import { transcriptOf } from "../../common/transcript.js";
 
@@ -41,7 +41,7 @@ export const seenIn = (tab) => ({ moment: momentIn(tab), future: futureIn(tab), 
 
 /** The picture with the clients' cards closed, because a tab does not keep which one is open. */
 export function pictureIn(tab) {
-  const parts = transcriptOf(tab.paint(new Desk(tab.player.info, { isStill: true })));
+  const parts = transcriptOf(tab.paint(new FormState(tab.player.info, { isStill: true })));
   return { name: tab.session.picture, ...Object.fromEntries(parts) };
 }
 

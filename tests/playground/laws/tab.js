@@ -102,7 +102,7 @@ export class Tab {
   frame(ms = FRAME_MS) {
     const now = passTime(ms);
     this.session.tick(now);
-    this.session.updateStory(now);
+    this.session.updateCaption(now);
   }
 
   /** Draws a frame, and the one that it may ask for. */
@@ -126,11 +126,11 @@ export class Tab {
 
   /** The words on screen. */
   get story() {
-    return this.session.story;
+    return this.session.caption;
   }
 
   get desk() {
-    return this.session.desk;
+    return this.session.forms;
   }
 
   get drawing() {

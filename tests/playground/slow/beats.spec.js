@@ -65,7 +65,7 @@ test("a clicker's keys go from headline to headline", async ({ page }) => {
 test("a clicker tells how PBFT changes its view, and the inspector goes along", async ({ page }) => {
   await open(page, "pbft", "silent-primary");
   await page.evaluate(() => window.synod.player.pause());
-  const headline = () => page.evaluate(() => window.synod.page.session.story.headline);
+  const headline = () => page.evaluate(() => window.synod.page.session.caption.headline);
   const seen = [];
   while (seen.length < 12 && !seen.at(-1)?.includes("primary of view 1")) {
     await page.keyboard.press("PageDown");

@@ -1,7 +1,7 @@
 // The controls of a picture: forms, the clients' cards, and edits in a text field.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Desk } from "../../../www/run/controls/desk.js";
+import { FormState } from "../../../www/run/controls/form-state.js";
 import { changeBetween, changed, movedChange, movedPlace } from "../../../www/run/controls/edits.js";
 import { press } from "../../../www/run/controls/forms.js";
 import { boundsOf, encloses, grown, overlap } from "../../../www/run/picture/geometry.js";
@@ -16,7 +16,7 @@ const PHONE = { width: 366, height: 465 };
 async function open(scenario, isOwn = false) {
   const { player, view } = await directorOf({ version: 2, ...scenario });
   if (isOwn) new OwnCluster(player, view).startFresh();
-  const desk = new Desk(player.info);
+  const desk = new FormState(player.info);
   const draw = (size = LAPTOP) => (player.frame(), paint(view, undefined, momentOf(player), size, { desk }));
   const pressed = (label, client = player.you) => {
     const form = draw().controls.find(({ name }) => name === `client ${client}`);

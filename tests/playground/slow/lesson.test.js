@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { Pair } from "../../../www/features/compare/pair.js";
 import { EXAMPLE } from "../../../www/extras/playlist/example.js";
 import { loadView, viewOf } from "../../../www/app/views.js";
-import { Desk } from "../../../www/run/controls/desk.js";
+import { FormState } from "../../../www/run/controls/form-state.js";
 import { mirrorRun, slideOf } from "../../../www/common/lecture/mirror.js";
 import { Draft } from "../../../www/common/lesson/draft.js";
 import { lessonOfFile } from "../../../www/common/lesson/file.js";
@@ -43,7 +43,7 @@ function screenOf(director, { picture = pictureOf(director), hasCards, ...settin
   const { player, view } = director;
   player.judgeNow();
   const story = director.guide.story();
-  const desk = (hasCards ?? player.hasCards) ? new Desk(player.info, { isStill: true }) : null;
+  const desk = (hasCards ?? player.hasCards) ? new FormState(player.info, { isStill: true }) : null;
   // A lesson has a request from the time at which its client sends it.
   const moment = Object.assign(momentOf(player, story), { queued: [], ...settings });
   const drawing = paint(view, picture, moment, FREE_SIZES.laptop, { desk });

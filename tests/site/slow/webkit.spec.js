@@ -195,7 +195,9 @@ const PAGES = {
     await go("#/exercises?lesson=paxos&style=handlers");
     await browser.shows(".exercise-checks li", /There was no answer to/);
     await browser.click(".exercise-checks li button[aria-pressed]");
-    await browser.until(() => !!window.synod.exercises.panel.watched && !!window.synod.exercises.panel.run);
+    await browser.until(
+      () => !!window.synod.exercises.workbench.panel.watched && !!window.synod.exercises.workbench.panel.run,
+    );
     const solution = textOf(readFileSync("www/content/exercises/paxos/solution.py", "utf8"), "solution");
     await browser.evaluate((code) => {
       const { view } = window.synod.exercises.editor;
@@ -321,7 +323,7 @@ test("WebKit: in the presentation view a click goes to the event under the point
 
 test("WebKit: a method of a Paxos class waits for its peers", { tag: "@long" }, async () => {
   await browser.open(`${site}#/exercises?lesson=paxos`);
-  await browser.until(() => !!window.synod.exercises?.exercise);
+  await browser.until(() => !!window.synod.exercises?.workbench.exercise);
   const solution = textOf(readFileSync("www/content/exercises/paxos/classes.py", "utf8"), "solution");
   await browser.evaluate((insert) => {
     const { view } = window.synod.exercises.editor;

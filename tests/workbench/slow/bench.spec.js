@@ -132,7 +132,7 @@ test("a fault that only the deep search finds withholds the target, and is watch
   await failure.getByRole("button", { name: "Watch it fail" }).click();
   await expect(page.getByRole("tab", { name: "Run" })).toBeFocused();
   await page.waitForFunction(() =>
-    window.synod.exercises.panel.run?.script.some((it) => it.do === "restart"),
+    window.synod.exercises.workbench.panel.run?.script.some((it) => it.do === "restart"),
   );
 });
 

@@ -20,7 +20,7 @@ import {
 const echo = textOf(readFileSync("www/content/exercises/echo/solution.js", "utf8"), "solution");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const difference = (page) => page.getByRole("region", { name: "The change" });
-const stored = (page) => page.evaluate(() => window.synod.exercises.shelf.works);
+const stored = (page) => page.evaluate(() => window.synod.exercises.workbench.shelf.works);
 
 test("“Break a rule” leads to the working code, where a change gets its failing run", async ({ page }) => {
   await open(page);
@@ -79,7 +79,7 @@ test("a finished exercise offers a change, which is kept apart and can be shared
   await expect(difference(other)).toContainText("+ // harmless");
   await expect(other).toHaveURL(/lesson=echo&change=1$/);
   // The link's language is not the receiver's.
-  expect(await other.evaluate(() => window.synod.exercises.preferred)).toBe("python");
+  expect(await other.evaluate(() => window.synod.exercises.workbench.preferred)).toBe("python");
   await other.close();
 });
 
@@ -89,7 +89,7 @@ test("a learner with a class gets the working class, also after a change of hand
   await goTo("lesson=paxos&change=1");
   await expect(heading(page)).toHaveText("Paxos: change a rule");
   await expect(content(page)).toContainText("class PaxosNode");
-  await page.evaluate(() => window.synod.exercises.chooseStyle("python"));
+  await page.evaluate(() => window.synod.exercises.workbench.chooseStyle("python"));
   await page.reload();
   await expect(content(page)).toContainText("majority = len(nodes)");
   await page.getByRole("link", { name: "your own work" }).click();

@@ -58,7 +58,7 @@ test("Paxos is solved, and without its mark the checks run again and are not cou
   await type(page, solution);
   await expectGreen(page);
   await page.evaluate(() => {
-    const { shelf, work, hunter } = window.synod.exercises;
+    const { shelf, work, hunter } = window.synod.exercises.workbench;
     hunter.pause();
     shelf.keep("paxos", "javascript", { ...work, mark: undefined });
   });

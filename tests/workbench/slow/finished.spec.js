@@ -47,7 +47,7 @@ test("the list does not say Done once the checks have changed", async ({ page })
 test("a change begins from finished code, waits for an edit, and leaves that work alone", async ({
   page,
 }) => {
-  const stored = () => page.evaluate(() => window.synod.exercises.shelf.works);
+  const stored = () => page.evaluate(() => window.synod.exercises.workbench.shelf.works);
   await open(page, "javascript", "echo");
   await type(page, mine);
   await expectGreen(page);

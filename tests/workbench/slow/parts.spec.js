@@ -58,7 +58,9 @@ test("a newcomer solves the first warm-up part by part, and beats its target", a
   await expect(cost).toContainText("You beat the target.");
   await expect(messages).toHaveText(["1.0", "2.0", "below 1.5"]);
   await button(page, "Watch a measured run").click();
-  await page.waitForFunction(() => window.synod.exercises.panel.run?.title === "Echo: Measured run");
+  await page.waitForFunction(
+    () => window.synod.exercises.workbench.panel.run?.title === "Echo: Measured run",
+  );
   expect(await barriersIn(page)).toEqual([]);
 });
 
@@ -132,7 +134,7 @@ test("work of a release opens, and its stored verdicts are computed again", asyn
   await page.goto("/#/exercises");
   await graded(page);
   await expect(heading(page)).toHaveText("Part 5: Survive a crash");
-  const stored = await page.evaluate(() => window.synod.exercises.shelf.works.paxos.javascript);
+  const stored = await page.evaluate(() => window.synod.exercises.workbench.shelf.works.paxos.javascript);
   expect(stored.code).toBe(code);
   expect(stored.passed).toContain("Promise");
   expect(stored.passed).not.toContain("Ballot after a crash");

@@ -36,7 +36,10 @@ const open = (/** @type {Page} */ page) => openIn(page, "python");
 /** Plays a check that fails, and waits until the stage shows its run. @param {Page} page @param {string} name */
 async function watch(page, name) {
   await (await showCheck(page, name)).getByRole("button", { name: "Watch it fail" }).click();
-  await page.waitForFunction((it) => window.synod.exercises.panel.run?.title?.endsWith(it), `: ${name}`);
+  await page.waitForFunction(
+    (it) => window.synod.exercises.workbench.panel.run?.title?.endsWith(it),
+    `: ${name}`,
+  );
   await expect(scene(page)).toBeVisible();
 }
 

@@ -4,7 +4,11 @@ import { html, nothing } from "../../lib/dom.js";
 import { noticeError } from "../../lib/notices.js";
 import { currentVisit } from "../../run/links/address-bar.js";
 
-/** @import { Session } from "../../run/session/session.js" */
+/**
+ * @typedef {import("../../run/session/playground.js").Part<
+ *   "director" | "info" | "keepDraft" | "pause" | "picture" | "player" | "view"
+ * >} Session
+ */
 
 /** @param {Session} session */
 export function drawLessonButton(session) {

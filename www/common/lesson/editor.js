@@ -18,7 +18,11 @@ import { saveAndOpen } from "./opening.js";
 import { updatePlaylists } from "./playlists.js";
 import { savedLessons } from "./saved.js";
 
-/** @import { Session } from "../../run/session/session.js" */
+/**
+ * @typedef {import("../../run/session/playground.js").Part<
+ *   "director" | "info" | "keepDraft" | "pause" | "picture" | "player" | "view"
+ * >} Session
+ */
 /** @typedef {import("./played-run.js").PlayedStop} PlayedStop */
 
 /** The sizes at which the picture is laid out. The dialog scales it. */

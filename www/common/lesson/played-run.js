@@ -1,7 +1,7 @@
 // A hidden copy of a run, as the receiver of a lesson gets it. It lists the stops, draws them, and turns them into steps.
 
 import { protocolInfo } from "../../wasm/simulator.js";
-import { Desk } from "../../run/controls/desk.js";
+import { FormState } from "../../run/controls/form-state.js";
 import { momentOf } from "../../run/picture/moment.js";
 import { paint } from "../../run/picture/paint.js";
 import { Session } from "../../run/session/session.js";
@@ -104,7 +104,7 @@ export class PlayedRun {
   draw(place, picture, size) {
     const { player, guide, view } = this.session;
     this.goTo(place);
-    const desk = player.hasCards ? new Desk(player.info, { isStill: true }) : null;
+    const desk = player.hasCards ? new FormState(player.info, { isStill: true }) : null;
     return paint(view, picture, momentOf(player, guide.story()), size, { desk });
   }
 

@@ -9,15 +9,20 @@ import { changeHash, pageAddress, routeHash } from "../../run/links/route.js";
 import { LONG_LINK } from "../../run/links/share.js";
 import { textOf } from "../judge/format.js";
 import { confirmCode, trustCode } from "../runtime/trust.js";
-import { Change, changeStyles, judgeOf, waivedExtras } from "./change.js";
+import { Change, changeStyles, judgeOf } from "./change.js";
 import { drawLink } from "./homework.js";
 import { verdictsOf } from "./mark.js";
 import { assembled } from "./own-raft.js";
 import { diffView } from "./solution.js";
 import { hasSolution, languageOf, styleOf } from "./styles.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "change" | "draw" | "editor" | "grader" | "host" | "open" | "preferred" | "read" | "shelf" |
+ *   "showChange" | "style" | "whole"
+ * >} Workbench
+ */
 /** @import { Check, Exercise } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
 /**
  * Code is trusted as that of a run. The base runs too.
@@ -37,16 +42,16 @@ const IDEAS = ["Delete a line that sends a message.", "Turn a condition into its
 
 /**
  * A learner who comes from their own work stays in its style. Otherwise, as after a reload, the tab's latest change goes on.
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  * @param {Exercise} exercise
  */
-function styleFor(page, exercise) {
-  const language = languageOf(page.preferred);
-  const saved = page.shelf.workOn(exercise.id, language);
+function styleFor(workbench, exercise) {
+  const language = languageOf(workbench.preferred);
+  const saved = workbench.shelf.workOn(exercise.id, language);
   const wishes = [
-    page.whole?.id === exercise.id && page.style,
+    workbench.whole?.id === exercise.id && workbench.style,
     Change.latestStyle(exercise),
-    saved ? styleOf(exercise, language, saved.code) : page.preferred,
+    saved ? styleOf(exercise, language, saved.code) : workbench.preferred,
     language,
   ];
   const styles = changeStyles(exercise).map(([style]) => style);
@@ -55,15 +60,15 @@ function styleFor(page, exercise) {
 
 /**
  * Opens the change that an address names. If its link is refused, the page opens the exercise itself.
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  * @param {string} id of the exercise
  * @param {string} field "1", or a packed change
  */
-export async function openChange(page, id, field) {
+export async function openChange(workbench, id, field) {
   const isLinked = field !== "1";
-  if (!isLinked && page.change?.exercise.id === id) return;
+  if (!isLinked && workbench.change?.exercise.id === id) return;
   const visit = currentVisit();
-  const exercise = await page.read(id);
+  const exercise = await workbench.read(id);
   if (visit !== currentVisit()) return;
   const left = new AbortController();
   addEventListener("hashchange", () => left.abort(), { once: true });
@@ -73,17 +78,17 @@ export async function openChange(page, id, field) {
       throw new Error(`Synod cannot judge a change of “${exercise.title}”.`);
     const change = isLinked
       ? await Change.unpack(exercise, field)
-      : new Change(exercise, styleFor(page, exercise));
+      : new Change(exercise, styleFor(workbench, exercise));
     if (isLinked && !left.signal.aborted) await confirmCode(runOf(change), left.signal);
     if (left.signal.aborted) return;
     // A reload must not bring the link's code back over later edits.
     writeRoute(changeHash(id));
-    page.showChange(change);
+    workbench.showChange(change);
   } catch (error) {
     if (left.signal.aborted) return;
     // Back returns to the link.
     writeRoute(routeHash("exercises", { lesson: id }), { addsEntry: true });
-    await page.open(id);
+    await workbench.open(id);
     const words = errorWords(error);
     if (words === CODE_DECLINED) notice(words);
     else notice(`The change cannot be opened. ${words}`, { bad: true, stays: true });
@@ -127,7 +132,7 @@ export const drawChangeTask = ({ exercise: { id, title }, base }) =>
 /**
  * The learner's stored code in the style of a change, with its verdicts, if it is done.
  * @param {Change} change
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
 function finishedWork({ original, form, language }, { shelf }) {
   const { code = "", set_aside = code, mark } = shelf.workOn(original.id, language) ?? {};
@@ -141,51 +146,50 @@ function finishedWork({ original, form, language }, { shelf }) {
  * Begins a change from finished code. First it runs the extra checks that decide what the search may demand.
  * @param {Change} change the one that is open
  * @param {{ code: string, verdicts: import("../judge/checks.js").Verdict[] }} finished
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
-async function beginFrom(change, { code, verdicts }, page) {
+async function beginFrom(change, { code, verdicts }, workbench) {
   const { original, form, language, style } = change;
-  const isWanted = () => page.change === change && !change.isMade;
-  change.isLeaving = true;
-  page.draw();
+  const isWanted = () => workbench.change === change && !change.isMade;
   const passes = async (/** @type {Check} */ check) =>
     verdicts.some(({ name }) => name === check.name) ||
-    (await page.grader.checker.run({ exercise: form, check, language, code }, isWanted))?.passed;
-  const waived = await waivedExtras(form, passes);
-  change.isLeaving = false;
-  if (isWanted()) page.showChange(new Change(original, style, code, { code, waived }));
+    (await workbench.grader.checker.run({ exercise: form, check, language, code }, isWanted))?.passed;
+  const leaving = change.leave(passes);
+  workbench.draw();
+  const waived = await leaving;
+  if (isWanted()) workbench.showChange(new Change(original, style, code, { code, waived }));
 }
 
 /**
  * Stands in the place of the answer until the first edit.
  * @param {Change} change
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
-function drawStart(change, page) {
+function drawStart(change, workbench) {
   const { original, form, language, style, base } = change;
-  const finished = !base && finishedWork(change, page);
+  const finished = !base && finishedWork(change, workbench);
   const toSolution = () =>
-    page.showChange(new Change(original, style, textOf(form.source[language], "solution")));
+    workbench.showChange(new Change(original, style, textOf(form.source[language], "solution")));
   return html`<div class="exercise-card exercise-ideas">
     <h3>Nothing is changed yet. You could try:</h3>
     <ul>
       ${(judgeOf(form).outcomes?.ideas ?? IDEAS).map((idea) => html`<li>${idea}</li>`)}
     </ul>
     ${base ? html`<button @click=${toSolution}>Begin from Synod's code</button>` : nothing}
-    ${finished ? html`<button ?disabled=${change.isLeaving} @click=${() => void beginFrom(change, finished, page)}>${change.isLeaving ? "Running the extra checks…" : "Begin from your own code"}</button>` : nothing}
+    ${finished ? html`<button ?disabled=${change.isLeaving} @click=${() => void beginFrom(change, finished, workbench)}>${change.isLeaving ? "Running the extra checks…" : "Begin from your own code"}</button>` : nothing}
   </div>`;
 }
 
 /**
  * The lines that differ from the working code.
  * @param {Change} change
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
-export function drawChange(change, page) {
-  if (!change.isMade) return drawStart(change, page);
+export function drawChange(change, workbench) {
+  if (!change.isMade) return drawStart(change, workbench);
   const putBack = () => {
-    page.editor?.replace(change.working);
-    page.host.querySelector("h1")?.focus();
+    workbench.editor?.replace(change.working);
+    workbench.host.querySelector("h1")?.focus();
   };
   return html`<section class="exercise-change" aria-label="The change">
     ${diffView(change.working, change.work.code, "The working code and the change")}

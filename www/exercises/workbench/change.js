@@ -193,6 +193,12 @@ export class Change {
   get isMade() {
     return this.work.code !== this.working;
   }
+
+  /** Returns the extra checks that the learner's own code fails. @param {Parameters<typeof waivedExtras>[1]} passes */
+  leave(passes) {
+    this.isLeaving = true;
+    return waivedExtras(this.form, passes).finally(() => (this.isLeaving = false));
+  }
 }
 
 /** @param {Exercise} exercise */

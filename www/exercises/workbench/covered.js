@@ -5,14 +5,14 @@ import { counted } from "../../lib/format.js";
 import { lineInRaft } from "./own-raft.js";
 import { isExtra, linesNotRun, summaryOf } from "../judge/stages.js";
 
+/** @typedef {import("./workbench.js").Part<"goTo" | "grader" | "hunter" | "raft" | "work">} Workbench */
 /** @import { Exercise } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 /** @typedef {import("./outline.js").Lines} Lines */
 
 /** More links than this would hide the rest. The editor marks all lines. */
 const LINKS_MAX = 12;
 
-/** The editor's lines that no check has run, with neighbours joined. @param {ExercisesPage} page @returns {Lines[]} */
+/** The editor's lines that no check has run, with neighbours joined. @param {Workbench} workbench @returns {Lines[]} */
 export function unreachedLines({ grader, raft, work }) {
   const texts = work.code.split("\n");
   const own = linesNotRun(grader.verdicts).filter(
@@ -31,13 +31,13 @@ export function unreachedLines({ grader, raft, work }) {
   return stretches;
 }
 
-/** @param {ExercisesPage} page */
-function drawLines(page) {
-  const stretches = unreachedLines(page);
+/** @param {Workbench} workbench */
+function drawLines(workbench) {
+  const stretches = unreachedLines(workbench);
   if (stretches.length === 0) return "Every line of your code ran.";
   const link = (/** @type {Lines} */ { first, last }) => {
     const words = first === last ? `${first}` : `${first}–${last}`;
-    return html`<button class="link" aria-label="Line ${words}" @click=${() => page.goTo(first)}>
+    return html`<button class="link" aria-label="Line ${words}" @click=${() => workbench.goTo(first)}>
       ${words}
     </button> `;
   };
@@ -71,7 +71,7 @@ const drawSituations = (reached, missed) =>
 /**
  * A count of those that pass would take a check without a verdict for a failing one.
  * @param {Exercise} exercise
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
 export function extraWords(exercise, { grader, hunter }) {
   const { passed, total } = summaryOf(exercise, grader.verdicts).extra;
@@ -81,9 +81,9 @@ export function extraWords(exercise, { grader, hunter }) {
   return `${passed} of ${counted(total, "extra check")} passed${rest}.`;
 }
 
-/** @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawCoverage(exercise, page) {
-  const { verdicts } = page.grader;
+/** @param {Exercise} exercise @param {Workbench} workbench */
+export function drawCoverage(exercise, workbench) {
+  const { verdicts } = workbench.grader;
   const { reached, missed, extra } = summaryOf(exercise, verdicts);
   const measured = verdicts.filter(({ figures }) => figures);
   return html`<section class="exercise-card exercise-coverage" aria-label="What the checks covered">
@@ -98,13 +98,13 @@ export function drawCoverage(exercise, page) {
           : nothing
       }
       <dt>Lines</dt>
-      <dd>${drawLines(page)}</dd>
+      <dd>${drawLines(workbench)}</dd>
       ${reached.length + missed.length > 0 ? drawSituations(reached, missed) : nothing}
       ${
         extra.total > 0
           ? html`<dt>Extra</dt>
               <dd>
-                ${extraWords(exercise, page)} The exercise is done without
+                ${extraWords(exercise, workbench)} The exercise is done without
                 ${extra.total === 1 ? "it" : "them"}.
               </dd>`
           : nothing

@@ -62,6 +62,11 @@ export class Divider {
     this.moveTo(moves[event.key]);
   }
 
+  /** @param {number} width of the page */
+  resize(width) {
+    this.width = width;
+  }
+
   draw() {
     return html`<div
       class="exercise-divider"

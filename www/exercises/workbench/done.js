@@ -8,12 +8,12 @@ import { MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
 import { canChange } from "./change.js";
 import { drawTool } from "./task.js";
 
+/** @typedef {import("./workbench.js").Part<"grader" | "host" | "list" | "panes">} Workbench */
 /** @import { Exercise } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
 /**
  * @param {Exercise} exercise
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
 function drawFinding(exercise, { grader, panes, host }) {
   const showMisses = () => {
@@ -28,16 +28,16 @@ function drawFinding(exercise, { grader, panes, host }) {
 
 /**
  * @param {Exercise} exercise
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
-export function drawDone(exercise, page) {
+export function drawDone(exercise, workbench) {
   const { id, title } = exercise;
-  const next = page.list[page.list.findIndex((it) => it.id === id) + 1];
+  const next = workbench.list[workbench.list.findIndex((it) => it.id === id) + 1];
   return html`<div class="exercise-done">
     ${icon(CircleCheck)}
     <div>
       <h2>${title}: done</h2>
-      ${drawFinding(exercise, page)}
+      ${drawFinding(exercise, workbench)}
       <p class="exercise-onward">
         ${next ? html`<a href=${routeHash("exercises", { lesson: next.id })}>Next: ${next.title}</a>` : nothing}
         ${canChange(exercise) ? html`<a href=${changeHash(id)}>Change a rule</a>` : nothing} ${drawTool(id)}

@@ -16,13 +16,19 @@ import { offerOwnEditor } from "./own-editor.js";
 import { TEST_FILE, recognise } from "../judge/recognise.js";
 import { inStyle, starterWork, styleOf } from "./styles.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "arrival" | "draw" | "exercise" | "language" | "leaveStarter" | "list" | "raft" | "read" | "replace" |
+ *   "shelf" | "turn" | "visit" | "wanted" | "whole" | "work"
+ * >} Workbench
+ */
 /** @import { Exercise, Language } from "../judge/format.js" */
 /** @typedef {import("./opened-files.js").CodeFile} CodeFile */
 
 export class Files {
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
   }
 
   /**
@@ -41,27 +47,27 @@ export class Files {
         refuse(`${file.name} was not opened. ${errorWords(error)}`);
       }
     if (files.length === 0) return "";
-    const { page } = this;
+    const { workbench } = this;
     // A class names its exercise. Other code is compared with all exercises that can be read.
-    const compared = files.every(({ code }) => classIn(code)) ? [] : page.list;
-    const read = await Promise.allSettled(compared.map(({ id }) => page.read(id)));
+    const compared = files.every(({ code }) => classIn(code)) ? [] : workbench.list;
+    const read = await Promise.allSettled(compared.map(({ id }) => workbench.read(id)));
     const exercises = read.flatMap((it) => (it.status === "fulfilled" ? [it.value] : []));
     const { works, left } = worksIn(files, {
       // On another page, the user has chosen no exercise for code that fits none.
-      current: from === "exercises" ? page.wanted : "",
+      current: from === "exercises" ? workbench.wanted : "",
       recognise: ({ name, language, code }) => recognise(exercises, { path: name, language, code })?.id,
-      pythonOf: (id) => page.shelf.workOn(id, "python")?.code ?? "",
+      pythonOf: (id) => workbench.shelf.workOn(id, "python")?.code ?? "",
     });
     left.forEach(refuse);
     const placed = [];
     for (const work of works) {
-      const exercise = await page.read(work.id);
+      const exercise = await workbench.read(work.id);
       const outcome = this.place(exercise, work.language, work.code, `opening ${work.names[0]}`);
       placed.push({ ...work, title: exercise.title, outcome });
     }
-    const shown = placed.find(({ id }) => id === page.wanted) ?? placed.at(-1);
+    const shown = placed.find(({ id }) => id === workbench.wanted) ?? placed.at(-1);
     if (!shown) return "";
-    await page.visit(shown.id, shown.language);
+    await workbench.visit(shown.id, shown.language);
     const words = placed.map(({ names, title }) => `Opened ${listed(names)} in “${title}”.`);
     if (placed.some(({ outcome }) => outcome === "replaced"))
       words.push("“Earlier code” brings back what was there.");
@@ -75,18 +81,18 @@ export class Files {
    * @returns {"placed" | "replaced"}
    */
   place(exercise, language, code, cause) {
-    const { page } = this;
+    const { workbench } = this;
     const style = styleOf(exercise, language, code);
     const starter = starterWork(exercise, style);
-    const there = inStyle(exercise, page.shelf.workOn(exercise.id, language) ?? starter, style);
+    const there = inStyle(exercise, workbench.shelf.workOn(exercise.id, language) ?? starter, style);
     const work = { ...there, code, shown: false, passed: [] };
-    return page.replace(exercise, language, work, cause) ? "replaced" : "placed";
+    return workbench.replace(exercise, language, work, cause) ? "replaced" : "placed";
   }
 
   /** Downloads the code in the editor, each module as a file of its own. */
   async save() {
-    await this.page.arrival;
-    const { exercise, language, work } = this.page;
+    await this.workbench.arrival;
+    const { exercise, language, work } = this.workbench;
     if (!exercise) return;
     const type = language === "python" ? "text/x-python" : "text/javascript";
     for (const { name, code } of filesOf(exercise.id, language, work.code)) saveFile(name, code, type);
@@ -94,7 +100,7 @@ export class Files {
 
   async export() {
     await handIn();
-    this.page.draw();
+    this.workbench.draw();
   }
 
   /**
@@ -103,31 +109,28 @@ export class Files {
    * @param {import("../../lib/files").Opening} opening
    */
   async import(file, { refuse }) {
-    const { page } = this;
+    const { workbench } = this;
     const json = await fileText(file)
       .then((text) => JSON.parse(text.trimStart()))
       .catch(() => Promise.reject(new Error("This is not an export of exercises: it is not valid JSON.")));
     const { words, left, hrefs } = await takeExport(json, file.name);
     // The page stays with its exercise and its language if the file has code for them.
     const opened = hrefs.map(parseRoute).filter((route) => route.page === "exercises");
-    const own = opened.filter(({ lesson }) => lesson === page.wanted);
-    const shown = own.find(({ query }) => query.endsWith(page.language)) ?? own[0] ?? opened[0];
+    const own = opened.filter(({ lesson }) => lesson === workbench.wanted);
+    const shown = own.find(({ query }) => query.endsWith(workbench.language)) ?? own[0] ?? opened[0];
     if (shown)
-      await (page.arrival = page.visit(
-        String(shown.lesson),
-        shown.query.endsWith("python") ? "python" : "javascript",
-      ));
-    if (shown) page.leaveStarter();
+      await workbench.visit(String(shown.lesson), shown.query.endsWith("python") ? "python" : "javascript");
+    if (shown) workbench.leaveStarter();
     if (!shown) location.hash = routeHash("learn");
     left.forEach(refuse);
     return words;
   }
 
   drawEarlier() {
-    const { page } = this;
-    const { whole, language } = page;
+    const { workbench } = this;
+    const { whole, language } = workbench;
     const others = whole
-      ? page.shelf.earlier(whole.id, language).filter(({ value }) => value.code !== page.work.code)
+      ? workbench.shelf.earlier(whole.id, language).filter(({ value }) => value.code !== workbench.work.code)
       : [];
     if (!whole || others.length === 0) return nothing;
     const items = () =>
@@ -136,7 +139,7 @@ export class Files {
         hint: time > 0 ? timeWords(time) : "",
         run: () => {
           this.place(whole, language, code, "bringing back earlier code");
-          page.turn(language);
+          workbench.turn(language);
         },
       }));
     return menuButton("Earlier code", items, { kind: "quiet", title: "Bring back" });
@@ -161,7 +164,7 @@ export class Files {
         >Open a file<input class="hidden" type="file" multiple
       /></label>
       <button class="quiet" title="Save this code as a file" @click=${() => this.save()}>
-        Save .${this.page.language === "python" ? "py" : "js"}
+        Save .${this.workbench.language === "python" ? "py" : "js"}
       </button>
       <button
         class="quiet"
@@ -170,7 +173,7 @@ export class Files {
       >
         Export
       </button>
-      <button class="quiet" aria-haspopup="dialog" @click=${() => offerOwnEditor(this.page)}>
+      <button class="quiet" aria-haspopup="dialog" @click=${() => offerOwnEditor(this.workbench)}>
         Use your own editor
       </button>
       ${this.drawEarlier()}`;

@@ -6,6 +6,11 @@ import { firstOpenPart, partsOf } from "./parts.js";
 import { HUNT } from "../judge/search/strategies.js";
 import { isExtra } from "../judge/stages.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "editor" | "exercise" | "grader" | "help" | "language" | "work"
+ * >} Workbench
+ */
 /** @import { Check, Exercise } from "../judge/format.js" */
 /** @typedef {import("./parts.js").Part} Part */
 
@@ -24,9 +29,9 @@ export class Guide {
   /** Whether the learner wants to see the given code too. */
   showsAll = false;
 
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
   }
 
   /** Begins with the part that the stored verdicts suggest. @param {Exercise} exercise */
@@ -39,7 +44,7 @@ export class Guide {
   /** Takes the parts of an exercise, and leaves the editor as it is. @param {Exercise} exercise */
   divide(exercise) {
     this.parts = partsOf(exercise);
-    this.part = this.firstOpen(this.page.work.passed);
+    this.part = this.firstOpen(this.workbench.work.passed);
   }
 
   /** The first part that needs work. Deep checks come last, and the page never leads to an extra part. @param {string[]} passed */
@@ -57,7 +62,7 @@ export class Guide {
 
   /** Moves to the first part with a failing check, as soon as the verdicts show which one that is. */
   follow() {
-    const { verdicts, state } = this.page.grader;
+    const { verdicts, state } = this.workbench.grader;
     const names = (/** @type {boolean} */ passed) =>
       verdicts.filter((it) => it.passed === passed).map(({ name }) => name);
     const part = this.firstOpen(names(true));
@@ -74,7 +79,7 @@ export class Guide {
   /** @param {Part} part */
   moveTo(part) {
     // An open solution would give away the next part.
-    if (part !== this.part && this.page.work.shown) this.page.help({ shown: false });
+    if (part !== this.part && this.workbench.work.shown) this.workbench.help({ shown: false });
     this.part = part;
     this.follows = false;
     this.show();
@@ -87,7 +92,7 @@ export class Guide {
 
   /** Brings the part into view in the editor. */
   show() {
-    const { exercise, language, work, editor } = this.page;
+    const { exercise, language, work, editor } = this.workbench;
     if (!exercise || !this.part) return;
     const starter = textOf(exercise.source[language], "starter");
     const outline = this.part.isTarget ? null : outlineOf(work.code, starter, this.part, this.parts);
@@ -101,15 +106,15 @@ export class Guide {
    * deep search has found shows in each part that counts.
    */
   get checks() {
-    const { part, page } = this;
-    const { exercise } = page;
+    const { part, workbench } = this;
+    const { exercise } = workbench;
     if (!exercise) return [];
     const own = part?.checks ?? exercise.checks;
     const deep = part?.extra
       ? []
       : exercise.checks.filter((it) => it.deep && (!isExtra(exercise, it) || isHunt(it)));
     const failing = [...own.filter((it) => !it.deep), ...deep, ...own].filter(
-      ({ name }) => page.grader.verdictOf(name)?.failure,
+      ({ name }) => workbench.grader.verdictOf(name)?.failure,
     );
     return [...new Set([...failing, ...(part?.isTarget ? [] : own)])];
   }
@@ -120,7 +125,7 @@ export class Guide {
    * @param {{ checks: Check[], extra?: boolean }} part
    */
   stateOf({ checks, extra: isExtraPart }) {
-    const { grader } = this.page;
+    const { grader } = this.workbench;
     const open = checks.filter(
       ({ name, extra }) => (!extra || isExtraPart) && !grader.verdictOf(name)?.passed,
     );

@@ -7,26 +7,26 @@ import { solutionView } from "./solution.js";
 import { hasSolution } from "./styles.js";
 import { paragraphs, titleOf } from "./task.js";
 
+/** @typedef {import("./workbench.js").Part<"change" | "goOn" | "guide" | "help" | "language" | "work">} Workbench */
 /** @import { Exercise } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
 /** Both styles of Python share one work, but have different parts. @param {Exercise} exercise @param {{ number: number }} part */
 const hintKey = ({ isClass }, { number }) => (isClass ? `class ${number}` : number);
 
-/** The hints of the current part or of the exercise, and how many are open. @param {Exercise} exercise @param {ExercisesPage} page */
+/** The hints of the current part or of the exercise, and how many are open. @param {Exercise} exercise @param {Workbench} workbench */
 function hintsOf(exercise, { guide: { part }, work }) {
   if (!part) return { hints: exercise.hints, opened: work.hints };
   return { hints: part.hints, opened: work.part_hints?.[hintKey(exercise, part)] ?? 0 };
 }
 
-/** @param {Exercise} exercise @param {ExercisesPage} page */
-function drawButtons(exercise, page) {
-  const { work, language, guide } = page;
+/** @param {Exercise} exercise @param {Workbench} workbench */
+function drawButtons(exercise, workbench) {
+  const { work, language, guide } = workbench;
   const { part, next } = guide;
-  const { hints, opened } = hintsOf(exercise, page);
+  const { hints, opened } = hintsOf(exercise, workbench);
   const isSolved = guide.stateOf(part ?? exercise) === "passes";
   const openHint = () =>
-    page.help(
+    workbench.help(
       part
         ? { part_hints: { ...work.part_hints, [hintKey(exercise, part)]: opened + 1 } }
         : { hints: opened + 1 },
@@ -34,7 +34,7 @@ function drawButtons(exercise, page) {
   const solutionLabel = isSolved ? "Compare with ours" : "Show the solution";
   return html`${
     next
-      ? html`<button class="primary" @click=${() => page.goOn(next)}>
+      ? html`<button class="primary" @click=${() => workbench.goOn(next)}>
           ${next.isTarget ? titleOf(next) : `Go to part ${next.number}`}
         </button>`
       : nothing
@@ -48,7 +48,7 @@ function drawButtons(exercise, page) {
     hasSolution(exercise, language) && (isSolved || work.shown || opened >= hints.length)
       ? html`<button
           aria-expanded=${work.shown ? "true" : "false"}
-          @click=${() => page.help({ shown: !work.shown })}
+          @click=${() => workbench.help({ shown: !work.shown })}
         >
           ${work.shown ? "Hide the solution" : solutionLabel}
         </button>`
@@ -56,18 +56,18 @@ function drawButtons(exercise, page) {
   }`;
 }
 
-/** @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawHelp(exercise, page) {
-  if (page.change) return nothing;
-  const { hints, opened } = hintsOf(exercise, page);
-  return html`<div class="exercise-acts">${drawButtons(exercise, page)}</div>
+/** @param {Exercise} exercise @param {Workbench} workbench */
+export function drawHelp(exercise, workbench) {
+  if (workbench.change) return nothing;
+  const { hints, opened } = hintsOf(exercise, workbench);
+  return html`<div class="exercise-acts">${drawButtons(exercise, workbench)}</div>
     <div class="exercise-help">
       <div aria-live="polite">${paragraphs(hints.slice(0, opened))}</div>
-      ${page.work.shown ? drawSolution(exercise, page) : nothing}
+      ${workbench.work.shown ? drawSolution(exercise, workbench) : nothing}
     </div>`;
 }
 
-/** @param {Exercise} exercise @param {ExercisesPage} page */
+/** @param {Exercise} exercise @param {Workbench} workbench */
 function drawSolution({ source }, { work, language, guide: { part } }) {
   const [starter, solution] = [textOf(source[language], "starter"), textOf(source[language], "solution")];
   if (!part || part.isTarget) return solutionView(work.code, solution);

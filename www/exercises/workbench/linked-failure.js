@@ -10,13 +10,17 @@ import { routeHash } from "../../run/links/route.js";
 import { unpack, unpackRun } from "../../run/links/share.js";
 import { exerciseFor } from "../judge/format.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "files" | "list" | "open" | "panel" | "read" | "showCheck" | "want" | "wanted"
+ * >} Workbench
+ */
 /** @import { CodeScenario, Language } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
-/** @param {ExercisesPage} page @param {Route} route */
-export async function openLinkedFailure(page, route) {
+/** @param {Workbench} workbench @param {Route} route */
+export async function openLinkedFailure(workbench, route) {
   const visit = currentVisit();
-  const linked = await readLink(page, route).catch(() => null);
+  const linked = await readLink(workbench, route).catch(() => null);
   if (visit !== currentVisit()) return;
   if (!linked) return playWithoutWorkbench(route);
   const { whole, check, language, code, verdict } = linked;
@@ -24,30 +28,30 @@ export async function openLinkedFailure(page, route) {
   addEventListener("hashchange", () => left.abort(), { once: true });
   const refusal = await confirmCode(verdict.scenario, left.signal).then(() => "", errorWords);
   if (left.signal.aborted) return;
-  const outcome = refusal ? "refused" : page.files.place(whole, language, code, "opening a link");
+  const outcome = refusal ? "refused" : workbench.files.place(whole, language, code, "opening a link");
   // A reload must not bring the link's code back over later edits. After a refusal, Back returns to the link.
   writeRoute(routeHash("exercises", { lesson: whole.id }), { addsEntry: outcome === "refused" });
-  page.wanted = whole.id;
-  await page.open(whole.id, outcome === "refused" ? undefined : language);
+  workbench.want(whole.id);
+  await workbench.open(whole.id, outcome === "refused" ? undefined : language);
   if (refusal) notice(refusal);
-  if (outcome === "refused" || page.wanted !== whole.id) return;
+  if (outcome === "refused" || workbench.wanted !== whole.id) return;
   if (outcome === "replaced")
     notice("This is the code of the link. “Earlier code” brings back what was here.");
-  page.showCheck(check);
-  void page.panel.show(check.name, async () => verdict);
+  workbench.showCheck(check);
+  void workbench.panel.show(check.name, async () => verdict);
 }
 
 /**
  * Returns null if this page lacks the link's exercise or check, or has another version of it. Throws if the link is damaged.
- * @param {ExercisesPage} page @param {Route} route
+ * @param {Workbench} workbench @param {Route} route
  */
-async function readLink(page, route) {
+async function readLink(workbench, route) {
   const scenario = /** @type {CodeScenario} */ ((await unpackRun(route.run ?? "")).scenario);
   const about = fieldsOf(await unpack(route.failure ?? "", "failure"));
   const { text, at_ms } = fieldsOf(about.failure);
-  const entry = page.list.find(({ id }) => id === about.exercise);
+  const entry = workbench.list.find(({ id }) => id === about.exercise);
   if (!entry || typeof text !== "string" || typeof at_ms !== "number") return null;
-  const whole = await page.read(entry.id);
+  const whole = await workbench.read(entry.id);
   const [program] = programsOf(scenario);
   /** @type {Language} */
   const language = program.language === "python" ? "python" : "javascript";

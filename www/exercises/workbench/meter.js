@@ -6,6 +6,11 @@ import { beats, checkOfTarget, meanCost } from "../judge/cost.js";
 import { scenarioOf, textOf } from "../judge/format.js";
 import { standingOf } from "./standing.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "code" | "draw" | "exercise" | "grader" | "hunter" | "language" | "panel"
+ * >} Workbench
+ */
 /** @typedef {import("../judge/cost.js").Cost} Cost */
 
 /** @type {[figure: keyof Cost, name: string, unit: string][]} */
@@ -22,20 +27,20 @@ export class Meter {
   /** Why the current code has no cost, or "". */
   errorText = "";
 
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
   }
 
   /** Low figures count only once the deep search has found no fault. */
   get isBeaten() {
-    const { exercise, grader, hunter } = this.page;
+    const { exercise, grader, hunter } = this.workbench;
     if (!this.own || !exercise?.target || !beats(this.own, exercise.target)) return false;
     return standingOf(exercise, grader, hunter).phase === "done";
   }
 
   get referenceCode() {
-    const { exercise, language } = this.page;
+    const { exercise, language } = this.workbench;
     return textOf(exercise?.source[language] ?? "", "solution");
   }
 
@@ -44,19 +49,19 @@ export class Meter {
   }
 
   async measure() {
-    const { page, referenceCode } = this;
-    const { turn } = page.grader;
-    const own = await this.costOf(page.code, turn);
+    const { workbench, referenceCode } = this;
+    const { turn } = workbench.grader;
+    const own = await this.costOf(workbench.code, turn);
     const reference = own && (this.references.get(referenceCode) ?? (await this.costOf(referenceCode, turn)));
     if (reference) this.references.set(referenceCode, reference);
-    if (turn !== page.grader.turn) return;
+    if (turn !== workbench.grader.turn) return;
     this.own = own;
-    page.draw();
+    workbench.draw();
   }
 
   /** Returns null if a run fails, or if the learner edits the code meanwhile. @param {string} code @param {number} turn */
   async costOf(code, turn) {
-    const { exercise, language, grader } = this.page;
+    const { exercise, language, grader } = this.workbench;
     if (!exercise?.target) return null;
     const check = checkOfTarget(exercise.target);
     const costs = [];
@@ -85,7 +90,7 @@ export class Meter {
 
   /** @param {import("../judge/cost.js").Target} target */
   watch(target) {
-    const { exercise, language, code, panel } = this.page;
+    const { exercise, language, code, panel } = this.workbench;
     if (!exercise) return;
     const scenario = scenarioOf(exercise, checkOfTarget(target), language, code);
     void panel.show("Measured run", async () => ({ scenario }));

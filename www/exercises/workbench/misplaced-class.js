@@ -3,6 +3,11 @@
 import { notice, noticeError } from "../../lib/notices.js";
 import { CLASSES, classIn } from "../runtime/classes.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "exercise" | "files" | "keep" | "language" | "list" | "read" | "visit" | "work"
+ * >} Workbench
+ */
 /** @typedef {import("./work.js").Work} Work */
 
 /** JavaScript can have a class of the same name. @param {string} code */
@@ -11,9 +16,9 @@ const pythonClassIn = (code) => (/^\s+def /m.test(code) ? classIn(code) : null);
 export class MisplacedClass {
   offer = new AbortController();
 
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
   }
 
   withdraw() {
@@ -23,7 +28,7 @@ export class MisplacedClass {
 
   /** @param {Work} before the work before the edit */
   edited(before) {
-    const { work, exercise, list } = this.page;
+    const { work, exercise, list } = this.workbench;
     const name = pythonClassIn(work.code);
     if (name === pythonClassIn(before.code)) return;
     this.withdraw();
@@ -38,12 +43,12 @@ export class MisplacedClass {
 
   /** Moves the code, and brings back the work that it has replaced. @param {string} id @param {Work} before */
   async move(id, before) {
-    const { page } = this;
-    const { exercise, language, work } = page;
-    const home = await page.read(id);
+    const { workbench } = this;
+    const { exercise, language, work } = workbench;
+    const home = await workbench.read(id);
     if (!exercise) return;
-    page.files.place(home, "python", work.code, "moving a class here");
-    page.keep(exercise, language, before);
-    await page.visit(id, "python");
+    workbench.files.place(home, "python", work.code, "moving a class here");
+    workbench.keep(exercise, language, before);
+    await workbench.visit(id, "python");
   }
 }

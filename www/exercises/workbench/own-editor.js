@@ -6,7 +6,9 @@ import { html, saveFile } from "../../lib/dom.js";
 import { resultsFile } from "../../lib/results.js";
 import { RAFT } from "./own-raft.js";
 
-/** @param {import("./page.js").ExercisesPage} page */
+/** @typedef {import("./workbench.js").Part<"exercise" | "language" | "raft" | "work">} Workbench */
+
+/** @param {Workbench} workbench */
 export function offerOwnEditor({ exercise, language, work, raft }) {
   if (!exercise) return;
   const works = {

@@ -4,6 +4,7 @@ import { html, nothing } from "../../lib/dom.js";
 import { drawSoon } from "../../lib/frames.js";
 import { Divider } from "./divider.js";
 
+/** @typedef {import("./workbench.js").Part<"draw" | "exercise" | "host" | "preview" | "stage">} Workbench */
 /** @typedef {"checks" | "run" | "requirements" | "about"} Pane */
 
 /** @type {Record<Pane, string>} */
@@ -17,9 +18,9 @@ export class Panes {
   /** @type {Pane} */
   chosen = "checks";
 
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
     this.divider = new Divider(() => this.changed());
   }
 
@@ -28,7 +29,7 @@ export class Panes {
     const changed = () => this.changed();
     new ResizeObserver(([{ contentRect }]) => {
       if (contentRect.width === 0) return; // another page is open
-      this.divider.width = contentRect.width;
+      this.divider.resize(contentRect.width);
       drawSoon(changed);
     }).observe(main);
   }
@@ -40,7 +41,10 @@ export class Panes {
   }
 
   get tabs() {
-    const has = { run: !this.isRunApart, requirements: Boolean(this.page.exercise?.requirements?.length) };
+    const has = {
+      run: !this.isRunApart,
+      requirements: Boolean(this.workbench.exercise?.requirements?.length),
+    };
     return /** @type {Pane[]} */ (Object.keys(TITLES)).filter((pane) => Reflect.get(has, pane) ?? true);
   }
 
@@ -60,7 +64,7 @@ export class Panes {
 
   /** Opens a pane for a control that its opening may hide, and takes the focus along. @param {Pane} pane */
   leadTo(pane) {
-    const { host } = this.page;
+    const { host } = this.workbench;
     const hidesFocus =
       this.tabs.includes(pane) &&
       pane !== this.current &&
@@ -71,15 +75,15 @@ export class Panes {
   }
 
   changed() {
-    const { page } = this;
-    page.draw();
-    if (this.showsRun) page.preview();
-    else page.stage.pause();
+    const { workbench } = this;
+    workbench.draw();
+    if (this.showsRun) workbench.preview();
+    else workbench.stage.pause();
   }
 
   focusTab() {
     /** @type {HTMLElement | null} */ (
-      this.page.host.querySelector(`#exercise-tab-${this.current}`)
+      this.workbench.host.querySelector(`#exercise-tab-${this.current}`)
     )?.focus();
   }
 

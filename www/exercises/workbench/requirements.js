@@ -5,12 +5,12 @@ import { drawMark } from "./results.js";
 import { requirementsOf } from "../judge/stages.js";
 import { withCode } from "./task.js";
 
+/** @typedef {import("./workbench.js").Part<"grader" | "showCheck">} Workbench */
 /** @import { Check, Exercise } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
-/** @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawRequirements(exercise, page) {
-  const { grader } = page;
+/** @param {Exercise} exercise @param {Workbench} workbench */
+export function drawRequirements(exercise, workbench) {
+  const { grader } = workbench;
   const verdicts = exercise.checks.flatMap(({ name }) => grader.verdictOf(name) ?? []);
   const requirements = requirementsOf(exercise, verdicts).map(({ text, checks, isExtra, state }) => ({
     text,
@@ -22,7 +22,7 @@ export function drawRequirements(exercise, page) {
     const verdict = grader.verdictOf(check.name);
     const look = !verdict ? "" : verdict.passed ? "passes" : "fails";
     const state = verdict ? !verdict.passed && " (fails)" : html`<span class="hidden"> (not run yet)</span>`;
-    return html`<button class="link ${look}" @click=${() => page.showCheck(check)}>
+    return html`<button class="link ${look}" @click=${() => workbench.showCheck(check)}>
       ${check.name}${state || nothing}
     </button>`;
   };

@@ -17,8 +17,13 @@ import { drawOwnRaft } from "./own-raft.js";
 import { standingOf } from "./standing.js";
 import { drawPlaces } from "./what-ran.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "change" | "code" | "exercise" | "goOn" | "goTo" | "grader" | "guide" | "help" | "host" | "hunter" |
+ *   "language" | "lineWords" | "list" | "meter" | "openRaft" | "panel" | "panes" | "raft" | "work"
+ * >} Workbench
+ */
 /** @import { Check, Exercise } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 
 /** @param {boolean | undefined} passed undefined for a check without a verdict */
 export function drawMark(passed) {
@@ -35,7 +40,7 @@ export function drawMark(passed) {
 const drawProgress = (share, label) =>
   html`<progress max="100" value=${Math.floor(share * 100)} aria-label=${label}></progress>`;
 
-/** The line below the editor, which stays in view whichever pane is open. @param {Exercise} exercise @param {ExercisesPage} page */
+/** The line below the editor, which stays in view whichever pane is open. @param {Exercise} exercise @param {Workbench} workbench */
 export function drawStatus(exercise, { grader, hunter, panes, change }) {
   const unchanged = { phase: "stopped", words: "The search starts at your first edit." };
   const { phase, words } = change && !change.isMade ? unchanged : standingOf(exercise, grader, hunter);
@@ -67,7 +72,7 @@ function drawFailure({ text, rule }, code) {
 /**
  * A deep check without a verdict. Code with a stored mark starts no search, so its open extra checks need a button.
  * @param {Check} check
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
 function drawWaiting(check, { exercise, grader, hunter }) {
   if (!exercise || !grader.isMarked || !mayRun(exercise, check, grader.verdicts))
@@ -77,10 +82,10 @@ function drawWaiting(check, { exercise, grader, hunter }) {
   </p>`;
 }
 
-/** @param {Check} check @param {ExercisesPage} page @param {Check[]} [above] the checks that stand above it */
-function drawCheck(check, page, above = []) {
+/** @param {Check} check @param {Workbench} workbench @param {Check[]} [above] the checks that stand above it */
+function drawCheck(check, workbench, above = []) {
   const { name, demands, deep, extra } = check;
-  const { grader, panel } = page;
+  const { grader, panel } = workbench;
   const verdict = grader.verdictOf(name);
   const { failure } = verdict ?? {};
   const { line } = failure ?? {};
@@ -95,23 +100,23 @@ function drawCheck(check, page, above = []) {
   const isOutdated = deep && isPending;
   const earlier = above.flatMap((it) => grader.verdictOf(it.name) ?? []);
   const repetition = failure && repetitionOf(failure, earlier);
-  const words = repetition ? `${capital(repetition)}.` : failure && drawFailure(failure, page.code);
+  const words = repetition ? `${capital(repetition)}.` : failure && drawFailure(failure, workbench.code);
   return html`<li class=${isPending ? "pending" : ""}>
     ${drawMark(verdict?.passed)}
-    <h3>${name}${extra && !page.guide.part?.extra ? " (extra)" : ""}</h3>
+    <h3>${name}${extra && !workbench.guide.part?.extra ? " (extra)" : ""}</h3>
     <div class="exercise-acts">
-      ${line && !isOutdated ? html`<button class="link" @click=${() => page.goTo(line)}>${page.lineWords(line)}</button>` : nothing}
+      ${line && !isOutdated ? html`<button class="link" @click=${() => workbench.goTo(line)}>${workbench.lineWords(line)}</button>` : nothing}
       ${!deep || (failure && !isOutdated) ? watch : nothing}
     </div>
     ${failure ? html`<p class="failure bad">${isOutdated ? "Before your last edit: " : ""}${words}</p>` : nothing}
     ${!repetition && failure?.text.includes(demands) ? nothing : html`<p>${demands}</p>`}
-    ${deep && !verdict && !page.hunter.isBusy ? drawWaiting(check, page) : nothing}
+    ${deep && !verdict && !workbench.hunter.isBusy ? drawWaiting(check, workbench) : nothing}
     ${verdict?.figures ? html`<p class="figures">${verdict.figures}</p>` : nothing}
-    ${verdict && !isPending && !repetition ? drawPlaces(verdict, page) : nothing}
+    ${verdict && !isPending && !repetition ? drawPlaces(verdict, workbench) : nothing}
   </li>`;
 }
 
-/** @param {ExercisesPage} page */
+/** @param {Workbench} workbench */
 function drawSearch({ hunter, change }) {
   const { isBusy, isShrinking, check, runs } = hunter;
   const doing = isShrinking ? "has found a fault, and shortens its run" : "is trying to break your code";
@@ -134,10 +139,10 @@ function drawSearch({ hunter, change }) {
 /**
  * Says what a changed rule breaks.
  * @param {Exercise} exercise
- * @param {ExercisesPage} page
+ * @param {Workbench} workbench
  */
-function drawAnswer({ checks }, page) {
-  const { verdicts } = page.grader;
+function drawAnswer({ checks }, workbench) {
+  const { verdicts } = workbench.grader;
   const { failed, words } = answerOf(verdicts);
   const { kind, text = "" } = failed?.failure ?? {};
   const isOver = verdicts.length === checks.length || kind === "answer";
@@ -146,9 +151,9 @@ function drawAnswer({ checks }, page) {
     html`<div class="exercise-card first-failure">
       <h3>${words}</h3>
       <p class="failure bad">
-        ${kind === "answer" ? "The harm: " : ""}${withPlaces(text, page.code)}${stall}
+        ${kind === "answer" ? "The harm: " : ""}${withPlaces(text, workbench.code)}${stall}
       </p>
-      <button @click=${() => void page.panel.watch(name)}>Watch it fail</button>
+      <button @click=${() => void workbench.panel.watch(name)}>Watch it fail</button>
     </div>`;
   const noHarm = () =>
     html`<div class="exercise-card exercise-no-harm">
@@ -157,21 +162,21 @@ function drawAnswer({ checks }, page) {
       <ul>
         ${checks[0].promises?.map((promise) => html`<li>${promise}</li>`)}
       </ul>
-      ${page.change?.base?.waived.length ? html`<p>It did not demand the extra parts that the unchanged code lacks.</p>` : nothing}
+      ${workbench.change?.base?.waived.length ? html`<p>It did not demand the extra parts that the unchanged code lacks.</p>` : nothing}
       <p class="soft">That is no proof: a rarer order of events may still break one.</p>
     </div>`;
-  const isLoading = page.hunter.state === "idle";
+  const isLoading = workbench.hunter.state === "idle";
   const search = isLoading
     ? html`<p class="soft">The search starts when the code has loaded.</p>`
-    : drawSearch(page);
+    : drawSearch(workbench);
   return html`<h2 class="hidden">What breaks</h2>
     ${failed ? harm(failed) : isOver ? noHarm() : nothing} ${isOver ? nothing : search}`;
 }
 
-/** What matters most comes first: the first failure, or how far the code has come. @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawResults(exercise, page) {
-  if (page.change) return page.change.isMade ? drawAnswer(exercise, page) : nothing;
-  const { grader, hunter, guide, meter } = page;
+/** What matters most comes first: the first failure, or how far the code has come. @param {Exercise} exercise @param {Workbench} workbench */
+export function drawResults(exercise, workbench) {
+  if (workbench.change) return workbench.change.isMade ? drawAnswer(exercise, workbench) : nothing;
+  const { grader, hunter, guide, meter } = workbench;
   const { phase } = standingOf(exercise, grader, hunter);
   const { checks, part } = guide;
   const isUrgent = (/** @type {Check} */ check) => !check.extra || part?.extra || isHunt(check);
@@ -183,22 +188,22 @@ export function drawResults(exercise, page) {
   const { target } = exercise;
   const showsCost = target && !part?.extra && (part?.isTarget || phase === "done");
   return html`<h2 class="hidden">Checks</h2>
-    ${drawOwnRaft(page.raft, () => page.openRaft())}
-    ${isDone && hasSolution(exercise, page.language) ? drawDone(exercise, page) : nothing}
-    ${isSearching && !(first && part?.extra) ? drawSearch(page) : nothing}
+    ${drawOwnRaft(workbench.raft, () => workbench.openRaft())}
+    ${isDone && hasSolution(exercise, workbench.language) ? drawDone(exercise, workbench) : nothing}
+    ${isSearching && !(first && part?.extra) ? drawSearch(workbench) : nothing}
     ${
       first
         ? html`<ol class="first-failure">
-            ${drawCheck(first, page)}
+            ${drawCheck(first, workbench)}
           </ol>`
         : nothing
     }
-    ${showsCost ? meter.draw(target, phase) : nothing} ${isDone ? drawCoverage(exercise, page) : nothing}
-    ${drawHelp(exercise, page)}
+    ${showsCost ? meter.draw(target, phase) : nothing} ${isDone ? drawCoverage(exercise, workbench) : nothing}
+    ${drawHelp(exercise, workbench)}
     ${
       others.length > 0
         ? html`<ol>
-            ${others.map((check, k) => drawCheck(check, page, [...(first ? [first] : []), ...others.slice(0, k)]))}
+            ${others.map((check, k) => drawCheck(check, workbench, [...(first ? [first] : []), ...others.slice(0, k)]))}
           </ol>`
         : nothing
     }`;

@@ -22,6 +22,12 @@ import { Stage } from "./stage.js";
 import { PrintsList } from "./walk/prints-list.js";
 import { WalkPanel } from "./walk/walk-panel.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "change" | "code" | "draw" | "editor" | "exercise" | "goTo" | "grader" | "host" | "language" | "preview"
+ *   | "showRun" | "work"
+ * >} Workbench
+ */
 /** @import { Verdict } from "../judge/checks.js" */
 /** @import { Failure } from "../judge/judge.js" */
 
@@ -39,11 +45,11 @@ export class StagePanel {
   /** Whether the caption was last drawn away from the failure. */
   wasAway = false;
 
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
     this.stage = new Stage(
-      () => /** @type {HTMLElement} */ (page.host.querySelector(".exercise-scene")),
+      () => /** @type {HTMLElement} */ (workbench.host.querySelector(".exercise-scene")),
       (player) => this.follow(player),
     );
     this.walk = new WalkPanel(this);
@@ -55,15 +61,15 @@ export class StagePanel {
 
   /** Brings the editor, the prints and the walk to the stage's moment. @param {Player} player */
   follow(player) {
-    const { page, stage, prints } = this;
+    const { workbench, stage, prints } = this;
     if (this.isOfThisCode(player.scenario))
-      page.editor?.markRan(stage.linesThatRan, stage.wrongLine, stage.isNoticed);
-    else page.editor?.markRan([]);
+      workbench.editor?.markRan(stage.linesThatRan, stage.wrongLine, stage.isNoticed);
+    else workbench.editor?.markRan([]);
     if (prints.follow(player, stage.loads, stage.acting)) {
-      page.draw();
-      prints.scroll(page.host);
+      workbench.draw();
+      prints.scroll(workbench.host);
     }
-    if (stage.isAwayFromFailure !== this.wasAway) page.draw();
+    if (stage.isAwayFromFailure !== this.wasAway) workbench.draw();
     // The editor has just scrolled to the lines that ran.
     this.walk.mark();
     void this.walk.follow();
@@ -84,36 +90,36 @@ export class StagePanel {
 
   /** Whether the nodes of a run have the code that is in the editor. @param {Scenario} run */
   isOfThisCode(run) {
-    const { exercise, language } = this.page;
+    const { exercise, language } = this.workbench;
     // Shrinking removes an option that has its default value.
     const [{ language: used = "javascript", code }] = programsOf(run);
-    return used === language && code === this.page.code + exercise?.library[language];
+    return used === language && code === this.workbench.code + exercise?.library[language];
   }
 
   /** Fills an empty stage with a paused run. It prefers a check in which several nodes run the learner's code. */
   async preview() {
-    const { change, language, code } = this.page;
+    const { change, language, code } = this.workbench;
     // A search has no run of its own.
-    const exercise = change ? exerciseFor(change.original, language, code) : this.page.exercise;
+    const exercise = change ? exerciseFor(change.original, language, code) : this.workbench.exercise;
     if (!exercise || this.name) return;
     const check =
       exercise.checks.find(({ scenario }) => scenario.nodes > 1 && !scenario.parts) ?? exercise.checks[0];
-    const scenario = scenarioOf(exercise, check, language, this.page.code);
+    const scenario = scenarioOf(exercise, check, language, this.workbench.code);
     await this.show(check.name, async () => ({ scenario }), true);
   }
 
   /** Plays the smallest run in which this code fails a check, or the check's own run. @param {string} name */
   async watch(name) {
-    const { page } = this;
-    const { exercise } = page;
+    const { workbench } = this;
+    const { exercise } = workbench;
     const check = exercise?.checks.find((each) => each.name === name);
     if (!exercise || !check) return;
     await this.show(name, async () => {
-      const verdict = await page.grader.smallest(name);
+      const verdict = await workbench.grader.smallest(name);
       // The learner may have typed while the run was being shrunk.
       if (verdict?.scenario && this.isOfThisCode(verdict.scenario)) return verdict;
       if (verdict?.example && this.isOfThisCode(verdict.example)) return { scenario: verdict.example };
-      return { scenario: scenarioOf(exercise, check, page.language, page.code) };
+      return { scenario: scenarioOf(exercise, check, workbench.language, workbench.code) };
     });
   }
 
@@ -123,29 +129,29 @@ export class StagePanel {
    * @param {() => Promise<Partial<Verdict> & { isLong?: boolean, place?: Parameters<Stage["goToPlace"]>[0] }>} find it may name a place to show
    */
   async show(name, find, isPreview = false) {
-    const { page, stage } = this;
+    const { workbench, stage } = this;
     const request = this.clear(name, isPreview);
-    page.draw();
-    if (!isPreview) page.showRun();
+    workbench.draw();
+    if (!isPreview) workbench.showRun();
     try {
       const [found] = await Promise.all([find(), stage.open()]);
       const { scenario, failure, isLong = found.plan !== undefined } = found;
       if (request !== this.requests || !scenario) return;
       await (isPreview
         ? stage.preview(scenario)
-        : stage.play(scenario, failure && withFiles(failure, page.code), isLong));
+        : stage.play(scenario, failure && withFiles(failure, workbench.code), isLong));
       if (request !== this.requests) return stage.pause();
       this.run = scenario;
       if (found.place) {
         stage.goToPlace(found.place);
-        if (found.place.line) page.goTo(found.place.line);
+        if (found.place.line) workbench.goTo(found.place.line);
       }
     } catch (error) {
       if (request !== this.requests) return;
       this.errorText = `The run cannot be shown. ${errorWords(error)}`;
       if (!isPreview) notice(this.errorText, { bad: true });
     }
-    page.draw();
+    workbench.draw();
   }
 
   /** Pauses the run when the student goes to another page. That page may play other code, and so make the run unusable. */
@@ -154,8 +160,8 @@ export class StagePanel {
     if (!stage.isForgotten) return stage.pause();
     stage.close();
     this.clear();
-    this.page.draw();
-    this.page.preview();
+    this.workbench.draw();
+    this.workbench.preview();
   }
 
   async share() {
@@ -181,22 +187,22 @@ export class StagePanel {
     if (!director) return nothing;
     return drawPictureChoice(director, picture, (chosen) => {
       scene?.state.set({ picture: chosen });
-      this.page.draw();
+      this.workbench.draw();
     });
   }
 
   drawCaption() {
-    const { name, run, page } = this;
+    const { name, run, workbench } = this;
     if (!run) return html`<p><strong>${name}</strong> ${this.errorText || "Preparing the run…"}</p>`;
     if (this.isOfThisCode(run))
       return this.isPreview ? drawPreviewCaption(name) : drawCaption(name, run, this.stage);
-    const isCheck = page.exercise?.checks.some((check) => check.name === name);
+    const isCheck = workbench.exercise?.checks.some((check) => check.name === name);
     return drawOutdatedCaption(name, isCheck ? () => void this.watch(name) : null);
   }
 
   draw() {
     const { stage, run, walk } = this;
-    const failure = this.page.grader.verdictOf(this.watched)?.failure;
+    const failure = this.workbench.grader.verdictOf(this.watched)?.failure;
     const isWaiting = this.watched && !run && !this.errorText;
     this.wasAway = stage.isAwayFromFailure;
     return html`<section
@@ -216,7 +222,7 @@ export class StagePanel {
       <div class="exercise-frame">
         <div class="exercise-pictures">${this.drawPictures()}</div>
         <div class="exercise-scene" tabindex="-1"></div>
-        ${isWaiting ? drawWaiting(failure && withPlaces(failure.text, this.page.code)) : nothing}
+        ${isWaiting ? drawWaiting(failure && withPlaces(failure.text, this.workbench.code)) : nothing}
       </div>
       ${this.prints.draw()}
     </section>`;

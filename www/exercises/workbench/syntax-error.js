@@ -8,11 +8,17 @@ import { drawHelp } from "./help.js";
 import { drawMark } from "./results.js";
 
 /**
+ * @typedef {import("./workbench.js").Part<
+ *   "change" | "code" | "goOn" | "goTo" | "guide" | "help" | "language" | "lineWords" | "work"
+ * >} Workbench
+ */
+
+/**
  * @param {import("../judge/judge.js").Failure} failure
  * @param {import("../judge/format.js").Exercise} exercise
- * @param {import("./page.js").ExercisesPage} page
+ * @param {Workbench} workbench
  */
-export function drawSyntaxError(failure, exercise, page) {
+export function drawSyntaxError(failure, exercise, workbench) {
   const { line } = failure;
   return html`<h2 class="hidden">Checks</h2>
     <ol class="first-failure">
@@ -20,10 +26,10 @@ export function drawSyntaxError(failure, exercise, page) {
         ${drawMark(false)}
         <h3>No check can run</h3>
         <div class="exercise-acts">
-          ${line ? html`<button class="link" @click=${() => page.goTo(line)}>${page.lineWords(line)}</button>` : nothing}
+          ${line ? html`<button class="link" @click=${() => workbench.goTo(line)}>${workbench.lineWords(line)}</button>` : nothing}
         </div>
-        <p class="failure bad">${capital(withPlaces(syntaxErrorOf(failure), page.code))}</p>
+        <p class="failure bad">${capital(withPlaces(syntaxErrorOf(failure), workbench.code))}</p>
       </li>
     </ol>
-    ${drawHelp(exercise, page)}`;
+    ${drawHelp(exercise, workbench)}`;
 }

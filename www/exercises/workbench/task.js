@@ -12,8 +12,12 @@ import { openHomework } from "./homework.js";
 import { groupsOf } from "./list.js";
 import { partCommentsIn } from "./outline.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "change" | "choose" | "editor" | "exercise" | "guide" | "list" | "meter" | "work"
+ * >} Workbench
+ */
 /** @import { Exercise, Language } from "../judge/format.js" */
-/** @typedef {import("./page.js").ExercisesPage} ExercisesPage */
 /** @typedef {import("./parts.js").Part} Part */
 
 const TEST_LINES =
@@ -30,7 +34,7 @@ export const paragraphs = (texts) => texts.map((text) => html`<p>${withCode(text
 export const titleOf = ({ number, title, isTarget, extra }) =>
   isTarget ? title : `${extra ? "Extra part" : "Part"} ${number}: ${title}`;
 
-/** @param {ExercisesPage} page */
+/** @param {Workbench} workbench */
 export function drawExerciseMenu({ list, exercise, change }) {
   const items = () => [
     ...groupsOf(list).flatMap(([group, entries]) =>
@@ -45,19 +49,19 @@ export function drawExerciseMenu({ list, exercise, change }) {
   return menuButton(exercise?.title ?? "Exercises", items, { id: "exercise-menu", title: "Exercises" });
 }
 
-/** @param {ExercisesPage} page */
-export function drawSteps(page) {
-  const { guide } = page;
+/** @param {Workbench} workbench */
+export function drawSteps(workbench) {
+  const { guide } = workbench;
   if (guide.parts.length === 0) return nothing;
   const step = (/** @type {Part} */ part) => {
-    const isDone = part.isTarget ? page.meter.isBeaten : guide.stateOf(part) === "passes";
+    const isDone = part.isTarget ? workbench.meter.isBeaten : guide.stateOf(part) === "passes";
     const label = `${titleOf(part)}${isDone ? " (done)" : ""}`;
     return html`<button
       aria-pressed=${part === guide.part ? "true" : "false"}
       aria-label=${label}
       title=${label}
       class="${isDone ? "done" : ""} ${part.extra ? "extra" : ""}"
-      @click=${() => page.choose(part)}
+      @click=${() => workbench.choose(part)}
     >
       ${part.isTarget ? icon(Gauge) : part.number}${isDone ? icon(Tick) : nothing}
     </button>`;
@@ -65,12 +69,12 @@ export function drawSteps(page) {
   return html`<nav class="segments exercise-steps" aria-label="Parts">${guide.parts.map(step)}</nav>`;
 }
 
-/** @param {Exercise} exercise @param {ExercisesPage} page */
-export function drawTask(exercise, page) {
-  const { part } = page.guide;
+/** @param {Exercise} exercise @param {Workbench} workbench */
+export function drawTask(exercise, workbench) {
+  const { part } = workbench.guide;
   const heading = html`<h1 tabindex="-1">${part ? titleOf(part) : exercise.goal}</h1>`;
   if (!part)
-    return html`${heading} ${drawPartLinks(page)}
+    return html`${heading} ${drawPartLinks(workbench)}
       <div class="exercise-text">${paragraphs(exercise.text)} ${drawReading(exercise.reading)}</div>`;
   return html`<p class="soft">${part.extra ? "The exercise is done without this part." : exercise.goal}</p>
     ${heading}
@@ -90,7 +94,7 @@ function drawReading(reading) {
   return html`<p class="exercise-text"><a href=${routeHash("learn", { chapter, step })}>${label}</a></p>`;
 }
 
-/** Links to the "Part N:" comments, for an exercise that shows all its parts at once. @param {ExercisesPage} page */
+/** Links to the "Part N:" comments, for an exercise that shows all its parts at once. @param {Workbench} workbench */
 function drawPartLinks({ work, editor }) {
   const links = partCommentsIn(work.code)
     .filter(({ part }, index, all) => all.findIndex((other) => other.part === part) === index)

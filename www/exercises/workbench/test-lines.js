@@ -4,6 +4,12 @@ import { html, nothing } from "../../lib/dom.js";
 import { errorWords } from "../../lib/notices.js";
 import { withPlaces } from "../runtime/bundle.js";
 
+/**
+ * @typedef {import("./workbench.js").Part<
+ *   "code" | "draw" | "editor" | "exercise" | "grader" | "lineWords"
+ * >} Workbench
+ */
+
 export class TestLines {
   /** Whether the code has such lines. */
   exist = false;
@@ -12,9 +18,9 @@ export class TestLines {
   /** What they print; null while they run. @type {{ code: string, result: ReturnType<typeof import("../runtime/by-hand.js").runByHand> | null } | null} */
   output = null;
 
-  /** @param {import("./page.js").ExercisesPage} page */
-  constructor(page) {
-    this.page = page;
+  /** @param {Workbench} workbench */
+  constructor(workbench) {
+    this.workbench = workbench;
   }
 
   /** Call this when the editor gets another work. */
@@ -24,31 +30,31 @@ export class TestLines {
 
   /** Finds and marks the lines. It waits for the first verdict, so that it does not delay it. */
   async find() {
-    const { page } = this;
-    const { code, grader, exercise } = page;
+    const { workbench } = this;
+    const { code, grader, exercise } = workbench;
     if (code === this.sought || (exercise?.isClass && !(grader.sandbox.hasPython && grader.hasRun))) return;
     this.sought = code;
     // Code with a syntax error keeps its marks.
     const lines = exercise?.isClass ? await grader.sandbox.ask("skippedLines", code).catch(() => null) : [];
-    if (!lines || code !== page.code) return;
+    if (!lines || code !== workbench.code) return;
     this.exist = lines.length > 0;
-    page.editor?.markSkipped(lines.map(([first, last]) => ({ first, last })));
-    page.draw();
+    workbench.editor?.markSkipped(lines.map(([first, last]) => ({ first, last })));
+    workbench.draw();
   }
 
   async run() {
-    const { page } = this;
-    const { sandbox } = page.grader;
+    const { workbench } = this;
+    const { sandbox } = workbench.grader;
     /** @type {NonNullable<TestLines["output"]>} */
-    const output = (this.output = { code: page.code, result: null });
-    page.draw();
+    const output = (this.output = { code: workbench.code, result: null });
+    workbench.draw();
     try {
       await sandbox.load("python");
-      output.result = await sandbox.ask("runByHand", page.code);
+      output.result = await sandbox.ask("runByHand", workbench.code);
     } catch (error) {
       output.result = { prints: [], error: { text: errorWords(error), line: null } };
     }
-    page.draw();
+    workbench.draw();
   }
 
   drawButton() {
@@ -59,22 +65,22 @@ export class TestLines {
   }
 
   drawOutput() {
-    const { page, output } = this;
+    const { workbench, output } = this;
     if (!output) return nothing;
     const { prints = [], error } = output.result ?? {};
     const close = () => {
       this.output = null;
-      page.draw();
+      workbench.draw();
     };
     const empty = output.result
       ? "They have ended without output. To see a value, print it."
       : "They are running…";
-    const where = error?.line ? `${page.lineWords(error.line)}: ` : "";
+    const where = error?.line ? `${workbench.lineWords(error.line)}: ` : "";
     return html`<section class="exercise-card exercise-output" aria-label="What the test lines print">
       <div tabindex="0" role="log">
-        ${output.code === page.code ? nothing : html`<p class="soft">The code has changed since this run.</p>`}
+        ${output.code === workbench.code ? nothing : html`<p class="soft">The code has changed since this run.</p>`}
         ${prints.length > 0 ? html`<pre>${prints.join("\n")}</pre>` : error ? nothing : html`<p class="soft">${empty}</p>`}
-        ${error ? html`<p class="bad">${where}${withPlaces(error.text, page.code)}</p>` : nothing}
+        ${error ? html`<p class="bad">${where}${withPlaces(error.text, workbench.code)}</p>` : nothing}
       </div>
       <button class="link" @click=${close}>Close</button>
     </section>`;

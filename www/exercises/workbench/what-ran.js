@@ -3,14 +3,15 @@
 import { html, nothing } from "../../lib/dom.js";
 import { counted, inMs } from "../../lib/format.js";
 
+/** @typedef {import("./workbench.js").Part<"lineWords" | "panel">} Workbench */
 /** @typedef {import("../judge/rules/places.js").Place} Place */
 
 /**
  * The list arrives after the verdict. So it stands last in its check, and scrolls by itself: the check's sentences stay in view.
  * @param {import("../judge/checks.js").Verdict} verdict
- * @param {import("./page.js").ExercisesPage} page
+ * @param {Workbench} workbench
  */
-export function drawPlaces(verdict, page) {
+export function drawPlaces(verdict, workbench) {
   const { places = [], line: failingLine } = verdict.failure ?? {};
   if (places.length === 0) return nothing;
   /** @param {Place} place */
@@ -18,16 +19,17 @@ export function drawPlaces(verdict, page) {
     /** @param {Place["methods"][number]} called */
     const drawMethod = ({ method, line, text }) => {
       const show = () =>
-        void page.panel.show(verdict.name, async () => ({ ...verdict, place: { node, at_ms, line } }));
+        void workbench.panel.show(verdict.name, async () => ({ ...verdict, place: { node, at_ms, line } }));
       return html`<code
-        ><button class="link" title=${page.lineWords(line)} @click=${show}>${method}</button>${text}</code
+        ><button class="link" title=${workbench.lineWords(line)} @click=${show}>${method}</button
+        >${text}</code
       > `;
     };
     return html`${skipped > 0 ? html`<p class="soft">${counted(skipped, "step")} not listed</p>` : nothing}
       <p>
         <span class="soft">Node ${node}, ${inMs(at_ms)}</span>
-        ${hasLine ? html`<b>${page.lineWords(Number(failingLine))}:</b>` : nothing} ${methods.map(drawMethod)}
-        ${words}
+        ${hasLine ? html`<b>${workbench.lineWords(Number(failingLine))}:</b>` : nothing}
+        ${methods.map(drawMethod)} ${words}
       </p>`;
   };
   /** @type {Place[][]} */

@@ -46,7 +46,12 @@ export class DifferenceMarks {
     const { drawing, layout } = this.scene.stage;
     if (!drawing) return;
     const [left, right] = directors.map(({ player }) => player);
-    const state = JSON.stringify([layout, left.version, right.version, this.scene.session?.story.mark.focus]);
+    const state = JSON.stringify([
+      layout,
+      left.version,
+      right.version,
+      this.scene.session?.caption.mark.focus,
+    ]);
     const isDue = !left.playing || performance.now() - this.compared.at > COMPARE_MS;
     if (isDue && state !== this.compared.state) {
       // In the recap, each run shows its own last step. At different times, everything may differ.
@@ -62,7 +67,7 @@ export class DifferenceMarks {
     const { session, state } = this.scene;
     const [left, right] = directors.map(({ player, view }) => {
       player.frame();
-      const moment = momentOf(player, { mark: { focus: session?.story.mark.focus } });
+      const moment = momentOf(player, { mark: { focus: session?.caption.mark.focus } });
       const drawing = new Drawing(size);
       view.pictures[pictureName(view, moment.options, state.now.picture)].draw(drawing, moment);
       return textsByPart(drawing);

@@ -198,13 +198,13 @@ export class PlaygroundInput extends StageInput {
 
   /** Opens the user's form, and focuses its first field. */
   focusRequest() {
-    this.session.perform({ card: this.desk?.opened[0] ?? this.session.player.you });
+    this.session.perform({ card: this.session.forms?.opened[0] ?? this.session.player.you });
     this.focusCard("input, textarea");
   }
 
   /** Focuses a control of the form that was opened last. @param {string} selector */
   focusCard(selector) {
     this.drawPicture();
-    this.stage.controls.focus(`client ${this.desk?.opened[0]}`, selector);
+    this.stage.controls.focus(`client ${this.session.forms?.opened[0]}`, selector);
   }
 }

@@ -6,9 +6,14 @@ import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { nextMove } from "../../run/panels/transport.js";
 
 /** @import { Move } from "../../run/panels/transport.js" */
-/** @import { PlaygroundSession } from "../../run/session/playground.js" */
+/**
+ * @typedef {import("../../run/session/playground.js").Part<
+ *   "director" | "guide" | "hasPrequel" | "next" | "openPrequel" | "openSequel" | "player" | "sequel" |
+ *   "step"
+ * >} Session
+ */
 
-/** @param {PlaygroundSession} session @returns {Move} */
+/** @param {Session} session @returns {Move} */
 export function nextOf(session) {
   const { director, player, guide, sequel } = session;
   const step = nextMove(guide, () => session.next());
@@ -24,7 +29,7 @@ export function nextOf(session) {
   return sequel ? { label: sequel.label, isPossible: true, run: () => session.openSequel() } : step;
 }
 
-/** @param {PlaygroundSession} session @returns {Move} */
+/** @param {Session} session @returns {Move} */
 export function backOf(session) {
   const { hasPrevious } = session.guide;
   return hasPrevious || isInPlaylist() || !session.hasPrequel

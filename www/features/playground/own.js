@@ -8,9 +8,14 @@ import { showBranch } from "../../run/panels/branches.js";
 import { isPlaygroundShown } from "./layout.js";
 import { takePause } from "./reload.js";
 
-/** @import { PlaygroundSession } from "../../run/session/playground.js" */
+/**
+ * @typedef {import("../../run/session/playground.js").Part<
+ *   "deleteBranch" | "hash" | "info" | "link" | "markBranchEnd" | "openOwn" | "own" | "pause" | "player" |
+ *   "renameBranch" | "showBranch" | "startAgain" | "view"
+ * >} Session
+ */
 
-/** Opens the cluster as the user left it, or in the position of "Play from here". The protocol must have one. @param {PlaygroundSession} session @param {import("../../run/play/start.js").Start} [start] */
+/** Opens the cluster as the user left it, or in the position of "Play from here". The protocol must have one. @param {Session} session @param {import("../../run/play/start.js").Start} [start] */
 export function openOwn(session, start) {
   const { name } = session.info;
   const started = session.openOwn({ start, isPaused: takePause(name) });
@@ -31,12 +36,12 @@ export function openOwn(session, start) {
   );
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function startAgain(session) {
   if (session.startAgain() && location.hash !== session.hash) location.hash = session.hash;
 }
 
-/** The button of a notice. @param {PlaygroundSession} session */
+/** The button of a notice. @param {Session} session */
 export const freshStart = (session) => ({
   label: "Start again",
   run: () => isPlaygroundShown() && startAgain(session),
@@ -47,7 +52,7 @@ export class LimitWarning {
   shown = "";
   stop = new AbortController();
 
-  /** @param {PlaygroundSession} session */
+  /** @param {Session} session */
   update(session) {
     const warning = session.own?.warning;
     const key = warning ? `${session.info.name} ${warning.kind}` : "";

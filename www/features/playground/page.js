@@ -1,12 +1,13 @@
 // The playground. It shows one session (run/session), and draws the picture and the panels from it in each frame.
 //
-// A panel is a function that returns a template. It gets the session, which has the run's data and commands, and whatever else
-// it needs by name. It changes things only by calling those. No panel gets this page.
+// A panel is a function that returns a template. Its type names the data and the commands of the session that it needs,
+// and it gets whatever else it needs by name. It changes things only by calling those. No panel gets this page.
 //
 // To add a panel, say a button that heals all links:
 //
 //     1. Write it in panels/heal.js:
 //
+//            /** @param {import("../../../run/session/playground.js").Part<"act">} session */
 //            export const drawHeal = (session) => html`<button @click=${() => session.act({ do: "heal" })}>Heal</button>`;
 //
 //     2. Give it an element in www/index.html: <div id="heal"></div>
@@ -69,8 +70,8 @@ export class Playground {
   #sessions = new Map();
   /** When the panels were drawn, and for which version of the player. */
   #drawn = { at: 0, version: -1 };
-  /** The words on screen. @type {Story | null} */
-  #story = null;
+  /** The words on screen. @type {Caption | null} */
+  #caption = null;
   /** Whether the user had changed the run in the address before the simulator failed. */
   #isUsersLink;
   #defaultOffer = new DefaultOffer();
@@ -266,8 +267,8 @@ export class Playground {
     layout.showPicture(session.selection.picture);
     if (!session.tick(realNow)) return;
     const { version, playing } = player;
-    session.updateStory(realNow);
-    const isNews = session.story !== this.#story && this.#drawStory();
+    session.updateCaption(realNow);
+    const isNews = session.caption !== this.#caption && this.#drawCaption();
     const isDue = playing ? isNews || realNow - this.#drawn.at > PANEL_MS : version !== this.#drawn.version;
     if (isDue) {
       this.#drawn = { at: realNow, version };
@@ -275,25 +276,25 @@ export class Playground {
     }
     if (!playing || isDue) fitStory();
     this.timeBar.draw(session, realNow, session.noReturn.result);
-    const { picture, story, selection } = session;
+    const { picture, caption, selection } = session;
     const { presents } = layout.now;
     const node = layout.shows("inspect") ? selection.marked : -1;
     if (picture === TIMELINE) this.spacetime.draw();
-    else stage.draw(director, story, realNow, { picture, node, message: selection.message, presents });
+    else stage.draw(director, caption, realNow, { picture, node, message: selection.message, presents });
     if (player.playing || (stage.isMoving && picture !== TIMELINE)) this.redraw();
   };
 
   /** Draws the headline, its sentence and the list beside it. Returns whether they have changed: the panels must show the same moment. */
-  #drawStory() {
-    const { story, director, view } = this.session;
-    const before = this.#story;
-    this.#story = story;
+  #drawCaption() {
+    const { caption, director, view } = this.session;
+    const before = this.#caption;
+    this.#caption = caption;
     byId("story").classList.toggle("is-tall", director.steps.length === 0);
-    const hasNewSteps = this.stepList.update(story);
-    setWords(byId("headline"), story.headline, []);
-    setWords(byId("watch"), story.watch, story.isStep ? [] : view.terms);
-    for (const id of ["headline", "watch"]) byId(id).classList.toggle("broken", story.broken === true);
-    return hasNewSteps || story.headline !== before?.headline || story.watch !== before.watch;
+    const hasNewSteps = this.stepList.update(caption);
+    setWords(byId("headline"), caption.headline, []);
+    setWords(byId("watch"), caption.watch, caption.isStep ? [] : view.terms);
+    for (const id of ["headline", "watch"]) byId(id).classList.toggle("broken", caption.broken === true);
+    return hasNewSteps || caption.headline !== before?.headline || caption.watch !== before.watch;
   }
 
   drawPanels() {

@@ -7,12 +7,16 @@ import { pageNotice } from "../../run/links/page-notice.js";
 import { hasPositions, positionHash } from "../../run/links/route.js";
 import { momentOf } from "../../run/picture/moment.js";
 
-/** @import { PlaygroundSession } from "../../run/session/playground.js" */
+/**
+ * @typedef {import("../../run/session/playground.js").Part<
+ *   "caption" | "director" | "hash" | "info" | "pause" | "player" | "view"
+ * >} Session
+ */
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export const canEditPosition = ({ info }) => hasPositions(info.name);
 
-/** Opens the position on the board. @param {PlaygroundSession} session */
+/** Opens the position on the board. @param {Session} session */
 export function editPosition(session) {
   return leaveWithPosition(session, async (text) => () => {
     // The browser's Back returns to the run as it stands, not to the opening of a ready scenario.
@@ -21,7 +25,7 @@ export function editPosition(session) {
   });
 }
 
-/** Goes on from the position in the user's own cluster. @param {PlaygroundSession} session */
+/** Goes on from the position in the user's own cluster. @param {Session} session */
 export function playFromHere(session) {
   return leaveWithPosition(session, async (text, engine, names) => {
     const built = await engine.run({ protocol: session.info.name, text }, { ask: "possible" });
@@ -31,14 +35,14 @@ export function playFromHere(session) {
 
 /**
  * Takes the position, and goes to another page with it. Does nothing if the user has meanwhile left the run.
- * @param {PlaygroundSession} session
+ * @param {Session} session
  * @param {(text: string, engine: import("../../wasm/position-engine.js").PositionEngine, names: string[]) => Promise<() => void>} prepare returns the function that goes there
  */
 async function leaveWithPosition(session, prepare) {
-  const { player, view, story, director } = session;
+  const { player, view, caption, director } = session;
   session.pause();
   const { scenario, position: events } = player;
-  const key = view.play?.keyInSight?.(momentOf(player, story));
+  const key = view.play?.keyInSight?.(momentOf(player, caption));
   const visit = currentVisit();
   const isLeft = () => visit !== currentVisit();
   let engine;

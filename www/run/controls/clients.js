@@ -40,7 +40,7 @@ class Cards {
   /**
    * @param {Drawing} drawing
    * @param {Moment} moment
-   * @param {import("./desk.js").Desk} desk
+   * @param {import("./form-state.js").FormState} desk
    * @param {ClientCard} card
    */
   constructor(drawing, moment, desk, card) {
@@ -276,7 +276,7 @@ class Cards {
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {View} view
- * @param {import("./desk.js").Desk} desk
+ * @param {import("./form-state.js").FormState} desk
  * @param {() => void} drawPicture
  */
 export function drawWithCards(drawing, moment, view, desk, drawPicture) {

@@ -14,9 +14,14 @@ import { copyText } from "../../lib/copying.js";
 import { openDialog, redrawDialog } from "../../lib/dialog.js";
 import { notice } from "../../lib/notices.js";
 
-/** @import { PlaygroundSession } from "../session/playground.js" */
+/**
+ * @typedef {import("../session/playground.js").Part<
+ *   "deleteBranch" | "hash" | "link" | "markBranchEnd" | "pause" | "player" | "renameBranch" | "showBranch"
+ *   | "view"
+ * >} Session
+ */
 
-/** Switches to a branch, and says in the address whether it is the own cluster. Returns whether it can be shown. @param {PlaygroundSession} session @param {number} id */
+/** Switches to a branch, and says in the address whether it is the own cluster. Returns whether it can be shown. @param {Session} session @param {number} id */
 export function showBranch(session, id) {
   const { hash } = session;
   const isShown = session.showBranch(id);
@@ -24,7 +29,7 @@ export function showBranch(session, id) {
   return isShown;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawBranchName(session) {
   const { branch, branches } = session.player;
   // A fresh start of the own cluster leaves a branch that is no variant of this run.
@@ -46,7 +51,7 @@ function lastPair({ branch, branches, current }) {
   return [left?.id ?? current, current];
 }
 
-/** Shows two branches with one clock. @param {PlaygroundSession} session @param {number[]} pair */
+/** Shows two branches with one clock. @param {Session} session @param {number[]} pair */
 async function openBeside(session, pair) {
   const { player } = session;
   session.pause();
@@ -66,7 +71,7 @@ async function openBeside(session, pair) {
   location.hash = await compareAddress(left, right, player.now, plays);
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function openBranches(session) {
   const { player } = session;
   session.markBranchEnd();
@@ -154,7 +159,7 @@ function origin(branch, branches) {
   return parent ? `“${parent.name}” at ${branch.fork_ms.toFixed(1)} ms` : "the beginning";
 }
 
-/** What two branches came to, each at its end, and where they part. @param {PlaygroundSession} session @param {number[]} pair */
+/** What two branches came to, each at its end, and where they part. @param {Session} session @param {number[]} pair */
 function compare({ player, view }, [left, right]) {
   return player.atEnd(left, (a) =>
     player.atEnd(right, (b) => {

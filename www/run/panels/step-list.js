@@ -1,4 +1,5 @@
 // Draws the list of what has happened, in the band of the headline. step-list.css decides between its two forms.
+// A guide calls its steps *stops*, because the simulator has steps too.
 
 import { repeat } from "lit-html/directives/repeat.js";
 import { openDialog } from "../../lib/dialog.js";
@@ -40,7 +41,7 @@ export class StepList {
   /** The stops that the list is made of. @type {FreeStop[]} */
   stops = [];
   /** The width for the actions and for the steps, the size of the letters, and the number of lines. */
-  room = { actions: 0, width: 0, size: 0, lines: 0 };
+  space = { actions: 0, width: 0, size: 0, lines: 0 };
   logs = new StepLogs();
 
   /**
@@ -57,7 +58,7 @@ export class StepList {
     new ResizeObserver(() => drawSoon(draw)).observe(band);
   }
 
-  /** Call this when the words have changed. Returns whether the list has changed too. @param {Story} story */
+  /** Call this when the words have changed. Returns whether the list has changed too. @param {Caption} caption */
   update({ isStanding, isUrgent, watch }) {
     const { band, stops: before } = this;
     const director = this.director();
@@ -91,11 +92,11 @@ export class StepList {
     const width = band.clientWidth - left - parseFloat(outer.paddingRight);
     const height = band.clientHeight - parseFloat(outer.paddingTop) - parseFloat(outer.paddingBottom);
     const lines = isWide ? Math.floor((height + 1) / (LINE * size)) : Infinity;
-    const room = { actions: width - LINK * size, width, size, lines };
-    if (JSON.stringify(room) === JSON.stringify(this.room)) return;
+    const space = { actions: width - LINK * size, width, size, lines };
+    if (JSON.stringify(space) === JSON.stringify(this.space)) return;
     const linesOf = (/** @type {string} */ text, less = 0) =>
       wrapText(text, width - less * size, size).length;
-    this.room = room;
+    this.space = space;
     this.logs = new StepLogs({
       hasActions: (actions) => this.fits(actions, "name"),
       hasRows: ({ actions, rows, explained }) =>
@@ -107,8 +108,8 @@ export class StepList {
 
   /** Whether some actions fit into their line. A phone gives them two. @param {Row[]} actions @param {"headline" | "name"} form */
   fits(actions, form) {
-    const { size, width } = this.room;
-    let [left, lines] = [this.room.actions, this.room.lines === Infinity && width < PHONE_MAX ? 2 : 1];
+    const { size, width } = this.space;
+    let [left, lines] = [this.space.actions, this.space.lines === Infinity && width < PHONE_MAX ? 2 : 1];
     for (const [k, phrase] of phrasesOf(actions, form).entries()) {
       const needed = textWidth(
         `${k > 0 ? " → " : ""}${actions[k].gap >= 0 ? "… " : ""}${phrase}`,

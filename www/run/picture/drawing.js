@@ -117,7 +117,7 @@ export class Drawing {
     this.canAct = false;
     /** The placed notes and message labels. A test requires that they cover nothing. @type {{ text: string, box: Box, pointer?: import("./geometry.js").Segment[], way?: Curve }[]} */
     this.labels = [];
-    /** What the user has typed. Without it, the picture has no controls. @type {import("./forms").Desk | null} */
+    /** What the user has typed. Without it, the picture has no controls. @type {import("./forms").FormState | null} */
     this.desk = null;
     /** Whether the clients have their cards already, outside `area`. The picture then leaves out its own. */
     this.hasCards = false;

@@ -148,8 +148,8 @@ export interface Menu {
   verbs: Verb[];
 }
 
-/** What a drawing needs to have controls and clients' cards. The class `Desk` in www/run/controls provides it. */
-export interface Desk {
+/** What a drawing needs to have controls and clients' cards. The class `FormState` in www/run/controls provides it. */
+export interface FormState {
   isStill: boolean;
   typed: Map<string, Values>;
   opened: number[];

@@ -22,6 +22,7 @@ import { Session } from "./session.js";
 /** A lesson, and the index of its rule that is left out or put back; -1 for none. @typedef {{ lesson: Lesson, rule: number }} Variant */
 /** @typedef {{ href: string, label: string }} Link */
 /** A row of "Six ways to agree". @typedef {{ name: string, title: string, deeper: Link, cells: Record<string, { until_ms?: number, also?: Link }> }} Situation */
+/** What a panel needs of the session. @template {keyof PlaygroundSession} K @typedef {Readonly<Pick<PlaygroundSession, K>>} Part */
 
 export class PlaygroundSession extends Session {
   /** The protocol's ready scenarios, once they have arrived. @type {Lesson[]} */
@@ -47,7 +48,7 @@ export class PlaygroundSession extends Session {
   constructor(info, listener, isFramed = false) {
     super(info, listener);
     this.pauseAtViolations();
-    this.followsStory = true;
+    this.followsCaption = true;
     /** The user's own cluster, if the protocol offers one. */
     this.own = this.view.play?.cluster ? new OwnCluster(this.writable, this.view) : null;
     // A user's code runs only after a question, which its link asks.
@@ -252,7 +253,7 @@ export class PlaygroundSession extends Session {
     const { own, player } = this;
     const wasChanged = player.isOwn && player.touched;
     if (!own || !this.report(this.attempt(() => own.startFresh()))) return false;
-    this.desk?.typed.clear();
+    this.forms?.typed.clear();
     this.#beginOwn(false);
     if (wasChanged) this.listener.onNotice("This is a new cluster. The old one is under More, Branches.");
     return true;

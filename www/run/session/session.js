@@ -2,10 +2,10 @@
 // It uses no DOM. Every page that shows a run has one, and tests drive it in Node.
 //
 //     player     runs the simulation, and has its script, branches and undo
-//     guide      decides where Next and Back stop: at a lesson's steps, or at those that it finds in free play
+//     guide      has the steps at which Next and Back pause: a lesson's, or those that it finds in free play
 //     director   chooses the guide: a lesson's until the user changes the run
-//     story      the headline, the sentence and the marks of this moment
-//     desk       what the user has typed into the picture's fields
+//     caption    the headline, the sentence and the marks of this moment
+//     forms      what the user has typed into the picture's fields
 //
 // Anybody may read a session, but only its commands change it: `player`, `director` and `guide` have read-only types, so
 // `tsc` refuses `session.player.seek(0)`. A command draws nothing. It tells the listener that something has changed, and
@@ -15,8 +15,8 @@
 //     2. The player writes the action into the script, and plays it. A refusal comes back as a message, and changes nothing.
 //     3. The player calls `onChange`, and the page asks the browser for a frame.
 //     4. In that frame, the page calls `tick`. The guide lets time pass if the run plays, and the history is checked.
-//     5. `updateStory` gets the words of this moment from the guide: "You crashed node 0".
-//     6. The page draws the picture and its panels from `player`, `story` and `selection`.
+//     5. `updateCaption` gets the words of this moment from the guide: "You crashed node 0".
+//     6. The page draws the picture and its panels from `player`, `caption` and `selection`.
 //
 // So any number of commands between two frames cost one drawing, and all panels show the same moment.
 //
@@ -26,7 +26,7 @@
 import { errorWords, refusalWords } from "../../lib/notices.js";
 import { Store } from "../../lib/store.js";
 import { viewOf } from "../catalog/views.js";
-import { Desk } from "../controls/desk.js";
+import { FormState } from "../controls/form-state.js";
 import { goToPlace } from "../links/place.js";
 import { momentOf } from "../picture/moment.js";
 import { TIMELINE, pictureName } from "../picture/paint.js";
@@ -41,7 +41,7 @@ import { openingOf } from "../story/headline.js";
 
 /** @import { Intent } from "../controls/types" */
 /** @import { Place } from "../player/player.js" */
-/** @import { Stop } from "../story/stepper.js" */
+/** @import { Stop as Step } from "../story/stepper.js" */
 
 /** @typedef {NonNullable<Parameters<Player["load"]>[1]> & { lesson?: Lesson, rule?: number }} OpenOptions */
 /** @typedef {Parameters<Player["replayWith"]>[0]} Settings */
@@ -69,23 +69,23 @@ const INITIAL_SELECTION = {
   ...NOTHING,
   node: 0, // the node to inspect if nothing else is selected
   marked: 0, // that node, or the node of the selected event
-  pinned: /** @type {"no" | "while up" | "always"} */ ("no"), // whether it stays selected, whatever the story is about
+  pinned: /** @type {"no" | "while up" | "always"} */ ("no"), // whether it stays selected, whatever the caption is about
   picture: "", // the picture that the user has chosen; "" lets the steps choose
   isTrying: false, // whether "Try it yourself" is on
 };
 /** @typedef {Readonly<typeof INITIAL_SELECTION>} Selection */
 
 export class Session {
-  /** The words and marks on screen. @type {Story} */
-  story = { headline: "", watch: "", mark: {}, isStep: false };
-  /** Whether the selection goes to the node that the story is about. @protected */
-  followsStory = false;
+  /** The words and marks on screen. @type {Caption} */
+  caption = { headline: "", watch: "", mark: {}, isStep: false };
+  /** Whether the selection goes to the node that the caption is about. @protected */
+  followsCaption = false;
   #player;
   #director;
   #guard = new FlickerGuard();
   /** Whether the run was just opened, and its first headline is still to be shown. */
   #isFresh = false;
-  /** What the user has typed into the picture, and the title of its run. @type {{ title: Scenario["title"], desk: Desk } | null} */
+  /** What the user has typed into the picture, and the title of its run. @type {{ title: Scenario["title"], forms: FormState } | null} */
   #typed = null;
   /** The topic of the pseudocode that was lit last. @type {string | undefined} */
   #topic;
@@ -142,14 +142,14 @@ export class Session {
   }
 
   /** What the user has typed into the picture of this run; null while the picture has no controls. */
-  get desk() {
+  get forms() {
     const { title } = this.#player.scenario;
-    if (!this.#typed || this.#typed.title !== title) this.#typed = { title, desk: new Desk(this.info) };
-    return this.canAct ? this.#typed.desk : null;
+    if (!this.#typed || this.#typed.title !== title) this.#typed = { title, forms: new FormState(this.info) };
+    return this.canAct ? this.#typed.forms : null;
   }
 
   /** The action that the intent `amend` would replace, or null. */
-  get openGesture() {
+  get openEdit() {
     return this.#player.edits.open;
   }
 
@@ -170,9 +170,9 @@ export class Session {
 
   /** What the menus of nodes, clients and links depend on. */
   get menuContext() {
-    const { player, view, info, story } = this;
+    const { player, view, info, caption } = this;
     player.frame();
-    return { moment: momentOf(player, { mark: { focus: story.mark.focus } }), view, info };
+    return { moment: momentOf(player, { mark: { focus: caption.mark.focus } }), view, info };
   }
 
   /** Replaces some of the callbacks, for a page that shows a session which it has not made. @param {Partial<Listener>} listener */
@@ -227,7 +227,7 @@ export class Session {
     this.#director.begin(lesson, rule);
   }
 
-  /** Gives it steps that a page has computed. With a `setting`, free play leads to the only one. @param {Stop[]} steps @param {string} [setting] */
+  /** Gives it steps that a page has computed. With a `setting`, free play leads to the only one. @param {Step[]} steps @param {string} [setting] */
   setSteps(steps, setting) {
     this.#topic = undefined;
     if (setting === undefined) this.#director.stopAt(steps);
@@ -398,7 +398,7 @@ export class Session {
   /** Shows the picture's controls, and opens the form of a client. @param {number | "new"} client */
   #openCard(client) {
     if (!this.canAct) this.setTrying(true);
-    this.desk?.open(client === "new" ? this.#player.addClient() : client);
+    this.forms?.open(client === "new" ? this.#player.addClient() : client);
     this.listener.onChange();
   }
 
@@ -545,20 +545,20 @@ export class Session {
     this.#player.judgeNow();
   }
 
-  /** Call this after `tick`. Returns whether it has made `story` again. @param {number} realNow */
-  updateStory(realNow) {
-    const [isFresh, before] = [this.#isFresh, this.story];
+  /** Call this after `tick`. Returns whether it has made `caption` again. @param {number} realNow */
+  updateCaption(realNow) {
+    const [isFresh, before] = [this.#isFresh, this.caption];
     if (isFresh) this.#guard = new FlickerGuard();
     this.#isFresh = false;
     if (!this.#guard.update(this.#director, realNow)) return false;
-    this.story = this.#guard.story;
-    if (this.followsStory && (isFresh || this.story.headline !== before.headline)) this.#followStory();
+    this.caption = this.#guard.story;
+    if (this.followsCaption && (isFresh || this.caption.headline !== before.headline)) this.#followCaption();
     return true;
   }
 
-  /** Selects the node that the story is about, unless the user has chosen something else. */
-  #followStory() {
-    const { node, watched } = this.story;
+  /** Selects the node that the caption is about, unless the user has chosen something else. */
+  #followCaption() {
+    const { node, watched } = this.caption;
     const isDown = this.#isDown(this.selection.node);
     const isUsersNode = this.#player.acted !== null && node === this.selection.node;
     if (isDown && this.selection.pinned === "while up" && !isUsersNode) this.#selection.set({ pinned: "no" });

@@ -1,7 +1,7 @@
 // Saves the current moment as a slide: its headline, its sentence and its picture.
 
 import { embeddedFonts } from "../../lib/fonts.js";
-import { Desk } from "../controls/desk.js";
+import { FormState } from "../controls/form-state.js";
 import { momentOf } from "../picture/moment.js";
 import { paint } from "../picture/paint.js";
 import { SLIDE, SLIDE_PICTURE, slideOf } from "../picture/slide.js";
@@ -14,7 +14,7 @@ export async function slideSvg(director, picture, canAct = false) {
   const { player } = director;
   const story = director.guide.story();
   const moment = momentOf(player, { ...story, hasDots: false });
-  const desk = canAct || player.hasCards ? new Desk(player.info, { isStill: true }) : null;
+  const desk = canAct || player.hasCards ? new FormState(player.info, { isStill: true }) : null;
   return themedSlide(paint(director.view, picture, moment, SLIDE_PICTURE, { desk }), story);
 }
 

@@ -4,7 +4,7 @@ import { unsafeSVG } from "lit-html/directives/unsafe-svg.js";
 import { until } from "lit-html/directives/until.js";
 import { html, nothing } from "../../lib/dom.js";
 import { protocolInfo } from "../../wasm/simulator.js";
-import { Desk } from "../controls/desk.js";
+import { FormState } from "../controls/form-state.js";
 import { momentOf } from "../picture/moment.js";
 import { paint } from "../picture/paint.js";
 import { markupOf } from "../picture/slide.js";
@@ -38,7 +38,7 @@ export function sketch(scenario, go, picture, play) {
       player.frame();
       return markupOf(
         paint(director.view, picture ?? director.picture, momentOf(player, director.guide.story()), SIZE, {
-          desk: player.hasCards ? new Desk(info, { isStill: true }) : undefined,
+          desk: player.hasCards ? new FormState(info, { isStill: true }) : undefined,
         }),
       );
     } finally {

@@ -21,11 +21,11 @@ export class StageInput {
   }
 
   get desk() {
-    return this.session.desk;
+    return this.session.forms;
   }
 
   get openGesture() {
-    return this.session.openGesture;
+    return this.session.openEdit;
   }
 
   /** Where a menu opens that belongs to no part of the picture. @returns {Point} */

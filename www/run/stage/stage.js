@@ -3,7 +3,7 @@
 import { onMedia } from "../../lib/dom.js";
 import { isMenuOpen } from "../../lib/menu.js";
 import { svgElement } from "../../lib/svg.js";
-import { Desk } from "../controls/desk.js";
+import { FormState } from "../controls/form-state.js";
 import { LAYERS, TEXT_MIN } from "../picture/drawing.js";
 import { contains } from "../picture/geometry.js";
 import { momentOf } from "../picture/moment.js";
@@ -122,7 +122,7 @@ export class Stage {
 
   /**
    * @param {{ player: Player, view: StageView, picture?: string }} director its player's frame must have been read
-   * @param {Pick<Story, "mark" | "isStep"> & { hasDots?: boolean }} story
+   * @param {Pick<Caption, "mark" | "isStep"> & { hasDots?: boolean }} story
    * @param {number} realNow
    * @param {{ picture?: string, node?: number, message?: number, presents?: boolean, keepsDetails?: boolean }} [how]
    *   `node` and `message` are selected. With `keepsDetails`, a low stage presents smaller text instead of fewer parts
@@ -158,7 +158,8 @@ export class Stage {
     // With reduced motion, messages and timers move only when an event happens.
     if (this.motion.isReduced && !moment.isStill) moment.now = moment.recent().at(-1)?.at_ms ?? 0;
     const { act } = this.callbacks;
-    const desk = this.callbacks.desk ?? (player.hasCards ? new Desk(player.info, { isStill: true }) : null);
+    const desk =
+      this.callbacks.desk ?? (player.hasCards ? new FormState(player.info, { isStill: true }) : null);
     const how = { motion: this.motion.frame(realNow, moment, player.runs), canAct: Boolean(act), desk };
     this.drawing = this.painter.paint(view, picture, moment, size, how);
     for (const { name, layer } of this.layers) layer.show(this.drawing.markup[name]);

@@ -9,7 +9,7 @@ const REFRESH_MS = 120;
 const WORD_MS = 200;
 
 export class FlickerGuard {
-  /** @type {Story} */
+  /** @type {Caption} */
   story = { headline: "", watch: "", mark: {}, isStep: false };
   /** Identifies what the story was made for, and when. */
   key = "";
@@ -35,7 +35,7 @@ export class FlickerGuard {
 
 /**
  * Whether a sentence can be read before the next stop, which is likely to change it.
- * @param {Story} story
+ * @param {Caption} story
  * @param {Director} director
  */
 function willLast({ watch }, { player, guide: { found } }) {

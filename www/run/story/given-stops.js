@@ -38,7 +38,7 @@ export class GivenStops extends Stepper {
     this.step(1);
   }
 
-  /** The words of a stop stay while Next leaves it. @returns {Story} */
+  /** The words of a stop stay while Next leaves it. @returns {Caption} */
   story() {
     const { stops, reached, isAtStop, isGliding } = this;
     if (reached < 0 || !(isAtStop || isGliding)) return this.free.story();

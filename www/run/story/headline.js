@@ -25,7 +25,7 @@ export const openingOf = (scenario) => scenario.open_ms ?? 0;
 /**
  * @param {import("./free-stepper.js").FreeStepper} free its player's frame must have been read
  * @param {boolean} hasStops whether the stops of the free run count
- * @returns {Story}
+ * @returns {Caption}
  */
 export function freeStory(free, hasStops) {
   const { player, view } = free;
@@ -77,7 +77,7 @@ const timerSentence = (moment, { node, client, name }) =>
  * @param {Player} player
  * @param {View} view
  * @param {Mark["focus"]} focus
- * @returns {Story}
+ * @returns {Caption}
  */
 function standing(player, view, focus) {
   const { mark: own, ...words } = headlineOf(player, view, focus);
@@ -90,9 +90,9 @@ function standing(player, view, focus) {
 /**
  * Shows the scenario's own sentence from its opening until something happens.
  * @param {Player} player
- * @param {Story} story
+ * @param {Caption} story
  * @param {FreeStop} [latest]
- * @returns {Story}
+ * @returns {Caption}
  */
 function withLeadIn({ scenario, now, touched, violationNow }, story, latest) {
   const opens = openingOf(scenario);

@@ -20,7 +20,7 @@ export class NamedSteps extends Stepper {
     return this.index < 0 && this.reached >= this.steps.length - 1 ? this.free : null;
   }
 
-  /** @returns {Story} */
+  /** @returns {Caption} */
   story() {
     const { player, steps, index, reached, free } = this;
     const isPlayed = Boolean(this.style.play);

@@ -69,7 +69,7 @@ export class PointGuide extends Stepper {
     if (playsThrough && !player.playing && player.violationNow && this.compare(0) > 0) player.play();
   }
 
-  /** @returns {Story} */
+  /** @returns {Caption} */
   story() {
     const story = this.found.story();
     const { headline = "", why: watch = "", broken, mark } = this.stops[0];

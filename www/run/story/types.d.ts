@@ -38,7 +38,7 @@ export interface Guide {
   // Its words and marks.
 
   /** The player's frame must have been read. */
-  story(): Story;
+  story(): Caption;
   /** Has the stops that are found on the way, for the list and the time bar. Null while the guide's own words replace them. */
   found: import("./free-stepper.js").FreeStepper | null;
   /** The text of Next, if it is not the usual one, and whether Next should not draw the eye. */
@@ -56,7 +56,7 @@ export type ReadOnlyDirector = { readonly player: ReadOnlyPlayer; readonly guide
 >;
 
 /** The words and the marks of a moment. */
-export interface Story extends Omit<Headline, "mark"> {
+export interface Caption extends Omit<Headline, "mark"> {
   mark: Mark;
   isStep: boolean;
   /** Whether the words describe a violation. */

@@ -39,7 +39,7 @@ export class WalkPanel {
 
   /** Opens at the current step. At a client's answer, that is the step which has sent it. */
   open() {
-    const { stage, page } = this.panel;
+    const { stage, workbench } = this.panel;
     const { session } = stage;
     if (!session) return;
     session.pause();
@@ -49,7 +49,7 @@ export class WalkPanel {
     if (sent !== null) session.seekEvent(sent);
     this.isOpen = true;
     void this.follow();
-    const section = /** @type {HTMLElement | null} */ (page.host.querySelector(".walk"));
+    const section = /** @type {HTMLElement | null} */ (workbench.host.querySelector(".walk"));
     section?.focus({ preventScroll: true });
     // On a narrow page, the editor and the walk are far from the stage.
     section?.parentElement?.scrollIntoView({ block: "nearest" });
@@ -97,11 +97,11 @@ export class WalkPanel {
 
   /** @param {number} index */
   goTo(index) {
-    const { page } = this.panel;
+    const { workbench } = this.panel;
     this.index = Math.max(0, Math.min(index, (this.walk?.lines.length ?? 0) - 1));
-    page.draw();
+    workbench.draw();
     this.mark();
-    for (const list of page.host.querySelectorAll(".walk ul")) {
+    for (const list of workbench.host.querySelectorAll(".walk ul")) {
       const row = /** @type {HTMLElement | null} */ (list.querySelector(".new"));
       list.scrollTop = row ? Math.max(0, row.offsetTop + row.offsetHeight - list.clientHeight) : 0;
     }
@@ -109,10 +109,10 @@ export class WalkPanel {
 
   /** Marks the current statement in the editor, unless the code has changed. */
   mark() {
-    const { page, run } = this.panel;
+    const { workbench, run } = this.panel;
     const { line = 0, last = 0 } =
       (run && this.panel.isOfThisCode(run) && this.walk?.lines[this.index]) || {};
-    page.editor?.markWalked(line, last);
+    workbench.editor?.markWalked(line, last);
   }
 
   /** Goes to the statement that has printed a text, once the stage shows its step. @param {string} text */
@@ -156,7 +156,7 @@ export class WalkPanel {
   /** Closes the panel, and returns the focus to the button that opens it. */
   leave() {
     this.close();
-    /** @type {HTMLElement | null} */ (this.panel.page.host.querySelector(".walk-opener"))?.focus();
+    /** @type {HTMLElement | null} */ (this.panel.workbench.host.querySelector(".walk-opener"))?.focus();
   }
 
   draw() {
@@ -211,9 +211,10 @@ export class WalkPanel {
 
   /** @param {Walk} walk @param {WalkedLine} line */
   drawLine(walk, line) {
-    const { page, run } = this.panel;
+    const { workbench, run } = this.panel;
     const source = this.source.slice(line.line - 1, line.last).join("\n");
-    const isInEditor = run && this.panel.isOfThisCode(run) && line.line <= page.work.code.split("\n").length;
+    const isInEditor =
+      run && this.panel.isOfThisCode(run) && line.line <= workbench.work.code.split("\n").length;
     const calls = [...(line.depth > line.calls.length ? ["…"] : []), ...line.calls].join(" › ");
     const code = this.source.join("\n");
     const notes = [

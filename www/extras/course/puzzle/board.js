@@ -25,7 +25,7 @@ export class Board {
     this.headline = "";
     /** The newest deciding step, with its reason. */
     this.reason = "";
-    /** The picture labels the next message and the held ones. @type {Pick<Story, "mark" | "isStep">} */
+    /** The picture labels the next message and the held ones. @type {Pick<Caption, "mark" | "isStep">} */
     this.story = { mark: {}, isStep: true };
     /** Each message keeps the label that it had when it was next. @type {WeakMap<MessageDetail, MessageLabel>} */
     this.labels = new WeakMap();

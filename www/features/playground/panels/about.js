@@ -12,9 +12,15 @@ import { openGallery } from "./gallery.js";
 import { drawRules } from "./rules.js";
 import { switchesOf } from "./switches.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "act" | "caption" | "deleteBranch" | "director" | "fetchLessons" | "hash" | "info" | "keepScript" |
+ *   "lessons" | "link" | "markBranchEnd" | "openLesson" | "openOwn" | "own" | "pause" | "player" |
+ *   "renameBranch" | "runClients" | "setSwitch" | "showBranch" | "startAgain" | "view"
+ * >} Session
+ */
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawAbout(session) {
   const { player, director, view } = session;
   if (session.player.isOwn) return drawOwn(session);
@@ -25,7 +31,7 @@ export function drawAbout(session) {
 
 /**
  * What the system is, if it has a home.
- * @param {PlaygroundSession} session
+ * @param {Session} session
  * @param {unknown} [between] follows the links, so that it is in sight without scrolling
  */
 function drawHome(session, between = nothing) {
@@ -49,7 +55,7 @@ function drawHome(session, between = nothing) {
     </section>`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function drawOwn(session) {
   const { view, info } = session;
   const { tries, exercise } = PROTOCOLS[info.name];

@@ -7,12 +7,16 @@ import { routeHash } from "../../../run/links/route.js";
 import { notice } from "../../../lib/notices.js";
 import { CHANGE, codeHash, compareRule } from "./rules.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "info" | "openLesson" | "pause" | "player" | "replay" | "view"
+ * >} Session
+ */
 
 /** @param {View} view */
 export const breakableRules = ({ options }) => options.find(({ name }) => name === "mutant")?.choices ?? [];
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function openBreakRule(session) {
   const { player, view, info } = session;
   const { mutant = null } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});

@@ -5,7 +5,7 @@ import { choice, tick } from "../../../lib/fields.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
 import { clientCuts } from "../../../run/clients.js";
 
-/** @import { Session } from "../../../run/session/session.js" */
+/** @typedef {import("../../../run/session/playground.js").Part<"act" | "player">} Session */
 
 /** @param {Session} session @param {number} client */
 export function openClientLinks(session, client) {

@@ -2,10 +2,12 @@
 
 import { html } from "../../../lib/dom.js";
 
+/** @typedef {import("../../../run/session/playground.js").Part<"player" | "selection">} Session */
+
 /** Draws an event. `sentence` takes the place of its time and its words. @typedef {(event: TraceEvent, sentence?: string) => unknown} EventRow */
 
 /**
- * @param {import("../../../run/session/session.js").Session} session
+ * @param {Session} session
  * @param {(id: number) => void} openEvent
  * @returns {EventRow}
  */

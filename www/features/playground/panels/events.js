@@ -7,6 +7,8 @@ import { drawSoon } from "../../../lib/frames.js";
 import { COMMON } from "../../../lib/keys.js";
 import { eventRow } from "./event-row.js";
 
+/** @typedef {import("../../../run/session/playground.js").Part<"player" | "stepEvent">} Session */
+
 const ROW = 26;
 /** Events looked through for one drawing at most; the rest follows as one scrolls. */
 const CHUNK = 20_000;
@@ -29,7 +31,7 @@ export class EventList {
 
   /**
    * @param {HTMLElement} host
-   * @param {() => import("../../../run/session/session.js").Session} current
+   * @param {() => Session} current
    * @param {(id: number) => void} openEvent
    */
   constructor(host, current, openEvent) {

@@ -20,25 +20,33 @@ import { openHistory } from "./verdict.js";
 import { drawSteps, drawTransport } from "../../../run/panels/transport.js";
 import { leaveButton } from "../../../run/panels/leave-button.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "act" | "caption" | "deleteBranch" | "director" | "goToStep" | "guide" | "hasPrequel" | "hash" | "info"
+ *   | "keepScript" | "link" | "markBranchEnd" | "next" | "noReturn" | "openLesson" | "openOwn" |
+ *   "openPrequel" | "openSequel" | "own" | "pause" | "player" | "pseudocode" | "renameBranch" | "replay" |
+ *   "runClients" | "selection" | "sequel" | "setSwitch" | "setTrying" | "showBranch" | "startAgain" | "step"
+ *   | "togglePlay" | "undo" | "view"
+ * >} Session
+ */
 /** @typedef {import("../../../lib/menu.js").MenuItem} MenuItem */
 /** @import { Layout } from "../layout.js" */
 /** The entries that "More" shares with the keyboard and the picture. @typedef {{ shortcuts: () => import("../../../lib/keys.js").Command[], networkItems: () => MenuItem[] }} SharedItems */
 
 const BREAK = "Break a rule";
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawMoves(session) {
   return drawTransport(session, backOf(session), nextOf(session));
 }
 
-/** A lesson has no time bar, so its clock shows while it plays. @param {PlaygroundSession} session */
+/** A lesson has no time bar, so its clock shows while it plays. @param {Session} session */
 export const drawPace = ({ director: { guide }, player }) =>
   guide.steps.length > 0 && player.playing && !guide.isGliding
     ? `${clockWords(player.now)} · ${factorWords(player)}`
     : nothing;
 
-/** The pseudocode, folded to the line that has decided at a paused step. A click unfolds it. @param {PlaygroundSession} session @param {Layout} layout */
+/** The pseudocode, folded to the line that has decided at a paused step. A click unfolds it. @param {Session} session @param {Layout} layout */
 export function drawLitLine(session, layout) {
   const { director } = session;
   const { presents, code } = layout.now;
@@ -55,10 +63,10 @@ export function drawLitLine(session, layout) {
   </button>`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export const drawNamedSteps = (session) => drawSteps(session.guide, (index) => session.goToStep(index));
 
-/** The line below a presented picture. @param {PlaygroundSession} session @param {unknown} usual stands there if the protocol has all its rules */
+/** The line below a presented picture. @param {Session} session @param {unknown} usual stands there if the protocol has all its rules */
 export function drawSlideNote(session, usual) {
   const [{ director }, leftOut] = [session, leftOutRule(session)];
   // A slide of a broken protocol must not pass for the real one.
@@ -69,7 +77,7 @@ export function drawSlideNote(session, usual) {
   return bug ? html`<span class="rule-left-out">${bug}</span>` : usual;
 }
 
-/** Returns what leads from a changed scenario back to its steps, or from a built run to its position. @param {PlaygroundSession} session */
+/** Returns what leads from a changed scenario back to its steps, or from a built run to its position. @param {Session} session */
 function returnOf(session) {
   const { steps, guide, lastStep, lesson } = session.director;
   if (steps.length > guide.steps.length)
@@ -78,13 +86,13 @@ function returnOf(session) {
   return guide.isRecap ? undefined : wayBack(lesson);
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawReturn(session) {
   const back = returnOf(session);
   return back ? html`<button class="link" @click=${back.run}>${back.label}</button>` : nothing;
 }
 
-/** @param {PlaygroundSession} session @param {Layout} layout @param {SharedItems} shared */
+/** @param {Session} session @param {Layout} layout @param {SharedItems} shared */
 export function drawOpeners(session, layout, shared) {
   const { player } = session;
   // The button stays after the last undo, because it has the focus.
@@ -105,7 +113,7 @@ export function drawOpeners(session, layout, shared) {
   ${menuButton("More", () => moreItems(session, layout, shared), { id: "more" })}`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function drawTry(session) {
   const { player, director, selection } = session;
   const { isTrying } = selection;
@@ -119,7 +127,7 @@ function drawTry(session) {
   return toggle(trying, isTrying, () => session.setTrying(!isTrying), { kind: "try" });
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function drawBreak(session) {
   if (!session.player.isOwn)
     return ruleItems(session).length > 0
@@ -131,7 +139,7 @@ function drawBreak(session) {
   </button>`;
 }
 
-/** @param {PlaygroundSession} session @param {Layout} layout @param {SharedItems} shared @returns {MenuItem[]} */
+/** @param {Session} session @param {Layout} layout @param {SharedItems} shared @returns {MenuItem[]} */
 function moreItems(session, layout, { shortcuts, networkItems }) {
   const commands = (/** @type {string[]} */ ...ids) =>
     ids

@@ -12,9 +12,13 @@ import { OWN_TITLE } from "../../../run/play/scenario.js";
 import { galleryGroups, prepareSteps } from "../../../run/story/lessons.js";
 import { lessonThumbnail, ownThumbnail } from "../../../run/slides/thumbnail.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "fetchLessons" | "info" | "lessons" | "openLesson" | "own" | "player" | "view"
+ * >} Session
+ */
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function openGallery(session) {
   const { player, view, info, own, director } = session;
   let isFirstDraw = true;

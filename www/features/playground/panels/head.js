@@ -13,9 +13,14 @@ import { PANEL_LABELS } from "../layout.js";
 import { openGallery } from "./gallery.js";
 import { drawSize } from "./size.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "act" | "canAct" | "director" | "fetchLessons" | "info" | "lessons" | "openLesson" | "own" | "picture" |
+ *   "player" | "resize" | "showPicture" | "situation" | "view"
+ * >} Session
+ */
 
-/** @param {PlaygroundSession} session @param {import("../layout.js").PanelSwitch} about */
+/** @param {Session} session @param {import("../layout.js").PanelSwitch} about */
 export function drawCrumbs(session, about) {
   const { view, player, lessons, situation } = session;
   const lesson = session.director.lesson?.name;
@@ -50,7 +55,7 @@ export function drawCrumbs(session, about) {
     ${drawSize(session)} ${player.scenario.about || lesson || player.isOwn ? aboutButton : nothing}`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawPictures(session) {
   const pictures = pictureChoices(session);
   const choose = (/** @type {string} */ name) => session.showPicture(name);

@@ -8,7 +8,11 @@ import { timerWords } from "../../../run/story/actions.js";
 import { eventRow } from "./event-row.js";
 import { rootOf, whyPart } from "./why.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "clearSelection" | "inspection" | "player" | "selection" | "view"
+ * >} Session
+ */
 /** @import { MenuItem } from "../../../lib/menu.js" */
 /** @import { EventRow } from "./event-row.js" */
 /** @typedef {[name: string, value: unknown][]} Rows */
@@ -22,7 +26,7 @@ const EFFECTS_MAX = 8;
 /** A node's other actions are in its menu. */
 const ACTIONS_MAX = 5;
 
-/** @param {PlaygroundSession} session @param {Actions & { openEvent: (id: number) => void }} commands */
+/** @param {Session} session @param {Actions & { openEvent: (id: number) => void }} commands */
 export function drawInspector(session, { openEvent, ...actions }) {
   const { player, selection } = session;
   const row = eventRow(session, openEvent);
@@ -64,7 +68,7 @@ const buttons = (actions) =>
     ${actions.map(({ label, run }) => html`<button @click=${run}>${label}</button>`)}
   </div>`;
 
-/** @param {PlaygroundSession} session @param {TraceEvent[]} recent newest first @param {EventRow} row @param {Actions} actions */
+/** @param {Session} session @param {TraceEvent[]} recent newest first @param {EventRow} row @param {Actions} actions */
 function nodePart(session, recent, row, { nodeActions }) {
   const { view, player, selection, inspection } = session;
   const { now, scenario, simulation, frameReader: frame } = player;
@@ -93,7 +97,7 @@ function nodePart(session, recent, row, { nodeActions }) {
     ${whyPart(session, row, view.question(summary), rootOf(player, summary, recent))}`;
 }
 
-/** @param {PlaygroundSession} session @param {MessageDetail} message @param {EventRow} row @param {Actions} actions */
+/** @param {Session} session @param {MessageDetail} message @param {EventRow} row @param {Actions} actions */
 function messagePart(session, message, row, { messageActions }) {
   const { help } = session.view.message(message.kind);
   const seal = session.view.seal?.(message);
@@ -123,7 +127,7 @@ function messagePart(session, message, row, { messageActions }) {
     ${whyPart(session, row, "Why was it sent?", message.sent_by)}`;
 }
 
-/** @param {PlaygroundSession} session @param {TraceEvent} event @param {EventRow} row @param {Actions} actions */
+/** @param {Session} session @param {TraceEvent} event @param {EventRow} row @param {Actions} actions */
 function eventPart(session, event, row, { messageActions }) {
   const { simulation, violations } = session.player;
   const broken = violations.find((violation) => violation.event === event.id);
@@ -143,7 +147,7 @@ function eventPart(session, event, row, { messageActions }) {
     ${afterPart(row, led.slice(0, EFFECTS_MAX))} ${whyPart(session, row, "Why did this happen?", event.id)}`;
 }
 
-/** @param {PlaygroundSession} session leads back to the node */
+/** @param {Session} session leads back to the node */
 const close = (session) => html`<button class="link" @click=${() => session.clearSelection()}>close</button>`;
 
 /** @param {Rows} rows @param {Map<string, string>} [fresh] those that have just changed, with what they were */

@@ -7,7 +7,7 @@ import { clientCuts } from "../../../run/clients.js";
 import { drawClientLinks } from "./client-links.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
 
-/** @import { Session } from "../../../run/session/session.js" */
+/** @typedef {import("../../../run/session/playground.js").Part<"act" | "player" | "selection">} Session */
 
 /** A button names the nodes of each side where there are no more than this. */
 const NAMED_MAX = 12;

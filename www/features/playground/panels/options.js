@@ -6,12 +6,14 @@ import { choice } from "../../../lib/fields.js";
 import { formatCount } from "../../../lib/format.js";
 import { NONE, choiceWords } from "../../../run/catalog/options.js";
 
+/** @typedef {import("../../../run/session/playground.js").Part<"changeOptions" | "player" | "view">} Session */
+
 /** A greater limit is that of the number's type, and says nothing to people. */
 const LIMIT_MAX = 1e6;
 /** The user's own cluster has no end, its clients are the cards, and a switch holds its messages. */
 const NOT_IN_OWN = /^(until_ms|invariants|network\.manual|clients\.(?!timeout_ms))/;
 
-/** @param {import("../../../run/session/playground.js").PlaygroundSession} session */
+/** @param {Session} session */
 export function openOptions(session) {
   const { player, view } = session;
   /** @type {Scenario} */

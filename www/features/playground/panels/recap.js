@@ -5,13 +5,18 @@ import { galleryOrder } from "../../../run/story/lessons.js";
 import { drawSituationRecap } from "./situation.js";
 import { leftOutRule, ruleButton } from "./rules.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "guide" | "info" | "lessons" | "openLesson" | "pause" | "play" | "player" | "seek" |
+ *   "situation" | "view"
+ * >} Session
+ */
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawRecap(session) {
   const { player, director, lessons, situation } = session;
   const { isOver, isBroken, touched } = player;
-  // A changed run goes on, and its story says what has happened.
+  // A changed run goes on, and its caption says what has happened.
   if (touched || player.isOwn) return nothing;
   if (situation) return drawSituationRecap(session, situation);
   // Named steps have a recap of their own.

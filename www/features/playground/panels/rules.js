@@ -8,7 +8,11 @@ import { PROTOCOLS } from "../../../run/catalog/titles.js";
 import { leftOut } from "../../../run/catalog/views.js";
 import { bothWays } from "../../../run/story/rules.js";
 
-/** @import { Session } from "../../../run/session/session.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "info" | "openLesson" | "pause" | "player" | "view"
+ * >} Session
+ */
 /** @typedef {import("../../../run/story/rules.js").Rule} Rule */
 
 const COMPARE = "With and without the rule";

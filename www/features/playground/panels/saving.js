@@ -9,13 +9,19 @@ import { canvasOf, svgOf } from "../../../run/spacetime/picture.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
 import { noticeError } from "../../../lib/notices.js";
 
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "canAct" | "director" | "picture" | "player" | "view"
+ * >} Session
+ */
+
 /** A picture is so wide at least. */
 const PICTURE_MIN = 900;
 /** Writing a trace lets the page breathe after so many real milliseconds. */
 const BREATH_MS = 12;
 
 /**
- * @param {import("../../../run/session/session.js").Session} session
+ * @param {Session} session
  * @param {import("../../../run/spacetime/run.js").RunDiagram} diagram the timeline
  */
 export function openSaving({ player, view, director, picture, canAct }, diagram) {

@@ -11,11 +11,16 @@ import { parseScenario } from "../opening.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
 import { errorWords, notice } from "../../../lib/notices.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "guide" | "info" | "keepDraft" | "link" | "pause" | "picture" | "player" | "selection" |
+ *   "view"
+ * >} Session
+ */
 
 /** Plays a scenario, or throws. @typedef {(scenario: Scenario) => Promise<void>} Open */
 
-/** @param {PlaygroundSession} session @param {{ save: () => void, open: Open }} commands `save` opens the dialog "Save" */
+/** @param {Session} session @param {{ save: () => void, open: Open }} commands `save` opens the dialog "Save" */
 export async function openSharing(session, { save: savePicture, open }) {
   if (!session.player.sim) return notice("The run is still loading. Try again in a moment.");
   const scenario = session.player.simulation.scenario();

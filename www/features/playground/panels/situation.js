@@ -6,11 +6,16 @@ import { icon } from "../../../lib/icons.js";
 import { SYSTEMS, TITLES } from "../../../run/catalog/titles.js";
 import { routeHash } from "../../../run/links/route.js";
 
-/** @import { PlaygroundSession, Situation } from "../../../run/session/playground.js" */
+/** @import { Situation } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "info" | "play" | "player" | "seek" | "situation"
+ * >} Session
+ */
 
 const TABLE_NAME = "Six ways to agree";
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawSituation({ situation, info }) {
   if (!situation) return nothing;
   const fields = { situation: situation.name };
@@ -26,7 +31,7 @@ export function drawSituation({ situation, info }) {
   </nav>`;
 }
 
-/** Once the outcome is seen, it offers the way to the row's chapter or experiment. @param {PlaygroundSession} session @param {Situation} situation */
+/** Once the outcome is seen, it offers the way to the row's chapter or experiment. @param {Session} session @param {Situation} situation */
 export function drawSituationRecap(session, { cells, deeper }) {
   const { also: onward = deeper } = cells[session.info.name];
   if (!session.director.hasReachedTour) return nothing;

@@ -4,27 +4,31 @@ import { nothing } from "../../../lib/dom.js";
 import { counted } from "../../../lib/format.js";
 import { menuButton } from "../../../lib/menu.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "act" | "canAct" | "info" | "player" | "resize" | "view"
+ * >} Session
+ */
 
 const USUAL_SIZES = { 3: "", 5: "", 7: "" };
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 const countOf = ({ player }) => player.frameReader.nodes;
 
-/** The lock manager's storage is a node of the run, but not of the service. @param {PlaygroundSession} session */
+/** The lock manager's storage is a node of the run, but not of the service. @param {Session} session */
 const storagesOf = ({ player }) =>
   player
     .frame()
     .everyNode()
     .filter(({ role }) => role === "storage").length;
 
-/** A node joins, or else the run is replayed with one more. @param {PlaygroundSession} session */
+/** A node joins, or else the run is replayed with one more. @param {Session} session */
 export function addNode(session) {
   if (session.info.membership) session.act({ do: "join" });
   else session.resize(countOf(session) + 1);
 }
 
-/** @param {PlaygroundSession} session @returns {import("../../../lib/menu.js").MenuItem[]} */
+/** @param {Session} session @returns {import("../../../lib/menu.js").MenuItem[]} */
 function sizeItems(session) {
   const storages = storagesOf(session);
   const sizes = Object.entries(session.view.play?.sizes ?? USUAL_SIZES).map(([count, hint]) => ({
@@ -38,7 +42,7 @@ function sizeItems(session) {
     : sizes;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 export function drawSize(session) {
   if (!session.canAct) return nothing;
   const how = { kind: "quiet", title: "Size of the cluster", id: "size" };

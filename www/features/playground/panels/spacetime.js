@@ -7,9 +7,15 @@ import { Store } from "../../../lib/store.js";
 import { LEGEND, markImage } from "../../../run/spacetime/marks.js";
 import { RunDiagram } from "../../../run/spacetime/run.js";
 
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "pauseAt" | "selection" | "setCursor" | "view"
+ * >} Session
+ */
+
 export class SpacetimePanel {
   /**
-   * @param {() => import("../../../run/session/session.js").Session} current
+   * @param {() => Session} current
    * @param {{ openEvent: (id: number) => void, save: () => void, redraw: () => void, refresh: () => void }} commands
    */
   constructor(current, { openEvent, save, redraw, refresh }) {

@@ -7,13 +7,17 @@ import { capital, counted, duration } from "../../../lib/format.js";
 import { holdsAll } from "../../../run/controls/verbs.js";
 import { scriptSentence } from "../../../run/words/script-words.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "act" | "keepScript" | "own" | "player" | "runClients" | "setSwitch" | "view"
+ * >} Session
+ */
 /** @typedef {{ label: string, help: string, isOn: boolean, set: (on: boolean) => void }} Switch */
 
 /** Whether every message waits until the user delivers it. @param {Player} player */
 export const holdsMessages = ({ scenario, now }) => holdsAll(scenario, now);
 
-/** @param {PlaygroundSession} session @returns {Switch[]} */
+/** @param {Session} session @returns {Switch[]} */
 export function switchesOf(session) {
   const { player, view } = session;
   const own = player.isOwn ? session.own : null;
@@ -38,7 +42,7 @@ export function switchesOf(session) {
   ].filter((each) => !!each);
 }
 
-/** The line below the picture names everything that acts by itself, with its switch. @param {PlaygroundSession} session */
+/** The line below the picture names everything that acts by itself, with its switch. @param {Session} session */
 export function drawSwitches(session) {
   if (!session.player.touched) return nothing;
   const on = switchesOf(session).filter(({ isOn }) => isOn);
@@ -51,7 +55,7 @@ export function drawSwitches(session) {
   ${on.map((each) => html`<button class="chip" title=${each.help} aria-label=${`Switch off: ${each.label}`} @click=${() => turnOff(each)}>${each.label} <span aria-hidden="true">✕</span></button>`)}`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function drawScript(session) {
   const { remainingScript } = session.player;
   const { count, clients } = remainingScript;
@@ -68,20 +72,20 @@ function drawScript(session) {
     </button>`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 const automaticClients = ({ player }) => player.clients.filter(({ is_automatic }) => is_automatic);
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 const scriptSwitch = (session) =>
   tick("Run the script", session.player.remainingScript.isOn, (on) => session.keepScript(on));
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function clientsSwitch(session) {
   const isOn = automaticClients(session).some(({ is_paused }) => !is_paused);
   return tick("Run the clients", isOn, (on) => session.runClients(on));
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function openScript(session) {
   openDialog("The rest of this scenario", () => {
     const { isOn, count, entries, clients } = session.player.remainingScript;

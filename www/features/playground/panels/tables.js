@@ -5,12 +5,18 @@ import { byId, dropClickFocus } from "../../../lib/dom.js";
 import { Store } from "../../../lib/store.js";
 import { momentOf } from "../../../run/picture/moment.js";
 
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "act" | "play" | "player" | "selection" | "view"
+ * >} Session
+ */
+
 /** How many nodes the tables show of a large cluster, at least. */
 const NODES_MIN = 12;
 
 export class Tables {
   /**
-   * @param {() => import("../../../run/session/session.js").Session} current
+   * @param {() => Session} current
    * @param {{ openEvent: TableControls["go"], openClient: TableControls["openClient"], refresh: () => void }} commands
    */
   constructor(current, { openEvent, openClient, refresh }) {

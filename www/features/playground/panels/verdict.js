@@ -9,11 +9,15 @@ import { writeRoute } from "../../../run/links/address-bar.js";
 import { clientDoes } from "../../../run/story/requests.js";
 import { compareRule, leftOutRule, withAndWithoutRule } from "./rules.js";
 
-/** @import { PlaygroundSession } from "../../../run/session/playground.js" */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "director" | "hash" | "info" | "noReturn" | "openLesson" | "pause" | "player" | "view"
+ * >} Session
+ */
 
 const NOTES_SHOWN = 5;
 
-/** Goes to where the clients' history is drawn, as far as the run is shown. @param {PlaygroundSession} session */
+/** Goes to where the clients' history is drawn, as far as the run is shown. @param {Session} session */
 export async function openHistory(session) {
   session.pause();
   const address = await momentAddress(session.player, "histories");
@@ -22,7 +26,7 @@ export async function openHistory(session) {
   location.hash = address;
 }
 
-/** @param {PlaygroundSession} session @param {(id: number) => void} openEvent */
+/** @param {Session} session @param {(id: number) => void} openEvent */
 export function drawVerdict(session, openEvent) {
   const { player, view, info } = session;
   const left = leftOutRule(session);
@@ -70,7 +74,7 @@ function drawNotes(notes) {
   </details>`;
 }
 
-/** @param {PlaygroundSession} session */
+/** @param {Session} session */
 function compareButton(session) {
   if (!withAndWithoutRule(session)) return nothing;
   return html`<button class="link expert" @click=${() => void compareRule(session)}>
@@ -100,7 +104,7 @@ const undecidedWords = (unchecked) =>
     ${unchecked.slice(0, NOTES_SHOWN).join(". ")}.
   </details>`;
 
-/** When the violation became unavoidable, where that was asked for. @param {PlaygroundSession} session @param {(id: number) => void} openEvent */
+/** When the violation became unavoidable, where that was asked for. @param {Session} session @param {(id: number) => void} openEvent */
 function drawNoReturn(session, openEvent) {
   if (session.info.name === "custom") return nothing; // the worker of the search may not run a student's code
   const { result, error, isSilent } = session.noReturn;

@@ -4,11 +4,13 @@ import { html, nothing } from "../../../lib/dom.js";
 import { othersWords } from "../../../run/words/why.js";
 import { CODE } from "../../../run/spacetime/data.js";
 
+/** @typedef {import("../../../run/session/playground.js").Part<"inspection" | "player">} Session */
+
 /** Roles that a node has because of one event, however much touched it since. */
 const MADE = ["leader", "primary", "changing view"];
 
 /**
- * @param {import("../../../run/session/playground.js").PlaygroundSession} session
+ * @param {Session} session
  * @param {import("./event-row.js").EventRow} row
  * @param {string} question
  * @param {number} [root] the event that is explained

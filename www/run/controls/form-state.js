@@ -4,7 +4,7 @@ import { drawWithCards } from "./clients.js";
 import { reads } from "./forms.js";
 import { placeForm } from "./layout.js";
 
-export class Desk {
+export class FormState {
   placeForm = placeForm;
 
   /**
