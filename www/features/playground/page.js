@@ -5,9 +5,9 @@
 //
 // To add a panel, say a button that heals all links:
 //
-//     1. Write it in panels/heal.js:
+//     1. Write it in panels/heal.js. `Part` is a type of run/session/playground.js:
 //
-//            /** @param {import("../../../run/session/playground.js").Part<"act">} session */
+//            /** @param {Part<"act">} session */
 //            export const drawHeal = (session) => html`<button @click=${() => session.act({ do: "heal" })}>Heal</button>`;
 //
 //     2. Give it an element in www/index.html: <div id="heal"></div>

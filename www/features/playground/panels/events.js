@@ -7,7 +7,7 @@ import { drawSoon } from "../../../lib/frames.js";
 import { COMMON } from "../../../lib/keys.js";
 import { eventRow } from "./event-row.js";
 
-/** @typedef {import("../../../run/session/playground.js").Part<"player" | "stepEvent">} Session */
+/** @typedef {import("../../../run/session/playground.js").Part<"player" | "selection" | "stepEvent">} Session */
 
 const ROW = 26;
 /** Events looked through for one drawing at most; the rest follows as one scrolls. */
