@@ -358,6 +358,36 @@ test("a long history arrives whole in parts, and is drawn with few strokes", asy
   expect(drawn).toBeLessThan(500);
 });
 
+test("among thousands of keys the user types one, and the broken ones are suggested", async ({ page }) => {
+  await open(page, "overlap");
+  const line = (k) =>
+    JSON.stringify({
+      process: 0,
+      op: "get",
+      key: `k${k}`,
+      result: k === 7 ? 1 : null,
+      call: 2 * k,
+      return: 2 * k + 1,
+    });
+  const buffer = Buffer.from(Array.from({ length: 1500 }, (_, k) => line(k)).join("\n"));
+  await page
+    .locator("#histories input[type=file]")
+    .setInputFiles({ name: "keys.jsonl", mimeType: "text/plain", buffer });
+  const field = page.locator(".history-tools input");
+  await expect(field).toHaveValue("k7");
+  await expect(page.locator(".history-tools option")).toHaveCount(1);
+  for (const [typed, shown] of [
+    ["k1400", "k1400"],
+    ["none", "k1400"],
+    ["", null],
+  ]) {
+    await field.fill(typed);
+    await field.press("Enter");
+    expect(await page.evaluate(() => window.synod.histories.drawing.picture.key)).toBe(shown);
+  }
+  await expect(page.locator("#notices")).toContainText("This history has no key “none”.");
+});
+
 test("a narrower window keeps the time at the left edge", async ({ page }) => {
   await open(page, "map");
   const edge = () =>

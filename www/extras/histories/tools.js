@@ -1,10 +1,11 @@
 // The rows below the drawing: its legend, its controls, and the description of the selected operation.
 
 import { ChevronLeft, ChevronRight, ZoomIn, ZoomOut } from "lucide";
-import { html, nothing } from "../../lib/dom.js";
+import { html, nothing, valueOf } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
 import { formatCount } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
+import { notice } from "../../lib/notices.js";
 import { blamesOrder, highlightWords, operationWords } from "./words.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
@@ -12,6 +13,9 @@ import { blamesOrder, highlightWords, operationWords } from "./words.js";
 /** The value of the page's `key` that selects all keys. */
 export const ALL_KEYS = "";
 const ZOOM_STEP = 1.7;
+/** A browser takes seconds for a list of 10,000 keys. Among more than this many, the user types one. */
+const LISTED_MAX = 1000;
+const MARKS = { yes: "", no: " ✕", unknown: " ?" };
 
 /** @param {string} label @param {import("../../lib/icons.js").Icon} parts @param {() => void} press */
 const iconButton = (label, parts, press) =>
@@ -36,11 +40,32 @@ export const drawTools = (page) =>
 function drawKeys(page) {
   const keys = page.judgement?.keys ?? [];
   if (keys.length < 2) return nothing;
-  const mark = { yes: "", no: " ✕", unknown: " ?" };
+  if (keys.length > LISTED_MAX) return drawKeyField(page, keys);
   /** @type {[string, string][]} */
   const options = [[ALL_KEYS, `all ${formatCount(keys.length)}`]];
-  for (const { key, linearizable } of keys) options.push([key, key + mark[linearizable ?? "yes"]]);
+  for (const { key, linearizable } of keys) options.push([key, key + MARKS[linearizable ?? "yes"]]);
   return html`<label>Key ${choice("Key", page.key, options, (key) => page.showKey(key))}</label>`;
+}
+
+/** It suggests the keys that are not valid. @param {HistoriesPage} page @param {Judgement["keys"]} keys */
+function drawKeyField(page, keys) {
+  const doubtful = keys.filter(({ linearizable }) => MARKS[linearizable ?? "yes"]).slice(0, LISTED_MAX);
+  const choose = (/** @type {string} */ typed) =>
+    typed === ALL_KEYS || keys.some(({ key }) => key === typed)
+      ? page.showKey(typed)
+      : notice(`This history has no key “${typed}”.`, { bad: true });
+  return html`<label
+      >Key
+      <input
+        list="history-keys"
+        size="10"
+        placeholder="all ${formatCount(keys.length)}"
+        .value=${page.key}
+        @change=${(/** @type {Event} */ event) => choose(valueOf(event))}
+    /></label>
+    <datalist id="history-keys">
+      ${doubtful.map(({ key, linearizable }) => html`<option value=${key}>${MARKS[linearizable ?? "yes"]}</option>`)}
+    </datalist>`;
 }
 
 /** Buttons that step through the conflicting operations. @param {HistoriesPage} page */
