@@ -280,7 +280,7 @@ promise(
 );
 
 promise("a run of the table stops at its end, and Play goes on from there", "#/paxos", (tab) => {
-  const { player, session, director } = tab;
+  const { player, session } = tab;
   const situation = situationNamed("write");
   session.openSituation(scenarioOfCell(situation, "paxos"), situation, null);
   session.pause();
