@@ -2,8 +2,8 @@
 
 use super::{Digest, Party};
 
-/// Signatures that were found valid. So a signature that thirty replicas check, or that a replay
-/// checks again, is verified once. An entry holds signer, content and signature, so that the cache
+/// Signatures that their owner has made, or that were found valid. So thirty replicas, or a replay,
+/// need not verify them again. An entry holds signer, content and signature, so that the cache
 /// gives the same answer as a check. It changes only how long a run takes.
 ///
 /// The cache is set-associative. A set discards its oldest entry when it is full.

@@ -169,6 +169,10 @@ impl Keys {
             return Proof::Signature(*signature);
         }
         let signature = self.with_signing_key(signer, |key| key.sign(&content.0).to_bytes());
+        // It is valid for the key's owner. A forger names another sender, so its receivers find no entry.
+        if let Some(signature) = &signature {
+            lock(&self.verified).put(signer, content, signature);
+        }
         signature.map_or(Proof::None, Proof::Signature)
     }
 
@@ -264,6 +268,18 @@ mod tests {
     }
 
     #[test]
+    fn a_signature_that_was_just_made_needs_no_check() {
+        let (mut keys, content) = (Keys::new(3, 4, Authentication::Signatures), Digest::of(&"new"));
+        let [signer, other] = [1, 2].map(|id| Party::Replica(NodeId(id)));
+        let proof = keys.prove(signer, &content);
+        // Without keys, each check fails.
+        keys.signing.clear();
+        assert!(keys.is_valid(signer, other, &content, &proof));
+        assert!(!keys.is_valid(other, signer, &content, &proof));
+        assert!(!keys.is_valid(signer, other, &content, &proof.corrupted()));
+    }
+
+    #[test]
     fn proofs_convince_only_their_receivers() {
         let content = Digest::of(&"content");
         let replica = |id| Party::Replica(NodeId(id));
@@ -302,6 +318,7 @@ mod tests {
         let public = hex("d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a");
         assert_eq!(key.verifying_key().to_bytes().to_vec(), public);
         let signature = key.sign(b"").to_bytes();
+        assert!(key.verify(b"", &Signature::from_bytes(&signature)).is_ok());
         assert_eq!(signature[..8], hex("e5564300c360ac72")[..]);
         let mut mac = Hmac::<Sha256>::new_from_slice(b"Jefe").expect("any length");
         mac.update(b"what do ya want for nothing?");
