@@ -2,6 +2,7 @@
 
 use super::Replica;
 use super::id::{ElementId, Id};
+use std::ops::Range;
 
 /// One scalar that was ever inserted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,6 +20,16 @@ pub struct Element {
 }
 
 impl Replica {
+    /// The ids of all elements in document order, as ranges, and whether each range is visible. That is
+    /// much faster than [`elements`](Replica::elements).
+    #[doc(hidden)]
+    pub fn id_ranges(&self) -> impl Iterator<Item = (Range<ElementId>, bool)> + '_ {
+        self.tree.spans().map(|span| {
+            let first = ElementId { replica: self.log.name(span.agent), seq: span.seq };
+            (first..ElementId { seq: span.seq + span.len, ..first }, span.dels == 0)
+        })
+    }
+
     /// All elements in document order, deleted ones included.
     #[doc(hidden)]
     pub fn elements(&self) -> impl Iterator<Item = Element> + '_ {

@@ -1,11 +1,12 @@
 //! Explains to the page how edits that have arrived fit into a node's text. It changes nothing.
 
 use super::edits::{EditView, shown_id};
+use super::oracle::nth;
 use super::{Mutant, Options, Rule};
 use crate::base::explain;
-use crate::text::{EditKind, Element, ElementId, Replica, Version};
+use crate::text::{Edit, EditKind, Element, ElementId, Replica, Version};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// In a document with more operations, nobody looks for edits that meet.
 const HISTORY_MAX: u64 = 10_000;
@@ -16,17 +17,28 @@ const LISTED_MAX: usize = 32;
 pub(super) struct Before {
     version: Version,
     /// `None` if the document is too long.
-    tombstones: Option<BTreeSet<ElementId>>,
+    tombstones: Option<Tombstones>,
     waiting: Vec<ElementId>,
+}
+
+struct Tombstones(Vec<Range<ElementId>>);
+
+impl Tombstones {
+    fn of(document: &Replica) -> Tombstones {
+        Tombstones(document.id_ranges().filter(|it| !it.1).map(|it| it.0).collect())
+    }
+
+    fn contains(&self, id: &ElementId) -> bool {
+        self.0.iter().any(|ids| ids.contains(id))
+    }
 }
 
 impl Before {
     /// `None` unless the run records explanations.
     pub(super) fn of(document: &Replica) -> Option<Before> {
-        let hidden = || document.elements().filter(|it| !it.visible).map(|it| it.id).collect();
         explain::is_on().then(|| Before {
             version: document.version(),
-            tombstones: (document.history_len() <= HISTORY_MAX).then(hidden),
+            tombstones: (document.history_len() <= HISTORY_MAX).then(|| Tombstones::of(document)),
             waiting: document.awaited().map(|(id, _)| id).take(LISTED_MAX).collect(),
         })
     }
@@ -47,16 +59,35 @@ impl Before {
         if !released.is_empty() {
             explain::applied(Rule::ApplyWaitingEdits);
         }
-        let letters: Vec<Element> = match self.tombstones {
-            Some(_) => document.elements().collect(),
-            None => Vec::new(),
-        };
+        let letters = self.letters_to_read(document, &edits, options);
         let edits: Vec<EditView> = edits.iter().take(LISTED_MAX).map(EditView::of).collect();
-        let (order, anchored) = (self.order(&letters, options), self.anchored(&letters));
+        let (order, anchored) = (self.order(&letters, options), self.anchored(&letters, document));
         explain::note(
             "took",
             || json!({ "edits": edits, "released": released, "order": order, "anchored": anchored }),
         );
+    }
+
+    /// The letters among which to look for edits that meet. Most edits meet nothing: they stand right
+    /// between their origins, after a visible letter. Reading the text for those would be most of a run's work.
+    fn letters_to_read(
+        &self,
+        document: &Replica,
+        edits: &[Edit],
+        options: &Options,
+    ) -> Vec<Element> {
+        let Some(tombstones) = &self.tombstones else { return Vec::new() };
+        let is_alone = |edit: &Edit| {
+            let EditKind::Insert { left, right, .. } = edit.what else { return false };
+            left.is_none_or(|left| !tombstones.contains(&left))
+                && next_to(document, left) == Some(edit.id)
+                && next_to(document, Some(nth(edit.id, false, edit.len - 1))) == right
+        };
+        // A mutant may have put a rival anywhere.
+        if options.mutant.is_none() && edits.iter().all(is_alone) {
+            return Vec::new();
+        }
+        document.elements().collect()
     }
 
     fn had(&self, id: ElementId) -> bool {
@@ -96,11 +127,15 @@ impl Before {
 
     /// The words that were typed after a letter which is now a tombstone, if either the word or the
     /// deletion has just arrived.
-    fn anchored(&self, letters: &[Element]) -> Vec<Value> {
-        let Some(before) = &self.tombstones else { return Vec::new() };
-        let now: BTreeSet<_> = letters.iter().filter(|it| !it.visible).map(|it| it.id).collect();
+    fn anchored(&self, letters: &[Element], document: &Replica) -> Vec<Value> {
+        let (Some(before), false) = (&self.tombstones, letters.is_empty()) else {
+            return Vec::new();
+        };
+        let now = Tombstones::of(document);
         let describe = |(at, it): (usize, &Element)| {
-            let left = it.left.filter(|left| it.visible && now.contains(left))?;
+            let previous = letters[..at].last().filter(|it| it.visible).map(|it| it.id);
+            let left =
+                it.left.filter(|left| it.visible && previous != it.left && now.contains(left))?;
             let is_new = !self.had(it.id);
             if is_new != before.contains(&left) {
                 return None;
@@ -114,6 +149,18 @@ impl Before {
     }
 }
 
+/// The letter or tombstone after another one, or after the start.
+fn next_to(document: &Replica, id: Option<ElementId>) -> Option<ElementId> {
+    let mut ranges = document.id_ranges().map(|(ids, _)| ids);
+    if let Some(id) = id {
+        let next = nth(id, false, 1);
+        if ranges.find(|ids| ids.contains(&id))?.contains(&next) {
+            return Some(next);
+        }
+    }
+    ranges.next().map(|ids| ids.start)
+}
+
 fn word(letters: &[Element], at: usize) -> Value {
     json!({ "id": shown_id(letters[at].id), "text": word_at(letters, at) })
 }
@@ -123,4 +170,28 @@ fn word_at(letters: &[Element], at: usize) -> String {
     let follows = |a: &Element, b: &Element| b.left == Some(a.id) && b.id.replica == a.id.replica;
     let run = letters[at..].chunk_by(follows).next().unwrap_or_default();
     run.iter().filter(|it| it.visible).map(|it| it.letter).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::text::ReplicaId;
+
+    #[test]
+    fn only_an_edit_that_may_meet_another_has_the_letters_read() {
+        let [mut author, mut other] = [1, 2].map(|name| Replica::new(ReplicaId(name)));
+        let mut read_after = |at, text, own: fn(&mut Replica)| {
+            author.insert(at, text).expect("within the text");
+            own(&mut other);
+            let _recording = explain::Recording::start();
+            let before = Before::of(&other).expect("it records");
+            let edits = author.take_edits();
+            other.apply_edits(&edits).expect("sound edits");
+            before.letters_to_read(&other, &edits, &Options::default()).len()
+        };
+        assert_eq!(read_after(0, "abcd", |_| {}), 0);
+        assert_eq!(read_after(2, "x", |_| {}), 0);
+        assert_eq!(read_after(5, "y", |it| it.insert(5, "z").expect("at the end")), 7);
+        assert_eq!(read_after(1, "w", |it| it.delete(0, 1).expect("the first letter")), 8);
+    }
 }

@@ -29,8 +29,8 @@ pub enum Timer {
 #[derive(Clone, Debug)]
 pub(super) struct PeerState {
     pub node: NodeId,
-    /// The last version vector that the other node sent.
-    pub version: Option<Version>,
+    /// The last version vector that the other node sent. Each keyframe copies one for each pair of nodes.
+    pub version: Option<Arc<Version>>,
     /// Whether both had the same version, and this node has not changed since.
     pub in_sync: bool,
 }

@@ -79,7 +79,7 @@ impl Sequence {
         let Some(other) = self.others.iter_mut().find(|other| other.node == from) else {
             return false;
         };
-        other.version = Some(version.clone());
+        other.version = Some(Arc::new(version.clone()));
         in_sync && !std::mem::replace(&mut other.in_sync, in_sync)
     }
 

@@ -97,7 +97,7 @@ fn role(node: &Sequence) -> Role {
 
 /// The most operations that another node is known to have and this one is missing.
 fn ahead(node: &Sequence) -> u64 {
-    let heard = node.others.iter().filter_map(|other| other.version.as_ref());
+    let heard = node.others.iter().filter_map(|other| other.version.as_deref());
     heard.map(|version| node.known.behind(version)).max().unwrap_or(0)
 }
 
@@ -193,7 +193,7 @@ fn unknown_to(node: &Sequence, element: &Element) -> Vec<NodeId> {
     let id = element.id;
     let author = node_of(id.replica);
     let unknown = node.others.iter().filter(|other| {
-        let known = other.version.as_ref().map_or(0, |v| v.of(id.replica));
+        let known = other.version.as_deref().map_or(0, |v| v.of(id.replica));
         // The author needs no confirmation.
         known <= id.seq && other.node != author
     });
@@ -202,7 +202,7 @@ fn unknown_to(node: &Sequence, element: &Element) -> Vec<NodeId> {
 
 fn peer(node: &Sequence, other: &PeerState) -> Peer {
     let nothing = Version::new();
-    let version = other.version.as_ref();
+    let version = other.version.as_deref();
     Peer {
         node: other.node,
         version: version.map(|version| entries(version).collect()),
@@ -215,7 +215,7 @@ summary! {
     /// The epoch is a hash of the text.
     fn summary(node: &Sequence) {
         let is_complete = |version: &Version| version.covers(&node.known);
-        let lacks = |other: &&PeerState| !other.version.as_ref().is_some_and(is_complete);
+        let lacks = |other: &&PeerState| !other.version.as_deref().is_some_and(is_complete);
         [
             role: role(node) as u8,
             epoch: text_hash(&node.document.text()),
