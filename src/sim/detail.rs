@@ -236,6 +236,19 @@ impl<C: Core> Simulation for Run<C> {
         ids.map(|id| self.describe_event(id)).collect()
     }
 
+    fn events_named(&self, from: u32, to: u32, names: &[String]) -> Vec<TraceEvent> {
+        let is_named = |id: &u32| {
+            let name = match self.trace.events[*id as usize].kind {
+                EventKind::Action(..) => "action",
+                EventKind::Request(_) => "request",
+                EventKind::Milestone(fact) => self.trace.milestones[fact as usize].kind(),
+                _ => return false,
+            };
+            names.iter().any(|each| each == name)
+        };
+        (from..to.min(self.length())).filter(is_named).map(|id| self.describe_event(id)).collect()
+    }
+
     fn marks(&self, from: u32, out: &mut Vec<f64>) {
         out.clear();
         let from = (from as usize).min(self.trace.events.len());

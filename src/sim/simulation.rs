@@ -88,6 +88,8 @@ pub trait Simulation {
         events.retain(|event| !["deliver", "lose", "fire"].contains(&event.kind.as_str()));
         events
     }
+    /// Only the events that `names` has: `action`, `request`, or the kind of a milestone.
+    fn events_named(&self, from: u32, to: u32, names: &[String]) -> Vec<TraceEvent>;
     /// Writes the marks that the timeline shows for the recorded events from `from` on: triples of
     /// event, time in milliseconds and [`MarkCode`].
     fn marks(&self, from: u32, out: &mut Vec<f64>);

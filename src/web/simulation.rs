@@ -200,12 +200,22 @@ impl WebSimulation {
     }
 
     /// Like `trace`, without deliveries, losses and timers, unless the protocol has attached a note to them.
+    /// `only` narrows that to some of: `action`, `request`, and the kinds of milestones.
     ///
     /// # Errors
     /// When an event cannot cross to JavaScript, which is a defect.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
-    pub fn trace_without_traffic(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
-        self.explained(&self.run.events_without_traffic(from, to), |event| event.id)
+    pub fn trace_without_traffic(
+        &self,
+        from: u32,
+        to: u32,
+        only: Option<Vec<String>>,
+    ) -> Result<JsValue, JsValue> {
+        let events = match only {
+            Some(names) => self.run.events_named(from, to, &names),
+            None => self.run.events_without_traffic(from, to),
+        };
+        self.explained(&events, |event| event.id)
     }
 
     /// The violations found in the recorded run.
