@@ -16,7 +16,7 @@ fn lines_of(node: u8) -> String {
 fn a_finding_reads_as_a_compilers_error() {
     let (code, said, advice) = synod(&["check", "examples/raft.log"], "");
     assert!(code == 1 && said.starts_with(&format!("examples/raft.log{FINDING}")), "{said}");
-    assert_eq!(advice, "Open it in the page:\n  synod open examples/raft.log\n");
+    assert_eq!(advice, "Open it in the browser:\n  synod open examples/raft.log\n");
     let (code, said, advice) = synod(&["check"], EXAMPLE);
     assert!(
         code == 1 && said.starts_with(&format!("standard input{FINDING}")) && advice.is_empty()

@@ -14,7 +14,7 @@ import { setRelay } from "./set-relay.js";
 
 const NATIVE = "check test run hunt merge node locks list open relay rooms completions notices".split(" ");
 const GET_NATIVE = `To get the native program, run "cargo install --locked --path ." in a checkout of Synod, or unpack it from a release.`;
-const IN_PAGE = `Or run "npx synod serve", and drop your file on the page: a history on #/histories, the log of a Raft on #/raft-log, a recording on #/recording.`;
+const IN_PAGE = `Or run "npx synod serve", and drop your file on the web app: a history on #/histories, the log of a Raft on #/raft-log, a recording on #/recording.`;
 const SUBMISSIONS = `FOLDER can also be a zip or tar archive, such as the download of Moodle or Canvas. Each file, folder or archive in it belongs to one student: an exported .json file, or .py, .ipynb and .js files.`;
 /** The largest value of `--jobs`, `--timeout` and `--deadline`. */
 const NUMBER_MAX = 100_000;

@@ -254,7 +254,7 @@ pub fn suggest_open(args: &ArgMatches, files: &[&Path]) {
         let paths = files.iter().map(|file| shell::path(file));
         let words = Vec::from_iter(paths.chain(shell::given(args, search_options())));
         let open = shell::command("open", &words);
-        console::eprint(&Text::new().command("Open it in the page", &open));
+        console::eprint(&Text::new().command("Open it in the browser", &open));
     }
 }
 

@@ -28,7 +28,7 @@ const SHRINK_TIME: Duration = Duration::from_secs(10);
 
 const OUT: &str = "counterexample.json";
 
-pub const OWN_PROGRAM: &str = "This hunts in Synod's protocols. For your own program, use `synod test --hunt 60 --bin PROGRAM`.";
+pub const OWN_PROGRAM: &str = "This searches Synod's protocols. For your own program, use `synod test --hunt 60 --bin PROGRAM`.";
 
 pub fn command() -> Command {
     let protocol = Arg::new("protocol")
@@ -240,7 +240,7 @@ pub fn save(
         let text = Text::new().plain(&format!("{}: ", to.display())).styled(text::BAD, summary);
         let text = text.line(&format!(". The run {entries}."));
         let text = text.command("Replay it", &shell::command(run, &file));
-        print(&text.command("Open it in the page", &shell::command("open", &file)))?;
+        print(&text.command("Open it in the browser", &shell::command("open", &file)))?;
     }
     Ok(Exit::Violated)
 }

@@ -1,4 +1,4 @@
-//! `synod merge`: keeps the smallest of the counterexamples that the shards of a hunt have found.
+//! `synod merge`: keeps the smallest of the counterexamples that the shards of `synod hunt` have found.
 
 use super::console::{eprint_line, print};
 use super::files::{in_file, is_stream};
@@ -14,7 +14,9 @@ use synod::scenario::{Opened, Report, Scenario, report};
 
 pub fn command() -> Command {
     Command::new("merge")
-        .about("Keeps the smallest of the counterexamples that the shards of a hunt have found")
+        .about(
+            "Keeps the smallest of the counterexamples that the shards of `synod hunt` have found",
+        )
         .arg(options::input("files", "FILE", "The counterexamples").required(true).num_args(1..))
         .arg(options::path("out", "The output file [default: counterexample.json]"))
         .arg(flag("none-is-fine", "Skips missing files: exit code 0 if all are missing"))

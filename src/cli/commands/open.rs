@@ -164,7 +164,9 @@ fn show_logs(args: &ArgMatches, sources: Vec<Source>) -> Result<Exit, String> {
                 results.recording().ok_or_else(|| in_file(file, "no run can be shown"))?;
             if results.runs.runs.len() > 1 {
                 let name = run.name();
-                eprint_line(&format!("The page takes {LOGS_MB_MAX} MB, so it shows only {name}."));
+                eprint_line(&format!(
+                    "The web app takes {LOGS_MB_MAX} MB, so it shows only {name}."
+                ));
             }
             recording.to_string().into_bytes()
         }
@@ -224,7 +226,7 @@ fn refuse_large(file: &Path, bytes: usize) -> Result<(), String> {
     if bytes <= MEGABYTES_MAX << 20 {
         return Ok(());
     }
-    let size = format!("the page would have to load {} MB", bytes.div_ceil(1 << 20));
+    let size = format!("the web app would have to load {} MB", bytes.div_ceil(1 << 20));
     let advice = "`synod check --html` draws the important part of a history";
     Err(in_file(file, format!("{size}, and its limit is {MEGABYTES_MAX} MB. {advice}.")))
 }

@@ -91,7 +91,7 @@ function commandAfter(output, heading) {
 
 /** Starts the command that opens the page, and returns its address. @param {string} output */
 async function addressAfter(output) {
-  const command = `exec ${commandAfter(output, "Open it in the page")} --no-browser --port 0 --page "$PAGE"`;
+  const command = `exec ${commandAfter(output, "Open it in the browser")} --no-browser --port 0 --page "$PAGE"`;
   const server = spawn("sh", ["-c", command], { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
   servers.push(server);
   for await (const line of createInterface({ input: server.stdout })) {

@@ -266,7 +266,7 @@ impl Test<'_> {
         }
         // Not `store/latest`, which the commands above would move.
         let open = shell::command("open", &[shell::path(&folder)]);
-        commands.extend(next_command("Open it in the page", &open));
+        commands.extend(next_command("Open it in the browser", &open));
         self.say(commands);
         Ok(facts)
     }

@@ -56,7 +56,7 @@ export function openInvitation(lecture, continues = false) {
         <p class="class-count" role="status">${status}</p>
         ${continues ? html`<p>Your lecture goes on with the same code. For a new code, end it first.</p>` : nothing}
         ${trouble ? html`<p class="class-trouble">${trouble}</p>` : nothing}
-        ${relay.isLocal ? html`<p class="class-trouble">This link opens only on this machine. For a class, stop the program, and run <code>${restartCommand(location.href)}</code></p>` : nothing}
+        ${relay.isLocal ? html`<p class="class-trouble">This link opens only on this machine. For a class, stop Synod, and run <code>${restartCommand(location.href)}</code></p>` : nothing}
         <label
           >Scan the code, or open this link <input readonly .value=${link} @focus=${selectField}
         /></label>
