@@ -38,7 +38,7 @@ const cell = (ms) => (ms === undefined ? "" : Math.round(ms).toLocaleString("en"
  * @param {string} through
  * @param {(input: import("./features/list.mjs").Input) => Promise<Timing>} time
  */
-async function printRow({ name, size, make, ending = "txt" }, through, time) {
+async function printRow({ name, size, make, events, ending = "txt" }, through, time) {
   const title = `${name.replace("#", `${cell(size)} and ${cell(10 * size)}`)} | ${through}`;
   if (words.length > 0 && !words.some((word) => title.includes(word))) return;
   const timeAt = async (/** @type {number} */ count) => {
@@ -51,7 +51,12 @@ async function printRow({ name, size, make, ending = "txt" }, through, time) {
     if (through === "npm") await timeAt(size);
     const [usual, large] = [await timeAt(size), await timeAt(10 * size)];
     const longest = [usual, large].map(({ longestMs }) => cell(longestMs)).filter(Boolean);
-    const ratio = (large.ms / usual.ms).toFixed(1);
+    const eventsAt = async (/** @type {number} */ count) =>
+      Number(await events?.(String(await make?.(count))));
+    const growth = events
+      ? ` for ${cell((await eventsAt(10 * size)) / (await eventsAt(size)))} times the events`
+      : "";
+    const ratio = (large.ms / usual.ms).toFixed(1) + growth;
     console.log(`| ${title} | ${cell(usual.ms)} | ${cell(large.ms)} | ${ratio} | ${longest.join("; ")} |`);
   } catch (error) {
     console.log(`| ${title} | ${String(error).split("\n")[0]} |`);

@@ -93,6 +93,8 @@ export interface OwnView {
   pictures: Record<string, Picture>;
   /** Roles and quorums for the space-time diagram. */
   timeline?: import("./run/spacetime/story.js").TimelineView;
+  /** If all its readers have `only`: that of the main one. After a far jump, the page fetches only those events ahead. */
+  readsOnly?: string[];
   /** What the system offers in free play. */
   play?: import("./run/play/types").Play;
   /** Says what a message is and what it carries. The default is the label of its kind. */

@@ -7,15 +7,28 @@ import { showClocks } from "./actions.mjs";
 /** @import { Page } from "@playwright/test" */
 /** @import { Feature } from "./list.mjs" */
 
-/** A run with two clients. The web app opens a link to its end. @param {string} protocol @param {number} size @returns {Feature} */
-function runOf(protocol, size) {
+/** Waits for the frame that shows the run. After long work, that is not the next one. @param {Page} page */
+const untilDrawn = (page) =>
+  page.waitForFunction(() => window.synod.player.findings.judgedTo >= window.synod.player.position);
+
+/**
+ * A run with two clients. The web app opens a link to its end.
+ * @param {string} protocol
+ * @param {number} size
+ * @param {number} [nodes] if they are given, the size is the time in seconds
+ * @returns {Feature}
+ */
+function runOf(protocol, size, nodes) {
   let link = "";
   return {
-    name: `${protocol}, # nodes for 10 s`,
+    name: nodes ? `${protocol}, ${nodes} nodes for # s` : `${protocol}, # nodes for 10 s`,
     size,
     ending: "json",
-    make: (nodes) =>
-      JSON.stringify({ version: 4, protocol, nodes, seed: 11, clients: { count: 2 }, until_ms: 10_000 }),
+    make(count) {
+      const sizes = nodes ? { nodes, until_ms: 1000 * count } : { nodes: count, until_ms: 10_000 };
+      return JSON.stringify({ version: 4, protocol, seed: 11, clients: { count: 2 }, ...sizes });
+    },
+    events: async (text) => (await run(JSON.parse(text))).counts.events,
     web: {
       route: `#/${protocol}?cluster=new`,
       async prepare(_, { text }) {
@@ -26,6 +39,7 @@ function runOf(protocol, size) {
       async act(page) {
         await page.goto(link);
         await page.waitForFunction(() => window.synod.player.now >= 9000);
+        await untilDrawn(page);
       },
     },
     args: ({ file }) => ["run", file],
@@ -54,6 +68,21 @@ const reloadOf = (protocol) => ({
     async act(page) {
       await page.reload();
       await page.locator("#stage [data-node]").first().waitFor({ state: "attached" });
+    },
+  },
+});
+
+/** @param {string} protocol @param {number} nodes @returns {Feature} */
+const resizeOf = (protocol, nodes) => ({
+  name: `${protocol}, a change to ${nodes} nodes after # minutes`,
+  size: 1,
+  web: {
+    route: `#/${protocol}?cluster=own`,
+    prepare: (page, { count }) => age(page, count),
+    async act(page) {
+      await page.evaluate((count) => window.synod.page.session.resize(count), nodes);
+      await page.waitForFunction((count) => window.synod.player.scenario.nodes === count, nodes);
+      await untilDrawn(page);
     },
   },
 });
@@ -93,6 +122,7 @@ const timeline = {
     async prepare(page, { count }) {
       await page.goto(`#/raft?run=${await packedRaft(count, 11)}`);
       await page.waitForFunction(() => window.synod.player.now >= 9000);
+      await untilDrawn(page);
     },
     act: showClocks,
   },
@@ -121,6 +151,9 @@ function comparison() {
 export const RUNS = [
   ...["raft", "paxos", "kv", "locks", "sequence"].map((protocol) => runOf(protocol, 5)),
   runOf("pbft", 3),
+  runOf("sequence", 10, 5),
+  runOf("pbft", 10, 4),
+  resizeOf("pbft", 31),
   ...["raft", "pbft"].map(reloadOf),
   ...["raft", "sequence"].map(framesOf),
   timeline,

@@ -169,7 +169,7 @@ const SCRIPTS = {
 /** The methods that change none of the facts below, that make a frame, or that only a subclass calls. */
 const OTHERS = [
   ..."constructor link fetchLessons close listen limitPicture pauseAtViolations markBranchEnd".split(" "),
-  ..."tick playOn playTo checkHistory updateCaption begin attempt report".split(" "),
+  ..."tick playOn playTo checkHistory updateCaption begin attempt report comingSnapshot".split(" "),
 ];
 
 /** What a page would show, by its name. */

@@ -1,7 +1,8 @@
 // A run that is simulated in slices is the same run, and can be left.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { simulateAhead, simulateAt } from "../../www/run/player/places.js";
+import { simulateAt } from "../../www/run/player/places.js";
+import { simulateAhead } from "../../www/run/player/slices.js";
 import { directorOf } from "../common/lessons.js";
 
 const scenario = { version: 4, protocol: "raft", nodes: 3, seed: 5, clients: { count: 1 } };
@@ -39,4 +40,10 @@ test("an invalid scenario is reported by the call that opens it", async (t) => {
   const invalid = { ...scenario, nodes: -1 };
   await sharesOf(t, invalid);
   assert.throws(() => simulateAt("raft", invalid, END_MS), { path: "nodes" });
+});
+
+test("a copy of the scenario finds the run too, and it opens at its very start as any other", async (t) => {
+  await sharesOf(t, scenario);
+  const [sliced, whole] = [0, 1].map(() => simulateAt("raft", structuredClone(scenario), 0).sim);
+  assert.deepEqual([sliced.end_ms, sliced.now_ms, sliced.position], [END_MS, 0, whole.position]);
 });

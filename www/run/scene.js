@@ -11,6 +11,7 @@ import { Store } from "../lib/store.js";
 import { setWords } from "../lib/terms.js";
 import { ruleIndex } from "./links/place.js";
 import { keptSpeed } from "./player/pace.js";
+import { progressNotice } from "./panels/progress.js";
 import { StepList } from "./panels/step-list.js";
 import { TimeBar } from "./panels/time-bar.js";
 import { drawSteps, drawTransport, nextMove } from "./panels/transport.js";
@@ -193,6 +194,7 @@ export class Scene {
       onJump: () => (this.writtenAt = 0),
       isInterrupted: this.stage.isInUse,
       onNotice: notice,
+      onProgress: progressNotice(),
       onAct: () => this.callbacks.acted?.(),
       onTrouble: (kind, error) => {
         const words = kind === "budget" ? "The run has become too long. Start it again." : errorWords(error);

@@ -16,6 +16,7 @@ import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { routeHash } from "../../run/links/route.js";
 import { speedButton } from "../../run/panels/time-bar.js";
 import { DefaultOffer } from "../../run/panels/earlier-default.js";
+import { simulateVisibly } from "../../run/panels/progress.js";
 import { drawSteps, drawTransport, nextMove, stepCount } from "../../run/panels/transport.js";
 import { pictureName, picturesOf } from "../../run/picture/paint.js";
 import { Scene } from "../../run/scene.js";
@@ -88,12 +89,15 @@ export class ComparePage {
 
   /** @param {Scenario[]} scenarios @param {number} now_ms @param {Route} route @param {(SharedPlay | undefined)[]} [plays] */
   async open(scenarios, now_ms, route, plays = []) {
-    const { turns, sides } = this;
+    const [{ turns, sides }, { hash }] = [this, location];
     this.pair?.session.pause();
     this.pair = null;
     const ends = scenarios.map(({ until_ms }) => Number(until_ms ?? 0) + AFTER_MS);
     const end = Math.min(LENGTH_MS_MAX, Math.max(now_ms, ...ends));
+    const isLeft = () => turns !== this.turns || location.hash !== hash;
     for (const [k, { scene }] of sides.entries()) {
+      await simulateVisibly({ scenario: scenarios[k], end }, isLeft);
+      if (isLeft()) return;
       const wrong = await scene.open(scenarios[k], { ahead_ms: end, play: plays[k] });
       if (turns !== this.turns) return;
       if (wrong) throw new Error(wrong);

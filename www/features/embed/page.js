@@ -9,6 +9,7 @@ import { greetingOf } from "../../run/links/greeting.js";
 import { namesPosition, withFields } from "../../run/links/route.js";
 import { unpackRun } from "../../run/links/share.js";
 import { DefaultOffer } from "../../run/panels/earlier-default.js";
+import { simulateVisibly } from "../../run/panels/progress.js";
 import { TIMELINE } from "../../run/picture/paint.js";
 import { Scene, timeKeys } from "../../run/scene.js";
 import { openingOf } from "../../run/story/headline.js";
@@ -109,6 +110,12 @@ export class EmbedPage {
 
   /** @param {Scenario} scenario @param {{ at_ms: number, position?: number, ahead_ms?: number, play?: SharedPlay }} how */
   async open(scenario, how) {
+    const { hash } = location;
+    await simulateVisibly(
+      { scenario, end: Math.max(how.at_ms, how.ahead_ms ?? 0) },
+      () => location.hash !== hash,
+    );
+    if (location.hash !== hash) return;
     const wrong = await this.scene.open(scenario, how);
     if (wrong) throw new Error(wrong);
     this.#defaultOffer.show([scenario], how.at_ms, ([other]) => void this.open(other, how));

@@ -12,9 +12,10 @@ import { lessonFields, ruleIndex } from "../../run/links/place.js";
 import { parseRoute, routeHash, withFields } from "../../run/links/route.js";
 import { fetchServedFile } from "../../run/links/served-file.js";
 import { unpackRun } from "../../run/links/share.js";
+import { simulateVisibly } from "../../run/panels/progress.js";
 import { newScenario } from "../../run/play/scenario.js";
 import { contains } from "../../run/player/selector.js";
-import { simulateAhead } from "../../run/player/places.js";
+import { scenarioOf } from "../../run/story/director.js";
 import { prepareSteps } from "../../run/story/lessons.js";
 import { openOwn } from "./own.js";
 
@@ -30,8 +31,6 @@ import { openOwn } from "./own.js";
  */
 
 const LASTING = { bad: true, stays: true };
-/** How often a long simulation reports its progress. */
-const PROGRESS_MS = 700;
 
 /** Returns an error message, or nothing. @param {PlaygroundSession} session @param {Route} route @param {Navigation} navigation @returns {Promise<string | void>} */
 export async function openRoute(session, route, navigation) {
@@ -49,8 +48,7 @@ export async function openRoute(session, route, navigation) {
       return `There is no cluster “${cluster}” here. The address of your own ends in “cluster=own”.`;
     if (!own) await openInstead(session, isLeft);
     else if (cluster === "own") {
-      const { scenario, end } = own.comingSnapshot ?? {};
-      if (scenario) await simulateVisibly(scenario, Number(end), isLeft);
+      await simulateVisibly(own.comingSnapshot, isLeft);
       if (isLeft()) return;
       openOwn(session, navigation.start);
     } else {
@@ -68,37 +66,29 @@ export async function openRoute(session, route, navigation) {
     const error = await openLink(route, navigation);
     if (error) return error;
     if (situation !== null) await joinSituation(session, situation, isLeft);
-  } else openReady(session, route);
+  } else await openReady(session, route, isLeft);
   // A moment of a playlist must not inherit the picture of the moment before it.
   if (view !== null || isInPlaylist()) session.showPicture(view ?? "");
 }
 
-/** Says how far a long simulation has come. It ends if the user leaves. @param {Scenario} scenario @param {number} at_ms @param {() => boolean} isLeft */
-async function simulateVisibly(scenario, at_ms, isLeft) {
-  let [shown, shownAt] = [new AbortController(), performance.now()];
-  await simulateAhead(scenario, at_ms, (share) => {
-    if (performance.now() - shownAt < PROGRESS_MS) return !isLeft();
-    shown.abort();
-    [shown, shownAt] = [new AbortController(), performance.now()];
-    notice(`Simulating the run: ${Math.floor(100 * share)} %`, { signal: shown.signal });
-    return !isLeft();
-  });
-  shown.abort();
-}
-
-/** Opens a ready scenario at the step or time of a link. @param {PlaygroundSession} session @param {Route} route */
-function openReady(session, route) {
+/** Opens a ready scenario at the step or time of a link. @param {PlaygroundSession} session @param {Route} route @param {() => boolean} isLeft */
+function openReady(session, route, isLeft) {
   const name = route.lesson ?? session.lessons[0]?.name ?? "";
   const lesson = session.lessons.find((each) => each.name === name);
-  if (lesson) return openLessonAt(session, lesson, route);
+  if (lesson) return openLessonAt(session, lesson, route, isLeft);
   notice(`There is no scenario “${name}” here. Choose one from the list of scenarios.`, LASTING);
   writeRoute(routeHash(session.info.name));
   return openFirst(session);
 }
 
-/** Returns an error message, or "". A missing step gets only a notice. @param {PlaygroundSession} session @param {Lesson} lesson @param {Route} route */
-function openLessonAt(session, lesson, route) {
-  const error = session.openLesson(lesson, ruleIndex(lesson, route.rule));
+/** Returns an error message, or "". A missing step gets only a notice. @param {PlaygroundSession} session @param {Lesson} lesson @param {Route} route @param {() => boolean} isLeft */
+async function openLessonAt(session, lesson, route, isLeft) {
+  const rule = ruleIndex(lesson, route.rule);
+  if (route.at !== null && route.step === null) {
+    await simulateVisibly({ scenario: scenarioOf(lesson, rule), end: route.at }, isLeft);
+    if (isLeft()) return "";
+  }
+  const error = session.openLesson(lesson, rule);
   const missing = error ? "" : session.goToPlace(route);
   if (missing) notice(missing, LASTING);
   return error;
@@ -147,10 +137,11 @@ async function openLink(route, { isLeft, sessionFor, isUsersLink }) {
     if (isLeft()) return "";
     const session = sessionFor(lesson.scenario);
     session.showPicture("");
-    return openLessonAt(session, lesson, route);
+    return openLessonAt(session, lesson, route, isLeft);
   }
   const missing = await fetchProtocol(shared.scenario);
-  if (!missing) await simulateVisibly(shared.scenario, shared.now_ms, isLeft);
+  const { scenario, now_ms, ahead_ms = 0 } = shared;
+  if (!missing) await simulateVisibly({ scenario, end: Math.max(now_ms, ahead_ms) }, isLeft);
   return isLeft() ? "" : missing || sessionFor(shared.scenario).openShared(shared, isUsersLink);
 }
 
@@ -160,6 +151,8 @@ async function openServed(id, { isLeft, sessionFor }) {
   /** @type {Scenario} */
   const scenario = JSON.parse(await fileText(content));
   const missing = isLeft() ? "" : await fetchProtocol(scenario);
+  if (!missing)
+    await simulateVisibly({ scenario, end: Math.max(scenario.open_ms ?? 0, ahead_ms ?? 0) }, isLeft);
   if (isLeft()) return "";
   if (missing) return missing;
   const session = sessionFor(scenario);

@@ -32,6 +32,7 @@ import { pageAddress, routeHash } from "../../run/links/route.js";
 import { drawBranchName, fullWords, showBranch } from "../../run/panels/branches.js";
 import { drawCode, hasCode } from "../../run/panels/code.js";
 import { DefaultOffer } from "../../run/panels/earlier-default.js";
+import { progressNotice, simulateVisibly } from "../../run/panels/progress.js";
 import { StepList } from "../../run/panels/step-list.js";
 import { TimeBar } from "../../run/panels/time-bar.js";
 import { TIMELINE } from "../../run/picture/paint.js";
@@ -177,6 +178,9 @@ export class Playground {
     this.redraw();
     const { session, sessionFor } = this;
     const isLeft = () => session !== this.session || !isPlaygroundShown() || location.hash !== hash;
+    const changed = session.comingSnapshot(this.#changesOf(hash, true));
+    if (changed) await simulateVisibly(changed, isLeft);
+    if (changed && isLeft()) return;
     const error = await openRoute(session, route, {
       isLeft,
       sessionFor,
@@ -232,6 +236,7 @@ export class Playground {
       onJump: this.refresh,
       isInterrupted: () => this.input.stage.isInUse(),
       onNotice: notice,
+      onProgress: progressNotice(),
       onOpen: (scenario, how, isExact) => afterOpen(session, scenario, how, isExact, this.#defaultOffer),
       onStep: () => writeStep(session),
       onAct(isBranch) {

@@ -14,7 +14,8 @@ export const isFramed = () => window.parent !== window;
 /**
  * Stores the shown session whenever the page may be about to go.
  * @param {() => import("../../run/session/playground.js").PlaygroundSession} current
- * @returns {(hash: string) => Record<string, unknown> | undefined} gives the stored changes of an address; only its first call counts
+ * @returns {(hash: string, stays?: boolean) => Record<string, unknown> | undefined} gives the stored changes of an address,
+ *   and forgets all unless they are to stay
  */
 export function keepOverReload(current) {
   const shown = () => (isPlaygroundShown() ? current() : null);
@@ -34,9 +35,9 @@ export function keepOverReload(current) {
   addEventListener("pagehide", store);
   // A phone may end a hidden tab without another event.
   document.addEventListener("visibilitychange", () => document.hidden && store());
-  return (hash) => {
+  return (hash, stays) => {
     const changes = kept.hash === hash ? kept : undefined;
-    kept = {};
+    if (!stays) kept = {};
     return changes;
   };
 }

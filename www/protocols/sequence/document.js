@@ -45,7 +45,11 @@ export function editsIn({ body }) {
   return edits ?? repair ?? reply?.edits ?? [];
 }
 
+/** The history needs no event of the replicas that get an edit. In a large cluster, those are nearly all. */
+export const HISTORY_EVENTS = ["request", "wrote", "reborn"];
+
 const HISTORY = {
+  only: HISTORY_EVENTS,
   /** @returns {History} */
   start: () => ({ origins: new Map(), latest: null, askers: new Set(), written: [], births: new Map() }),
 
@@ -85,16 +89,15 @@ export const clientsOf = (moment, edits) =>
       [id, shifted(id, len - 1)].flatMap((each) => writtenAs(moment, each)?.client ?? []),
     );
 
-/** @param {Moment} moment @returns {Letter[][]} by node */
-const documentsOf = (moment) =>
-  moment.nodes.map(({ id: node }) =>
-    spansOf(moment, node).flatMap(({ name, node, first, letters, deleted }) =>
-      Array.from(letters, (text, k) => ({ id: `${name}:${first + k}`, text, node, deleted })),
-    ),
-  );
+/** By node, as far as they have been asked for. @returns {Letter[][]} */
+const documents = () => [];
 
 /** Returns a replica's letters, with tombstones. @param {Moment} moment @param {number} node @returns {Letter[]} */
-export const lettersOf = (moment, node) => moment.memoUntilEvent(documentsOf)[node];
+export const lettersOf = (moment, node) =>
+  (moment.memoUntilEvent(documents)[node] ??= spansOf(moment, node).flatMap(
+    ({ name, node, first, letters, deleted }) =>
+      Array.from(letters, (text, k) => ({ id: `${name}:${first + k}`, text, node, deleted })),
+  ));
 
 /** The letters that a deletion deletes. @param {History} history @param {Edit} edit */
 export const deletedText = ({ origins }, edit) =>

@@ -11,6 +11,7 @@ import { actionOf } from "../../run/story/actions.js";
 
 /** @type {Reader<Presence>} */
 const PRESENCE = {
+  only: ["action"],
   start: () => ({ offline: new Set(), last: { event: -1, before: new Set() } }),
 
   take(presence, event, { scenario }) {

@@ -70,10 +70,10 @@ function tellOrder({ moment, node, order }) {
 
 /** A word beside letters that another replica has deleted without knowing it. @param {Arrival} arrival @returns {Telling | undefined} */
 function tellMeeting({ moment, node, anchored }) {
-  const { view } = moment.detail(node);
   for (const { word, after, is_new } of anchored) {
     const deletion = historyOf(moment).written.findLast(
-      ({ edit }) => edit.kind === "delete" && knows(view, edit.id) && targetsOf(edit).includes(after),
+      ({ edit }) =>
+        edit.kind === "delete" && targetsOf(edit).includes(after) && knows(moment.detail(node).view, edit.id),
     );
     if (!deletion || knows(deletion, word.id)) continue;
     const text = lettersWords(word.text, QUOTED);

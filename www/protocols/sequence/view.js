@@ -2,6 +2,7 @@
 
 import { counted, duration, listed, nodesListed } from "../../lib/format.js";
 import { drawSequence } from "./diagram.js";
+import { HISTORY_EVENTS } from "./document.js";
 import { sequenceHeadline } from "./headline.js";
 import { letters } from "./letters.js";
 import { play } from "./play.js";
@@ -19,6 +20,7 @@ const SHORT = 18;
 
 /** @type {OwnView} */
 export const sequence = {
+  readsOnly: HISTORY_EVENTS,
   node: look,
   wantsDetail: (node) => node.glance.length > 0 && node.glance.length <= SHORT,
   headline: sequenceHeadline,

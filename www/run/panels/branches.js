@@ -24,9 +24,7 @@ import { notice } from "../../lib/notices.js";
 /** Switches to a branch, and says in the address whether it is the own cluster. Returns whether it can be shown. @param {Session} session @param {number} id */
 export function showBranch(session, id) {
   const { hash } = session;
-  const isShown = session.showBranch(id);
-  if (session.hash !== hash) writeRoute(session.hash);
-  return isShown;
+  return session.showBranch(id, () => session.hash !== hash && writeRoute(session.hash));
 }
 
 /** @param {Session} session */

@@ -6,6 +6,8 @@ import { firstWhere } from "../../lib/search.js";
 const WINDOW_GROWTH_MAX = 4;
 /** After a step back, such a reader starts this much earlier, so that the next steps back fetch no events. */
 const BACK_SLACK = 1.5;
+/** `fetching` takes the facts of this many events at a time. */
+const FETCHED_AT_ONCE = 1000;
 
 /**
  * A reader's state, and the events that it has taken: the first `count` of its list.
@@ -20,9 +22,8 @@ const countBefore = (events, position) => firstWhere(events.length, (k) => event
 
 /** The folds of one run. A run whose recorded events were replaced needs a new object. */
 export class Folds {
-  /** All events before `fetchedTo`, without traffic. @type {TraceEvent[]} */
-  facts = [];
-  fetchedTo = 0;
+  /** The events before `to` without traffic, by the readers' `only`. @type {Map<string[] | undefined, { to: number, events: TraceEvent[] }>} */
+  facts = new Map();
   /** @type {Map<Reader<any>, Fold<any>>} */
   folds = new Map();
   /** The events of each reader that has `lookBack`. @type {Map<Reader<any>, Window>} */
@@ -35,26 +36,36 @@ export class Folds {
 
   /** Takes over the events and folds of another run that begins with the same events. @param {Folds} other @param {number} shared how many */
   inherit(other, shared) {
-    this.fetchedTo = Math.min(shared, other.fetchedTo);
-    this.facts = other.facts.slice(0, countBefore(other.facts, this.fetchedTo));
+    this.borrow(other, shared);
     for (const [reader, { from, events }] of other.windows)
       if (from < shared) this.windows.set(reader, { from, events: events.slice(0, shared - from) });
     // A fold stays valid unless it has taken an event that was replaced.
     for (const [reader, fold] of other.folds) {
-      const events = reader.lookBack === undefined ? this.facts : this.windows.get(reader)?.events;
+      const events = (reader.lookBack === undefined ? this.facts.get(reader.only) : this.windows.get(reader))
+        ?.events;
       if (shared > 0 && events && fold.count <= events.length) this.folds.set(reader, fold);
     }
   }
 
-  /** Begins with the facts of the run that this one is a copy of, up to a position. @param {Folds} other @param {number} position */
+  /** Takes the facts of a run with the same events up to a position, unless it has most of them. @param {Folds} other @param {number} position */
   borrow(other, position) {
-    this.facts = other.factsBefore(position);
-    this.fetchedTo = position;
+    for (const [only, { to: fetched, events }] of other.facts) {
+      const to = Math.min(fetched, position);
+      if (to > (this.facts.get(only)?.to ?? -Infinity) + FETCHED_AT_ONCE)
+        this.facts.set(only, { to, events: events.slice(0, countBefore(events, to)) });
+    }
   }
 
   /** Returns the events before a position, without traffic. @param {number} position */
   factsBefore(position) {
-    return this.facts.slice(0, countBefore(this.fetchFacts(position), position));
+    const events = this.fetchFacts(position);
+    return events.slice(0, countBefore(events, position));
+  }
+
+  /** Fetches most of them ahead, after a far jump. Yields the share that is done. @param {number} position @param {string[]} [only] */
+  *fetching(position, only) {
+    for (let to = this.facts.get(only)?.to ?? 0; (to += FETCHED_AT_ONCE) < position; yield to / position)
+      this.fetchFacts(to, only);
   }
 
   /**
@@ -68,7 +79,9 @@ export class Folds {
     const { position } = moment;
     const lookBack = typeof reader.lookBack === "function" ? reader.lookBack(moment) : reader.lookBack;
     const events =
-      lookBack === undefined ? this.fetchFacts(position) : this.fetchWindow(reader, position, lookBack);
+      lookBack === undefined
+        ? this.fetchFacts(position, reader.only)
+        : this.fetchWindow(reader, position, lookBack);
     const count = countBefore(events, position);
     let fold = this.folds.get(reader);
     if (!fold || (fold.count > count && !reader.readsAhead))
@@ -77,13 +90,13 @@ export class Folds {
     return fold.state;
   }
 
-  /** @param {number} position */
-  fetchFacts(position) {
-    if (position <= this.fetchedTo) return this.facts;
-    for (const event of this.simulation.trace_without_traffic(this.fetchedTo, position))
-      this.facts.push(event);
-    this.fetchedTo = position;
-    return this.facts;
+  /** @param {number} position @param {string[]} [only] */
+  fetchFacts(position, only) {
+    const { to, events } = this.facts.get(only) ?? { to: 0, events: [] };
+    if (position <= to) return events;
+    for (const event of this.simulation.trace_without_traffic(to, position, only)) events.push(event);
+    this.facts.set(only, { to: position, events });
+    return events;
   }
 
   /**

@@ -30,8 +30,6 @@ class Cache {
     this.lists = new Map();
     this.folds = new Folds(player.simulation);
     if (old) this.folds.inherit(old.folds, player.sharedEvents?.(old.histories) ?? 0);
-    else if (player.original)
-      this.folds.borrow(cacheOf(player.original).folds, Math.min(player.position, player.original.position));
     /** The facts about the cluster, by query. They may depend on the time. */
     this.cluster = { now: NaN, answers: /** @type {Map<string, any>} */ (new Map()) };
   }
@@ -55,6 +53,8 @@ function cacheOf(player) {
     computed: new Map(),
   });
   cache.cluster.now = NaN;
+  const { original } = player;
+  if (original) cache.folds.borrow(cacheOf(original).folds, Math.min(player.position, original.position));
   return cache;
 }
 
@@ -63,6 +63,9 @@ function cached(map, id, read) {
   if (!map.has(id)) map.set(id, read(id));
   return /** @type {T} */ (map.get(id));
 }
+
+/** Fetches the events that the readers of the next moment will take. @param {Source} player @param {string[]} [only] */
+export const fetchingFacts = (player, only) => cacheOf(player).folds.fetching(player.position, only);
 
 /** Returns the last events up to now, oldest first. @param {Source} player */
 export function recentEvents(player) {

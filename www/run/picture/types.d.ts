@@ -80,6 +80,8 @@ export interface Reader<State> {
    * this many events before the moment, or up to four times as many.
    */
   lookBack?: number | ((moment: Moment) => number);
+  /** The only events that it needs: "action", "request", or kinds of milestones. A large run then opens faster. */
+  only?: string[];
   /** Whether the state may hold events after the moment, because its users compare event ids. Going back is then free. */
   readsAhead?: boolean;
 }

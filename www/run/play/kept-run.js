@@ -101,6 +101,12 @@ export class KeptRun {
     return !last || (!last.snapshot.touched && latest && latest.time < item.time) ? latest?.id : undefined;
   }
 
+  /** The snapshot that `wanted` would show. */
+  get wantedSnapshot() {
+    const runs = this.wanted ? this.shelf.get(this.wanted) : undefined;
+    return runs?.branches[runs.shown];
+  }
+
   /** Replaces the tab's runs by those of an item. They are in the store too, so nothing is lost. @param {string} id */
   takeItem(id) {
     const { player } = this;

@@ -32,9 +32,11 @@ export class OwnCluster {
     return this.isShown && this.kept.wanted === undefined;
   }
 
-  /** The tab's own copy, if `open` is going to restore it. */
+  /** What `open` is going to restore, if anything. */
   get comingSnapshot() {
-    return this.isShown || this.kept.wanted !== undefined ? undefined : this.kept.last?.snapshot;
+    const { kept } = this;
+    if (kept.wanted !== undefined) return kept.wantedSnapshot;
+    return this.isShown ? undefined : kept.last?.snapshot;
   }
 
   /** Shows the kept run, or else a new one. Returns a sentence if a kept run was damaged, or "". */

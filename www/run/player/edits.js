@@ -19,6 +19,7 @@ import {
   scriptOf,
   withItems,
 } from "./script.js";
+import { simulating, workFor } from "./slices.js";
 import { branchName } from "../words/gestures.js";
 
 /** @import { Item } from "./script.js" */
@@ -54,6 +55,8 @@ export class Edits {
   undone = [];
   /** @type {import("./types").Planner | null} */
   planner = null;
+  /** What `replaying` has made for the change that follows it. @type {import("./replay.js").Replayed | void} */
+  replayed = undefined;
 
   /** @param {Player} player */
   constructor(player) {
@@ -96,6 +99,7 @@ export class Edits {
         seekExactly(player.simulation, player.place);
       });
     } catch (error) {
+      this.replayed = undefined;
       if (!player.dead && player.branch.scenario !== edit.before.scenario) this.revert(edit);
       throw error;
     }
@@ -202,10 +206,32 @@ export class Edits {
     this.setFuture(later);
   }
 
+  /** The long part of a change of settings. That change must follow at once. @param {RunSettings} settings */
+  *replaying(settings) {
+    this.replayed = yield* replay(this.player, settings);
+  }
+
+  /** The same for `undo`. */
+  *undoing() {
+    const edit = this.done.at(-1);
+    if (edit && "settings" in edit.change) yield* simulating(edit.before.scenario, edit.place.now);
+  }
+
+  /** The same for `redo`. */
+  *redoing() {
+    const edit = this.undone.at(-1);
+    if (!edit || !("settings" in edit.change)) return;
+    this.player.pause();
+    this.player.seekPlace(edit.place);
+    yield* this.replaying(edit.change.settings);
+  }
+
   /** Returns how many gestures do not fit the new run. @param {RunSettings} settings */
   replayWith(settings) {
     const { player } = this;
-    const { sim, origins, leftOut } = replay(player, settings);
+    if (!this.replayed) workFor(this.replaying(settings), Infinity);
+    const { sim, origins, leftOut } = /** @type {import("./replay.js").Replayed} */ (this.replayed);
+    this.replayed = undefined;
     Object.assign(player.branch, { scenario: sim.scenario(), origins, end_ms: sim.end_ms });
     player.put(sim);
     this.setFuture(itemsFrom(player.branch, sim.progress().played));

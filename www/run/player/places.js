@@ -2,50 +2,7 @@
 
 import { firstWhere } from "../../lib/search.js";
 import { errorKind, simulate } from "../../wasm/simulator.js";
-
-/** How long `simulateAhead` works without a break, in real milliseconds. */
-const SLICE_MS = 40;
-
-/** Lets the browser work. Unlike a timer, a message is not delayed in a hidden tab. */
-function nextTask() {
-  const { port1, port2 } = new MessageChannel();
-  port2.postMessage(null);
-  return new Promise((resolve) => (port1.onmessage = () => resolve(port1.close())));
-}
-
-/** What `simulateAhead` has made, until `simulateAt` takes it. @type {WeakMap<Scenario, Simulation>} */
-const simulated = new WeakMap();
-
-/**
- * Simulates a scenario in slices, so that the page stays alive. The next `simulateAt` of this very object then has nothing
- * left to do. It is that call which reports an error.
- * @param {Scenario} scenario not yet validated
- * @param {number} at_ms
- * @param {(share: number) => boolean} goesOn is asked after each slice
- */
-export async function simulateAhead(scenario, at_ms, goesOn) {
-  // A user's code has run in its sandbox already.
-  if (scenario?.protocol === "custom") return;
-  try {
-    const sim = simulate(scenario.protocol ?? "", scenario);
-    simulated.set(scenario, sim);
-    for (let [now, stride, since] = [0, 1, performance.now()]; now < at_ms;) {
-      const start = performance.now();
-      sim.seek_ms((now = Math.min(at_ms, now + stride)));
-      // A quiet stretch may be followed by a busy one, so the stride grows slowly, and stays a small part of the run.
-      const isQuick = performance.now() - start < SLICE_MS / 4;
-      stride = isQuick ? Math.min(2 * stride, Math.max(1, at_ms / 200)) : stride / 2;
-      if (performance.now() - since < SLICE_MS) continue;
-      await nextTask();
-      since = performance.now();
-      if (goesOn(now / at_ms)) continue;
-      simulated.delete(scenario);
-      return sim.free();
-    }
-  } catch (error) {
-    if (errorKind(error) === "panic") simulated.delete(scenario);
-  }
-}
+import { takeSimulated } from "./slices.js";
 
 /**
  * Starts a simulation at a time, or at an exact event. Throws if the scenario is invalid or lacks that event.
@@ -56,10 +13,10 @@ export async function simulateAhead(scenario, at_ms, goesOn) {
  * @returns {{ sim: Simulation, exact: boolean }} `exact`: whether that event happens at that time
  */
 export function simulateAt(protocol, scenario, at_ms, position) {
-  const sim = simulated.get(scenario) ?? simulate(protocol, scenario);
-  simulated.delete(scenario);
+  const sim = takeSimulated(scenario) ?? simulate(protocol, scenario);
   try {
     if (at_ms > 0) sim.seek_ms(at_ms);
+    else if (sim.now_ms > 0) sim.seek_event(0);
     return { sim, exact: position === undefined || seekToPosition(sim, position, at_ms) };
   } catch (error) {
     if (errorKind(error) !== "panic") sim.free();

@@ -28,7 +28,6 @@ import { STEADY } from "./pace.js";
 import { seekExactly, simulateAt } from "./places.js";
 import { receivedFields } from "./shared.js";
 import { restoreSnapshot, snapshotOf } from "./snapshot.js";
-import { simulate } from "../../wasm/simulator.js";
 
 /** @typedef {import("./loaded-run.js").Listener} Listener */
 /** A moment of a run. Several events can have the same time. @typedef {{ position: number, now: number }} Place */
@@ -449,8 +448,7 @@ export class Player extends LoadedRun {
     const now = this.now;
     this.remember();
     const next = this.attempt(() => {
-      const sim = simulate(this.info.name, branch.scenario);
-      sim.advance_ms(branch.end_ms);
+      const { sim } = simulateAt(this.info.name, branch.scenario, branch.end_ms);
       sim.seek_ms(Math.min(now, branch.end_ms));
       return sim;
     });

@@ -7,10 +7,16 @@ import { errorKind, simulate } from "../../wasm/simulator.js";
 import { seekExactly } from "./places.js";
 import { actionIn, actorOf, itemsFrom } from "./script.js";
 import { entriesOf, withLocalRequests } from "./local-requests.js";
+import { approach } from "./slices.js";
 import { Translator } from "./translator.js";
 
 /** @import { Player } from "./player.js" */
 /** @import { Item, Origin } from "./script.js" */
+
+/**
+ * `leftOut`: how many gestures and scripted entries do not fit the new run, wholly or in part.
+ * @typedef {{ sim: Simulation, origins: Origin[], leftOut: number }} Replayed
+ */
 
 /** An entry with this `after` comes after all other events of its time. */
 const AFTER_ALL = 2 ** 32 - 1;
@@ -21,33 +27,40 @@ const WAIT_MS = 5000;
  * Returns a new simulation at the player's place in the script. Throws if the settings are invalid.
  * @param {Player} player
  * @param {import("./types").RunSettings} settings
- * @returns {{ sim: Simulation, origins: Origin[], leftOut: number }} `leftOut`: how many gestures and scripted entries do
- *   not fit the new run, wholly or in part
+ * @returns {import("./slices.js").Work<Replayed>}
  */
-export function replay({ info, branch, simulation, now, edits }, settings) {
+export function* replay({ info, branch, simulation, now, edits }, settings) {
   const scenario = /** @type {Scenario} */ (merged(branch.scenario, settings));
   const sim = simulate(info.name, { ...scenario, script: [], expect: undefined });
   const old = simulation.copy();
   const { played } = simulation.progress();
   const items = itemsFrom(branch, 0);
-  let [leftOut, delayNow, isDead] = [0, 0, false];
+  let [leftOut, delayNow, isDead, isDone] = [0, 0, false, false];
   try {
     const run = new Rerun(new Translator(info, old, sim, edits.planner?.play.replay));
     for (let first = 0, end = 1; first < items.length; first = end++) {
       while (items[end]?.origin.endsWith("gesture")) end++;
+      const { entry, origin } = items[first];
+      // `add` simulates up to each entry that is not planned.
+      if (!isPlanned(origin)) yield* approach(sim, entry.at_ms + run.delay - 1, now);
       if (!run.add(items.slice(first, end), first)) leftOut++;
       if (first < played) delayNow = run.delay;
     }
+    yield* approach(sim, now + delayNow);
     sim.seek_ms(now + delayNow);
+    isDone = true;
     return { sim, origins: run.origins, leftOut };
   } catch (error) {
     isDead = errorKind(error) === "panic";
-    if (!isDead) sim.free();
     throw error;
   } finally {
     if (!isDead) old.free();
+    if (!isDead && !isDone) sim.free();
   }
 }
+
+/** @param {Origin} origin */
+const isPlanned = (origin) => origin === "traffic" || origin === "faults";
 
 /** @param {unknown} old @param {unknown} change @returns {unknown} */
 function merged(old, change) {
@@ -78,7 +91,7 @@ class Rerun {
     const after = entry.after || at_ms === this.actedAt ? AFTER_ALL : 0;
     const append = (/** @type {Action} */ action) =>
       this.write(origin, () => sim.replace_script(origins.length, [{ ...action, at_ms, after }]));
-    if (origin === "traffic" || origin === "faults") {
+    if (isPlanned(origin)) {
       const action = translator.renumbered(actionIn(entry));
       if (action) append(action);
       return true;

@@ -285,6 +285,12 @@ export class PlaygroundSession extends Session {
     return { snapshot: player.snapshot(), trying: selection.isTrying, face: selection.picture };
   }
 
+  /** The changed run that `restoreChanges` is going to show, if any. Not yet validated. @param {Record<string, unknown>} [changes] */
+  comingSnapshot(changes) {
+    const snapshot = fieldsOf(this.#changed?.wantedSnapshot ?? changes?.snapshot);
+    return snapshot.touched ? snapshot : undefined;
+  }
+
   /**
    * Puts the user's changes back into the run that has just been opened. A run that "Your work" has asked for comes first.
    * @param {Record<string, unknown>} [changes] from before the reload, not yet validated

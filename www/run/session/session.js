@@ -35,9 +35,11 @@ import { keepSpeed } from "../player/pace.js";
 import { Player } from "../player/player.js";
 import { isByUser, itemsFrom } from "../player/script.js";
 import { codeOf } from "../story/code.js";
+import { simulating } from "../player/slices.js";
 import { Director, scenarioOf } from "../story/director.js";
 import { FlickerGuard } from "../story/flicker-guard.js";
 import { openingOf } from "../story/headline.js";
+import { LongWork } from "./long-work.js";
 
 /** @import { Intent } from "../controls/types" */
 /** @import { Place } from "../player/player.js" */
@@ -53,6 +55,7 @@ import { openingOf } from "../story/headline.js";
  * @property {(scenario: Scenario, how: OpenOptions, isExact: boolean) => void} onOpen `open` has loaded a scenario
  * @property {() => void} onStep Back, Next or `goToStep` has arrived
  * @property {(isBranch: boolean) => void} onAct the user has acted. An action in the past begins a branch
+ * @property {(share: number | undefined) => void} [onProgress] with it, long work takes several frames. Undefined ends it
  */
 /** @typedef {import("../player/player.js").Listener & SessionEvents} Listener */
 
@@ -82,6 +85,7 @@ export class Session {
   followsCaption = false;
   #player;
   #director;
+  #long;
   #guard = new FlickerGuard();
   /** Whether the run was just opened, and its first headline is still to be shown. */
   #isFresh = false;
@@ -102,6 +106,7 @@ export class Session {
     this.listener = { ...SILENT, ...listener };
     this.#player = new Player(info, this.listener);
     this.#director = new Director(this.#player, view);
+    this.#long = new LongWork(this.#player, this.listener);
   }
 
   // Reading.
@@ -388,11 +393,13 @@ export class Session {
 
   /** @param {Settings} settings @param {boolean} tellsSize whether a new size gets a notice */
   #replay(settings, tellsSize) {
-    const { leftOut } = this.#player.replayWith(settings);
-    const misfits = leftOut === 1 ? "One of your actions does" : `${leftOut} of your actions do`;
-    if (leftOut > 0) this.listener.onNotice(`The run was replayed. ${misfits} not fit it any more.`);
-    else if (tellsSize && settings.nodes && itemsFrom(this.#player.branch, 0).some(isByUser))
-      this.listener.onNotice("Your actions were replayed in a cluster of the new size.");
+    this.#long.start(this.#player.edits.replaying(settings), () => {
+      const { leftOut } = this.#player.replayWith(settings);
+      const misfits = leftOut === 1 ? "One of your actions does" : `${leftOut} of your actions do`;
+      if (leftOut > 0) this.listener.onNotice(`The run was replayed. ${misfits} not fit it any more.`);
+      else if (tellsSize && settings.nodes && itemsFrom(this.#player.branch, 0).some(isByUser))
+        this.listener.onNotice("Your actions were replayed in a cluster of the new size.");
+    });
   }
 
   /** Shows the picture's controls, and opens the form of a client. @param {number | "new"} client */
@@ -413,20 +420,31 @@ export class Session {
   }
 
   undo() {
-    if (this.report(this.attempt(() => this.#player.undo()))) this.clearSelection();
+    this.#turn(this.#player.edits.undoing(), () => this.#player.undo());
   }
 
   redo() {
-    if (this.report(this.attempt(() => this.#player.redo()))) this.clearSelection();
+    this.#turn(this.#player.edits.redoing(), () => this.#player.redo());
   }
 
-  /** Switches to a branch, at the current time. Returns whether it can be shown. @param {number} id */
-  showBranch(id) {
-    const wasOwn = this.#player.isOwn;
-    const isShown = this.report(this.attempt(() => this.#player.show(id)));
-    if (isShown) this.clearSelection();
-    if (this.#player.isOwn !== wasOwn) this.setLesson(null);
-    return isShown;
+  /** Switches to a branch, at the current time. Returns whether it can be shown. @param {number} id @param {() => unknown} [onShown] */
+  showBranch(id, onShown) {
+    const { isOwn, branch, branches, current } = this.#player;
+    const { scenario, end_ms } = branches.find((each) => each.id === id) ?? branch;
+    return this.#turn(simulating(scenario, id === current ? 0 : end_ms), () => {
+      this.#player.show(id);
+      if (this.#player.isOwn !== isOwn) this.setLesson(null);
+      onShown?.();
+    });
+  }
+
+  /** Turns to another run. Returns false, with a notice, if that is refused. @type {(...job: Parameters<LongWork["start"]>) => boolean} */
+  #turn(work, command) {
+    const finish = () => {
+      command();
+      this.clearSelection();
+    };
+    return this.report(this.attempt(() => this.#long.start(work, finish)));
   }
 
   /** Returns why the simulator has refused some work, or "". @protected @param {() => void} work */
@@ -509,12 +527,17 @@ export class Session {
   // A frame.
 
   /**
-   * Lets time pass if the run plays, and checks the history. Returns false if the simulator has failed.
+   * Lets time pass if the run plays, and checks the history. Returns false if the simulator has failed, or if long work
+   * has taken this frame.
    * @param {number} realNow
    * @param {(realNow: number) => void} [advance] takes the place of `playOn`, such as the shared clock of a comparison
    */
   tick(realNow, advance) {
     const player = this.#player;
+    let isReady = true;
+    const catchingUp = this.#director.catchingUp(this.selection.picture === TIMELINE);
+    this.report(this.attempt(() => void (isReady = this.#long.goOn(catchingUp))));
+    if (!isReady || player.dead) return false;
     if (advance) advance(realNow);
     // The opening is shown before any time passes, or playback could skip its lead-in.
     else if (this.#isFresh) player.frame();

@@ -12,6 +12,7 @@
 // A run may come with one of the first three, its *tour*. The tour leads until the user changes the run. Then free play
 // takes over, until `goTo` returns to the tour. A playlist wraps whichever leads, so that Back retraces its Next.
 
+import { fetchingFacts } from "../picture/moment.js";
 import { defineLesson } from "../picture/uses.js";
 import { FreeStepper } from "./free-stepper.js";
 import { GivenStops } from "./given-stops.js";
@@ -23,6 +24,9 @@ import { placeSteps } from "./steps.js";
 
 /** @import { Guide } from "./types" */
 /** @import { Player } from "../player/player.js" */
+
+/** One frame can do all that such a run needs. */
+const SMALL = { events: 2000, nodes: 7 };
 
 /** The scenario of a lesson, or of its variant with one rule changed. @param {Lesson} lesson @param {number} rule -1 for none */
 export const scenarioOf = ({ scenario, rules }, rule) =>
@@ -142,6 +146,15 @@ export class Director {
   findStops() {
     this.free.finder.cover();
     return this.free.stops;
+  }
+
+  /** Reads the events and finds the stops that the next frame will ask for. @param {boolean} needsAllFacts whatever the view reads */
+  *catchingUp(needsAllFacts) {
+    const { position, scenario } = this.player;
+    if (position <= SMALL.events && Number(scenario.nodes) <= SMALL.nodes) return;
+    yield* fetchingFacts(this.player, this.view.readsOnly);
+    if (needsAllFacts) yield* fetchingFacts(this.player);
+    if (this.guide.found?.isRacing === false) yield* this.free.finder.covering();
   }
 
   /** Returns every stop of free play from the run's start to the current moment. */

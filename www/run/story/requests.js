@@ -189,6 +189,7 @@ export function whyLost({ why, to }) {
 
 /** The messages that somebody has dropped. @type {Reader<number[]>} */
 const DROPPED = {
+  only: ["action"],
   start: () => [],
   take(ids, { data }) {
     const id = Object(data?.drop).message;

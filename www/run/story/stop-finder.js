@@ -103,6 +103,13 @@ export class StopFinder {
     while (this.to < last && this.advance());
   }
 
+  /** `cover`, a step at a time. Yields the share that is done. */
+  *covering() {
+    const { position } = this.player;
+    for (this.cover(0); this.to < position && this.advance();)
+      yield (this.to - this.from) / (position - this.from);
+  }
+
   /** Makes the list begin earlier. Returns false if it begins with the run. */
   extendBack() {
     if (this.from === 0) return false;
