@@ -6,7 +6,7 @@
 
 export function installProbe() {
   // Students' code runs in a frame without an origin.
-  if (origin === "null" || location.protocol === "about:") return;
+  if (origin === "null") return;
   const realFrame = requestAnimationFrame.bind(window);
   const wrap = (owner, name, around) => {
     const real = owner[name];
@@ -103,15 +103,24 @@ export function installProbe() {
       port1.onmessage = () => done(port1.close());
       port2.postMessage(null);
     });
-  // Chromium then paints nothing, which saves time. The layout and the pointer's targets stay.
-  const unpainted = new CSSStyleSheet();
-  unpainted.replaceSync("html, dialog, ::backdrop { opacity: 0 !important }");
-  document.adoptedStyleSheets = [unpainted];
-  const everything = { subtree: true, childList: true, attributes: true, characterData: true };
-  new MutationObserver(() => (needsFrame = true)).observe(document, everything);
+  // A new frame first holds a blank document. If anybody reads the frame that early, this script runs then, and not again:
+  // the real document gets the same window. So the probe sets up each document when it first meets it.
+  let watched;
+  function watchDocument() {
+    if (watched === document) return;
+    watched = document;
+    // Chromium then paints nothing, which saves time. The layout and the pointer's targets stay.
+    const unpainted = new CSSStyleSheet();
+    unpainted.replaceSync("html, dialog, ::backdrop { opacity: 0 !important }");
+    document.adoptedStyleSheets = [unpainted];
+    const everything = { subtree: true, childList: true, attributes: true, characterData: true };
+    new MutationObserver(() => (needsFrame = true)).observe(document, everything);
+  }
+  watchDocument();
 
   /** Waits until no work is under way, and the browser has reported new sizes and scroll positions. It does that in a real frame. */
   async function idle() {
+    watchDocument();
     for (let seen = -1; seen !== started || pending.size > 0;) {
       seen = started;
       await Promise.all(pending);
@@ -241,7 +250,7 @@ export function installProbe() {
   async function probes() {
     const frames = [...document.querySelectorAll("iframe[src]:not([sandbox])")];
     for (const frame of frames)
-      if (!frame.contentWindow.probe || frame.contentDocument.readyState !== "complete")
+      if (frame.contentDocument.URL === "about:blank" || frame.contentDocument.readyState !== "complete")
         await event(frame, "load");
     return [probe, ...frames.flatMap((frame) => frame.contentWindow?.probe ?? [])];
   }
