@@ -102,8 +102,11 @@ export class Camera {
   /** Lets time pass in each tab, and last in the one that is in use. */
   async pass(times = MOMENT) {
     const others = [...this.stills.keys()].filter((page) => page !== this.page && !page.isClosed());
-    for (const page of others.length > 0 ? [this.page, ...others, this.page] : [this.page])
+    for (const page of others.length > 0 ? [this.page, ...others, this.page] : [this.page]) {
+      // Unlike the headless shell, the whole browser gives a tab in the background few frames.
+      if (others.length > 0) await page.bringToFront();
       await page.evaluate((all) => window.probe?.pass(all), times);
+    }
   }
 
   /** Lets some seconds pass, in steps, so that what a timer starts can end before the next one. */
