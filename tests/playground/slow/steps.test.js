@@ -164,7 +164,8 @@ test("each protocol opens with few words in its headline, picture and steps", as
     const { texts } = painted(director, SIZES.laptop);
     const { headline, watch } = director.guide.story();
     const names = director.steps.map(({ name }) => name);
-    const all = [headline, watch, ...names, ...texts.map(({ text }) => text)].join(" ");
+    // A label that repeats, such as “term 1” in each cell of a log, is read once.
+    const all = [headline, watch, ...names, ...new Set(texts.map(({ text }) => text))].join(" ");
     const words = all.split(/\s+/).filter((word) => /\p{L}/u.test(word));
     assert.ok(words.length <= WORDS_MAX.firstScreen, `${protocol} opens with ${words.length} words`);
   }
