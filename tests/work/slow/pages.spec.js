@@ -1,7 +1,7 @@
 // What people make on the pages survives a reload and a closed tab, and "Your work" can open it.
 import { expect, test } from "@playwright/test";
 import { button } from "../../common/controls.js";
-import { chooseOnNode, failOnErrors, openRun } from "../../common/runs.js";
+import { chooseOnNode, failOnErrors, openOwn, openRun } from "../../common/runs.js";
 import { deleteEverything, keptOf } from "../kept.js";
 
 failOnErrors();
@@ -164,4 +164,15 @@ test("“Delete everything” leaves no cluster, changed scenario or position in
   await page.goto("./#/raft?cluster=own");
   await expect.poll(() => treeOf(page)).toEqual([["", -1]]);
   expect(await page.evaluate(() => JSON.stringify(sessionStorage))).not.toMatch(/A@2|"do\\":\\"crash/);
+});
+
+test("“Your work” lists a cluster that was changed a moment ago", async ({ page }) => {
+  await page.goto("./#/work");
+  await expect(page.getByText("This browser has no work yet")).toBeVisible();
+  await openOwn(page, "raft");
+  await page.evaluate(() => {
+    window.synod.page.session.act({ do: "crash", node: 1 });
+    location.hash = "#/work";
+  });
+  await expect(page.getByRole("list", { name: "Clusters" })).toContainText("1 action");
 });

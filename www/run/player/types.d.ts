@@ -68,6 +68,8 @@ export interface Runs {
 export interface Keeper {
   holds(branch: Branch): boolean;
   setAside(branch: Branch): boolean;
+  /** Stores at once what is waiting for that. */
+  flush(): void;
 }
 
 /** Makes the entries of traffic and random faults. */

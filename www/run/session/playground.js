@@ -71,6 +71,8 @@ export class PlaygroundSession extends Session {
   suspend() {
     this.#resumes = this.player.playing;
     this.pause();
+    // The next page may list the user's work, or back it up.
+    for (const keeper of this.writable.keepers) keeper.flush();
   }
 
   resume() {
