@@ -15,12 +15,10 @@ const listeners = new Set();
 
 /** @param {"persist" | "persisted"} question */
 async function ask(question) {
-  try {
-    const answer = await navigator.storage[question]();
-    isPersistent ||= answer;
-  } catch {
-    isPersistent ??= false; // Old browsers and pages without a secure connection have no persistent storage.
-  }
+  // Old browsers and pages without a secure connection have no persistent storage. The listeners are called later there too,
+  // because a page follows from its constructor, before it can draw.
+  const answer = await navigator.storage?.[question]?.().catch(() => false);
+  isPersistent ||= answer ?? false;
   for (const listener of listeners) listener();
   return isPersistent;
 }
