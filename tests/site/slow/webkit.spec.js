@@ -118,6 +118,10 @@ const PAGES = {
     await browser.click(".playlist-add > button");
     await browser.shows(".playlist-items li", /Open/);
   },
+  async work() {
+    await go("#/work");
+    await browser.shows("#work", /Back up everything/);
+  },
   async lab() {
     await go("#/lab");
     await browser.shows("#lab", /Fugue/);
