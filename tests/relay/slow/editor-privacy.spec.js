@@ -164,6 +164,7 @@ test("the other choice shares the history, and Share asks again only after a del
   await button(ann, "Share with the history").click();
   const reader = await device(await ann.locator("#link-read").inputValue());
   await converge([ann, reader], WORDS);
+  await expect(reader.getByLabel("Version of the text")).toBeEnabled();
   await reader.getByLabel("Version of the text").press("ArrowLeft");
   await expect(reader.locator("#editor-past")).toContainText("400");
   await button(ann, "Close").click();

@@ -123,6 +123,7 @@ test("a reader follows the text, and cannot write until they get the link to edi
   await expect(button(reader, "Comment")).toBeDisabled();
   await expect(reader.locator(".comments")).toContainText("Which kind?");
   await expect(reader.getByRole("button", { name: /Reply|Resolve|Delete/ })).toHaveCount(0);
+  await expect(reader.getByLabel("Version of the text")).toBeEnabled();
   await reader.getByLabel("Version of the text").press("Home");
   await expect(button(reader, "Back to now")).toBeVisible();
   await expect(button(reader, "Restore this version")).toBeHidden();
