@@ -33,7 +33,11 @@ async function press(camera, places) {
 
 /** Each gets the rest of its action, split at the first " = ". */
 export const ACTIONS = {
-  open: ({ page }, address) => page.goto(`./#/${address}`),
+  async open({ page }, address) {
+    // A control that is hidden during the loading loses the focus only if a real frame falls into that time.
+    await page.evaluate(() => document.activeElement?.blur());
+    await page.goto(`./#/${address}`);
+  },
   back: ({ page }) => page.goBack(),
   async reload({ page }) {
     // Without this, the new page would begin at the time of the first.
