@@ -202,7 +202,7 @@ function runEntries(warn) {
 const pageEntry = ({ page, protocol, fields, title, answer, keywords }) => ({
   kind: "page",
   href: routeHash(page, fields),
-  place: page[0].toUpperCase() + page.slice(1),
+  place: page[0].toUpperCase() + page.slice(1).replace("-", " "),
   systems: protocol ? [protocol] : [],
   title,
   passages: [answer],
