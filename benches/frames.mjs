@@ -58,8 +58,6 @@ async function frameTimes(count) {
 /** Opens a route of one build. @param {Browser} browser @param {string} address */
 async function openRun(browser, address) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
-  // Released builds would wait for reading.
-  await page.addInitScript(() => localStorage.setItem("synod-pace", "none"));
   await page.goto(address, { waitUntil: "networkidle" });
   await page.evaluate(() => {
     window.synod.player.pause();
