@@ -114,10 +114,10 @@ export class RandomUser {
     }
     const newest = director.free.news.findLast(({ listed }) => listed);
     const low = new StepLogs({ hasRows: ({ rows }) => rows.length <= 2 }).after(director.free.news);
-    for (const { last, rows, explained } of newest ? [log, low] : []) {
+    for (const { actions, rows, explained } of newest ? [log, low] : []) {
       const stops = rows.map((row) => row.stop);
       assert.ok(
-        [last.at(-1), stops.at(-1)].includes(newest),
+        [actions.at(-1)?.stop, stops.at(-1)].includes(newest),
         "The list has the newest step, also in a low box",
       );
       assert.ok(!explained || stops.includes(explained), "The list has the explained step");
