@@ -128,12 +128,7 @@ export class StepList {
     const gapBefore = (/** @type {Row} */ row) => (row.gap >= (last[0]?.from ?? 0) ? gap : nothing);
     // The class "term" gives a line the tooltip that definitions have.
     const button = (/** @type {FreeStop} */ stop, words = stop.headline) =>
-      html`<button
-        class="term"
-        aria-label=${words === stop.headline ? nothing : stop.headline}
-        data-means=${stop.why || stop.headline}
-        @click=${() => this.goTo(stop)}
-      >
+      html`<button class="term" data-means=${stop.why || stop.headline} @click=${() => this.goTo(stop)}>
         <span>${words}</span>
       </button>`;
     const phrases = phrasesOf(actions, this.fits(actions, "headline") ? "headline" : "name");

@@ -31,6 +31,8 @@ export function scriptActionWords(event, names, sender) {
       return words(`${node} is paused`, `${node} pauses`);
     case "resume":
       return words(`${node} runs again`, `${node} resumes`);
+    case "isolate":
+      return words(event.text, `Node ${action.node} is isolated`);
     case "partition": {
       const [few, rest] = sidesOf(action.groups);
       return words(
