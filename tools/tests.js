@@ -26,7 +26,7 @@ import { Steps, say, seconds } from "./run.js";
 import { countTests, fileTimes, skipLine } from "./test-output.js";
 import { LATE_OPTIMISER, PARTS, SUITES, filesIn, planFor } from "./test-plan.js";
 import { announceTests } from "./tests-first.js";
-import { cargoLimit } from "./time-limit.js";
+import { cargoLimit, nodeLimit } from "./time-limit.js";
 
 /** @typedef {import("./run.js").Step} Step */
 /** @typedef {import("./test-plan.js").Plan} Plan */
@@ -80,7 +80,7 @@ const REPORTERS = ["spec", "./tools/test-output.js"].flatMap((reporter) => [
 function inNode(step, files, { env, limitMs } = {}) {
   // Node would leave one core free, and so run one file at a time on two cores.
   const flags = [LATE_OPTIMISER, "--test", `--test-concurrency=${availableParallelism()}`, ...REPORTERS];
-  if (limitMs) flags.push(`--test-timeout=${limitMs}`);
+  if (limitMs) flags.push(...nodeLimit(limitMs));
   return step.output("node", [...flags, ...files], { env });
 }
 

@@ -37,11 +37,16 @@ test("only the default suite has a limit, of less than three minutes", () => {
   assert.equal(planFor(["all"]).limitMs, undefined);
 });
 
-test("a file in Node", async (t) => {
-  const folder = folderWith(t, { "spins.test.cjs": `require("node:test")("a", () => { for (;;); });` });
-  const ended = await KINDS.js.run({ output }, { ...PLAN, nodeFiles: [join(folder, "spins.test.cjs")] });
+test("a file in Node, also one whose tests have ended", async (t) => {
+  const folder = folderWith(t, {
+    "spins.test.cjs": `require("node:test")("a", () => { for (;;); });`,
+    "stays.test.cjs": `require("node:test")("a", () => void setInterval(() => {}, 100));`,
+  });
+  const nodeFiles = ["spins", "stays"].map((name) => join(folder, `${name}.test.cjs`));
+  const ended = await KINDS.js.run({ output }, { ...PLAN, nodeFiles });
   assert.equal(ended.code, 1);
-  assert.match(ended.output, /spins\.test\.cjs.*\n.*timed out/);
+  assert.match(ended.output, /spins\.test\.cjs hangs/);
+  assert.match(ended.output, /stays\.test\.cjs hangs/);
 });
 
 test("a test of the page, and the reason of a skipped one is printed", async (t) => {
