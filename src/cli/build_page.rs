@@ -26,7 +26,7 @@ const SOURCES: &[&str] = &[
 /// Folders that builds write among the sources.
 const OUTPUTS: &[&str] = &["node_modules", "target", "www/pkg"];
 
-const NODE_MIN: (u32, u32) = (20, 19);
+const NODE_MIN: u32 = 26;
 
 /// Cargo's variables that describe the outer build. The user's own settings stay.
 const OUTER_VARIABLES: &[&str] = &[
@@ -47,7 +47,7 @@ pub fn build(root: &Path, out: &Path) -> Option<PathBuf> {
     if node_version().is_none_or(|found| found < NODE_MIN) {
         // A path that does not exist makes Cargo run this script again, so the next build notices a new Node.
         println!("cargo::rerun-if-changed={}", out.join("missing-node").display());
-        return without_page("building it needs Node 20.19 or later (https://nodejs.org)");
+        return without_page("building it needs Node 26 or later (https://nodejs.org)");
     }
     for source in SOURCES.iter().map(|name| root.join(name)).filter(|path| path.exists()) {
         println!("cargo::rerun-if-changed={}", source.display());
@@ -122,11 +122,10 @@ fn copy_all(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 /// Returns the major and the minor version of Node.
-fn node_version() -> Option<(u32, u32)> {
+fn node_version() -> Option<u32> {
     let printed = Command::new("node").arg("--version").output().ok()?.stdout;
     let version = String::from_utf8(printed).ok()?;
-    let mut numbers = version.trim().strip_prefix('v')?.split('.');
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
+    version.strip_prefix('v')?.split('.').next()?.parse().ok()
 }
 
 fn without_page(reason: &str) -> Option<PathBuf> {

@@ -5,6 +5,10 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod commands;
 
+// Only the build script reads this crate's files, so Cargo would call it unused.
+#[cfg(not(target_arch = "wasm32"))]
+use synod_python as _;
+
 /// A long history needs millions of small allocations. The system's allocator is slower at those.
 #[cfg(not(target_arch = "wasm32"))]
 #[global_allocator]

@@ -63,7 +63,7 @@ pub(super) fn in_phases(scenario: &Scenario, rng: &mut Draws) -> Scenario {
         rest = later;
         at += pause;
         let is_delivery = controls_delivery(&first.0.action);
-        let deliveries = Some(first).filter(|_| is_delivery).into_iter().chain(own);
+        let deliveries = is_delivery.then_some(first).into_iter().chain(own);
         automatic |= deliveries.clone().any(turns_automatic);
         let groups = match automatic {
             true => Vec::new(),

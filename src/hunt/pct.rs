@@ -90,7 +90,7 @@ impl Schedule {
                 Choice::Fire { node, .. } if self.early => Chain::Timers(node),
                 Choice::Fire { .. } => Chain::Time,
             };
-            let choice = Some(*choice).filter(|_| chain != Chain::Time);
+            let choice = (chain != Chain::Time).then_some(*choice);
             offer(self.priority(chain), chain, choice);
         }
         if !self.requests.is_empty() {

@@ -349,9 +349,8 @@ fn every_node_can_count_the_votes() {
     desk.elect(0);
     desk.ask(0, 1, 1, put("x", 1));
     desk.deliver_all();
-    for id in 0..5 {
-        assert_eq!(desk.cores[id].executed(), 1, "node {id}");
-    }
+    let executed: Vec<_> = desk.cores.iter().map(|core| core.executed()).collect();
+    assert_eq!(executed, [1; 5]);
 }
 
 /// A ballot has one value for a slot. So a leader repeats only its own proposals, even if it has

@@ -110,8 +110,8 @@ fn timeouts_double() {
             assert_eq!(timeout(&desk, id), Some(Micros(first.0 * doubled)), "{times} {id}");
         }
         // The primary also gives up its view, since nobody hears of it.
-        for id in 1..4 {
-            desk.timers[id].entry(Timer::ViewChange).or_insert(Micros(0));
+        for timers in &mut desk.timers[1..4] {
+            timers.entry(Timer::ViewChange).or_insert(Micros(0));
         }
         if desk.cores.iter().any(|core| core.is_active() && core.view_number() > 0) {
             break;
@@ -313,8 +313,8 @@ fn a_new_view_needs_a_quorum_and_its_primary() {
         desk.deliver(|envelope| is(envelope, &["NewView"]));
         let of = |desk: &Desk, signer: usize, count: usize, twice: bool| {
             let mut changes: Vec<_> = Vec::new();
-            for id in 1..=count {
-                changes.push(desk.cores[id].own_view_change().expect("it has left view 0"));
+            for core in &desk.cores[1..=count] {
+                changes.push(core.own_view_change().expect("it has left view 0"));
             }
             if twice {
                 changes.push(Arc::clone(&changes[0]));

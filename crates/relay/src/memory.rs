@@ -24,7 +24,7 @@ impl Budget {
     }
 
     pub fn take(&self, units: usize) -> Option<Lease> {
-        self.0.fetch_update(Relaxed, Relaxed, |free| free.checked_sub(units)).ok()?;
+        self.0.try_update(Relaxed, Relaxed, |free| free.checked_sub(units)).ok()?;
         Some(Lease { budget: self.clone(), units })
     }
 

@@ -28,7 +28,7 @@ impl Default for Limits {
 
 impl Limits {
     pub(crate) fn fit_to_machine(self, node_count: usize) -> Self {
-        let mut system = sysinfo::System::new();
+        let Ok(mut system) = sysinfo::System::new() else { return self };
         system.refresh_memory();
         let share = system.total_memory() / 2 / node_count.max(1) as u64;
         Self { memory_bytes: self.memory_bytes.min(share.max(MEMORY_SHARE_MIN)), ..self }

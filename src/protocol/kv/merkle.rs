@@ -324,7 +324,7 @@ mod tests {
     fn ranges(rng: &mut Draws) -> Vec<(u64, u64)> {
         let mut ends: Vec<u64> = (0..rng.between(0, 4) * 2).map(|_| rng.bits()).collect();
         ends.sort_unstable();
-        ends.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect()
+        ends.as_chunks().0.iter().map(|&[from, to]| (from, to)).collect()
     }
 
     #[test]

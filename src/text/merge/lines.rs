@@ -60,8 +60,7 @@ pub fn misplaced(survey: &Survey<'_>, lasts: bool) -> Vec<Flaw> {
         }
         // Both have typed several lines from one place on, so the move would mix them.
         let writer = |index: u32| {
-            Some(layout.id(layout.position_at(index)).replica)
-                .filter(|_| layout.letter_at(index).is_some())
+            layout.letter_at(index).map(|_| layout.id(layout.position_at(index)).replica)
         };
         let is_disputed = (is_behind && to > 0)
             && [writer(to - 1), writer(letters.end)] == joint.map(|at| Some(layout.id(at).replica));

@@ -138,8 +138,7 @@ fn assert_blame<M: Made<Op: Clone>>(
                     client: call.client,
                     op: call.op.clone(),
                     called: call.called,
-                    returned: heard
-                        .map(|(at, outcome)| (at, Some(outcome).filter(|_| !free(place)))),
+                    returned: heard.map(|(at, outcome)| (at, (!free(place)).then_some(outcome))),
                 }
             })
             .collect()

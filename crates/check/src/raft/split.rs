@@ -193,8 +193,7 @@ impl Splitter {
                     matches!(item, Item::Object(Found::State(it)) if part.reuses_boot(it));
                 let ahead = self.queue.iter().filter_map(|(_, item, _)| match item {
                     Item::Object(Found::State(it)) if it.cluster == part.cluster => {
-                        Some(Ahead::State(it))
-                            .filter(|_| is_reused || !part.is_stray(it, &self.now))
+                        (is_reused || !part.is_stray(it, &self.now)).then_some(Ahead::State(it))
                     }
                     Item::Tester(said) => Some(Ahead::Tester(said)),
                     Item::Object(_) => None,

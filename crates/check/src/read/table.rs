@@ -222,7 +222,7 @@ fn reader(text: &str, delimiter: u8) -> csv::Reader<&[u8]> {
 
 /// The delimiter and the names of the columns, if a line is a header. One of `process` and `op` may be misspelt.
 fn header(line: &str) -> Option<(u8, Vec<String>)> {
-    [b'\t', b';', b',', b'|'].into_iter().find_map(|delimiter| {
+    b"\t;,|".iter().find_map(|&delimiter| {
         let names = reader(line, delimiter).into_records().next()?.ok()?;
         let names: Vec<String> =
             names.iter().map(|name| name.trim_matches('"').to_lowercase()).collect();

@@ -4,8 +4,13 @@ use std::{collections::BTreeSet, time::Duration};
 use sysinfo::{Pid, Process, ProcessRefreshKind, ProcessesToUpdate, System};
 
 /// The system's list of processes.
-#[derive(Default)]
 pub struct ProcessTable(System);
+
+impl Default for ProcessTable {
+    fn default() -> Self {
+        Self(System::new().expect("sysinfo supports Linux, macOS and Windows"))
+    }
+}
 
 pub struct Usage {
     pub cpu: Duration,

@@ -17,7 +17,8 @@ pub struct Processes {
 impl Processes {
     pub fn new() -> Processes {
         let has_lists = fs::exists(format!("/proc/{0}/task/{0}/children", std::process::id()));
-        Processes { system: System::new(), has_lists: has_lists.unwrap_or(false) }
+        let system = System::new().expect("sysinfo supports Linux, macOS and Windows");
+        Processes { system, has_lists: has_lists.unwrap_or(false) }
     }
 
     /// Begins a search.

@@ -32,7 +32,7 @@ impl Components {
         is_included: impl Fn(Node) -> bool,
     ) -> Components {
         let mut marks = vec![ALONE; graph.state_count()];
-        for (node, both) in (0..).zip(marks.chunks_exact_mut(2)) {
+        for (node, both) in (0..).zip(marks.as_chunks_mut::<2>().0) {
             if is_included(node) {
                 both.fill(NEW);
             }
