@@ -17,7 +17,7 @@ export const target = (process.env.CARGO_TARGET_DIR ||= resolve(
   process.env.CARGO_BUILD_TARGET_DIR || "target",
 ));
 
-const WASM_PACK = "0.15.1";
+const WASM_PACK = "0.15.2";
 const windows = process.platform === "win32";
 
 /** @param {string} name @param {string} file */
@@ -42,20 +42,6 @@ export function reaches(a, b) {
   const [left, right] = [a, b].map((version) => version.split(".").map((part) => parseInt(part, 10) || 0));
   const at = right.findIndex((part, i) => part !== (left[i] ?? 0));
   return at < 0 || (left[at] ?? 0) > right[at];
-}
-
-/** build.sh checks this too, but npm starts the tools without it. */
-export function needNode() {
-  const least = JSON.parse(readFileSync("package.json", "utf8")).devEngines.runtime.version.replace(">=", "");
-  if (!reaches(process.versions.node, least))
-    throw new Failure(
-      `Node ${least} or later is needed; found: v${process.versions.node}. Install it (https://nodejs.org), then run this again.`,
-    );
-  // Vite supports the later versions of Node 20, but not the first versions after them.
-  if (reaches(process.versions.node, "21") && !reaches(process.versions.node, "22.12"))
-    throw new Failure(
-      `Node 21.0 to 22.11 cannot build the page; found: v${process.versions.node}. Install a later one (https://nodejs.org), then run this again.`,
-    );
 }
 
 /** Rust, its linker, and its target for the browser. @param {{ wasm: boolean }} what */

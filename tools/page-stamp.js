@@ -2,7 +2,6 @@
 // `node tools/page-stamp.js` prints "current" if dist is the up-to-date result of `./build.sh build`. Cargo's build script asks that.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { isMain } from "../www/system/script.js";
 
 const STAMP = "www/pkg/.page";
 /** What the page is built from. Of the documents, it needs only the schemas. */
@@ -42,4 +41,4 @@ export const isPageCurrent = (profile, sources) =>
 /** @param {string} profile @param {string} sources their hash before the build, so that a save during it makes the page outdated */
 export const stampPage = (profile, sources) => writeFileSync(STAMP, stampOf(profile, sources));
 
-if (isMain(import.meta.url)) console.log(isPageCurrent("published", hashSources()) ? "current" : "outdated");
+if (import.meta.main) console.log(isPageCurrent("published", hashSources()) ? "current" : "outdated");

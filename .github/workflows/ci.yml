@@ -24,7 +24,7 @@ jobs:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     # The tests install Debian's browsers. Ubuntu offers them only as snaps.
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6.0.2
@@ -50,7 +50,7 @@ jobs:
   long:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     timeout-minutes: 240
     strategy:
       fail-fast: false
@@ -129,9 +129,9 @@ jobs:
         include:
           # A Linux program needs the glibc that it was linked with, so these two are built on Debian 11.
           # The crates, the npm package and the page are the same on each system, so only the first uploads them.
-          - { system: ubuntu-24.04, container: "rust:1.95.0-bullseye", files: "release/synod-*" }
+          - { system: ubuntu-24.04, container: "rust:1.100.1-bullseye", files: "release/synod-*" }
           - system: ubuntu-24.04-arm
-            container: "rust:1.95.0-bullseye"
+            container: "rust:1.100.1-bullseye"
             files: "release/synod-*-linux-gnu.tar.gz"
           - { system: macos-15, container: "", files: "release/synod-*-darwin.tar.gz" }
     runs-on: ${{ matrix.system }}

@@ -32,7 +32,7 @@ const script = (name, more) => promisify(execFile)(join(box, "source", name), { 
 
 /** Serves this machine's Node as nodejs.org serves a release. */
 async function withReleases(isWhole, act) {
-  const name = `node-v24.0.0-linux-${process.arch}`;
+  const name = `node-v26.0.0-linux-${process.arch}`;
   const folder = folderWith({});
   mkdirSync(join(folder, name, "bin"), { recursive: true });
   symlinkSync(process.execPath, join(folder, name, "bin/node"));
@@ -41,7 +41,7 @@ async function withReleases(isWhole, act) {
     .update(isWhole ? archive : "other")
     .digest("hex");
   const sums = ["darwin-arm64.tar.gz", `linux-${process.arch}.tar.gz`, `linux-${process.arch}.tar.xz`].map(
-    (end) => `${sum}  node-v24.0.0-${end}\n`,
+    (end) => `${sum}  node-v26.0.0-${end}\n`,
   );
   const files = { "/SHASUMS256.txt": sums.join(""), [`/${name}.tar.gz`]: archive };
   const server = createServer(({ url }, response) =>
@@ -119,7 +119,7 @@ describe("Gradescope's scripts", { skip }, () => {
 
   test("with an old Node, a student is told why there is no mark", async () => {
     await assert.rejects(script("run_autograder"));
-    assert.match(JSON.parse(readFileSync(results, "utf8")).output, /needs Node 20/);
+    assert.match(JSON.parse(readFileSync(results, "utf8")).output, /needs Node 26/);
   });
 
   test("setup.sh installs Node, and refuses a damaged download", async () => {

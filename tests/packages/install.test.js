@@ -158,16 +158,13 @@ test("`release npm` makes only the npm package", () => {
 
 for (const [what, stubs] of [
   ["without Node", NO_NODE],
-  ["with an old Node", { node: "echo v20.18.3" }],
+  ["with an old Node", { node: "echo v24.11.0" }],
 ]) {
   test(
     `${what}, cargo installs synod from git without the page, and says so`,
     inEmptyFolder((folder) => {
       const install = `cargo install --locked --root . --git '${git}' synod 2>&1`;
-      assert.match(
-        run("sh", ["-c", install], folder, pathWith(folder, stubs)),
-        /without its page.*Node 20\.19/,
-      );
+      assert.match(run("sh", ["-c", install], folder, pathWith(folder, stubs)), /without its page.*Node 26/);
       const synod = join(folder, "bin", "synod");
       judges(synod, folder);
       assert.throws(

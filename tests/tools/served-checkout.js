@@ -14,7 +14,7 @@ import { copyCheckout } from "./checkout-copy.js";
  * The run for the first page's modules calls itself "first". That for the checker alone does not ask. */
 const CARGO = `#!/usr/bin/env node
 const fs = require("fs");
-if (process.argv[2] !== "build") process.exit(console.log("cargo 1.99.0"));
+if (process.argv[2] !== "build") process.exit(console.log("cargo 1.100.0"));
 const profile = process.argv[process.argv.indexOf("--profile") + 1];
 const [source, folder] = [fs.readFileSync("src/lib.rs", "utf8"), "target/wasm32-unknown-unknown/" + profile];
 const names = process.argv.flatMap((word) => word.split("synod-wasm-").slice(1));

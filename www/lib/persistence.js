@@ -17,7 +17,7 @@ const listeners = new Set();
 async function ask(question) {
   // Old browsers and pages without a secure connection have no persistent storage. The listeners are called later there too,
   // because a page follows from its constructor, before it can draw.
-  const answer = await globalThis.navigator?.storage?.[question]?.().catch(() => false);
+  const answer = await navigator.storage?.[question]?.().catch(() => false);
   isPersistent ||= answer ?? false;
   for (const listener of listeners) listener();
   return isPersistent;

@@ -9,6 +9,7 @@ import { quoted } from "../exercises/workspace/options.js";
 import { storeIn } from "../exercises/workspace/store.js";
 import { escapeControls } from "../lib/text.js";
 import { version } from "../system/files.js";
+import { needNode } from "../system/script.js";
 import { built } from "./built.js";
 import { setRelay } from "./set-relay.js";
 
@@ -141,6 +142,7 @@ program
   .action(nameRelay);
 
 try {
+  needNode();
   if (NATIVE.includes(words[0])) throw needsNative();
   await program.parseAsync(words, { from: "user" });
 } catch (error) {

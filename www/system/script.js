@@ -1,9 +1,15 @@
 // What a script needs to start and to fail.
-import { resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
+import { ROOT, readJson } from "./files.js";
 
 /** An error that the user can fix. It is printed without a stack trace. */
 export class Failure extends Error {}
 
-/** Whether a module is what `node` was asked to run. @param {string} url the module's `import.meta.url` */
-export const isMain = (url) => resolve(process.argv[1] ?? "") === fileURLToPath(url);
+/** npm only warns about `engines`. An older Node lacks built-ins that the web app has, so the grader would fail correct code. */
+export function needNode() {
+  const least = Number(readJson(join(ROOT, "package.json")).engines.node.replace(">=", ""));
+  if (parseInt(process.versions.node, 10) < least)
+    throw new Failure(
+      `Node ${least} or later is needed; found: v${process.versions.node}. Install it (https://nodejs.org), then run this again.`,
+    );
+}

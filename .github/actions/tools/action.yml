@@ -15,10 +15,10 @@ runs:
         rustup default "$RUST"
       shell: bash
       env:
-        RUST: 1.95.0
+        RUST: 1.100.1
     - uses: actions/setup-node@v6.4.0
       with:
-        node-version: 22.22.2
+        node-version: 26.15.1
         package-manager-cache: false
     # In a container the checkout belongs to another user, and the build and the tests call git.
     - run: git config --global --add safe.directory '*'

@@ -142,17 +142,14 @@ test("the grader has the newer built-ins of browsers, and they are frozen too", 
     assert.equal(failure?.text, undefined);
 });
 
-test("a check refuses the syntax that only browsers have, so both give one verdict", async () => {
-  const lines = [
-    "{ using a = null; }",
-    "/(?i:a)/;",
-    "/(?<a>x)|(?<a>y)/;",
-    "const using = /\\(?i:[(?i:](?<a>x)(?:y)/;",
-  ];
-  const codes = lines.map((line) => `\n${line}\nfunction on_request(client) { reply(client, "right"); }`);
-  const texts = (await gradeInOneFile(asking("right"), codes)).map(([{ failure }]) => failure?.text);
-  for (const text of texts.slice(0, 3)) assert.match(text, / in line 2 is too new for a check/);
-  assert.equal(texts[3], undefined);
+test("the grader has the newer syntax of browsers", async () => {
+  const codes = [
+    'let answer; { using a = { [Symbol.dispose]: () => (answer = "right") }; }',
+    'const [answer] = /(?i:RIGHT)/.exec("right");',
+    'const answer = /(?<a>wrong)|(?<a>right)/.exec("right").groups.a;',
+  ].map((code) => `${code}\nfunction on_request(client) { reply(client, answer); }`);
+  for (const [{ failure }] of await gradeInOneFile(asking("right"), codes))
+    assert.equal(failure?.text, undefined);
 });
 
 test("code that blocks without computing is stopped", async () => {

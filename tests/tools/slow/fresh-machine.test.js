@@ -15,8 +15,8 @@ for (const path of ["tests/data/public.json", "tests/raft"])
 
 /** PATH holds only these mocks. That of npm fails, which ends the verb. */
 const MOCKS = {
-  rustc: '[ "$1" = --print ] && echo / || echo rustc 1.99.0',
-  cargo: "echo cargo 1.99.0",
+  rustc: '[ "$1" = --print ] && echo / || echo rustc 1.100.0',
+  cargo: "echo cargo 1.100.0",
   cc: "echo cc",
   python3: "echo Python",
   npm: 'echo "mock of npm $1"; [ "$1" = --version ]',

@@ -17,10 +17,10 @@ function emptyFolder(t) {
 /** Node's option that runs some code before the program. @param {string} code */
 const before = (code) => `--import=data:text/javascript,${encodeURIComponent(code)}`;
 
-const VERSIONS = { "18.20.8": false, "20.9.0": false, "20.18.3": false, "20.19.0": true, "22.12.0": true };
-const TOO_OLD = /^build\.sh: Node 20\.19 or later is needed; found: v\d/;
+const VERSIONS = { "9.11.2": false, "20.19.0": false, "25.9.0": false, "26.0.0": true, "100.0.0": true };
+const TOO_OLD = /^build\.sh: Node 26 or later is needed; found: v\d/;
 
-test("build.sh refuses a Node before 20.19", (t) => {
+test("build.sh refuses a Node before 26", (t) => {
   const folder = emptyFolder(t);
   const env = { PATH: `${folder}${delimiter}${process.env.PATH}` };
   for (const [version, isEnough] of Object.entries(VERSIONS)) {
@@ -30,7 +30,7 @@ test("build.sh refuses a Node before 20.19", (t) => {
   }
 });
 
-test("the tools refuse a Node before 20.19 also when npm starts them", () => {
+test("the tools refuse a Node before 26 also when npm starts them", () => {
   for (const [version, isEnough] of Object.entries(VERSIONS)) {
     const pretend = before(`Object.defineProperty(process.versions, "node", { value: "${version}" })`);
     const { status, stderr } = spawnSync(process.execPath, [pretend, "tools/cli.js", "help"], {
@@ -40,18 +40,14 @@ test("the tools refuse a Node before 20.19 also when npm starts them", () => {
   }
 });
 
-test("the tools refuse the versions after Node 20 that Vite does not support", () => {
-  for (const version of ["21.7.3", "22.11.0"]) {
-    const pretend = before(`Object.defineProperty(process.versions, "node", { value: "${version}" })`);
-    const { status, stderr } = spawnSync(process.execPath, [pretend, "tools/cli.js", "help"]);
-    assert.match(`${status} ${stderr}`, /^1 build\.sh: Node 21\.0 to 22\.11 cannot build/, version);
-  }
+test("the npm package's CLI refuses a Node before 26", () => {
+  const pretend = before(`Object.defineProperty(process.versions, "node", { value: "24.11.0" })`);
+  const { status, stderr } = spawnSync(process.execPath, [pretend, "www/package/synod.js", "grade", "."]);
+  assert.match(`${status} ${stderr}`, /^2 Node 26 or later is needed; found: v24\.11\.0/);
 });
 
-test("each place names the same Node for building, and the package keeps Node 20", () => {
-  const { engines, devEngines } = JSON.parse(readFileSync("package.json", "utf8"));
-  assert.equal(engines.node, ">=20");
-  const least = devEngines.runtime.version.replace(">=", "");
+test("each place names the same Node", () => {
+  const least = JSON.parse(readFileSync("package.json", "utf8")).engines.node.replace(">=", "");
   for (const file of ["README.md", "docs/internals/build.md", "build.sh", "src/cli/build_page.rs"])
     assert.ok(readFileSync(file, "utf8").includes(`Node ${least} or later`), file);
 });

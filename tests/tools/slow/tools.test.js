@@ -51,7 +51,8 @@ test("versions are compared by number", () => {
   for (const [a, b, expected] of /** @type {[string, string, boolean][]} */ ([
     ["1.95.0", "1.90", true],
     ["1.90.0", "1.90", true],
-    ["1.9.0", "1.90", false],
+    ["1.99.0", "1.100", false],
+    ["1.100.1", "1.90", true],
     ["1.89.9", "1.90", false],
     ["2.0.0", "1.90", true],
     ["1.96.0-nightly", "1.96", true],
@@ -91,7 +92,7 @@ test("a missing wasm target names its cause", async (t) => {
   const stub = (/** @type {string} */ name, /** @type {string} */ script) =>
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   process.env.PATH = `${folder}${delimiter}${PATH}`;
-  stub("rustc", "echo rustc 1.99.0");
+  stub("rustc", "echo rustc 1.100.0");
   stub("rustup", "echo no network; exit 1");
   await assert.rejects(needRust({ wasm: true }), /could not add it:\nno network/);
   stub("rustup", "exit 0");

@@ -22,9 +22,7 @@ test("the grader has each built-in that a check in this browser has", async ({ p
       (done) => (new Worker(URL.createObjectURL(new Blob([source]))).onmessage = ({ data }) => done(data)),
     );
   const browser = JSON.parse(await page.evaluate(inWorker, `${code} postMessage(result);`));
-  const input = `import { writeFileSync } from "node:fs";
-    import { addBuiltIns } from "./www/exercises/grader/polyfills.js";
-    addBuiltIns(); ${code} writeFileSync(1, result);`;
+  const input = `import { writeFileSync } from "node:fs"; ${code} writeFileSync(1, result);`;
   const node = JSON.parse(
     execFileSync(process.execPath, ["--input-type=module"], { input, encoding: "utf8" }),
   );

@@ -6,7 +6,6 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ROOT, cache, writeAtomically } from "../../system/files.js";
-import { isMain } from "../../system/script.js";
 
 const SCRIPT = fileURLToPath(import.meta.url);
 const SOURCES = join(ROOT, "node_modules/pyodide/python_stdlib.zip");
@@ -39,7 +38,7 @@ export function compiledLibrary() {
   return file;
 }
 
-if (isMain(import.meta.url)) {
+if (import.meta.main) {
   const { loadPyodide } = await import("pyodide");
   const pyodide = await loadPyodide({ env: { PYTHONHASHSEED: "0" } });
   pyodide.runPython(COMPILE);

@@ -156,20 +156,15 @@ export function pythonPaths() {
   return [realpathSync(installed), compiledLibrary()];
 }
 
-/** The process can read only Synod's own code. It can write no file and start no program. @param {string[]} python */
+/** The process can read only Synod's own code. It can write no file, start no program and open no socket. @param {string[]} python */
 function nodeFlags(python, heap_mb = HEAP_MB) {
   const own = ["package.json", "www/exercises", "www/lib", "www/pkg", "www/wasm"];
   const paths = [...own.map((path) => join(ROOT, path)), ...python, ...libraryFolders()];
-  // Before Node 20.7, the flag takes one list.
-  const lists = /^20\.[0-6]\./.test(process.versions.node) ? [paths.join(",")] : paths;
-  const permission = process.allowedNodeEnvironmentFlags.has("--permission")
-    ? "--permission"
-    : "--experimental-permission";
-  const reads = lists.map((list) => `--allow-fs-read=${list}`);
-  return [permission, ...reads, `--max-old-space-size=${heap_mb}`, "--no-warnings"];
+  const reads = paths.map((path) => `--allow-fs-read=${path}`);
+  return ["--permission", ...reads, `--max-old-space-size=${heap_mb}`, "--no-warnings"];
 }
 
-/** The folders of core-js, of the JavaScript parser and of its dependencies, with the links that lead to them. */
+/** The folders of the JavaScript parser and of its dependencies, with the links that lead to them. */
 function libraryFolders() {
   const folders = new Set();
   const visit = (/** @type {string} */ from, /** @type {string} */ name) => {
@@ -181,8 +176,5 @@ function libraryFolders() {
   };
   const parser = visit(import.meta.url, "@lezer/javascript");
   for (const name of ["@lezer/lr", "@lezer/highlight"]) visit(visit(parser, name), "@lezer/common");
-  const { resolve } = createRequire(import.meta.url);
-  const home = resolve.paths("core-js")?.find((folder) => existsSync(join(folder, "core-js")));
-  folders.add(dirname(resolve("core-js"))).add(join(home ?? "", "core-js"));
   return [...folders];
 }

@@ -10,7 +10,6 @@ import { placesOf } from "../judge/rules/places.js";
 import { runnerOf } from "../judge/runner.js";
 import { LANGUAGES, Program } from "../runtime/program.js";
 import { initSync, setProgram } from "../../wasm/nodes.js";
-import { addBuiltIns } from "./polyfills.js";
 
 const CHANNEL = 3;
 const NEWLINE = 10;
@@ -57,7 +56,6 @@ const tasks =
           program.states.map(({ before, input, commands, dead }) => ({ before, input, commands, dead })),
       };
 if (pythonFolder) await startPython(pythonFolder, pythonLibrary);
-else if (role !== "examiner") addBuiltIns();
 for (const name of BLOCKED_GLOBALS) Reflect.deleteProperty(globalThis, name);
 writeLine("{}");
 

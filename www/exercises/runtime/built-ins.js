@@ -4,20 +4,15 @@
 /** The globals that code can still use afterwards. */
 const STANDARD = new Set(
   `AggregateError Array ArrayBuffer Atomics BigInt BigInt64Array BigUint64Array Boolean DOMException DataView Date Error
-  EvalError Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Intl Iterator JSON
+  EvalError Float16Array Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Intl Iterator JSON
   Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set SharedArrayBuffer String
   SuppressedError Symbol SyntaxError TextDecoder TextEncoder TypeError URIError Uint16Array Uint32Array Uint8Array
   Uint8ClampedArray WeakMap WeakSet atob btoa decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval
   isFinite isNaN parseFloat parseInt structuredClone undefined unescape`.split(/\s+/),
 );
-/** What browsers have, and grader/polyfills.js does not give to Node 20. No check has these, so the page and the grader agree. */
-const NOT_IN_NODE =
-  `Atomics.pause Date.prototype.toTemporalInstant Intl.DurationFormat Intl.v8BreakIterator JSON.isRawJSON
-  JSON.rawJSON Intl.Locale.prototype.firstDayOfWeek Intl.Locale.prototype.getCalendars Intl.Locale.prototype.getCollations
-  Intl.Locale.prototype.getHourCycles Intl.Locale.prototype.getNumberingSystems Intl.Locale.prototype.getTextInfo
-  Intl.Locale.prototype.getTimeZones Intl.Locale.prototype.getWeekInfo Intl.Locale.prototype.variants`.split(
-    /\s+/,
-  );
+/** What browsers have and Node 26 lacks. No check has these, so the page and the grader agree. */
+const NOT_IN_NODE = `Intl.Locale.prototype.variants Intl.v8BreakIterator Iterator.prototype.includes
+  Iterator.prototype.join Iterator.zip Iterator.zipKeyed Math.sumPrecise`.split(/\s+/);
 const FUNCTION_KINDS = [function () {}, function* () {}, async function () {}, async function* () {}];
 /** Such as `Array.prototype.last =`. */
 const ADDITION =
@@ -47,6 +42,8 @@ export function freezeBuiltIns(code) {
   if (prepared) return additions.every((name) => prepared?.includes(name));
   prepared = additions;
   for (const name of NOT_IN_NODE) Reflect.deleteProperty(...placeOf(name));
+  // It leads to the prototypes of `Temporal`, which are not frozen.
+  Reflect.deleteProperty(Date.prototype, "toTemporalInstant");
   additions.forEach(prepareAddition);
   disableEval();
   // Properties such as `RegExp.$1` hold the last match of any node.

@@ -16,7 +16,6 @@ const LOOPS = new Set(["ForStatement", "WhileStatement", "DoStatement"]);
  * @property {string} code
  * @property {string[]} variables its top-level variables
  * @property {string[]} names those, and its top-level functions and classes
- * @property {string} [tooNew] its first syntax that browsers have and Node 20 lacks, with the line
  */
 
 /** @param {string} code @param {boolean} traced @returns {Prepared} */
@@ -27,13 +26,9 @@ export function prepare(code, traced) {
   const variables = [];
   /** @type {string[]} */
   const functions = [];
-  /** @type {string | undefined} */
-  let tooNew;
   const lineAt = lineFinder(code);
   parser.parse(code).iterate({
     enter({ name, from, node }) {
-      if (name === "using" || (name === "RegExp" && isNewPattern(code.slice(from, node.to))))
-        tooNew ??= `${code.slice(from, node.to)} in line ${lineAt(from)}`;
       const parent = node.parent?.name;
       if (name === "VariableDefinition" && isOutermost(node)) variables.push(code.slice(from, node.to));
       const isDeclared =
@@ -52,14 +47,7 @@ export function prepare(code, traced) {
       else added.push([body.from, `{${call}`], [body.to, "}"]);
     },
   });
-  return { code: insertAll(code, added), variables, names: [...variables, ...functions], tooNew };
-}
-
-/** Whether a regular expression has flags within it, as in `(?i:a)`, or two groups of one name. @param {string} literal */
-function isNewPattern(literal) {
-  const bare = literal.replaceAll(/\\.|\[(?:\\.|[^\]\\])*\]/g, "_");
-  const names = bare.match(/\(\?<[^=!>]+>/g) ?? [];
-  return /\(\?[ims-]+:/.test(bare) || new Set(names).size < names.length;
+  return { code: insertAll(code, added), variables, names: [...variables, ...functions] };
 }
 
 /**

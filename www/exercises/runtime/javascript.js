@@ -90,9 +90,6 @@ export function startJavascript(start, traced, onBeat = () => {}, coverage = und
   };
   const begin = () => {
     const prepared = prepareOnce(marked?.code ?? own, traced);
-    // What passes on the page must pass in each grader.
-    if (prepared.tooNew && areFrozen())
-      throw new TypeError(`${prepared.tooNew} is too new for a check, which must also run in Node 20`);
     const body = bodyOf(prepared, library ? prepareOnce(library, false) : null, exports, globals);
     const names = new Set([
       ...Object.keys(globals),

@@ -34,7 +34,7 @@ export function offerOwnEditor({ exercise, language, work, raft }) {
           <p>Run this in a checkout of Synod. Correct the path if your downloads are elsewhere.</p>
           ${drawCommand(`node www/package/synod.js init ../my-${exercise.id} --from ~/Downloads/${file}`)}
           <p class="soft">
-            You need Node 20 and Python 3.9, or later versions. Run <code>./build.sh build</code> in the
+            You need Node 26 and Python 3.9, or later versions. Run <code>./build.sh build</code> in the
             checkout first. If your course gives you Synod’s npm package, begin the command with
             <code>npx synod init</code> instead.
           </p>

@@ -4,11 +4,11 @@
 set -euo pipefail
 
 source="${AUTOGRADER:-/autograder}/source"
-releases="${NODE_RELEASES:-https://nodejs.org/dist/latest-v24.x}"
+releases="${NODE_RELEASES:-https://nodejs.org/dist/latest-v26.x}"
 PATH="$source/node/bin:$PATH"
 
 has_node() {
-  node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null
+  node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null
 }
 
 # The Node of Ubuntu 22.04's apt is too old.
@@ -32,7 +32,7 @@ install_node() {
 
 has_node || install_node
 if ! has_node; then
-  echo "Synod needs Node 20 or later, and it does not run on this image. Choose Ubuntu 22.04 or later." >&2
+  echo "Synod needs Node 26 or later, and it does not run on this image. Choose Ubuntu 22.04 or later." >&2
   exit 1
 fi
 

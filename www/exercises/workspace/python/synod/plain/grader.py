@@ -43,5 +43,5 @@ def command():
         )
     node = (node and shutil.which(node)) or shutil.which("node")
     if not node:
-        raise NoGrader("The grader needs Node 20 or later, and there is no `node` in PATH.")
+        raise NoGrader("The grader needs Node 26 or later, and there is no `node` in PATH.")
     return [node, str(program)]
