@@ -27,6 +27,7 @@ test("a new, empty item does not make a heading of the line above it", () => {
 
 test("a link takes its first definition from anywhere in the text", () => {
   assert.match(htmlOf("[a]\n\n> [a]: /first\n\n[a]: /second"), /href="\/first"/);
+  assert.doesNotMatch(htmlOf("Text\n[a]: /head\n|-|\n\n[a]"), /href/);
   assert.equal(htmlOf("[constructor]"), "<p>[constructor]</p>\n");
 });
 

@@ -29,8 +29,14 @@ const CUTS = {
 const marked = new Marked({
   gfm: true,
   breaks: true,
-  // A single dash under a line is a new, empty item, although CommonMark reads it as the underline of a heading.
   tokenizer: {
+    // marked takes a table's head such as `[a]: /x` for a link's definition, unless a paragraph precedes it. A block must
+    // mean the same when it is read alone.
+    def(source) {
+      const definition = Tokenizer.prototype.def.call(this, source);
+      return definition && this.table(source) ? undefined : definition;
+    },
+    // A single dash under a line is a new, empty item, although CommonMark reads it as the underline of a heading.
     lheading(source) {
       const heading = Tokenizer.prototype.lheading.call(this, source);
       return heading && /\n *-\s*$/.test(heading.raw) ? undefined : heading;
