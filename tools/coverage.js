@@ -114,7 +114,7 @@ export function report(folder, detailed) {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const folder = mkdtempSync(join(tmpdir(), "synod-coverage-"));
   const { nodeFiles, pageFiles } = planFor([]);
   const run = (/** @type {string} */ variable, /** @type {string[]} */ ...args) => {

@@ -1,6 +1,6 @@
 // Other people's data that some tests and benchmarks read. `node tools/public-data.js` downloads what is missing.
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { cache, writeAtomically } from "../www/system/files.js";
@@ -67,8 +67,7 @@ export async function download(sources, place, get) {
   return count;
 }
 
-const script = process.argv[1];
-if (script && existsSync(script) && realpathSync(script) === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   try {
     console.log(`Downloaded ${await download(SOURCES, pathOf, fetch)} files into ${FOLDER}.`);
   } catch (error) {

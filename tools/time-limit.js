@@ -8,12 +8,9 @@
 // Two cases remain. Playwright has no limit while it loads the files. And Node names a file that hangs, but then still waits
 // for it if a child process has inherited its output.
 import { spawnSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { Worker, isMainThread } from "node:worker_threads";
 
 export const HANG_MS = 170_000;
-
-const SELF = fileURLToPath(import.meta.url);
 
 /**
  * Returns Cargo's arguments that give each test program a time limit.
@@ -21,7 +18,7 @@ const SELF = fileURLToPath(import.meta.url);
  */
 export const cargoLimit = (ms) => [
   "--config",
-  `target.'cfg(all())'.runner=${JSON.stringify([process.execPath, SELF, `${ms}`])}`,
+  `target.'cfg(all())'.runner=${JSON.stringify([process.execPath, import.meta.filename, `${ms}`])}`,
 ];
 
 /**

@@ -4,10 +4,9 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 import { ROOT, cache, writeAtomically } from "../../system/files.js";
 
-const SCRIPT = fileURLToPath(import.meta.url);
+const SCRIPT = import.meta.filename;
 const SOURCES = join(ROOT, "node_modules/pyodide/python_stdlib.zip");
 
 /**
