@@ -17,7 +17,8 @@ export const target = (process.env.CARGO_TARGET_DIR ||= resolve(
   process.env.CARGO_BUILD_TARGET_DIR || "target",
 ));
 
-const WASM_PACK = "0.15.2";
+/** The lock file of 0.15.2 names a version of webpki-roots that Cargo could not get. */
+const WASM_PACK = "0.15.1";
 const windows = process.platform === "win32";
 
 /** @param {string} name @param {string} file */
@@ -322,7 +323,7 @@ export async function needShellcheck(step) {
 }
 
 /**
- * Installs a crate with its own lock file. If a locked version is unavailable, tries again without it.
+ * Installs a crate. Cargo uses the versions of its own lock file.
  * @param {Step} step
  * @param {string} crate
  * @param {string} version
@@ -331,6 +332,5 @@ export async function needShellcheck(step) {
 async function cargoInstall(step, crate, version, ...more) {
   const args = ["install", crate, "--version", version, "--root", cache, "--force", ...more];
   const env = { CARGO_TARGET_DIR: undefined, RUSTFLAGS: undefined, CARGO_BUILD_TARGET: undefined };
-  const { code } = await step.output("cargo", [...args, "--locked"], { env });
-  if (code !== 0) await step.run("cargo", args, { env });
+  await step.run("cargo", args, { env });
 }
