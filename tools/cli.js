@@ -1,6 +1,7 @@
 // The verbs of ./build.sh.
 import { existsSync, rmSync } from "node:fs";
-import { Failure, needNode } from "../www/system/script.js";
+import { needNode } from "../www/system/node-version.js";
+import { Failure } from "../www/system/script.js";
 import { needChromium, needPackages, needRust } from "./needs.js";
 import { Steps, endCommands, follow, say } from "./run.js";
 

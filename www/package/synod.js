@@ -9,7 +9,7 @@ import { quoted } from "../exercises/workspace/options.js";
 import { storeIn } from "../exercises/workspace/store.js";
 import { escapeControls } from "../lib/text.js";
 import { version } from "../system/files.js";
-import { needNode } from "../system/script.js";
+import { needNode } from "../system/node-version.js";
 import { built } from "./built.js";
 import { setRelay } from "./set-relay.js";
 
