@@ -7,8 +7,9 @@
 //
 //     1. Write it in panels/heal.js. `Part` is a type of run/session/playground.js:
 //
-//            /** @param {Part<"act">} session */
-//            export const drawHeal = (session) => html`<button @click=${() => session.act({ do: "heal" })}>Heal</button>`;
+//            /** @param {Part<"act" | "canAct">} session */
+//            export const drawHeal = (session) =>
+//              html`<button ?hidden=${!session.canAct} @click=${() => session.act({ do: "heal" })}>Heal</button>`;
 //
 //     2. Give it an element in www/index.html: <div id="heal"></div>
 //     3. Add `heal: drawHeal(session)` to `panels` in `drawPanels` below.
