@@ -29,11 +29,13 @@ const SETTLE_MS = 60;
 export const isRustSource = (path) =>
   RUST_SOURCES.includes(path.split(sep)[0]) && /(^|[\\/])(\w[^\\/]*\.rs|Cargo\.(toml|lock))$/.test(path);
 
+/** @typedef {{ complete: [], compiled: [], optimised: [], status: [] }} ModuleEvents */
+
 /**
  * Events: `complete` when no module is missing any more,
  * `compiled` when changed modules are served, `optimised` when the optimised ones replace them, and `status` when
  * `status` has changed.
- * @extends {EventEmitter<{ complete: [], compiled: [], optimised: [], status: [] }>}
+ * @extends {EventEmitter<ModuleEvents>}
  */
 export class LiveModules extends EventEmitter {
   /** Why the latest sources do not compile, or empty. */

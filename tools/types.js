@@ -13,7 +13,7 @@ const define = (/** @type {string} */ name, /** @type {any} */ schema) => {
   definitions[name] = schema;
 };
 
-/** An operation without a schema is any JSON value; the compiler would make it an object. @param {string} key @param {any} schema */
+/** An operation without a schema is any JSON value, which its reader must check. @param {string} key @param {any} schema */
 const anyOperation = (key, schema) =>
   key === "op" && Object.keys(schema).join() === "description" ? { ...schema, tsType: "unknown" } : schema;
 
@@ -34,10 +34,7 @@ const types = await compile(/** @type {any} */ ({ definitions }), "Schemas", {
   additionalProperties: false,
   bannerComment: "// Generated from www/face.schema.json and docs/*.schema.json by tools/types.js.",
   unreachableDefinitions: true,
+  // Otherwise each variant of a Rust enum lists the others' keys as `never`, and `"put" in op` no longer narrows the type.
+  unknownAny: false,
 });
-// What remains of the merging: its root, and notes of which definition a type came from.
-const clean = types
-  .replace(/export interface Schemas \{[^}]*\}\n/, "")
-  .replaceAll(/( \*\n)? \* This interface was referenced by `Schemas`.*\n \* via the .*\n/g, "")
-  .replaceAll(/\/\*\*\n \*\/\n/g, "");
-writeFileSync("www/pkg/types.d.ts", clean);
+writeFileSync("www/pkg/types.d.ts", types);

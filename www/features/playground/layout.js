@@ -29,7 +29,9 @@ export const isPlaygroundShown = () => document.body.dataset.page === "run";
 /** @param {string} selector */
 const elements = (selector) => /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector));
 
-/** `panels` has the names of the open panels, separated by spaces. @extends {Store<{ panels: string, code: boolean, presents: boolean }>} */
+/** @typedef {{ panels: string, code: boolean, presents: boolean }} LayoutState */
+
+/** `panels` has the names of the open panels, separated by spaces. @extends {Store<LayoutState>} */
 export class Layout extends Store {
   /** @param {() => void} refresh draws the panels in the next frame */
   constructor(refresh) {
