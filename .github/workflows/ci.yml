@@ -127,11 +127,11 @@ jobs:
     strategy:
       matrix:
         include:
-          # A Linux program needs the glibc that it was linked with, so these two are built on Debian 11.
+          # A Linux program can need the glibc that it was linked with, so these two use the oldest Debian that Rust has images for.
           # The crates, the npm package and the page are the same on each system, so only the first uploads them.
-          - { system: ubuntu-24.04, container: "rust:1.100.1-bullseye", files: "release/synod-*" }
+          - { system: ubuntu-24.04, container: "rust:1.100.1-bookworm", files: "release/synod-*" }
           - system: ubuntu-24.04-arm
-            container: "rust:1.100.1-bullseye"
+            container: "rust:1.100.1-bookworm"
             files: "release/synod-*-linux-gnu.tar.gz"
           - { system: macos-15, container: "", files: "release/synod-*-darwin.tar.gz" }
     runs-on: ${{ matrix.system }}
@@ -141,7 +141,7 @@ jobs:
       - uses: ./.github/actions/tools
       - run: ./build.sh release
         env:
-          SYNOD_GLIBC_MAX: "2.31"
+          SYNOD_GLIBC_MAX: "2.34"
       - uses: actions/upload-artifact@v7.0.1
         with:
           name: release-${{ matrix.system }}
