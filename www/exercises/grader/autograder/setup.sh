@@ -28,6 +28,11 @@ install_node() {
   tar --extract --gzip --no-same-owner --strip-components=1 --file "$archive"
   rm "$archive"
   hash -r
+  # Node links with this library, which a small image lacks.
+  if ! has_node; then
+    apt-get update
+    apt-get install --yes libatomic1
+  fi
 }
 
 has_node || install_node
