@@ -42,7 +42,10 @@ const WATCHDOG = `
   parentPort.on("message", () => timer.refresh());
 `;
 
-/** Starts a thread that kills this process after some time. A message to it starts that time again. @param {number} ms */
+/**
+ * Starts a thread that kills this process after some time. A message to it starts that time again.
+ * @param {number} ms
+ */
 function killAfter(ms) {
   const message = `\n${process.argv[1]} hangs: it was stopped after ${ms / 1000} s\n`;
   const watchdog = new Worker(WATCHDOG, { eval: true, workerData: { ms, message }, execArgv: [] });

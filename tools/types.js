@@ -13,7 +13,11 @@ const define = (/** @type {string} */ name, /** @type {any} */ schema) => {
   definitions[name] = schema;
 };
 
-/** An operation without a schema is any JSON value, which its reader must check. @param {string} key @param {any} schema */
+/**
+ * An operation without a schema is any JSON value, which its reader must check.
+ * @param {string} key
+ * @param {any} schema
+ */
 const anyOperation = (key, schema) =>
   key === "op" && Object.keys(schema).join() === "description" ? { ...schema, tsType: "unknown" } : schema;
 

@@ -131,19 +131,12 @@ test("frozen built-in objects leave ordinary code alone, and each node can add i
   assert.deepEqual(failures, [undefined, undefined, undefined]);
 });
 
-test("the grader has the newer built-ins of browsers, and they are frozen too", async () => {
+test("the grader has the newer syntax and built-ins of browsers, and those are frozen too", async () => {
   const codes = [
     'const [answer] = new Set(["wrong", "right"]).difference(new Set(["wrong"]));',
     'const answer = Object.groupBy(["right"], () => "a").a.values().map(String).toArray()[0];',
     'const answer = new Map().getOrInsert(1, Iterator.from(["right"]).take(1).find(Boolean));',
     'const answer = Object.isFrozen(Object.getPrototypeOf([].values().map(String))) && "right";',
-  ].map((code) => `${code}\nfunction on_request(client) { reply(client, answer); }`);
-  for (const [{ failure }] of await gradeInOneFile(asking("right"), codes))
-    assert.equal(failure?.text, undefined);
-});
-
-test("the grader has the newer syntax of browsers", async () => {
-  const codes = [
     'let answer; { using a = { [Symbol.dispose]: () => (answer = "right") }; }',
     'const [answer] = /(?i:RIGHT)/.exec("right");',
     'const answer = /(?<a>wrong)|(?<a>right)/.exec("right").groups.a;',

@@ -156,7 +156,10 @@ export function pythonPaths() {
   return [realpathSync(installed), compiledLibrary()];
 }
 
-/** The process can read only Synod's own code. It can write no file, start no program and open no socket. @param {string[]} python */
+/**
+ * The process can read only Synod's own code. It can write no file, start no program and open no socket.
+ * @param {string[]} python
+ */
 function nodeFlags(python, heap_mb = HEAP_MB) {
   const own = ["package.json", "www/exercises", "www/lib", "www/pkg", "www/wasm"];
   const paths = [...own.map((path) => join(ROOT, path)), ...python, ...libraryFolders()];
