@@ -1,4 +1,5 @@
 // Yjs's server under the load of load.mjs. Its packages are in yjs/, because it brings an older version of `ws`.
+// It stays at 0.1.1: version 0.1.5 has no LevelDB, and mixes two prereleases of Yjs 14, so that it applies no update.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
