@@ -69,6 +69,20 @@ for (const [address, kind] of [
     await expect(next.getByRole("button", { name: /^Node 2\b.*crashed/ })).toBeVisible();
   });
 
+test("a changed scenario comes back after a second reload that interrupts the first", async ({ page }) => {
+  await openRun(page, "raft?lesson=leader-crash");
+  await branchOff(page);
+  const tree = await treeOf(page);
+  // The playground has started, and waits for this file.
+  const isAsked = new Promise((resolve) => page.route("**/lessons/raft/all.json", resolve, { times: 1 }));
+  await page.reload();
+  await isAsked;
+  await page.waitForFunction(() => window.synod?.player);
+  await page.reload();
+  await expect(page.getByRole("button", { name: /^Node 2\b.*crashed/ })).toBeVisible();
+  expect(await treeOf(page)).toEqual(tree);
+});
+
 test("a new cluster from a link is not stored, also after a reload", async ({ page }) => {
   await openRun(page, "raft?cluster=new");
   await chooseOnNode(page, 1, "Crash");

@@ -16,7 +16,7 @@
 //
 // The session's commands ask for the next frame themselves. While the run plays, panels are drawn only every PANEL_MS.
 //
-//     layout.js     which panels are open, and the presentation view
+//     layout.js     which panels are open, of the few that the user can close; and the presentation view
 //     input.js      the picture and its menus
 //     keys.js       the keyboard
 //     opening.js    from an address or a file to a run, and back to the address

@@ -19,14 +19,22 @@ export const isFramed = () => window.parent !== window;
  */
 export function keepOverReload(current) {
   const shown = () => (isPlaygroundShown() ? current() : null);
-  addEventListener("pagehide", () => remember(PAUSED, shown()?.isOwnPaused ? current().info.name : null));
+  /** The changes that are still to be restored. @type {Record<string, unknown>} */
+  let kept = {};
+  // A long run takes seconds to open, and the user may reload again meanwhile. Then the stored state still holds.
+  const isOpening = () => current().player.sim === null || kept.hash === location.hash;
+  addEventListener("pagehide", () => {
+    if (!isOpening()) remember(PAUSED, shown()?.isOwnPaused ? current().info.name : null);
+  });
   if (isFramed()) return () => undefined;
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (
     performance.getEntriesByType("navigation")
   );
   // A link that is followed again opens as it was sent.
-  let kept = navigation?.type === "navigate" ? {} : fieldsOf(recall(CHANGES));
+  if (navigation?.type === "navigate") remember(CHANGES, null);
+  kept = fieldsOf(recall(CHANGES));
   const store = () => {
+    if (isOpening()) return;
     // If the storage is too full for these changes, older ones must not come back.
     remember(CHANGES, null);
     const changes = shown()?.changes;
