@@ -47,11 +47,11 @@ function row(node, indices, committed, leader) {
     if (log.snapshot && index <= log.snapshot.index) return snapshotCell(index, log.snapshot.index);
     const entry = log.entries.find((each) => each.index === index);
     if (!entry) return nothing;
-    const { term, text, kind } = entry;
+    const { term, text } = entry;
     const unknown = index <= committed ? "commit not known" : "not committed";
     const [shape, state] = index <= commit ? ["solid", "committed"] : ["open", unknown];
     const title = `Node ${node.id}, entry ${index}, term ${term}: ${text}, ${state}`;
-    return cell(`tone-${toneOf(term)} ${shape} ${kind}`, title, term, state);
+    return cell(`tone-${toneOf(term)} ${shape}`, title, term, state);
   };
   const marks = (/** @type {number} */ index) =>
     `${peer?.match === index ? "match" : ""} ${peer?.next === index ? "next" : ""}`;
