@@ -1,7 +1,7 @@
 // What people make on the pages survives a reload and a closed tab, and "Your work" can open it.
 import { expect, test } from "@playwright/test";
 import { button } from "../../common/controls.js";
-import { chooseOnNode, failOnErrors, openOwn, openRun } from "../../common/runs.js";
+import { chooseOnNode, chooseProtocol, failOnErrors, openOwn, openRun } from "../../common/runs.js";
 import { deleteEverything, keptOf } from "../kept.js";
 
 failOnErrors();
@@ -82,6 +82,40 @@ test("a changed scenario comes back after a second reload that interrupts the fi
   await expect(page.getByRole("button", { name: /^Node 2\b.*crashed/ })).toBeVisible();
   expect(await treeOf(page)).toEqual(tree);
 });
+
+test("Back finds a changed scenario as it was left, and its link opens it unchanged", async ({ page }) => {
+  const visitCourse = async () => {
+    await page.getByRole("link", { name: "Course" }).click();
+    await expect(page.locator("#stage")).toBeHidden();
+  };
+  await openRun(page, "raft?lesson=leader-crash");
+  await chooseOnNode(page, 1, "Crash");
+  await visitCourse();
+  await page.goBack();
+  await expect(page.locator("#stage")).toBeVisible();
+  await chooseOnNode(page, 2, "Crash");
+  await expect(page.getByRole("button", { name: /^Node 2\b.*crashed/ })).toBeVisible();
+  expect(await treeOf(page)).toEqual([["1,2", -1]]);
+  await visitCourse();
+  await openRun(page, "raft?lesson=leader-crash");
+  await expect(page.getByRole("button", { name: /^Node 1, follower/ })).toBeVisible();
+});
+
+for (const [address, named] of [
+  ["locks?lesson=sleeper&step=lease-expires", /#\/locks\?lesson=sleeper&step=lease-expires$/],
+  ["locks?cluster=new&nodes=6", /#\/locks\?run=/],
+])
+  test(`${address} survives a look at another protocol, and then a reload`, async ({ page }) => {
+    const shown = () => page.evaluate(() => window.synod.player?.sim && window.synod.player.moment);
+    await openRun(page, address);
+    const moment = await shown();
+    await page.goto("./#/paxos");
+    await expect(page).toHaveURL(/paxos\?lesson=/);
+    await chooseProtocol(page, "Lock manager");
+    await expect(page).toHaveURL(named);
+    await page.reload();
+    await expect.poll(shown).toMatchObject({ now_ms: moment.now_ms, scenario: moment.scenario });
+  });
 
 test("a new cluster from a link is not stored, also after a reload", async ({ page }) => {
   await openRun(page, "raft?cluster=new");

@@ -25,6 +25,7 @@ import { openOwn } from "./own.js";
  * What opening an address needs beside the session of its protocol.
  * @typedef {object} Navigation
  * @property {() => boolean} isLeft whether the user has meanwhile gone to another page or protocol
+ * @property {boolean} isReturn whether the browser's Back or Forward has returned to the address of the session's run
  * @property {(scenario: Scenario) => PlaygroundSession} sessionFor a link or a file may have a run of another protocol
  * @property {import("../../run/play/start.js").Start} [start] what "Play from here" has left for the own cluster
  * @property {boolean} isUsersLink whether a failure of the simulator has put the user's changed run into the address
@@ -37,6 +38,9 @@ export async function openRoute(session, route, navigation) {
   const { run: packed, lesson, counterexample, file, view, cluster, situation } = route;
   const { player, own, info } = session;
   const { isLeft } = navigation;
+  const canResume = () => player.sim && !player.sim.isForgotten && !player.isOwn;
+  // Back finds the run as the user left it, but a link to the same address opens it as it was sent.
+  if (navigation.isReturn && !isInPlaylist() && canResume()) return session.resume();
   const namesNoRun = file === null && packed === null && lesson === null && counterexample === null;
   if (namesNoRun && situation !== null) return openSituation(session, route, isLeft);
   // One's own cluster needs no ready scenario. The gallery fetches them.
@@ -58,7 +62,12 @@ export async function openRoute(session, route, navigation) {
     if (view !== null) session.showPicture(view);
     return;
   }
-  if (namesNoRun && player.sim && !player.sim.isForgotten && !player.isOwn) return session.resume();
+  if (namesNoRun && canResume()) {
+    session.resume();
+    // Other fields, such as a note, are still to be read.
+    if (route.query === "") await writeRun(session);
+    return;
+  }
   if (packed === null) await prepareSteps(session.lessons);
   if (isLeft()) return;
   if (counterexample !== null) await openCounterexample(session, counterexample, isLeft);
@@ -216,10 +225,18 @@ export async function openOwnScenario(scenario, sessionFor, keep) {
   const session = await sessionFor(scenario);
   const error = session.open(scenario, { keep });
   if (error) throw new Error(error);
-  // Otherwise a reload would show the run that the address has named before.
-  const [visit, link] = [currentVisit(), session.link()];
   session.play();
-  writeRoute(await link.catch(() => routeHash(session.info.name)), { visit });
+  await writeRun(session);
+}
+
+/** Names the open run in the address. Otherwise a reload would show another one. @param {PlaygroundSession} session */
+async function writeRun(session) {
+  const { info, director, selection } = session;
+  const [visit, plain] = [currentVisit(), routeHash(info.name)];
+  const hash = director.lesson
+    ? withFields(plain, { ...lessonFields(director), view: selection.picture })
+    : await session.link().catch(() => plain);
+  writeRoute(hash, { visit });
 }
 
 /**

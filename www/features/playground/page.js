@@ -5,14 +5,14 @@
 //
 // To add a panel, say a button that heals all links:
 //
-//     1. Write it in panels/heal.js. `Part` is a type of run/session/playground.js:
+//     1. Write it in panels/heal.js. `html` is in lib/dom.js, and the type `Part` in run/session/playground.js:
 //
 //            /** @param {Part<"act" | "canAct">} session */
 //            export const drawHeal = (session) =>
 //              html`<button ?hidden=${!session.canAct} @click=${() => session.act({ do: "heal" })}>Heal</button>`;
 //
-//     2. Give it an element in www/index.html: <div id="heal"></div>
-//     3. Add `heal: drawHeal(session)` to `panels` in `drawPanels` below.
+//     2. Give it an element in www/index.html, for example after that of "switches": <div id="heal"></div>
+//     3. Import it here, and add `heal: drawHeal(session)` to `panels` in `drawPanels` below.
 //
 // The session's commands ask for the next frame themselves. While the run plays, panels are drawn only every PANEL_MS.
 //
@@ -28,7 +28,7 @@ import { listenForKeys } from "../../lib/keys.js";
 import { notice, noticeError } from "../../lib/notices.js";
 import { setWords } from "../../lib/terms.js";
 import { TITLES } from "../../run/catalog/titles.js";
-import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
+import { currentEntry, currentVisit, hasReturnedTo, writeRoute } from "../../run/links/address-bar.js";
 import { pageAddress, routeHash } from "../../run/links/route.js";
 import { drawBranchName, fullWords, showBranch } from "../../run/panels/branches.js";
 import { drawCode, hasCode } from "../../run/panels/code.js";
@@ -70,6 +70,8 @@ const PANEL_MS = 220;
 export class Playground {
   /** One for each protocol that the user has opened. @type {Map<string, PlaygroundSession>} */
   #sessions = new Map();
+  /** By protocol, the entry of the browser's history that shows its run. @type {Map<string, string | undefined>} */
+  #entries = new Map();
   /** When the panels were drawn, and for which version of the player. */
   #drawn = { at: 0, version: -1 };
   /** The words on screen. @type {Caption | null} */
@@ -173,7 +175,9 @@ export class Playground {
 
   /** Opens a route whose protocol is loaded. If its run is invalid, returns an error message and keeps the current run. @param {Route} route @param {import("../../run/play/start.js").Start} [start] */
   async go(route, start) {
-    const [{ hash }, visit] = [location, currentVisit()];
+    const [{ hash }, visit, entry] = [location, currentVisit(), currentEntry()];
+    const isReturn = hasReturnedTo(this.#entries.get(route.page));
+    this.#entries.delete(route.page);
     if (Object.hasOwn(TITLES, route.page)) this.#switchTo(route.page);
     // The page drew nothing while another page was shown.
     this.redraw();
@@ -184,6 +188,7 @@ export class Playground {
     if (changed && isLeft()) return;
     const error = await openRoute(session, route, {
       isLeft,
+      isReturn,
       sessionFor,
       start,
       isUsersLink: this.#isUsersLink,
@@ -191,6 +196,7 @@ export class Playground {
     if (!error && route.run !== null) this.#isUsersLink = false;
     if (session !== this.session) return error;
     if (!error) session.restoreChanges(this.#changesOf(hash));
+    if (!error && visit === currentVisit()) this.#entries.set(route.page, entry);
     if (route.list === "scenarios" && session.player.isOwn && writeRoute(session.hash, { visit }))
       openGallery(session);
     return error;

@@ -12,6 +12,7 @@ const RETRIES_MAX = 40;
 /** The route that the app has seen or written last. Node has no address. */
 let seenHash = globalThis.location?.hash;
 let visits = 0;
+let isTraversal = false;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let retry;
 
@@ -21,9 +22,18 @@ globalThis.addEventListener?.("hashchange", () => {
   seenHash = location.hash;
   visits++;
 });
+globalThis.navigation?.addEventListener("currententrychange", ({ navigationType }) => {
+  isTraversal = navigationType === "traverse";
+});
 
 /** A number that changes with each navigation. */
 export const currentVisit = () => visits;
+
+/** Identifies the entry of the browser's history, also when Back returns to it. Undefined without the Navigation API. */
+export const currentEntry = () => globalThis.navigation?.currentEntry?.key;
+
+/** Whether the browser's Back or Forward has just returned to an entry. @param {string | undefined} entry */
+export const hasReturnedTo = (entry) => isTraversal && entry === currentEntry();
 
 /** Resolves once the router has seen the current address. */
 export const addressSeen = () =>
@@ -33,6 +43,7 @@ export const addressSeen = () =>
 
 /** Opens a route, also if the address already names it. @param {string} hash */
 export function navigate(hash) {
+  isTraversal = false;
   if (location.hash === hash) dispatchEvent(new HashChangeEvent("hashchange"));
   else location.hash = hash;
 }

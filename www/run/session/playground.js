@@ -170,7 +170,7 @@ export class PlaygroundSession extends Session {
   openNew(scenario) {
     const error = this.open(scenario, { play: playOf({ scenario, isOwn: true }) });
     if (error) return error;
-    this.player.branch.isUnstored = true;
+    this.writable.branch.isUnstored = true;
     this.showPicture("");
     this.endAt(Infinity);
     this.pauseAt(0);
