@@ -7,9 +7,25 @@ import { showClocks } from "./actions.mjs";
 /** @import { Page } from "@playwright/test" */
 /** @import { Feature } from "./list.mjs" */
 
-/** Waits for the frame that shows the run. After long work, that is not the next one. @param {Page} page */
-const untilDrawn = (page) =>
-  page.waitForFunction(() => window.synod.player.findings.judgedTo >= window.synod.player.position);
+/**
+ * Does something, and waits for the frame that shows its result. After long work, that is not the next one. Each use of
+ * `window.synod.player` draws a frame within the caller's task, so this takes the player only once.
+ * @param {Page} page
+ * @param {() => Promise<unknown>} act
+ * @param {{ from_ms?: number, nodes?: number }} wanted what the new run has
+ */
+async function untilDrawn(page, act, wanted) {
+  const player = await page.evaluateHandle(() => window.synod.player);
+  await act();
+  await page.waitForFunction(
+    ({ player: { now, scenario, findings, position }, from_ms = 0, nodes = scenario.nodes }) =>
+      now >= from_ms && scenario.nodes === nodes && findings.judgedTo >= position,
+    { player, ...wanted },
+  );
+}
+
+/** Opens a link to the end of a run of the shown protocol. @param {Page} page @param {string} link */
+const openEnd = (page, link) => untilDrawn(page, () => page.goto(link), { from_ms: 9000 });
 
 /**
  * A run with two clients. The web app opens a link to its end.
@@ -36,11 +52,7 @@ function runOf(protocol, size, nodes) {
         const { events } = (await run(scenario)).counts;
         link = `#/${protocol}?run=${await packRun({ scenario, position: events, now_ms: scenario.until_ms })}`;
       },
-      async act(page) {
-        await page.goto(link);
-        await page.waitForFunction(() => window.synod.player.now >= 9000);
-        await untilDrawn(page);
-      },
+      act: (page) => openEnd(page, link),
     },
     args: ({ file }) => ["run", file],
     call: ({ text }) => run(JSON.parse(text)),
@@ -79,11 +91,10 @@ const resizeOf = (protocol, nodes) => ({
   web: {
     route: `#/${protocol}?cluster=own`,
     prepare: (page, { count }) => age(page, count),
-    async act(page) {
-      await page.evaluate((count) => window.synod.page.session.resize(count), nodes);
-      await page.waitForFunction((count) => window.synod.player.scenario.nodes === count, nodes);
-      await untilDrawn(page);
-    },
+    act: (page) =>
+      untilDrawn(page, () => page.evaluate((count) => window.synod.page.session.resize(count), nodes), {
+        nodes,
+      }),
   },
 });
 
@@ -119,11 +130,7 @@ const timeline = {
   size: 5,
   web: {
     route: "#/raft?cluster=new",
-    async prepare(page, { count }) {
-      await page.goto(`#/raft?run=${await packedRaft(count, 11)}`);
-      await page.waitForFunction(() => window.synod.player.now >= 9000);
-      await untilDrawn(page);
-    },
+    prepare: async (page, { count }) => openEnd(page, `#/raft?run=${await packedRaft(count, 11)}`),
     act: showClocks,
   },
 };
