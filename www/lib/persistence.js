@@ -45,6 +45,9 @@ export function lastExport(work) {
   return typeof stored === "number" && !Number.isNaN(new Date(stored).getTime()) ? timeWords(stored) : null;
 }
 
+/** Making one costs far more than using it, and a list has a time in each row. @type {Intl.DateTimeFormat | undefined} */
+let timeFormat;
+
 /** @param {number} time */
 export const timeWords = (time) =>
-  new Date(time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" });
+  (timeFormat ??= new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" })).format(time);
