@@ -41,7 +41,8 @@ export async function readRecording(file) {
       `This recording has version ${version}, and this Synod reads version ${VERSION}. Update Synod.`,
     );
   await nextTask();
-  const [whole, shrunk] = [data.whole, data.shrunk].map((run) => (run == null ? null : runOf(run)));
+  const whole = data.whole == null ? null : await runOf(data.whole);
+  const shrunk = data.shrunk == null ? null : await runOf(data.shrunk);
   await nextTask();
   eventsOf(shrunk ?? whole ?? refuse("the run"));
   await nextTask();
@@ -83,8 +84,8 @@ const actor = (value, actors, what) => itemAt(value, actors, what) && value;
 /** @type {typeof actor} */
 const node = (value, actors, what) => (itemAt(value, actors, what).role === "node" ? value : refuse(what));
 
-/** @param {any} run @returns {Run} */
-function runOf(run) {
+/** @param {any} run @returns {Promise<Run>} */
+async function runOf(run) {
   const actors = list(run.actors, "the list of actors").map(({ name, role }) => ({
     name: text(name, "an actor's name"),
     role: oneOf(role, ["node", "service", "client"], "an actor's role"),
@@ -105,7 +106,7 @@ function runOf(run) {
     text: text(row[2], "a log line's text"),
     line: count(row[3] ?? 0, "a log line's number"),
   }));
-  const raft = run.raft == null ? null : raftOf(run.raft, { actors, logs });
+  const raft = run.raft == null ? null : await raftOf(run.raft, { actors, logs });
   return {
     ...{ actors, messages, operations, failure, story },
     logs,
@@ -127,11 +128,13 @@ function runOf(run) {
 /**
  * @param {any} raft
  * @param {Pick<Run, "actors" | "logs">} run
- * @returns {RaftLog}
+ * @returns {Promise<RaftLog>}
  */
-function raftOf(raft, run) {
+async function raftOf(raft, run) {
   const what = "a state of Raft";
+  await nextTask();
   const states = list(raft.states, what).map((row, id) => stateOf(row, id, run));
+  await nextTask();
   /** @type {RaftLog["entries"]} */
   const entries = run.actors.map(() => new Map());
   const [earlier, latest] = /** @type {RaftState[][]} */ ([[], []]);
