@@ -157,8 +157,10 @@ fn deleted_line(survey: &Survey<'_>, letters: &[Letter], home: &Range<u32>) -> O
 fn conflict(survey: &Survey<'_>, vacated: &Vacated, words: &[Word<'_>]) -> Option<Conflict> {
     let layout = &survey.layout;
     let letters = || words.iter().flat_map(|word| word.letters);
-    // What the mover types at the old place can land between the hidden letters.
-    letters().flat_map(|letter| &letter.edits).find(|&&op| !vacated.has_remover(op))?;
+    // What is typed at the old place after the move can land between the hidden letters. That is no edit of the passage.
+    letters()
+        .flat_map(|letter| &letter.edits)
+        .find(|&&op| !vacated.is_known_as_gone(survey, op))?;
     let strays = runs(letters().filter(|letter| letter.is_stray).map(|letter| letter.at));
     let joined = |text: &dyn Fn(&Word<'_>) -> String| {
         words.iter().map(text).collect::<Vec<_>>().join(ELLIPSIS)

@@ -119,11 +119,11 @@ impl Vacated {
             })
     }
 
-    /// The letters with edits that the removal had not seen.
+    /// The letters with edits that were concurrent with the removal.
     pub fn unseen_edits(&self, survey: &Survey<'_>) -> Vec<Range<u32>> {
         let is_unseen = |touch: &Touch| {
             let last = touch.last_op();
-            !self.has_remover(last)
+            !self.is_known_as_gone(survey, last)
                 && !self.removals.iter().all(|&removal| survey.journal.saw(removal, last))
         };
         survey
@@ -194,7 +194,13 @@ impl Vacated {
             && (layout.is_visible(at) || view().is_some_and(|view| !is_slip(view)))
     }
 
-    pub fn has_remover(&self, op: ElementId) -> bool {
+    /// Whether the writer of `op` had taken the passage away, or had seen that. After a reload, even the mover is another writer.
+    pub fn is_known_as_gone(&self, survey: &Survey<'_>, op: ElementId) -> bool {
+        let saw = |&removal: &ElementId| survey.journal.saw(op, removal);
+        self.has_remover(op) || (!self.is_dropped && self.removals.iter().all(saw))
+    }
+
+    fn has_remover(&self, op: ElementId) -> bool {
         !self.is_dropped && self.removals.iter().any(|removal| removal.replica == op.replica)
     }
 

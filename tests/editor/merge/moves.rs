@@ -155,6 +155,32 @@ fn edits_beside_a_moved_passage_are_no_conflict() {
 }
 
 #[test]
+fn typing_at_the_old_place_after_seeing_the_move_is_no_conflict() {
+    let [mut ann] = writers("Book the hall.\nPay the band.\nOrder food.\n");
+    ann.shift("Pay the band.\nOrder food.\n", Some("Book"));
+    for at in 0..=ann.replica.len() {
+        for keys in ["\n", "Rest.", "Rest.\n", "\nRest."] {
+            let mut reloaded = ann.reload(7);
+            reloaded.splice(at, 0, keys);
+            assert_eq!(reloaded.wordings(), [""; 0], "{:?}", reloaded.text());
+        }
+    }
+}
+
+#[test]
+fn words_that_were_typed_at_the_old_place_have_ordinary_conflicts() {
+    let [mut ann] = writers("Book the hall.\nPay the band.\nOrder food.\n");
+    ann.shift("Pay the band.\nOrder food.\n", Some("Book"));
+    let mut bob = ann.reload(2);
+    bob.splice(bob.replica.len(), 0, "\nRest 3 days.");
+    let mut pair = [bob.reload(3), bob.reload(4)];
+    pair[0].edit("[3|5]");
+    pair[1].edit("[3|8]");
+    sync(&mut pair);
+    assert_eq!(pair[0].wordings(), ["5|8"]);
+}
+
+#[test]
 fn two_moves_of_one_passage_leave_one_copy() {
     for (passage, next) in [
         (PAY, None),

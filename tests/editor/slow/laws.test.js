@@ -152,12 +152,18 @@ law("receiving edits creates no operation", [2, 3], (play, all) => {
 });
 
 law("without concurrency, each edit changes the text as it would a string", [2, 3], (play, all) => {
+  let hasGoneBack = false;
   play.times(3, 10, () => {
     const typist = play.pick(all);
-    play.act(typist);
+    play.act(typist, (which) => {
+      hasGoneBack = true;
+      typist.goBack(which);
+    });
     const plain = typist.state.sliceDoc();
     sync(all);
     for (const each of all) assert.deepEqual([each.words, each.state.sliceDoc()], [plain, plain]);
+    // An undo of one writer can meet a later edit of another, which deserves a mark.
+    if (!hasGoneBack) assert.deepEqual(typist.marks, []);
   });
 });
 
