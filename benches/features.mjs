@@ -41,14 +41,15 @@ const cell = (ms) => (ms === undefined ? "" : Math.round(ms).toLocaleString("en"
 async function printRow({ name, size, make, events, ending = "txt" }, through, time) {
   const title = `${name.replace("#", `${cell(size)} and ${cell(10 * size)}`)} | ${through}`;
   if (words.length > 0 && !words.some((word) => title.includes(word))) return;
-  const timeAt = async (/** @type {number} */ count) => {
-    const [content, file] = [(await make?.(count)) ?? "", join(folder, `input.${ending}`)];
+  /** @param {number} count @param {number} [seed] */
+  const timeAt = async (count, seed) => {
+    const [content, file] = [(await make?.(count, seed)) ?? "", join(folder, `input.${ending}`)];
     writeFileSync(file, content);
     return time({ count, text: typeof content === "string" ? content : "", file });
   };
   try {
-    // The first call loads and compiles the code.
-    if (through === "npm") await timeAt(size);
+    // The first call loads and compiles the code. It has another seed, because PBFT remembers the signatures of its last run.
+    if (through === "npm") await timeAt(size, 1);
     const [usual, large] = [await timeAt(size), await timeAt(10 * size)];
     const longest = [usual, large].map(({ longestMs }) => cell(longestMs)).filter(Boolean);
     const eventsAt = async (/** @type {number} */ count) =>

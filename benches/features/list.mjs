@@ -9,7 +9,7 @@ import { TEXTS } from "./texts.mjs";
  * @typedef {object} Feature
  * @property {string} name `#` stands for the sizes
  * @property {number} size the usual one
- * @property {(count: number) => string | Promise<Uint8Array>} [make] the content of the input's file
+ * @property {(count: number, seed?: number) => string | Promise<Uint8Array>} [make] the content of the input's file
  * @property {(text: string) => Promise<number>} [events] of a run, where they do not grow as its size does
  * @property {string} [ending] of its file
  * @property {import("./web.mjs").WebAction} [web]

@@ -40,9 +40,9 @@ function runOf(protocol, size, nodes) {
     name: nodes ? `${protocol}, ${nodes} nodes for # s` : `${protocol}, # nodes for 10 s`,
     size,
     ending: "json",
-    make(count) {
+    make(count, seed = 11) {
       const sizes = nodes ? { nodes, until_ms: 1000 * count } : { nodes: count, until_ms: 10_000 };
-      return JSON.stringify({ version: 4, protocol, seed: 11, clients: { count: 2 }, ...sizes });
+      return JSON.stringify({ version: 4, protocol, seed, clients: { count: 2 }, ...sizes });
     },
     events: async (text) => (await run(JSON.parse(text))).counts.events,
     web: {
