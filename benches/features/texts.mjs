@@ -23,6 +23,13 @@ const oneList = (kb) =>
     (_, k) => `- item ${k} has **some** words`.padEnd(49, " and more") + "\n",
   ).join("");
 
+/** Three blocks of Markdown in each 100 characters. @param {number} kb */
+const shortBlocks = (kb) =>
+  Array.from(
+    { length: 10 * kb },
+    (_, k) => `## Part ${k}\n\n- one\n\nSome *words*`.padEnd(98, " and more") + "\n\n",
+  ).join("");
+
 /** A file with the history of single keys. Every fifth key deletes, and the writer often moves elsewhere. @param {number} keys */
 async function typed(keys) {
   const replica = new TextReplica();
@@ -111,6 +118,7 @@ export const TEXTS = [
   }),
   editing("the preview", showPreview),
   { ...editing("the preview of one list", showPreview), make: oneList },
+  { ...editing("the preview of short blocks", showPreview), make: shortBlocks },
   editing("saving a web page", async (page) => {
     await page.locator(".editor-save").first().click();
     await save(page, "Web page");
