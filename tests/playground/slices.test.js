@@ -47,3 +47,11 @@ test("a copy of the scenario finds the run too, and it opens at its very start a
   const [sliced, whole] = [0, 1].map(() => simulateAt("raft", structuredClone(scenario), 0).sim);
   assert.deepEqual([sliced.end_ms, sliced.now_ms, sliced.position], [END_MS, 0, whole.position]);
 });
+
+test("the event of a link is sought only near its time", () => {
+  const { sim } = simulateAt("raft", scenario, END_MS);
+  assert.equal(simulateAt("raft", scenario, END_MS, sim.position + 100).exact, false);
+  assert.throws(() => simulateAt("raft", scenario, END_MS, 3_000_000), {
+    message: `The link points to event 3000000, but the run is at event ${sim.position} at that time.`,
+  });
+});

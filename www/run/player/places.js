@@ -4,6 +4,9 @@ import { firstWhere } from "../../lib/search.js";
 import { errorKind, simulate } from "../../wasm/simulator.js";
 import { takeSimulated } from "./slices.js";
 
+/** How far behind its time the event of a link is sought. */
+const EVENTS_BEYOND_MAX = 50_000;
+
 /**
  * Starts a simulation at a time, or at an exact event. Throws if the scenario is invalid or lacks that event.
  * @param {string} protocol must be loaded
@@ -39,9 +42,14 @@ export function seekExactly(sim, { position, now }) {
  */
 function seekToPosition(sim, position, at_ms) {
   if (sim.position !== position) {
-    while (sim.length < position && sim.step());
+    const reached = sim.position;
+    // A run need not end, so a damaged link could keep this loop busy for seconds.
+    const reach = Math.min(position, sim.length + EVENTS_BEYOND_MAX);
+    while (sim.length < reach && sim.step());
     if (sim.length < position)
-      throw new Error(`This build's run has ${sim.length} events, and the link points to ${position}.`);
+      throw new Error(
+        `The link points to event ${position}, but the run is at event ${reached} at that time.`,
+      );
     // The page never shows a run before its first event. The start is time 0, after all events at that time.
     if (position === 0) {
       sim.seek_ms(0);
