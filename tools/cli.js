@@ -33,24 +33,24 @@ const BENCHES_IN_BROWSER = ["exercises", "experiments", "features", "frames", "r
 /** `word` is the one argument that a verb may get. @type {Record<string, { help: string, word?: string, run: (args: string[]) => Promise<void> }>} */
 const verbs = {
   serve: {
-    help: "builds the page quickly and serves it on 127.0.0.1 ($PORT, or 8080, or the next free one); rebuilds as you save",
+    help: "builds the web app quickly and serves it on 127.0.0.1 ($PORT, or 8080, or the next free one); rebuilds as you save",
     run: async () => (await import("./dev-server.js")).serve(),
   },
   build: {
-    help: "the optimised wasm modules into www/pkg, and the page with them into dist; with local, sooner and a little larger, as cargo install does",
+    help: "the optimised wasm modules into www/pkg, and the web app with them into dist; with local, sooner and a little larger, as cargo install does",
     word: "local",
     run: async ([local]) => (await import("./build.js")).build(local ? "release" : "published"),
   },
   single: {
-    help: "the page as one file that opens by a double click: dist/synod.html",
+    help: "the web app as one file that opens by a double click: dist/synod.html",
     run: async () => {
       await verbs.build.run([]);
       await (await import("./single.js")).makeSingle("dist", "dist/synod.html");
-      say("The page is in one file: dist/synod.html");
+      say("The web app is in one file: dist/synod.html");
     },
   },
   release: {
-    help: "writes the crates, the npm package, the site, the single file and this machine's program into release/; with npm, only that package",
+    help: "writes the crates, the npm package, the site, the single file and this machine's CLI into release/; with npm, only that package",
     word: "npm",
     run: async ([npm]) => (await import("./release.js")).release({ isNpmOnly: Boolean(npm) }),
   },
@@ -62,7 +62,7 @@ const verbs = {
     help: `every benchmark, or only the kinds named: ${BENCHES.join(" ")} (QUICK=1 repeats the comparison of text libraries less often)`,
     run: bench,
   },
-  lint: { help: "formatting, clippy, docs, ESLint, types of the page, Python, shell scripts", run: lint },
+  lint: { help: "formatting, clippy, docs, ESLint, types of the web app, Python, shell scripts", run: lint },
   fmt: { help: "formats everything", run: format },
   clean: {
     help: "removes what was built here (installed tools stay where they are)",

@@ -130,14 +130,14 @@ fn node_version() -> Option<u32> {
 
 fn without_page(reason: &str) -> Option<PathBuf> {
     println!(
-        "cargo::warning=synod is built without its page: {reason}. It cannot show anything in a browser, or list the notices of other software."
+        "cargo::warning=synod is built without its web app: {reason}. It cannot show anything in a browser, or list the notices of other software."
     );
     None
 }
 
 fn fail(reason: &str) -> ! {
     println!(
-        "cargo::error=synod cannot build its page: {reason}. Set SYNOD_PAGE=none to build the program without it."
+        "cargo::error=synod cannot build its web app: {reason}. Set SYNOD_PAGE=none to build the CLI without it."
     );
     std::process::exit(1)
 }

@@ -6,7 +6,7 @@ use std::{env, fs};
 
 /// The notices of a program without the page. Only the page's build collects those of other people's code.
 const NOTICES_WITHOUT_PAGE: &str = "Synod is licensed under MIT OR Apache-2.0.\n\
-    This program was built without the page, so it holds no third-party notices.\n\
+    This CLI was built without the web app, so it holds no third-party notices.\n\
     `cargo tree --edges normal --format '{p} {l}'` in its source folder lists its crates and their licences.\n";
 
 /// Writes `page.rs` and `NOTICES.txt` into `out`.

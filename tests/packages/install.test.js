@@ -161,15 +161,18 @@ for (const [what, stubs] of [
   ["with an old Node", { node: "echo v24.11.0" }],
 ]) {
   test(
-    `${what}, cargo installs synod from git without the page, and says so`,
+    `${what}, cargo installs synod from git without the web app, and says so`,
     inEmptyFolder((folder) => {
       const install = `cargo install --locked --root . --git '${git}' synod 2>&1`;
-      assert.match(run("sh", ["-c", install], folder, pathWith(folder, stubs)), /without its page.*Node 26/);
+      assert.match(
+        run("sh", ["-c", install], folder, pathWith(folder, stubs)),
+        /without its web app.*Node 26/,
+      );
       const synod = join(folder, "bin", "synod");
       judges(synod, folder);
       assert.throws(
         () => run(synod, ["serve", "--port", "0"], folder),
-        (error) => error.status === 2 && /without the page/.test(error.stderr),
+        (error) => error.status === 2 && /without the web app/.test(error.stderr),
       );
     }),
   );

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // The npm package's program: serves the page, analyses positions, helps to solve and grade exercises, or names a page's relay.
-// The native program has the other commands: docs/reference/commands.md.
+// The native CLI has the other commands: docs/reference/commands.md.
 import { fileURLToPath } from "node:url";
 import { Command, CommanderError, InvalidArgumentError, Option } from "commander";
 import { DEADLINE_SECONDS, WORK_SECONDS } from "../exercises/grader/limits.js";
@@ -14,7 +14,7 @@ import { built } from "./built.js";
 import { setRelay } from "./set-relay.js";
 
 const NATIVE = "check test run hunt merge node locks list open relay rooms completions notices".split(" ");
-const GET_NATIVE = `To get the native program, run "cargo install --locked --path ." in a checkout of Synod, or unpack it from a release.`;
+const GET_NATIVE = `To get the native CLI, run "cargo install --locked --path ." in a checkout of Synod, or unpack it from a release.`;
 const IN_PAGE = `Or run "npx synod serve", and drop your file on the web app: a history on #/histories, the log of a Raft on #/raft-log, a recording on #/recording.`;
 const SUBMISSIONS = `FOLDER can also be a zip or tar archive, such as the download of Moodle or Canvas. Each file, folder or archive in it belongs to one student: an exported .json file, or .py, .ipynb and .js files.`;
 /** The largest value of `--jobs`, `--timeout` and `--deadline`. */
@@ -23,11 +23,11 @@ const NUMBER_MAX = 100_000;
 const words = process.argv.slice(2);
 if (words.length === 0 || /^--(port|share)\b/.test(words[0])) words.unshift("serve");
 
-/** Says how to run the user's command with the native program. */
+/** Says how to run the user's command with the native CLI. */
 function needsNative() {
   const reason = ["serve", "relay"].includes(words[0])
     ? "The npm package has no relay."
-    : `"${words[0]}" is a command of the native program, not of the npm package.`;
+    : `"${words[0]}" is a command of the native CLI, not of the npm package.`;
   const command = `  synod ${words.map(quoted).join(" ")}`;
   const inPage = ["check", "open"].includes(words[0]) ? [IN_PAGE] : [];
   return new Error([`${reason} ${GET_NATIVE}`, "Then run, without npx:", command, ...inPage].join("\n"));
@@ -49,8 +49,8 @@ async function serve(options) {
 /** @param {string} folder @param {string} address */
 function nameRelay(folder, address) {
   const url = setRelay(folder, address);
-  console.log(`The page in ${folder} now names ${url ? `the relay ${url}` : "no relay"}`);
-  if (url) console.log("Start that relay with --allow-origin and the site of the page.");
+  console.log(`The web app in ${folder} now names ${url ? `the relay ${url}` : "no relay"}`);
+  if (url) console.log("Start that relay with --allow-origin and the site of the web app.");
   if (url?.startsWith("ws:")) console.error("This relay has no TLS, so a page on HTTPS cannot reach it.");
 }
 
@@ -64,7 +64,7 @@ const several = (/** @type {string} */ value, /** @type {string[]} */ earlier = 
 
 const program = new Command("synod")
   .version(`synod ${version()} (npm package)`)
-  .addHelpText("after", `\nThe native program has further commands: ${NATIVE.join(", ")}.\n${GET_NATIVE}`)
+  .addHelpText("after", `\nThe native CLI has further commands: ${NATIVE.join(", ")}.\n${GET_NATIVE}`)
   .showHelpAfterError("Add --help to see what it takes.")
   .configureOutput({ outputError: (text, write) => write(text.replaceAll(/.+/g, escapeControls)) })
   .exitOverride()

@@ -277,7 +277,7 @@ pub fn describe_invalid(name: &str, invalid: &InvalidValue) -> (String, Text) {
         Folder::LEVEL_IN_LOG => "Choose another level with --consistency.".to_owned(),
         _ => format!(
             "Supported formats: {FORMS}. `synod check --help` has an example. \
-            If this is the log of a Raft, add --model raft."
+            If this is the output of your Raft, it may lack state lines: --model raft says what is missing."
         ),
     };
     let text = Text::new().styled(text::BAD, &format!("{name}:")).plain(" ").line(&summary);

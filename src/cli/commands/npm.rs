@@ -24,10 +24,12 @@ pub fn advice(error: &clap::Error, arguments: &[OsString]) -> Option<Text> {
         words.push("--help".to_owned());
     }
     COMMANDS.contains(&name.as_str()).then(|| {
-        Text::error(&format!("`{name}` is a command of Synod's npm package, not of this program."))
-            .line(&format!("In a checkout, `./build.sh release` writes release/{PACKED}."))
-            .line("Copy that file into the folder in which you work, and run there:")
-            .line(&format!("  npm install ./{PACKED}"))
-            .line(&format!("  node_modules/.bin/{}", shell::command(name, &words)))
+        Text::error(&format!(
+            "`{name}` is a command of Synod's npm package, not of the native CLI."
+        ))
+        .line(&format!("In a checkout, `./build.sh release` writes release/{PACKED}."))
+        .line("Copy that file into the folder in which you work, and run there:")
+        .line(&format!("  npm install ./{PACKED}"))
+        .line(&format!("  node_modules/.bin/{}", shell::command(name, &words)))
     })
 }

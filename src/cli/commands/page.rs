@@ -5,7 +5,7 @@ use synod_relay::Files;
 
 include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
-const NO_PAGE: &str = "this program was built without the page. Install Node and Rust's target \
+const NO_PAGE: &str = "this CLI was built without the web app. Install Node and Rust's target \
     wasm32-unknown-unknown, and run `cargo install` again. Or pass a built page with --page FOLDER: \
     the unpacked site archive of a release, or the `dist` that `./build.sh build` writes.";
 

@@ -159,7 +159,7 @@ test("the module finds the grader without a registry, or says how to get it", ()
   assert.deepEqual([status, /was not found.*npm install \.\//.test(text)], [2, true], text);
 });
 
-test("the npm package points to the native program for each of its commands", () => {
+test("the npm package points to the native CLI for each of its commands", () => {
   const commands = readFileSync("src/cli/commands.rs", "utf8").matchAll(/\.subcommand\((\w+)::command/g);
   const names = Array.from(commands, ([, name]) => name).filter(
     (name) => !["serve", "analyse"].includes(name),
@@ -169,7 +169,7 @@ test("the npm package points to the native program for each of its commands", ()
   assert.ok(text.includes(`further commands: ${names.join(", ")}.`), text);
   const refused = synod(classes, "hunt", "raft", "--seeds", "3");
   assert.equal(refused.status, 2);
-  assert.match(refused.text, /"hunt" is a command of the native program.*cargo install --locked --path \./);
+  assert.match(refused.text, /"hunt" is a command of the native CLI.*cargo install --locked --path \./);
   const { text: advice } = synod(classes, "check", "my log.csv", "--initial", "0");
   assert.match(advice, /^ {2}synod check ['"]my log\.csv['"] --initial 0$/m);
 });

@@ -26,7 +26,7 @@ export function headlineOf({ state, pool, hunted, counterexamples, caught, error
   if (!pool)
     return [
       "What would break it?",
-      "Break a rule of a protocol. The hunt tries random runs until one goes wrong.",
+      "Break a rule of a protocol. The fuzzer tries random runs until one goes wrong.",
     ];
   const known = pool.total.runs > 0 ? "Other runs may still go wrong." : "Give the hunt a second to begin.";
   return [nothingFound(pool.total), `The hunt tested ${title}. ${rules} ${known}`];
