@@ -28,7 +28,7 @@ const STAGE = resolve(target, "stage");
 /** The size limit of crates.io: `max_upload_size` in its configuration. */
 const CRATE_BYTES_MAX = 10 * 1024 * 1024;
 /** The page is too large for one crate, so `synod-python` holds these parts of it. */
-const IN_SECOND_CRATE = ["python", "pkg/hunt_bg.wasm", "pkg/locks_bg.wasm"];
+const IN_SECOND_CRATE = ["python", "pkg/hunt_bg.wasm", "pkg/kv_bg.wasm", "pkg/locks_bg.wasm"];
 /** The files that Cargo needs to load the workspace, and those that `include` in Cargo.toml names. */
 const WORKSPACE = [
   "Cargo.toml",
