@@ -82,7 +82,10 @@ fn steps_of(run: &dyn Simulation) -> Vec<Step> {
     };
     for event in &events {
         let kind = event.kind.as_str();
-        let acts = event.name == "conduct" && events.iter().any(|it| it.cause == Some(event.id));
+        // A message that is still in flight has caused no event yet.
+        let acts = event.name == "conduct"
+            && (events.iter().any(|it| it.cause == Some(event.id))
+                || (0..).map_while(|id| run.message(id)).any(|it| it.sent_by == event.id));
         if ["action", "lose", "violation"].contains(&kind) && !acts {
             continue;
         }
