@@ -195,6 +195,23 @@ fn a_journal_that_has_lost_its_end_counts_as_a_lost_disk() {
 }
 
 #[test]
+fn a_node_catches_up_if_its_cut_journal_shows_replaced_entries_again() {
+    let mut cluster = Cluster::new();
+    let old = cluster.network.settle("with all nodes");
+    for lock in ["b", "c", "d", "e"] {
+        cluster.network.request(old, (), acquire("bob", lock));
+    }
+    cluster.pass(2_000, |it| it.0 != old && it.1 != old);
+    // Its log is now longer than the one that the next leader gives it.
+    let cut = cluster.network.devices[old.index()].journal();
+    assert_ne!(cluster.network.settle("with the next leader"), old);
+    cluster.network.devices[old.index()] = Device::with(&cut);
+    cluster.network.start(old).unwrap();
+    cluster.network.settle("after the loss");
+    assert_eq!(Vec::from_iter(cluster.network.reports().iter().map(|it| it.lock_count)), [7; 3]);
+}
+
+#[test]
 fn a_single_node_refuses_a_journal_that_has_lost_its_end() {
     let mut network = Network::running(1, 1);
     let leader = network.settle("the start");
