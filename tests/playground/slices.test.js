@@ -48,7 +48,8 @@ test("a copy of the scenario finds the run too, and it opens at its very start a
   assert.deepEqual([sliced.end_ms, sliced.now_ms, sliced.position], [END_MS, 0, whole.position]);
 });
 
-test("the event of a link is sought only near its time", () => {
+test("the event of a link is sought only near its time", async () => {
+  await directorOf(scenario);
   const { sim } = simulateAt("raft", scenario, END_MS);
   assert.equal(simulateAt("raft", scenario, END_MS, sim.position + 100).exact, false);
   assert.throws(() => simulateAt("raft", scenario, END_MS, 3_000_000), {
