@@ -91,7 +91,8 @@ const withHistory = (action, act) => ({
 /** @param {Page} page */
 async function showPreview(page) {
   await page.evaluate(() => window.synod.editor.panes.toggle("preview"));
-  await page.locator("#editor-preview[aria-busy=false]").waitFor();
+  // A locator would walk all elements at each try, and that time would count as the web app's.
+  await page.waitForFunction(() => document.getElementById("editor-preview")?.ariaBusy === "false");
 }
 
 /** @type {Feature[]} */

@@ -86,16 +86,36 @@ test("a long text's preview appears in parts, whole, and at the editor's place",
     const anchor = view.state.sliceDoc().indexOf("Paragraph 4000 ");
     view.dispatch({ selection: { anchor }, scrollIntoView: true });
     const host = document.querySelector("#editor-preview");
-    window.counts = new Set();
-    const count = () => window.counts.add(host.querySelectorAll("p").length);
-    new MutationObserver(count).observe(host, { childList: true, subtree: true });
+    window.parts = new Map();
+    const progress = () => getComputedStyle(host, "::after").content;
+    const note = () => window.parts.set(host.querySelectorAll("p").length, progress());
+    new MutationObserver(note).observe(host, { childList: true, subtree: true });
   });
   await choose(page, "Preview");
   await expect(previewOf(page)).toHaveAttribute("aria-busy", "false");
   await expect(previewOf(page).locator("p")).toHaveCount(5001);
   await expect(previewOf(page).locator("a")).toHaveText("Top");
   await expect(previewOf(page).locator("p").nth(4001)).toBeInViewport();
-  expect(await page.evaluate(() => window.counts.size)).toBeGreaterThan(2);
+  const parts = await page.evaluate(() => [...window.parts]);
+  expect(parts[0][0]).toBeLessThan(500);
+  expect(parts[0][1]).toMatch(/Rendering: .*6.* %/);
+  expect(parts.at(-1)[1]).toBe("none");
+});
+
+test("hundreds of blocks keep their order while others add and delete them", async ({ context }) => {
+  const page = await previewed(context, paragraphs(0, 330));
+  for (const [old, fresh] of [
+    ["Paragraph 100 ", `${paragraphs(1000, 150)}Paragraph 100 `],
+    ["Paragraph 250 ", "Inside\n\nParagraph 250 "],
+    [paragraphs(190, 60), ""],
+    [paragraphs(0, 100), ""],
+    ["Paragraph 1000 ", "First\n\nParagraph 1000 "],
+  ]) {
+    await otherReplaces(page, old, fresh);
+    const expected = (await textOf(page)).trim().split("\n\n");
+    expect(await previewOf(page).locator("p").allTextContents()).toEqual(expected);
+    await expect(previewOf(page).locator("div:empty")).toHaveCount(0);
+  }
 });
 
 test("the parts of a long paragraph have no gaps, and long code is rendered only a few times", async ({

@@ -13,8 +13,11 @@ const WAIT = { factor: 10, minMs: 100, maxMs: 2000 };
 /** An update that takes longer would delay the next key, so it waits for a pause in the user's typing. */
 const SLOW_MS = 30;
 const PAUSE_MS = 500;
-/** One update lengthens the shown text by at most this many characters. So a long text appears in parts, and blocks no key. */
-const PART = 30_000;
+/**
+ * One update lengthens the shown text by at most this much. So a long text appears in parts, and blocks no key.
+ * Lines count too, because a short block costs almost as much as a long one.
+ */
+const PART = { characters: 30_000, lines: 700 };
 
 export class PreviewPane {
   #rendering = new Rendering();
@@ -68,7 +71,7 @@ export class PreviewPane {
 
   /** A copy of the whole preview, with the latest changes. */
   copy() {
-    this.#update(Infinity);
+    this.#update({ isWhole: true });
     return this.#rendering.root.cloneNode(true);
   }
 
@@ -152,8 +155,17 @@ export class PreviewPane {
     this.#timer = setTimeout(() => this.#update(), waitsForPause ? PAUSE_MS : ms);
   }
 
-  /** Each update renders the last block again, so a long one must grow in few steps. */
-  #update(part = Math.max(PART, this.#rendering.lastLength)) {
+  /** Where the next part ends. @param {import("@codemirror/state").Text} doc */
+  #endOfPart(doc) {
+    const { text, lastLength } = this.#rendering;
+    const shown = Math.min(text.length, doc.length);
+    const lastLine = doc.line(Math.min(doc.lines, doc.lineAt(shown).number + PART.lines));
+    // Each update renders the last block again, so a long one must grow in few steps.
+    const length = Math.max(lastLength, Math.min(PART.characters, lastLine.to - shown));
+    return Math.min(doc.length, shown + length);
+  }
+
+  #update({ isWhole = false } = {}) {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     const view = this.#view;
@@ -162,7 +174,7 @@ export class PreviewPane {
     // The user may have scrolled the preview since the last key.
     const showsTyping = this.#typedAtTop === this.scroller.scrollTop;
     const [{ doc }, shownBefore] = [view.state, this.#rendering.text.length];
-    const text = view.state.sliceDoc(0, Math.min(doc.length, shownBefore + part));
+    const text = view.state.sliceDoc(0, isWhole ? doc.length : this.#endOfPart(doc));
     const rest = ChangeSet.of({ from: text.length, to: doc.length }, doc.length).desc;
     const changes = narrowChanges(this.#rendering.text, text, this.#changes.composeDesc(rest));
     const restore = this.#reader.save();
@@ -174,6 +186,7 @@ export class PreviewPane {
     if (showsTyping) followCursor(view, this.scroller, this.#boxAt);
     this.#updateMs = performance.now() - start;
     this.scroller.ariaBusy = String(!rest.empty);
+    this.scroller.dataset.shown = String(Math.floor((100 * text.length) / (doc.length || 1)));
     if (!rest.empty) this.#timer = setTimeout(() => this.#update());
     // The editor's place may be in the part that has just appeared.
     if (isInParts && view.viewport.to >= shownBefore) this.#showPlace(view);

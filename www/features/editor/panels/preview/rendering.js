@@ -16,8 +16,14 @@ import { sanitise } from "./sanitise.js";
 /** The box of a task, as blocks.js writes it. */
 export const TASK = "li span[title=Task]";
 
+/**
+ * The blocks stand in groups of about this many. The browser skips an unchanged group in one step, while it would visit
+ * each of 30,000 siblings in every layout.
+ */
+const GROUP = 100;
+
 export class Rendering {
-  root = document.createElement("div");
+  root = newDiv();
   text = "";
   /** @type {ShownBlock[]} */
   #blocks = [];
@@ -32,24 +38,31 @@ export class Rendering {
       const from = changes.mapPos(old.from, 1);
       const index = firstWhere(blocks.length, (k) => blocks[k].to > from);
       if (from < changes.mapPos(old.to, -1) && !heirs.has(index)) heirs.set(index, old);
-      else old.element.remove();
+      else remove(old.element);
     }
-    let next = this.root.firstChild;
-    this.#blocks = blocks.map((block, index) => {
+    /** @type {HTMLElement | undefined} */
+    let previous;
+    this.#blocks = blocks.map(({ from, to, html, goesOn }, index) => {
       const old = heirs.get(index);
-      if (!old) return { ...block, element: this.root.insertBefore(elementOf(block), next) };
-      next = old.element.nextSibling;
-      if (old.html === block.html)
-        return {
-          ...old,
-          ...block,
-          letters: changes.touchesRange(old.from, old.to) ? undefined : old.letters,
-        };
-      morphInner(old.element, elementOf(block), { preserveChanges: true });
-      return { ...block, element: old.element };
+      const element = (previous = old?.element ?? this.#insert(elementOf(html), previous));
+      if (old && old.html !== html) morphInner(element, elementOf(html), { preserveChanges: true });
+      if (goesOn !== (old?.goesOn ?? false)) element.classList.toggle("goes-on", goesOn);
+      const keepsLetters = old?.letters && old.html === html && !changes.touchesRange(old.from, old.to);
+      return { from, to, html, goesOn, element, letters: keepsLetters ? old.letters : undefined };
     });
-    for (const { element, goesOn } of this.#blocks) element.classList.toggle("goes-on", goesOn);
     this.text = text;
+  }
+
+  /**
+   * Adds a block after another, or at the start. No shown block moves, because the browser would lay it out again.
+   * @param {HTMLElement} element
+   * @param {Element} [previous]
+   */
+  #insert(element, previous) {
+    const group = previous?.parentElement ?? this.root.firstElementChild ?? this.root.appendChild(newDiv());
+    const next = previous ? previous.nextSibling : group.firstChild;
+    if (next || group.childElementCount < GROUP) return group.insertBefore(element, next);
+    return this.root.insertBefore(newDiv(), group.nextSibling).appendChild(element);
   }
 
   /** The length of the block that grows when more text is shown. */
@@ -168,9 +181,17 @@ export class Rendering {
 /** @param {import("./positions.js").Run} run */
 const endOffset = ({ offset, from, to }) => offset + to - from;
 
-/** @param {import("./blocks.js").Block} block */
-function elementOf({ html }) {
-  const element = document.createElement("div");
+const newDiv = () => document.createElement("div");
+
+/** Removes a block, and its group if that becomes empty. @param {Element} element */
+function remove(element) {
+  const isAlone = !element.previousSibling && !element.nextSibling;
+  (isAlone ? element.parentElement : element)?.remove();
+}
+
+/** @param {string} html */
+function elementOf(html) {
+  const element = newDiv();
   element.append(sanitise(html));
   for (const box of element.querySelectorAll(TASK)) {
     box.setAttribute("role", "checkbox");
