@@ -155,7 +155,7 @@ fn vectors_and_chains_agree_with_a_search_for_a_path() {
             assert_eq!(stamp(b)[own], step.previous.map_or(0, |it| stamp(it)[own]) + 1);
             assert!(step.events.iter().all(|id| stamps[*id as usize] == *stamp(b)));
         }
-        for b in (0..steps.len()).step_by(steps.len() / 20) {
+        for b in (0..steps.len()).step_by(steps.len().div_ceil(20)) {
             for (a, fewest) in paths_to(&steps, b).into_iter().enumerate().filter(|it| it.0 != b) {
                 let is_less = stamp(a)[2..].iter().zip(&stamp(b)[2..]).all(|(x, y)| x <= y);
                 assert_eq!(is_less, fewest.is_some(), "{protocol}, seed {seed}: {a} and {b}");
