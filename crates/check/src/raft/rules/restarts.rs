@@ -22,8 +22,13 @@ fn lost_vote(survey: &Survey, line: &Line) -> Option<Breach> {
     let terms = earlier[start..].chunk_by(|a, b| survey.line(*a).term == survey.line(*b).term);
     terms.map(|ids| (ids, survey.line(ids[ids.len() - 1]))).find_map(|(ids, last)| {
         let is_voted = |reign: &&_| survey.may_vote(last, reign);
-        let reign = survey.reigns(last.term..=last.term).iter().find(is_voted)?;
+        let mut reigns = survey.reigns(last.term..=last.term).iter().filter(is_voted);
+        let reign = reigns.next()?;
         let (leader, term) = (reign.first.node, last.term);
+        // If two nodes lead the term, a vote that is not printed may have gone to either.
+        if reigns.any(|it| it.first.node != leader) {
+            return None;
+        }
         let is_kept = line.term > term || line.term == term && survey.may_vote(line, reign);
         let is_needed = leader == line.node || survey.are_too_few(reign.voters & !(1 << line.node));
         let elects_rival = || {
