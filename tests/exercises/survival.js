@@ -40,6 +40,17 @@ class Survival {
     return this.runs.filter((it) => lines.length === 0 || lines.some((line) => it.lines.has(line)));
   }
 
+  /** A mutant whose run is too hard to judge does not pass. But it is told no mistake, so it counts as missed. */
+  resultOf(mutant) {
+    if (this.runsThrough(mutant).length === 0) return "dead";
+    try {
+      return this.catcherOf(mutant) ?? "missed";
+    } catch (error) {
+      if (/too many possible orders/.test(error.message)) return "missed";
+      throw error;
+    }
+  }
+
   /** Returns how a mutant is caught, or nothing. Neighbours often fail in the same run, so the run that failed last goes first. */
   catcherOf(mutant) {
     const runs = this.runsThrough(mutant);
@@ -76,8 +87,7 @@ export function mutate(exercise, solution, { isQuick, isChosen = () => true, onR
   const survival = new Survival(exercise, language, code, { isQuick, extras });
   const names = { quick: [], plan: [], deep: [], missed: [], dead: [] };
   for (const mutant of mutants.filter(({ name }) => !listed.includes(name)).filter(isChosen)) {
-    const result =
-      survival.runsThrough(mutant).length === 0 ? "dead" : (survival.catcherOf(mutant) ?? "missed");
+    const result = survival.resultOf(mutant);
     names[result].push(mutant.name);
     onResult?.(result, mutant);
   }
