@@ -25,6 +25,17 @@ test("a link loses its secret, also inside another link and inside a packed less
   }
 });
 
+test("a link loses its secret wherever a mail has wrapped it", async () => {
+  const link = LINKS[0];
+  for (let at = link.indexOf("?") + 1; at < link.length; at++)
+    for (const wrap of ["\n", "\r\n> "]) {
+      const value = { note: link.slice(0, at) + wrap + link.slice(at) };
+      const clean = await cleaned(value);
+      assert.doesNotMatch(clean.note.replace(wrap, ""), /SHwc|4Q0g|Yj6U/);
+      assert.deepEqual(await withSecrets(clean, [value]), value);
+    }
+});
+
 test("other links and code stay as they are", async () => {
   const value = [
     "#/quiz?seed=7",

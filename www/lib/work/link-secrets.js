@@ -7,8 +7,14 @@
 
 import { pack, unpack } from "../packed.js";
 
-// A link in the note of another link is percent-encoded. Each token begins with "E": see relay/token-layout.js.
-const KEY = /(?<=[?&;]|%(?:25)*(?:3F|26))key(=|%(?:25)*3D)(E[\w-]{15,})/g;
+/** A mail may have wrapped and quoted a link at any place. In JSON, a line break is `\n`. */
+const WRAP = String.raw`(?:(?:\\[nr])+[> ]*)?`;
+// A link in the note of another link is percent-encoded. Each token begins with "E", and its secret fills the next 22
+// characters: see relay/token-layout.js.
+const KEY = new RegExp(
+  String.raw`(?<=(?:[?&;]|%(?:25)*(?:3F|26))${WRAP})${[..."key"].join(WRAP)}${WRAP}(=|%(?:25)*3D)${WRAP}(E(?:${WRAP}[\w-]){15,22}[\w-]*)`,
+  "g",
+);
 const NO_KEY = /room(=|%(?:25)*3D)none-([\w-]{5})/g;
 const QUIZ = /quiz\/?(?:\?|%(?:25)*3F)[\w%=&;-]*/g;
 const SEED = /seed(=|%(?:25)*3D)\d+/g;
