@@ -184,3 +184,14 @@ export async function inSync(tabs) {
     tab.evaluate(() => window.synod.editor.text.replica.version().join());
   await expect.poll(async () => new Set(await Promise.all(tabs.map(versionOf))).size).toBe(1);
 }
+
+/** Drops a text file at the end of an element. */
+export function dropFile(place, words) {
+  return place.evaluate((target, words) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([words], "dropped.md"));
+    const { right: clientX, bottom: clientY } = target.getBoundingClientRect();
+    const event = { dataTransfer, clientX, clientY, bubbles: true, cancelable: true };
+    target.dispatchEvent(new DragEvent("drop", event));
+  }, words);
+}

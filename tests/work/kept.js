@@ -42,3 +42,13 @@ export async function tabOf(context, address = "./#/six-ways") {
   await started(page);
   return page;
 }
+
+/** Stores items behind the page's back. Returns the stored keys of shared texts. */
+export const putItems = (page, items = []) =>
+  page.evaluate(async (items) => {
+    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const db = await done(indexedDB.open("synod-work"));
+    const store = db.transaction("items", "readwrite").objectStore("items");
+    for (const item of items) store.put(item, `${item.kind}/${item.id}`);
+    return (await done(store.getAll())).filter(({ kind, json }) => kind === "shares" && json);
+  }, items);

@@ -7,6 +7,7 @@ import {
   choose,
   comment,
   converge,
+  dropFile,
   openTab,
   opened,
   put,
@@ -126,25 +127,28 @@ test("a damaged file is refused, and nothing changes", async ({ context }) => {
 test("a text is saved with the line ends of its file", async ({ context }) => {
   const page = await openTab(context);
   await openFile(page, "brief.txt", Buffer.from("Grüße\r\nJürgen"));
-  await expect.poll(() => textOf(page)).toBe("Grüße\nJürgen");
+  await opened(page, "brief");
+  expect(await textOf(page)).toBe("Grüße\nJürgen");
   const { bytes } = await save(page, "Plain text");
   expect(bytes.toString()).toBe("Grüße\r\nJürgen");
 });
 
-test("a file can be dropped anywhere on the page", async ({ context }) => {
+test("a file that is dropped on the text is inserted, and anywhere else it opens as a new text", async ({
+  context,
+}) => {
   const page = await openTab(context);
-  const drop = (/** @type {string} */ target) =>
-    page.locator(target).evaluate((place) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File(["dropped"], "a.txt"));
-      place.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-    });
-  await drop("#editor-docs");
-  await expect.poll(() => textOf(page)).toBe("dropped");
+  await put(page, 0, "Typed.");
+  await dropFile(page.locator("#editor-text .cm-content"), " Inserted.");
+  await expect.poll(() => textOf(page)).toBe("Typed. Inserted.");
   await expect(page.getByLabel("Version of the text")).toBeEnabled();
   await page.getByLabel("Version of the text").press("Home");
-  await drop("#editor-past .cm-content");
-  await expect.poll(() => textOf(page)).toBe("droppeddropped");
+  await dropFile(page.locator("#editor-past .cm-content"), "First.");
+  await opened(page, "dropped");
+  await dropFile(page.locator("#editor-docs"), "Second.");
+  await opened(page, "dropped 2");
+  expect(await textOf(page)).toBe("Second.");
+  await turnTo(page, "notes");
+  expect(await textOf(page)).toBe("Typed. Inserted.");
 });
 
 test("the whole text is printed, and nothing else", async ({ context }) => {
@@ -275,8 +279,9 @@ test("the menu opens a file, and the text in another tab", async ({ context }) =
   const page = await openTab(context, "minutes");
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), choose(page, "Open a file")]);
   await chooser.setFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("chosen") });
+  await opened(page, "a");
   const [other] = await Promise.all([context.waitForEvent("page"), choose(page, "Open a second tab")]);
-  await opened(other, "minutes");
+  await opened(other, "a");
   await converge([page, other], "chosen");
 });
 

@@ -13,6 +13,7 @@ import {
   choose,
   comment,
   converge,
+  dropFile,
   openIn,
   openTab,
   opened,
@@ -116,9 +117,7 @@ test("a reader follows the text, and cannot write until they get the link to edi
     "ControlOrMeta+z",
   ])
     await reader.keyboard.press(key);
-  await reader
-    .locator("#editor-file")
-    .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("file") });
+  await dropFile(reader.locator("#editor-text .cm-content"), "file");
   await expect(reader.locator("#notices")).toContainText("only read");
   await expect(button(reader, "Comment")).toBeDisabled();
   await expect(reader.locator(".comments")).toContainText("Which kind?");

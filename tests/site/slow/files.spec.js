@@ -93,7 +93,7 @@ test("a drop counts even if the page has just changed under the pointer", async 
   await expect(page).toHaveURL(/#\/playlist/);
 });
 
-test("the editor inserts a log, but no export", async ({ page }) => {
+test("the editor takes a log as text, but no export", async ({ page }) => {
   await page.goto("./#/editor?doc=mine");
   await drop(page, written("a.log", FINE));
   await expect.poll(() => textOf(page)).toBe(FINE);

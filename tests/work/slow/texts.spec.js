@@ -8,7 +8,7 @@ import { pair, saved, test, visit } from "../../relay/devices.js";
 import { shareWithHistory } from "../../relay/sharing.js";
 import { readJson } from "../../released/samples.js";
 import { storeListed, storeReleased } from "../../released/storage.js";
-import { all, backupOf, call, keptOf } from "../kept.js";
+import { all, backupOf, call, keptOf, putItems } from "../kept.js";
 
 watchErrors();
 
@@ -89,16 +89,6 @@ test("a link in a text, in its history or in a comment loses its key in a backup
   await ann.reload();
   await expect.poll(() => textOf(ann).catch(String)).toBe(`New. ${words}`);
 });
-
-/** Stores items behind the page's back. Returns the stored keys of shared texts. */
-const putItems = (page, items = []) =>
-  page.evaluate(async (items) => {
-    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
-    const db = await done(indexedDB.open("synod-work"));
-    const store = db.transaction("items", "readwrite").objectStore("items");
-    for (const item of items) store.put(item, `${item.kind}/${item.id}`);
-    return (await done(store.getAll())).filter(({ kind, json }) => kind === "shares" && json);
-  }, items);
 
 test("a new text is not shared because a tab of 0.1.8 has given it a shared text's name", async ({
   device,

@@ -24,13 +24,12 @@ let told = new AbortController();
  * @param {DragEvent} [drop]
  */
 export async function openFiles(shell, given, drop) {
+  // The second editor is a frame, and shows only the text of the first.
+  if (parseRoute(location.hash).beside && parent !== window) return parent.synod.openFiles(given, drop);
   const settled = () => addressSeen().then(() => shell.opening);
   const kinds = [...(await Promise.all(FILE_KINDS.map((load) => load()))).flat(), ...CORE_KINDS];
   const sorting = new Sorting(kinds, shell.shown);
   const groups = await sorting.sort(filesAndFolders(given));
-  // The second editor is a frame, and shows only texts.
-  if (parseRoute(location.hash).beside && parent !== window && groups.some((it) => it.kind.page !== "editor"))
-    return parent.synod.openFiles(given);
   // The start page has not read the store.
   await openWork();
   told.abort();

@@ -4,7 +4,11 @@ import { fileText } from "../../lib/encoding.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { routeHash } from "../../run/links/route.js";
 
-const editorFiles = () => import("../../features/editor/panels/texts/open-file.js");
+/** @type {import("../../lib/files").FileKind["open"]} */
+async function openInEditor([file], opening) {
+  const { importFile } = await import("../../features/editor/panels/texts/open-file.js");
+  return importFile(await opening.show("editor"), file, opening);
+}
 
 /** @type {import("../../lib/files").FileKind[]} */
 export const CORE_KINDS = [
@@ -54,18 +58,15 @@ export const CORE_KINDS = [
     keys: ["synod"],
     is: ({ ending }) => ending === "synod",
     isKept: true,
-    open: async ([file], { show }) => (await editorFiles()).importFile((await show("editor")).texts, file),
+    open: openInEditor,
   },
   {
     what: "a text",
     page: "editor",
     is: ({ ending }) => ["md", "markdown", "txt"].includes(ending),
-    // Code, logs and histories are plain text too. Only a document in one of Synod's formats is never inserted.
+    // Code, logs and histories are plain text too. Only a document in one of Synod's formats never becomes a text.
     claims: ({ isText, keys }, found) => !found || (isText && !found.keys?.some((key) => keys.has(key))),
     isKept: true,
-    async open([file], { from, isAlone, drop, show }) {
-      const place = from === "editor" && isAlone ? (drop ?? "cursor") : undefined;
-      return (await editorFiles()).importFile((await show("editor")).texts, file, place);
-    },
+    open: openInEditor,
   },
 ];

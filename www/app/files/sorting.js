@@ -1,7 +1,7 @@
 // Decides what each file is, and in which order the files open.
 //
 // A file's kind comes from a field that marks its format, or else from a guess. Then the shown page may claim it: the editor
-// inserts a log as text, and Histories judges a scenario. All files that the browser stores are opened. Only one of the
+// opens a log as a text, and Histories judges a scenario. All files that the browser stores are opened. Only one of the
 // others can be shown, so that comes last, and the page's own kind is preferred.
 
 import { listed } from "../../lib/format.js";

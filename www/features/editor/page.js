@@ -61,9 +61,10 @@ import { askToRestore } from "./panels/history/restore-dialog.js";
 import { reportLosses, reportRestore } from "./panels/history/restore-notices.js";
 import { SharedText } from "./shared-text.js";
 import { cleanDoc, cleanTitle, inMemory, listTexts, recordUse, storedDocs } from "./storage/catalog.js";
+import { storeIdentity } from "./storage/copies.js";
 import { claimDrafts } from "./storage/offline/switch.js";
 import { SAMPLE_DOC, sampleFile } from "./storage/sample.js";
-import { onShareChange } from "./storage/shares.js";
+import { isLinkAddress, onShareChange, shareOf, sharedDocs } from "./storage/shares.js";
 import { CAN_SYNC } from "./tabs/wire.js";
 
 /** The text that opens if the address names none, and the user has deleted all texts. */
@@ -77,8 +78,10 @@ export class EditorPage {
   /** The address of the text that was opened last. */
   doc = "";
   failed = "";
-  /** When the open text was last recorded as used. */
+  /** The last change of the open text that is recorded. */
   usedAt = 0;
+  /** When it has changed; 0 if it has not since then. */
+  changedAt = 0;
   /** The route that the page was last asked to open. @type {Route | null} */
   route = null;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -195,8 +198,11 @@ export class EditorPage {
     try {
       // The second editor's page is part of this tab.
       if (!route.beside) await claimDrafts();
+      // A private text must not begin at the address of a link's text that was deleted.
+      const isGone =
+        local?.doc && isLinkAddress(local.doc) && !(await storedDocs().catch(sharedDocs)).includes(local.doc);
       if (location.hash !== hash) return;
-      if (token === null && local)
+      if (token === null && local && !isGone)
         return await (local.doc === null ? this.openUnnamed(local) : this.open(local));
       void this.close();
       if (token === null) return refuseAddress(this.host, route);
@@ -275,7 +281,6 @@ export class EditorPage {
     if (!hasEnteredField && !beside) open.view?.focus();
     this.stir();
     onOpen?.();
-    this.usedAt = 0;
     if (!beside && (open.sharing.state || !open.isBlank)) await this.markUsed();
     await texts.refresh();
     if (open.isCurrent) this.settle();
@@ -301,6 +306,15 @@ export class EditorPage {
         }),
       onFailure: (error) => void (this.text === text ? this.fail(error) : this.background.close(text, false)),
     });
+    text.subscribe(({ kind, origin }) => {
+      const isOwn = origin === "own" && (kind === "text" || kind === "annotations");
+      if (this.text === text && (kind === "text" ? origin !== "storage" : isOwn && this.view))
+        this.changedAt = Date.now();
+      // A text begins with its first change. But an offline tab cannot know whether another has begun it, and a link's text
+      // gets its identity from the relay. Until then, the first operation stands for it.
+      if (isOwn && text.online && text.shelf.wasRead && text.annotations.wasRead && !shareOf(doc))
+        storeIdentity(text);
+    });
     // An address cannot hold every character of a title, so the first edit stores the title.
     text.subscribe(({ kind, origin }) => {
       const open = this.current;
@@ -311,8 +325,10 @@ export class EditorPage {
   }
 
   markUsed() {
-    this.usedAt = Date.now();
-    return recordUse(this.doc);
+    const { changedAt } = this;
+    // The first change after a mere look is recorded at once.
+    [this.usedAt, this.changedAt] = [changedAt, 0];
+    return recordUse(this.doc, Date.now(), changedAt);
   }
 
   /**
@@ -324,6 +340,8 @@ export class EditorPage {
     this.rest = undefined;
     this.restMs = UPDATE_MS;
     const { text, background } = this;
+    if (keep && this.changedAt > 0) void this.markUsed();
+    this.changedAt = 0;
     const keeps = keep && !this.failed;
     this.preview.close();
     this.current?.destroy();
@@ -368,7 +386,7 @@ export class EditorPage {
     // On the user's way back to this text, the app would take a rewritten address for a newer navigation, and not resume it.
     if (!text.suspended) refreshAddress(this.doc);
     open.update(this.panes.colours, () => drawSoon(this.draw));
-    if (text.editedAt > this.usedAt + USE_MS) void this.markUsed();
+    if (this.changedAt > this.usedAt + USE_MS) void this.markUsed();
     askAboutNamesakes(text);
     reportLosses(open);
     reportOverruled(text);

@@ -94,8 +94,22 @@ export function readToken(token) {
   return expand(role, body.slice(1, 1 + SECRET_BYTES), body.slice(1 + SECRET_BYTES));
 }
 
+/** What can stand between the parts of a token that a mail has wrapped and quoted. In JSON, a line break is `\n`. */
+const GAP = String.raw`(?:\\[nrt]|[^\w-])`;
+/** A shorter part tells little of the secret, and may be an ordinary word elsewhere. */
+const PART_MIN = 8;
+
+/** Each token in a text, or its parts if it is spread over lines. The longest come first. @param {string} text */
+export function tokenPartsIn(text) {
+  const gaps = new RegExp(`${GAP}+`, "g");
+  const parts = tokensIn(text.replaceAll(gaps, ""))
+    .flatMap((token) => text.match(new RegExp([...token].join(`${GAP}*`), "g")) ?? [])
+    .flatMap((found) => found.split(gaps));
+  return parts.filter(({ length }) => length >= PART_MIN).sort((a, b) => b.length - a.length);
+}
+
 /** The whole tokens in any text. Their checksums tell them from the letters around them. @param {string} text */
-export function tokensIn(text) {
+function tokensIn(text) {
   const starts = [...text.matchAll(new RegExp(`(?=E[\\w-]{${tokenLength("owner") - 1}})`, "g"))];
   const candidates = starts.flatMap(({ index }) => {
     const role = announcedRole(text.slice(index, index + 2));

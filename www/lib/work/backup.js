@@ -1,7 +1,7 @@
 // All work at once: its list, its backup, and its deletion.
 
 import { saveFile } from "../dom.js";
-import { counted } from "../format.js";
+import { counted, listed } from "../format.js";
 import { errorWords } from "../notices.js";
 import { noteExport } from "../persistence.js";
 import { fieldsOf, isRecord } from "../unchecked.js";
@@ -15,6 +15,8 @@ export { deleteEverything } from "./erase.js";
 export { isStored };
 
 const FORMAT = 1;
+/** A notice only counts more texts than this. */
+const TITLES_MAX = 10;
 
 /** @typedef {{ id: string, value: any, time: number }} Entry */
 /**
@@ -24,6 +26,8 @@ const FORMAT = 1;
  * @property {() => Entry[] | Promise<Entry[]>} list
  * @property {(entry: Entry, isForFile: boolean) => Promise<unknown>} [pack] its whole value, if that is not the listed one
  * @property {(id: string, value: unknown, cause: string, time: number) => Merged | Promise<Merged>} mergeIn throws for a damaged value
+ * @property {(values: unknown[]) => (id: string, value: unknown, time: number) => Promise<Merged>} [mergerOf] a kind without a
+ *   `Shelf` gets all its values in a backup, and returns the function that merges each
  * @property {(id: string) => unknown} remove
  */
 /** @typedef {import("./from-file.js").Merged} Merged */
@@ -130,6 +134,7 @@ export async function restore(json, file) {
   const known = await sources();
   for (const [name, entries] of Object.entries(kinds)) {
     const source = known.find(({ kind }) => kind.name === name);
+    const merge = source?.mergerOf?.([entries].flat().map((entry) => fieldsOf(entry).value));
     if (!source) left.push(`This Synod cannot open work of the kind “${name}”.`);
     else
       for (const { id, value, time } of [entries].flat().map(fieldsOf))
@@ -137,11 +142,8 @@ export async function restore(json, file) {
           if (typeof id !== "string" || typeof time !== "number") throw new Error("It is damaged.");
           // Another computer's clock may be ahead.
           const at = Math.min(time, Date.now());
-          merged.push(
-            await (source instanceof Shelf
-              ? mergeFromFile(source, id, value, file, at)
-              : source.mergeIn(id, value, `opening ${file}`, at)),
-          );
+          if (merge) merged.push(await merge(id, value, at));
+          if (source instanceof Shelf) merged.push(await mergeFromFile(source, id, value, file, at));
         } catch (error) {
           left.push(`“${id ?? "An entry"}” of “${source.kind.title}” was not opened. ${errorWords(error)}`);
         }
@@ -150,7 +152,17 @@ export async function restore(json, file) {
   const count = merged.filter(({ hasChanged }) => hasChanged).length;
   const words = [
     `Opened the backup ${file}: ${count > 0 ? `${counted(count, "thing")} added or changed` : "it has nothing new"}.`,
+    ...privateWords(merged.flatMap(({ privateText }) => privateText ?? [])),
     ...asideWords(merged),
   ];
   return { words: words.join(" "), left };
+}
+
+/** Such a text may be shared elsewhere, or have a copy here that it was not merged into. @param {string[]} titles */
+function privateWords(titles) {
+  if (titles.length === 0) return [];
+  const names = titles.length > TITLES_MAX ? titles.length : listed(titles.map((title) => `“${title}”`));
+  return [
+    `${names} opened as ${titles.length > 1 ? "separate, private texts" : "a separate, private text"}.`,
+  ];
 }

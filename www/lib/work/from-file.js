@@ -4,8 +4,9 @@ import { listed } from "../format.js";
 import { withSecrets } from "./link-secrets.js";
 
 /**
- * `hasReplaced`: this browser's work has become an earlier version. `hasYielded`: the file's has.
- * @typedef {{ hasChanged: boolean, hasReplaced?: boolean, hasYielded?: boolean, title?: string }} Merged
+ * `hasReplaced`: this browser's work has become an earlier version. `hasYielded`: the file's has. `privateText`: the title
+ * of the new text that the value has become.
+ * @typedef {{ hasChanged: boolean, hasReplaced?: boolean, hasYielded?: boolean, title?: string, privateText?: string }} Merged
  */
 
 /**

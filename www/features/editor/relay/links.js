@@ -3,6 +3,7 @@
 import { findRelay } from "../../../lib/relay/address.js";
 import { isSuccessor, readToken, signSuccessor, tokenOf } from "../../../lib/relay/keys.js";
 import { routeHash } from "../../../run/links/route.js";
+import { storedDocs } from "../storage/catalog.js";
 import { RANKS, acceptShare, shareOf, sharedDocs } from "../storage/shares.js";
 import { peek } from "./room-actions.js";
 
@@ -93,9 +94,24 @@ export async function resolveLink(token, onProgress) {
     if (typeof proof !== "string" || (keys.role === "read" && share.role !== "read")) return false;
     return isSuccessor(readToken(share.token), keys.room, proof);
   });
-  const doc = earlier?.doc ?? `shared-${keys.room.slice(0, 32)}`;
+  const doc = earlier?.doc ?? (await freeLinkAddress(keys.room));
   await acceptShare(doc, withKeys(earlier?.share ?? null, keys));
   return { doc };
+}
+
+/**
+ * The address for the text of a link. A text that has lost its keys may still have the usual one, and the link must not
+ * publish what the user has written into that since.
+ * @param {string} room
+ */
+async function freeLinkAddress(room) {
+  const stored = await storedDocs().catch(() => /** @type {string[]} */ ([]));
+  const usual = `shared-${room.slice(0, 32)}`;
+  let doc = usual;
+  // Another tab may have opened the same link just now.
+  for (let number = 2; stored.includes(doc) && shareOf(doc)?.room !== room; number++)
+    doc = `${usual}-${number}`;
+  return doc;
 }
 
 /** @param {string} token */

@@ -3,8 +3,8 @@
 import { relayUrl } from "../../../lib/relay/address.js";
 import { newKeys, readToken, tokenOf } from "../../../lib/relay/keys.js";
 import { fieldsOf } from "../../../lib/unchecked.js";
-import { freshReplicaName } from "../model/people/names.js";
 import { IDENTITY } from "../storage/catalog.js";
+import { storeIdentity } from "../storage/copies.js";
 import { StoredLog, forgetLogs } from "../storage/relay-log.js";
 import { roomState, shareOf, storeShare, tieShare, untieShare, updateRoomState } from "../storage/shares.js";
 import { markUnsent, othersMarks, removeMark } from "../storage/unsent.js";
@@ -192,7 +192,7 @@ class Sharing {
     await storeShare(doc, share);
     if (this.text.closed) return;
     if (!annotations.get("title")) annotations.set("title", title);
-    if (!annotations.get(IDENTITY)) annotations.set(IDENTITY, freshReplicaName());
+    storeIdentity(this.text);
     for (const { key, value } of successorProofs(share)) annotations.set(key, value);
     void this.tie();
     this.connect();

@@ -4,14 +4,16 @@
 import { openAnnotations } from "./annotations.js";
 import { docOfKey } from "./offline/drafts.js";
 import { rescuedKeys } from "./rescue.js";
-import { isShared, shareOf, sharedDocs } from "./shares.js";
+import { isLinkAddress, isShared, shareOf, sharedDocs } from "./shares.js";
 import { TextStore } from "./text-store.js";
 import { reader, transaction } from "./transaction.js";
 
-/** @typedef {{ doc: string, title: string, usedAt: number, identity?: string, readOnly?: boolean, isShared?: boolean, remark?: string }} ListedText */
+/** @typedef {{ doc: string, title: string, usedAt: number, changedAt: number, identity?: string, isShared?: boolean, remark?: string }} ListedText */
 
-/** The annotation that distinguishes a text from its copies, which have the same beginning. */
+/** The annotation that all copies of a text have in common (copies.js). */
 export const IDENTITY = "identity";
+/** The start of an annotation that names a clean copy of the text, by its identity. */
+export const CLEAN_COPY = "clean-copy/";
 
 const NAME_MAX = 60;
 export const TITLE_MAX = 500;
@@ -48,18 +50,19 @@ export async function storedDocs() {
   const store = new TextStore("", () => {});
   const writers = await store.readWriters().finally(() => void store.close());
   const all = [...writers.map(([doc]) => doc), ...rescuedKeys().map(docOfKey), ...sharedDocs()];
-  return [...new Set([...all, ...(await titledDocs())])];
+  return [...new Set([...all, ...(await namedDocs())])];
 }
 
-/** The texts that have a title. One that is still empty is stored nowhere else. */
-export async function titledDocs() {
+/** The texts that have a title or an identity. One that is still empty is stored nowhere else. */
+async function namedDocs() {
   /** @type {string[]} */
   const docs = [];
   await withAnnotations(async (db) => {
     const entries = reader(db, "entries");
     let cursor = await entries.index("doc").openKeyCursor(null, "nextunique");
     for (; cursor; cursor = await cursor.continue())
-      if (await entries.getKey([cursor.key, "title"])) docs.push(docOfKey(String(cursor.key)));
+      if ((await entries.getKey([cursor.key, IDENTITY])) ?? (await entries.getKey([cursor.key, "title"])))
+        docs.push(docOfKey(String(cursor.key)));
   });
   return docs;
 }
@@ -70,27 +73,27 @@ export async function titledDocs() {
  * @returns {Promise<ListedText[]>} the most recently used first
  */
 export async function listTexts(docs) {
-  /** @type {Map<string, { title?: string, identity?: string, usedAt?: number }>} */
+  /** @type {Map<string, { title?: string, identity?: string, usedAt?: number, changedAt?: number }>} */
   const notes = new Map();
   await withAnnotations(async (db) => {
     for (const doc of docs) {
       const [title, identity] = await Promise.all(
         ["title", IDENTITY].map(async (key) => (await reader(db, "entries").get([doc, key]))?.value),
       );
-      notes.set(doc, { title, identity, usedAt: (await reader(db, "texts").get(doc))?.usedAt });
+      notes.set(doc, { ...(await reader(db, "texts").get(doc)), title, identity });
     }
   });
   // A text without a title is listed by its address.
   const titles = docs.map((doc) => titleOf(notes.get(doc)?.title, doc));
   return docs
     .map((doc, k) => {
-      const { identity, usedAt = 0 } = notes.get(doc) ?? {};
+      const { identity, usedAt = 0, changedAt = usedAt } = notes.get(doc) ?? {};
       return {
         doc,
         title: titles[k],
         usedAt,
+        changedAt,
         identity,
-        readOnly: shareOf(doc)?.role === "read",
         isShared: isShared(doc),
         remark: titles.some((other, n) => n !== k && isSameTitle(other, titles[k])) ? remarkOn(doc) : "",
       };
@@ -108,9 +111,19 @@ function remarkOn(doc) {
 /** @param {unknown} title the stored title, if any @param {string} doc */
 export const titleOf = (title, doc) => (typeof title === "string" && cleanTitle(title)) || doc;
 
-/** Records that a text was opened or edited just now. @param {string} doc */
-export const recordUse = (doc, usedAt = Date.now()) =>
-  withAnnotations((db) => db.put("texts", { doc, usedAt }));
+/**
+ * Records that a text was opened or edited. The last use orders the editor's list, and "Your work" shows the last change.
+ * @param {string} doc
+ * @param {number} usedAt
+ * @param {number} changedAt 0 if the user has only looked
+ */
+export const recordUse = (doc, usedAt, changedAt) =>
+  withAnnotations(async (db) => {
+    const texts = transaction(db, ["texts"], "readwrite").objectStore("texts");
+    const before = await texts.get(doc);
+    // Earlier releases have only the last use.
+    await texts.put({ doc, usedAt, changedAt: changedAt || (before?.changedAt ?? before?.usedAt) });
+  });
 
 /** Deletes a text's annotations and its time of last use. @param {string} doc */
 export const deleteAnnotations = (doc) =>
@@ -142,16 +155,17 @@ export function freeTitle(preferred, texts) {
 }
 
 /**
- * An address that no text has yet: `notes`, `notes 2`, `notes 3`.
+ * An address for a private text that no text has yet: `notes`, `notes 2`, `notes 3`.
  * @param {string} preferred
  * @param {ListedText[]} texts
  */
 export function freeName(preferred, texts) {
   const taken = new Set(texts.flatMap(({ doc, title }) => [doc, title]));
-  let name = cleanDoc(preferred) || "notes";
+  const base = isLinkAddress(cleanDoc(preferred)) ? "notes" : cleanDoc(preferred) || "notes";
+  let name = base;
   for (let number = 2; taken.has(name); number++) {
     const end = ` ${number}`;
-    name = `${[...cleanDoc(preferred)].slice(0, NAME_MAX - end.length).join("")}${end}`;
+    name = `${[...base].slice(0, NAME_MAX - end.length).join("")}${end}`;
   }
   return name;
 }

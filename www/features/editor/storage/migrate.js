@@ -1,6 +1,7 @@
 // Reads what earlier releases stored in other shapes than today's. No other file of the editor knows these shapes.
 //
 // - What only this browser has is rewritten once: its user, its unsent changes, and the authors of its texts.
+// - A text or a file without an identity gets that of its first operation.
 // - Annotations are never rewritten, because other tabs and the relay compare theirs with ours, and a reader may not write.
 //   `EarlierAnnotations` translates them instead. synod-file.js lists their keys.
 
@@ -9,7 +10,8 @@ import { fieldsOf } from "../../../lib/unchecked.js";
 import { rangeOf } from "../model/passages.js";
 import { isReplicaName } from "../model/people/names.js";
 import { newUser } from "../model/people/users.js";
-import { readVersion } from "../model/version-vector.js";
+import { countOf, readVersion } from "../model/version-vector.js";
+import { SAMPLE_REPLICA } from "./sample.js";
 import { roomState, shareOf, sharedDocs, updateRoomState } from "./shares.js";
 
 /** @typedef {import("../model/people/users.js").Users} Users */
@@ -52,6 +54,20 @@ export function migrateAuthors(text, authors) {
 export async function migrateStoredAuthors(text) {
   if (text.closed || !text.annotations.wasRead || !text.people.lacksAuthors()) return;
   migrateAuthors(text, await text.shelf.authors());
+}
+
+/**
+ * The identity of a text that has stored none: the replica of its first operation. A replica writes in only one text, and each
+ * copy of that finds the same name. All texts that began as the sample share its operations, so those do not count. If the sample
+ * has only got comments, the ID of one serves.
+ * @param {TextReplica} replica
+ * @param {import("./annotations.js").Entry[]} entries
+ * @returns {string | undefined} nothing if nobody has written in the text
+ */
+export function earlierIdentity(replica, entries) {
+  const first = readVersion(replica.versionAfter(countOf(replica.version(), SAMPLE_REPLICA) + 1));
+  const comments = entries.flatMap(({ key }) => /^comment\/(.+)/.exec(key)?.[1] ?? []);
+  return [...first.keys(), ...comments.sort()].find((name) => name !== SAMPLE_REPLICA);
 }
 
 /** Earlier releases have one flag for the unsent changes of a room. @param {(doc: string) => boolean} mark returns whether the mark is stored */

@@ -86,6 +86,9 @@ export function untieShare(doc, identity) {
   shares.remove(doc);
 }
 
+/** Whether an address is of the kind that only the text of a link gets. @param {string} doc */
+export const isLinkAddress = (doc) => /^shared-[\da-f]{16}/.test(doc);
+
 /** Whether a text has links that still work, as far as this browser knows. @param {string} doc */
 export function isShared(doc) {
   const share = shareOf(doc);

@@ -262,11 +262,6 @@ export class TextStore {
     });
   }
 
-  /** Like `readWriters`, but lists nothing if the storage fails. */
-  writers() {
-    return this.readWriters().catch(() => []);
-  }
-
   async forget() {
     const tx = transaction(await this.db, STORES, "readwrite");
     const writes = [tx.objectStore("documents").delete(this.doc)];

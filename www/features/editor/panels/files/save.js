@@ -3,9 +3,8 @@
 import { openDialog } from "../../../../lib/dialog.js";
 import { html, nothing, saveBlob, saveFile } from "../../../../lib/dom.js";
 import { errorWords, notice } from "../../../../lib/notices.js";
-import { freshReplicaName } from "../../model/people/names.js";
 import { readVersion } from "../../model/version-vector.js";
-import { IDENTITY } from "../../storage/catalog.js";
+import { storeIdentity } from "../../storage/copies.js";
 import { cleanFile } from "../../storage/files/clean-copy.js";
 import { LINE_END, LINE_ENDS } from "../../storage/files/read-file.js";
 import { packText } from "../../storage/files/synod-file.js";
@@ -24,7 +23,7 @@ export function shownVersion({ title, isPast, history, text }) {
 export function fileOf(open) {
   const { text } = open;
   text.noteMoment();
-  if (!text.readOnly && !text.annotations.get(IDENTITY)) text.annotations.set(IDENTITY, freshReplicaName());
+  storeIdentity(text);
   const writers = [...readVersion(text.replica.version()).keys()];
   const authors = writers.map((replica) => ({ replica, ...text.author(replica) }));
   return { title: open.title, document: text.replica.encode(), authors, annotations: text.annotations.all() };

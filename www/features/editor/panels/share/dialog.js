@@ -8,6 +8,7 @@ import { qrCode } from "../../../../lib/qr.js";
 import { assumedRelay, findRelay } from "../../../../lib/relay/address.js";
 import { drawRelayAdvice, restartCommand } from "../../../../lib/relay/advice.js";
 import { linkOf } from "../../relay/links.js";
+import { CLEAN_COPY } from "../../storage/catalog.js";
 import { hidesWords, storageHidesWords } from "../../storage/hidden-words.js";
 import { roomState } from "../../storage/shares.js";
 import { askHowToSave } from "../files/save.js";
@@ -44,7 +45,7 @@ export const drawShareDialog = () => isDialogOpen() && drawDialog();
  * Shares the open text if it is not shared yet, and shows its links. If the text has deleted words, it asks first.
  * @param {OpenText} open
  * @param {TextList} texts
- * @param {string} [original] the title of the text of which this one is a new clean copy
+ * @param {string} [original] the title of the text of which this one is a clean copy
  */
 export function openShareDialog(open, texts, original) {
   if (!open.view) return;
@@ -116,6 +117,7 @@ class ShareDialog {
       });
       if (!this.relay) return;
       const hasStoredWords = !sharing.state && (await storageHidesWords(open.doc));
+      if (!sharing.state) await this.texts.refresh();
       if (!this.isOpen()) return;
       this.isAsking = !sharing.state && (hasStoredWords || hidesWords(open.text));
       if (this.isAsking) this.focusFirstButton();
@@ -131,16 +133,20 @@ class ShareDialog {
     });
   }
 
-  /** @param {() => void} close */
-  async shareCleanCopy(close) {
+  /**
+   * Opens a clean copy, and this dialog for it.
+   * @param {() => void} close
+   * @param {string} [doc] by default a new one
+   */
+  turnToCopy(close, doc) {
     const { open, texts } = this;
     const { title } = open;
+    const onOpen = () => texts.current && openShareDialog(texts.current, texts, title);
     close();
-    // Another tab may have added a text of the copy's name. The words would be merged into that.
-    await texts.refresh();
     if (!open.isCurrent) return;
     open.history?.close();
-    openCleanCopy(open, texts, () => texts.current && openShareDialog(texts.current, texts, title));
+    if (doc) texts.show(doc, undefined, onOpen);
+    else openCleanCopy(open, texts, onOpen);
   }
 
   /** @param {() => void} close */
@@ -180,13 +186,30 @@ class ShareDialog {
 
   /** @param {() => void} close */
   drawChoice(close) {
+    const { open, texts } = this;
+    const copies = texts.all.filter(
+      (it) => it.isShared && open.text.annotations.get(CLEAN_COPY + it.identity),
+    );
+    const drawCopy = (/** @type {(typeof copies)[number]} */ { doc, title }) =>
+      html`<li>
+        <button class="primary" @click=${() => this.turnToCopy(close, doc)}>
+          Show the links of the copy
+        </button>
+        <span class="soft">
+          You have already shared a clean copy, “<bdi>${title}</bdi>”. It lacks what you have written here
+          since.
+        </span>
+      </li>`;
     return html`<p>
         <b>This text still holds words that were deleted or replaced.</b>
         Anybody who gets its history can read them.
       </p>
       <ul class="kinds">
+        ${copies.map(drawCopy)}
         <li>
-          <button class="primary" @click=${() => this.shareCleanCopy(close)}>Share a clean copy</button>
+          <button class=${copies.length > 0 ? "" : "primary"} @click=${() => this.turnToCopy(close)}>
+            Share ${copies.length > 0 ? "another" : "a"} clean copy
+          </button>
           <span class="soft">
             Opens and shares a new text with only the current words, without comments. The original stays
             private.

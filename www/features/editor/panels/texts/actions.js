@@ -8,7 +8,14 @@ import { forgetRead } from "../../model/comments/unread.js";
 import { forgetSeen } from "../../model/merges/review.js";
 import { freshReplicaName } from "../../model/people/names.js";
 import { Annotations } from "../../storage/annotations.js";
-import { IDENTITY, TITLE_MAX, cleanTitle, deleteAnnotations, isSameTitle } from "../../storage/catalog.js";
+import {
+  CLEAN_COPY,
+  IDENTITY,
+  TITLE_MAX,
+  cleanTitle,
+  deleteAnnotations,
+  isSameTitle,
+} from "../../storage/catalog.js";
 import { cleanFile } from "../../storage/files/clean-copy.js";
 import { publishLeftDrafts } from "../../storage/offline/publish.js";
 import { forgetRescued, rescued } from "../../storage/rescue.js";
@@ -96,7 +103,9 @@ export function askForVersionName(before, use) {
  */
 export function openCleanCopy(open, texts, onOpen) {
   const { title, words } = shownVersion(open);
-  texts.add(title, cleanFile(open.text, title, words), onOpen);
+  const identity = freshReplicaName();
+  if (!open.sharing.state) open.text.annotations.set(CLEAN_COPY + identity, true);
+  void texts.add(title, cleanFile(open.text, title, words, identity), onOpen);
 }
 
 /**
@@ -107,10 +116,9 @@ export function openCleanCopy(open, texts, onOpen) {
 export function duplicate(open, texts) {
   if (open.isPast) return openCleanCopy(open, texts);
   const file = fileOf(open);
-  const annotations = file.annotations.map((entry) =>
-    entry.key === IDENTITY ? { ...entry, rev: entry.rev + 1, value: freshReplicaName() } : entry,
-  );
-  texts.add(`${open.title} (copy)`, { ...file, annotations });
+  const identity = { key: IDENTITY, rev: 1, by: open.text.name, value: freshReplicaName() };
+  const others = file.annotations.filter(({ key }) => key !== IDENTITY && !key.startsWith(CLEAN_COPY));
+  void texts.add(`${open.title} (copy)`, { ...file, annotations: [identity, ...others] });
 }
 
 /**

@@ -1,33 +1,26 @@
 // The texts in "Your work" and in backups. A backup has each text as a .synod file, so it has the history.
 // The key of a link that somebody has written into a text or a comment is overwritten with hyphens there.
+//
+// A backup and the undo of a deletion ask nothing, so they never write into a text that has keys (storage/copies.js).
 
 import { fromBase64, toBase64 } from "../../../../lib/bytes.js";
-import { tokensIn } from "../../../../lib/relay/keys.js";
+import { once } from "../../../../lib/once.js";
+import { tokenPartsIn } from "../../../../lib/relay/keys.js";
 import { fieldsOf } from "../../../../lib/unchecked.js";
 import { routeHash } from "../../../../run/links/route.js";
-import { startTexts, textReplica } from "../../../../wasm/text.js";
-import { freshReplicaName } from "../../model/people/names.js";
+import { startTexts } from "../../../../wasm/text.js";
 import { readVersion } from "../../model/version-vector.js";
 import { announceMerge } from "./background.js";
-import { Annotations } from "../../storage/annotations.js";
-import {
-  IDENTITY,
-  freeName,
-  freeTitle,
-  inMemory,
-  isSameTitle,
-  listTexts,
-  recordUse,
-  storedDocs,
-} from "../../storage/catalog.js";
+import { freeName, freeTitle, inMemory, listTexts, recordUse, storedDocs } from "../../storage/catalog.js";
+import { copiesAmong, hasAllOf, outlineOfFile, privateCopyFor, storeIdentity } from "../../storage/copies.js";
 import { packText, unpackText, withoutTitle } from "../../storage/files/synod-file.js";
-import { docOfKey } from "../../storage/offline/drafts.js";
-import { rescued, rescuedKeys } from "../../storage/rescue.js";
-import { SAMPLE_REPLICA } from "../../storage/sample.js";
-import { TextStore, storageErrorWords } from "../../storage/text-store.js";
+import { isLinkAddress } from "../../storage/shares.js";
+import { storageErrorWords } from "../../storage/text-store.js";
+import { readWhole, withParts } from "../../storage/whole-text.js";
 
-/** @typedef {import("../../storage/catalog.js").ListedText} ListedText */
-/** @typedef {{ replica: TextReplica, shelf: TextStore, annotations: Annotations }} Parts */
+/** @import { Merged } from "../../../../lib/work/from-file.js" */
+/** @import { ListedText } from "../../storage/catalog.js" */
+/** @import { TextFile } from "../../storage/files/synod-file.js" */
 
 /** Without a storage, the open texts are all. */
 async function allTexts() {
@@ -54,113 +47,119 @@ export const texts = {
         : "",
     }),
   },
-  list: async () => (await allTexts()).map((text) => ({ id: text.doc, value: text, time: text.usedAt })),
-  pack: ({ id, value }, isForFile) => withParts(id, (parts) => pack(parts, value.title, isForFile)),
-  async mergeIn(id, value, _, time) {
-    const file = await unpackText(fromBase64(String(fieldsOf(value).file)));
-    return withParts("", (parts) => mergeText(parts, id, file, time));
-  },
+  list: async () => (await allTexts()).map((text) => ({ id: text.doc, value: text, time: text.changedAt })),
+  pack: ({ id, value }, isForFile) => readWhole(id, (parts) => pack(parts, value.title, isForFile)),
+  mergeIn: (address, value, _, time) => bringBack(address, value, time),
+  mergerOf,
   remove: async (doc) => (await import("./actions.js")).deleteStored(doc),
 };
 
-/** @template T @param {string} doc @param {(parts: Parts) => Promise<T>} work */
-async function withParts(doc, work) {
-  await startTexts();
-  const name = freshReplicaName();
-  const [replica, shelf, annotations] = [
-    textReplica(name),
-    new TextStore(doc, () => {}),
-    new Annotations(doc, name, () => {}),
-  ];
-  shelf.take = (pieces) => {
-    for (const piece of pieces)
-      try {
-        replica.applyQuietly(piece);
-      } catch {
-        // The editor skips a damaged piece too, and tells the user.
-      }
-  };
-  try {
-    return await work({ replica, shelf, annotations });
-  } finally {
-    await Promise.all([shelf.close(), annotations.close()]);
-    replica.free();
-  }
-}
-
 /**
- * The file also has the drafts of offline tabs, and what closed tabs have left.
- * @param {Parts} parts @param {string} title @param {boolean} hidesKeys
+ * @param {import("../../storage/whole-text.js").Parts} parts
+ * @param {string} title
+ * @param {boolean} hidesKeys
  */
 async function pack({ replica, shelf, annotations }, title, hidesKeys) {
-  const open = inMemory.texts().filter(({ doc }) => doc === shelf.doc);
-  for (const text of open) {
-    replica.applyQuietly(text.replica.encode());
-    annotations.take(text.entries);
-  }
-  const readStored = async () => {
-    const others = [...(await shelf.drafts()).keys(), ...rescuedKeys()];
-    for (const key of new Set([shelf.doc, ...others.filter((each) => docOfKey(each) === shelf.doc)])) {
-      await Promise.all([shelf.readIn(undefined, key), annotations.read(key)]);
-      if (!annotations.wasRead) throw new Error("Its comments cannot be read.");
-      for (const [, changes, entries] of rescued(key)) {
-        replica.applyQuietly(changes);
-        annotations.take(entries);
-      }
-    }
-  };
-  await readStored().catch((error) => open.length > 0 || Promise.reject(error));
   const writers = readVersion(replica.version());
   const authors = (await shelf.authors()).filter((each) => writers.has(each.replica));
   let json = JSON.stringify({ title, authors, annotations: annotations.all() });
-  for (const token of hidesKeys ? tokensIn(replica.insertedText() + json) : []) {
-    replica.blankOut(token);
-    json = json.replaceAll(token, "-".repeat(token.length));
+  // A link that was pasted in two goes may be whole only in the text, and a deleted one is only in the history.
+  for (const part of hidesKeys ? tokenPartsIn([replica.text(), replica.insertedText(), json].join()) : []) {
+    replica.blankOut(part);
+    json = json.replaceAll(part, "-".repeat(part.length));
   }
   const file = { ...JSON.parse(json), document: replica.encode() };
   const blob = await packText(file);
   return { title: file.title, file: toBase64(new Uint8Array(await blob.arrayBuffer())) };
 }
 
+/** @param {unknown} value what `pack` has made */
+async function unpack(value) {
+  const [file] = await Promise.all([unpackText(fromBase64(String(fieldsOf(value).file))), startTexts()]);
+  return { file, outline: outlineOfFile(file) };
+}
+
 /**
- * Merges a file into the text that has its identity or one of its writers. Otherwise it becomes a new text: two texts of the
- * same name may have nothing to do with each other.
- * @param {Parts} parts empty ones
- * @param {string} address the text's in the other browser
- * @param {import("../../storage/files/synod-file.js").TextFile} file
- * @param {number} usedAt
+ * Returns the function that opens each text of one backup. It compares that only with the texts that were here before, so two
+ * copies in the backup stay two.
+ * @param {unknown[]} values all its texts
  */
-async function mergeText({ replica, shelf, annotations }, address, file, usedAt) {
-  replica.applyQuietly(file.document);
-  if (replica.heldBack > 0) throw new Error("A part of its history is missing.");
-  const [all, stored] = [await allTexts(), await shelf.readWriters()];
-  const own = new Set([...readVersion(replica.version()).keys()].filter((name) => name !== SAMPLE_REPLICA));
-  const identity = file.annotations.find(({ key }) => key === IDENTITY)?.value;
-  const isSame = (/** @type {ListedText} */ text) =>
-    identity && text.identity
-      ? text.identity === identity
-      : stored.some(([doc, name]) => doc === text.doc && own.has(name));
-  const same = all.filter(isSame);
-  const found = same.find(({ readOnly }) => !readOnly) ?? same[0];
-  if (!found && own.size === 0 && all.some(({ title }) => isSameTitle(title, file.title)))
-    return { hasChanged: false };
-  if (found) {
-    await shelf.readIn(replica, found.doc);
-    await annotations.read(found.doc);
-  }
-  const news = annotations.take(withoutTitle(file).annotations);
-  const isAhead = !found || replica.ahead(shelf.stored) > 0;
-  if (found && !isAhead && (found.readOnly || news.length === 0)) return { hasChanged: false };
-  const isNew = !found || found.readOnly;
-  // Under the address that a link gives, the next visit of that link would publish what the user writes into this copy.
-  const doc = isNew ? freeName(/^shared-\w{32}$/.test(address) ? file.title : address, all) : found.doc;
-  shelf.key = annotations.key = doc;
-  if (isNew) annotations.set("title", freeTitle(file.title, all));
-  for (const { replica: name, ...person } of file.authors)
-    if (!annotations.get(`author/${name}`)) annotations.set(`author/${name}`, person);
-  await Promise.all([shelf.add(replica), annotations.store(annotations.all())]);
-  if (annotations.failure) throw annotations.failure;
-  if (isNew) await recordUse(doc, usedAt);
-  else announceMerge(doc);
-  return { hasChanged: true };
+function mergerOf(values) {
+  const survey = once(async () => {
+    const files = values.map(unpack);
+    // A damaged entry is refused in its turn.
+    const identities = await Promise.all(
+      files.map(async (file) => (await file.catch(() => null))?.outline.identity),
+    );
+    const all = await allTexts();
+    return { files, identities, all, before: await copiesAmong(all, identities) };
+  });
+  /** @type {(address: string, value: unknown, time: number) => Promise<Merged>} */
+  return async (address, value, time) => {
+    const { files, identities, all, before } = await survey();
+    const { file, outline } = await files[values.indexOf(value)];
+    const copies = before.filter(({ identity }) => identity === outline.identity);
+    if (outline.isUntouched || copies.some((copy) => hasAllOf(copy, outline))) return { hasChanged: false };
+    const isAlone = identities.filter((identity) => identity === outline.identity).length === 1;
+    const copy = privateCopyFor(outline, copies, isAlone);
+    if (!copy) return { hasChanged: true, privateText: await addText(all, address, file, time) };
+    await store(copy.doc, file);
+    // The next entry of this identity is compared with what the copy has become.
+    Object.assign(copy, outline);
+    return { hasChanged: true };
+  };
+}
+
+/**
+ * Undoes the deletion of a text. That merges nothing: the user has deleted this copy, and may have kept another on purpose.
+ * @param {string} address
+ * @param {unknown} value
+ * @param {number} time
+ */
+async function bringBack(address, value, time) {
+  const [{ file, outline }, all] = await Promise.all([unpack(value), allTexts()]);
+  const copies = await copiesAmong(all, [outline.identity]);
+  const hasChanged = !copies.some((copy) => hasAllOf(copy, outline) && hasAllOf(outline, copy));
+  if (hasChanged) await addText(all, address, file, time);
+  return { hasChanged };
+}
+
+/**
+ * Stores a file as a new private text, and returns its title.
+ * @param {ListedText[]} all gets the new text
+ * @param {string} address the one that it had
+ * @param {TextFile} file
+ * @param {number} time of its last change
+ */
+async function addText(all, address, file, time) {
+  const title = freeTitle(file.title, all);
+  const doc = freeName(isLinkAddress(address) ? title : address, all);
+  all.push({ doc, title, usedAt: time, changedAt: time });
+  await store(doc, file, title);
+  await recordUse(doc, time, time);
+  return title;
+}
+
+/**
+ * Adds a file to what is stored at an address.
+ * @param {string} doc
+ * @param {TextFile} file
+ * @param {string} [title] that of a new text
+ */
+function store(doc, file, title) {
+  return withParts(doc, async ({ replica, shelf, annotations }) => {
+    replica.applyQuietly(file.document);
+    await annotations.read();
+    void annotations.merge(withoutTitle(file).annotations);
+    if (title) {
+      annotations.set("title", title);
+      storeIdentity({ annotations, replica, readOnly: false });
+    }
+    for (const { replica: name, ...person } of file.authors)
+      if (!annotations.get(`author/${name}`)) annotations.set(`author/${name}`, person);
+    await Promise.all([shelf.add(replica), annotations.store([])]);
+    if (annotations.failure) throw annotations.failure;
+    // A tab may show the address of a new text too, while it is blank.
+    announceMerge(doc);
+  });
 }

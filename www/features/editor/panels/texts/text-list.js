@@ -1,7 +1,7 @@
 // The texts of this browser as the page lists them, and the ways to add or open one.
 
 import { routeHash } from "../../../../run/links/route.js";
-import { freeName, freeTitle, isSameTitle, listTexts, titledDocs } from "../../storage/catalog.js";
+import { freeName, freeTitle, isSameTitle, listTexts, storedDocs } from "../../storage/catalog.js";
 import { withoutTitle } from "../../storage/files/synod-file.js";
 import { sharedDocs } from "../../storage/shares.js";
 import { addressOf } from "./address.js";
@@ -38,8 +38,7 @@ export class TextList {
   async refresh() {
     const open = this.current;
     if (!open) return;
-    const writers = await open.text.shelf.writers();
-    const stored = [...writers.map(([each]) => each), ...(await titledDocs()), ...sharedDocs()];
+    const stored = await storedDocs().catch(() => [...this.all.map(({ doc }) => doc), ...sharedDocs()]);
     const all = await listTexts([...new Set([open.doc, ...stored, ...this.background.keys()])]);
     if (!open.isCurrent) return;
     this.all = all;
@@ -47,12 +46,14 @@ export class TextList {
   }
 
   /**
-   * Opens a new text. Its title gets a number if another text has it.
+   * Opens a new text, and returns its title. That gets a number if another text has it.
    * @param {string} preferred
    * @param {TextFile} [file] its content
    * @param {() => void} [onOpen]
    */
-  add(preferred, file, onOpen) {
+  async add(preferred, file, onOpen) {
+    // Another tab may have added a text of this name. The words would be merged into that.
+    await this.refresh();
     const title = freeTitle(preferred, this.all);
     const doc = freeName(title, this.all);
     this.arriving.set(doc, {
@@ -62,16 +63,19 @@ export class TextList {
       onOpen,
     });
     location.hash = routeHash("editor", { doc });
+    return title;
   }
 
   /**
-   * Opens the text `doc`, and merges the file into it once it is open.
+   * Opens the text `doc`.
    * @param {string} doc
-   * @param {TextFile} file
+   * @param {TextFile} [file] merges into it once it is open
+   * @param {() => void} [onOpen]
    */
-  openWith(doc, file) {
-    this.arriving.set(doc, { file: withoutTitle(file) });
-    location.hash = routeHash("editor", { doc });
+  show(doc, file, onOpen) {
+    if (doc === this.current?.doc) return;
+    this.arriving.set(doc, { file: file && withoutTitle(file), onOpen });
+    location.hash = addressOf(doc);
   }
 
   /**
@@ -81,6 +85,6 @@ export class TextList {
   openNamed(name) {
     const doc = this.all.find(({ title }) => isSameTitle(title, name))?.doc;
     if (doc) location.hash = addressOf(doc);
-    else this.add(name);
+    else void this.add(name);
   }
 }

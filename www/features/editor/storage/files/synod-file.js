@@ -3,7 +3,8 @@
 //
 // The keys of the annotations, and their values. A "version" is how many operations of each replica the text had.
 //   title, line-end           the text's name; how a line ends in files
-//   identity                  16 hexadecimal digits that tell a text from its copies
+//   identity                  16 hexadecimal digits. Only texts with the same ones merge (../copies.js)
+//   clean-copy/IDENTITY       `true`: that text was made as a clean copy of this one
 //   moments/REPLICA/N         a list of `[count, seconds, received]` (moments.js)
 //   version/ID                `name`, the `replica` and `count` of the named moment, and optionally the version `shown`
 //   author/REPLICA            `id`, `name` and `tone` of the replica's user. Without `id`, the ID is `name:NAME`
