@@ -65,9 +65,12 @@ for (const [release, kind] of [
   ["8caf3ed1", "situation"],
   ["88185d29", "point-kv"],
   ["88185d29", "point-raft"],
+  ["9c451347", "situation-kv"],
+  ["9c451347", "situation-raft"],
 ])
   test(`the link “${kind}” of ${release} opens at its moment, with its actions`, async () => {
-    const { protocol, now_ms, nodes, script } = readJson(release, "expected.json")[kind];
+    const expected = readJson(release, "expected.json");
+    const { protocol, now_ms, nodes, script } = (expected.situations ?? expected)[kind];
     const shared = await unpackRun(parseRoute(readJson(release, "links.json")[kind]).run);
     const { player } = await directorOf({ protocol });
     const { exact } = player.load(shared.scenario, { at_ms: shared.now_ms, position: shared.position });

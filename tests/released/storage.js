@@ -20,10 +20,10 @@ export async function storeReleased(page, release) {
 /** Like `storeReleased`, for the files from 4fefe6d5 on. They list what the earlier files have by name. */
 export async function storeListed(page, { indexedDB = [], localStorage: items = {} }) {
   const byName = (list, convert) => Object.fromEntries(list.map((item) => [item.name, convert(item)]));
-  const storeOf = ({ indexes, records, ...options }) => ({
+  const storeOf = ({ indexes, records, keys, ...options }) => ({
     ...options,
     indexes: indexes.map(([name, keyPath]) => ({ name, keyPath })),
-    rows: records.map((value) => ({ value })),
+    rows: records.map((value, k) => ({ key: keys?.[k], value })),
   });
   await page.goto("./icon.svg");
   await page.evaluate(

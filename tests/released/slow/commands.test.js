@@ -155,6 +155,31 @@ test("the grader passes the finished exercise in an export of 88185d29", (t) => 
   assert.match(stdout, /echo/i);
 });
 
+const ninth = readJson("9c451347", "expected.json");
+
+test("each run in a log of 9c451347 keeps its verdict, its findings and its last states", () => {
+  const { file, exit, runs } = ninth.raft_log;
+  const { status, stdout, all } = synod(["check", file, "--json"], pathOf("9c451347", ""));
+  assert.equal(status, exit, all);
+  const lines = stdout.trim().split("\n");
+  const found = lines.map((line) => JSON.parse(line)).map(({ run, raft }) => ({ ...raft, run }));
+  assert.deepEqual(withKeysOf(runs, found), runs);
+});
+
+test("a plan of 9c451347 is valid with its second final reads, and so is its folder", (t) => {
+  const [{ folder, bin, operations }, copy] = [ninth.replay, copyOf(t, "9c451347")];
+  assert.equal(synod(["check", folder], copy).status, 0);
+  assertJson(["test", "--replay", folder, "--bin", bin], 0, { operations }, copy);
+});
+
+test("the grader passes the finished exercise in the hand-in of 9c451347", (t) => {
+  const { stdout, all } = npxSynod(
+    ["grade", ninth.hand_in.file, "--exercise", "echo"],
+    copyOf(t, "9c451347"),
+  );
+  assert.match(stdout, /passes/i, all);
+});
+
 test("a packed history of 4fefe6d5 keeps its evidence and faults, and its excerpt the verdict", () => {
   const { file, excerpt, judgement, keys } = fifth.history;
   const { evidence, faults } = assertJson(["check", file], 1, { judgement }).judgement;

@@ -97,6 +97,12 @@ for (const { file, state_line } of readJson("88185d29", "expected.json").recordi
     assert.ok(whole.logs[state.row].text.includes(state_line));
   });
 
+test("a recording of 9c451347 keeps its stall and its tester's failure", async () => {
+  const { file, stall, failure, line } = readJson("9c451347", "expected.json").recording;
+  const { whole } = await readRecording(new Blob([readFileSync(pathOf("9c451347", file))]));
+  assertShows(whole, [stall, failure, line.text]);
+});
+
 for (const [source, load] of Object.entries({
   "a browser's storage": () => useStorage(readJson(RELEASE, "storage.json").localStorage),
   "a learner's export": async () => {
