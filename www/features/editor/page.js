@@ -60,11 +60,19 @@ import { Outbox } from "./relay/outbox.js";
 import { askToRestore } from "./panels/history/restore-dialog.js";
 import { reportLosses, reportRestore } from "./panels/history/restore-notices.js";
 import { SharedText } from "./shared-text.js";
-import { cleanDoc, cleanTitle, inMemory, listTexts, recordUse, storedDocs } from "./storage/catalog.js";
+import {
+  cleanDoc,
+  cleanTitle,
+  inMemory,
+  isVacantLinkAddress,
+  listTexts,
+  recordUse,
+  storedDocs,
+} from "./storage/catalog.js";
 import { storeIdentity } from "./storage/copies.js";
 import { claimDrafts } from "./storage/offline/switch.js";
 import { SAMPLE_DOC, sampleFile } from "./storage/sample.js";
-import { isLinkAddress, onShareChange, shareOf, sharedDocs } from "./storage/shares.js";
+import { onShareChange } from "./storage/shares.js";
 import { CAN_SYNC } from "./tabs/wire.js";
 
 /** The text that opens if the address names none, and the user has deleted all texts. */
@@ -78,9 +86,9 @@ export class EditorPage {
   /** The address of the text that was opened last. */
   doc = "";
   failed = "";
-  /** The last change of the open text that is recorded. */
-  usedAt = 0;
-  /** When it has changed; 0 if it has not since then. */
+  /** The time of the open text's last change that is recorded. */
+  recordedAt = 0;
+  /** The time of a later change, or 0. */
   changedAt = 0;
   /** The route that the page was last asked to open. @type {Route | null} */
   route = null;
@@ -198,9 +206,7 @@ export class EditorPage {
     try {
       // The second editor's page is part of this tab.
       if (!route.beside) await claimDrafts();
-      // A private text must not begin at the address of a link's text that was deleted.
-      const isGone =
-        local?.doc && isLinkAddress(local.doc) && !(await storedDocs().catch(sharedDocs)).includes(local.doc);
+      const isGone = local?.doc && (await isVacantLinkAddress(local.doc));
       if (location.hash !== hash) return;
       if (token === null && local && !isGone)
         return await (local.doc === null ? this.openUnnamed(local) : this.open(local));
@@ -310,10 +316,9 @@ export class EditorPage {
       const isOwn = origin === "own" && (kind === "text" || kind === "annotations");
       if (this.text === text && (kind === "text" ? origin !== "storage" : isOwn && this.view))
         this.changedAt = Date.now();
-      // A text begins with its first change. But an offline tab cannot know whether another has begun it, and a link's text
-      // gets its identity from the relay. Until then, the first operation stands for it.
-      if (isOwn && text.online && text.shelf.wasRead && text.annotations.wasRead && !shareOf(doc))
-        storeIdentity(text);
+      // A text begins with its first change. But an offline tab cannot know whether another one has begun it. Until it is
+      // online, the first operation stands for the identity.
+      if (isOwn && text.online && text.shelf.wasRead) storeIdentity(text);
     });
     // An address cannot hold every character of a title, so the first edit stores the title.
     text.subscribe(({ kind, origin }) => {
@@ -327,7 +332,7 @@ export class EditorPage {
   markUsed() {
     const { changedAt } = this;
     // The first change after a mere look is recorded at once.
-    [this.usedAt, this.changedAt] = [changedAt, 0];
+    [this.recordedAt, this.changedAt] = [changedAt, 0];
     return recordUse(this.doc, Date.now(), changedAt);
   }
 
@@ -386,7 +391,7 @@ export class EditorPage {
     // On the user's way back to this text, the app would take a rewritten address for a newer navigation, and not resume it.
     if (!text.suspended) refreshAddress(this.doc);
     open.update(this.panes.colours, () => drawSoon(this.draw));
-    if (this.changedAt > this.usedAt + USE_MS) void this.markUsed();
+    if (this.changedAt > this.recordedAt + USE_MS) void this.markUsed();
     askAboutNamesakes(text);
     reportLosses(open);
     reportOverruled(text);

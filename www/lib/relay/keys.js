@@ -96,14 +96,15 @@ export function readToken(token) {
 
 /** What can stand between the parts of a token that a mail has wrapped and quoted. In JSON, a line break is `\n`. */
 const GAP = String.raw`(?:\\[nrt]|[^\w-])`;
+const GAP_MAX = 200;
 /** A shorter part tells little of the secret, and may be an ordinary word elsewhere. */
 const PART_MIN = 8;
 
 /** Each token in a text, or its parts if it is spread over lines. The longest come first. @param {string} text */
 export function tokenPartsIn(text) {
-  const gaps = new RegExp(`${GAP}+`, "g");
+  const gaps = new RegExp(GAP, "g");
   const parts = tokensIn(text.replaceAll(gaps, ""))
-    .flatMap((token) => text.match(new RegExp([...token].join(`${GAP}*`), "g")) ?? [])
+    .flatMap((token) => text.match(new RegExp([...token].join(`${GAP}{0,${GAP_MAX}}`), "g")) ?? [])
     .flatMap((found) => found.split(gaps));
   return parts.filter(({ length }) => length >= PART_MIN).sort((a, b) => b.length - a.length);
 }

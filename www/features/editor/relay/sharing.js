@@ -188,11 +188,11 @@ class Sharing {
     this.connect();
     if (this.state) return;
     const { annotations, doc } = this.text;
+    storeIdentity(this.text);
     const share = withKeys(this.share, newKeys());
     await storeShare(doc, share);
     if (this.text.closed) return;
     if (!annotations.get("title")) annotations.set("title", title);
-    storeIdentity(this.text);
     for (const { key, value } of successorProofs(share)) annotations.set(key, value);
     void this.tie();
     this.connect();

@@ -53,6 +53,10 @@ export async function storedDocs() {
   return [...new Set([...all, ...(await namedDocs())])];
 }
 
+/** Whether an address is that of a link's text that was deleted. No private text may begin there. @param {string} doc */
+export const isVacantLinkAddress = async (doc) =>
+  isLinkAddress(doc) && !shareOf(doc) && !(await storedDocs().catch(sharedDocs)).includes(doc);
+
 /** The texts that have a title or an identity. One that is still empty is stored nowhere else. */
 async function namedDocs() {
   /** @type {string[]} */

@@ -65,9 +65,13 @@ export function outlineOfFile({ document, annotations }) {
   }
 }
 
-/** Stores a text's identity, unless it has one. @param {import("./text").Parts<"annotations" | "readOnly" | "replica">} text */
-export function storeIdentity({ annotations, readOnly, replica }) {
-  if (readOnly || annotations.get(IDENTITY)) return;
+/**
+ * Stores a text's identity, unless it has one. A second one could win the merge of the annotations. So this leaves a text alone
+ * whose identity may still arrive, from the storage or from the relay.
+ * @param {import("./text").Parts<"annotations" | "replica">} text
+ */
+export function storeIdentity({ annotations, replica }) {
+  if (annotations.get(IDENTITY) || !annotations.wasRead || shareOf(annotations.doc)) return;
   annotations.set(IDENTITY, earlierIdentity(replica, annotations.all()) ?? annotations.by);
 }
 

@@ -153,7 +153,7 @@ function store(doc, file, title) {
     void annotations.merge(withoutTitle(file).annotations);
     if (title) {
       annotations.set("title", title);
-      storeIdentity({ annotations, replica, readOnly: false });
+      storeIdentity({ annotations, replica });
     }
     for (const { replica: name, ...person } of file.authors)
       if (!annotations.get(`author/${name}`)) annotations.set(`author/${name}`, person);
