@@ -7,7 +7,8 @@ import { markOf } from "../../www/exercises/workbench/mark.js";
 import { starters } from "../../www/exercises/workbench/starters.js";
 import { answersOf } from "../../www/extras/course/progress.js";
 import { exportText, takeExport } from "../../www/lib/work/hand-in.js";
-import { hasFailed, isStored } from "../../www/lib/work/store.js";
+import { hashOf } from "../../www/lib/text.js";
+import { hasFailed, isStored, itemOf } from "../../www/lib/work/store.js";
 import { useStorage } from "../released/samples.js";
 import "../work/handed-in.js";
 
@@ -110,6 +111,14 @@ test("an old tab's edits move in, but its verdicts revive no stale or reset code
   store.keep("paxos", "python", null);
   inOldTab(workOf("abcde", { hints: 2 }));
   assert.equal(store.workOn("paxos", "python"), null);
+});
+
+test("the stamp of an old key counts a starter too, as the stored stamps do", (t) => {
+  useStorage({});
+  starters.set("paxos", [CLASS]);
+  t.after(() => starters.delete("paxos"));
+  inOldTab(workOf("mine", { set_aside: CLASS }));
+  assert.equal(itemOf("code", "paxos python").old.split(" ")[0], hashOf(JSON.stringify([CLASS, "mine"])));
 });
 
 test("only a deletion removes work from the old keys, and only that work", () => {

@@ -1,5 +1,6 @@
 // The lessons that this browser keeps. Each is stored as its link.
 
+import { unpack } from "../../lib/packed.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { Shelf } from "../../lib/work/shelf.js";
@@ -16,6 +17,12 @@ const oldLessons = () => [recall(OLD_KEY, "localStorage") ?? []].flat();
 export const lessons = new Shelf({
   name: "lessons",
   title: "Lessons",
+  hasRandomIds: true,
+  // Two browsers may compress the same lesson differently.
+  contentOf: async (lesson) => ({
+    ...lesson,
+    packed: await unpack(lesson.packed, "").catch(() => lesson.packed),
+  }),
   read(value) {
     const { version = 1, protocol, title, packed } = fieldsOf(value);
     const hasTexts = typeof protocol === "string" && typeof title === "string" && typeof packed === "string";

@@ -10,11 +10,12 @@ import { handIn, takeExport } from "../../lib/work/hand-in.js";
 import { originWords } from "../../lib/work/shelf.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
 import { classIn } from "../runtime/classes.js";
-import { keptCode } from "./kept-code.js";
+import { STYLE_NAMES, keptCode, markFor } from "./kept-code.js";
 import { filesOf, readCode, worksIn } from "./opened-files.js";
 import { offerOwnEditor } from "./own-editor.js";
 import { TEST_FILE, recognise } from "../judge/recognise.js";
 import { inStyle, starterWork, styleOf } from "./styles.js";
+import { LANGUAGES } from "./work.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
@@ -85,7 +86,8 @@ export class Files {
     const style = styleOf(exercise, language, code);
     const starter = starterWork(exercise, style);
     const there = inStyle(exercise, workbench.shelf.workOn(exercise.id, language) ?? starter, style);
-    const work = { ...there, code, shown: false, passed: [] };
+    const mark = markFor(`${exercise.id} ${language}`, code) ?? there.mark;
+    const work = { ...there, code, mark, shown: false, passed: [] };
     return workbench.replace(exercise, language, work, cause) ? "replaced" : "placed";
   }
 
@@ -128,14 +130,17 @@ export class Files {
 
   drawEarlier() {
     const { workbench } = this;
-    const { whole, language } = workbench;
-    const others = whole
-      ? workbench.shelf.earlier(whole.id, language).filter(({ value }) => value.code !== workbench.work.code)
-      : [];
-    if (!whole || others.length === 0) return nothing;
+    const { whole, shelf } = workbench;
+    if (!whole) return nothing;
+    const others = LANGUAGES.flatMap((language) =>
+      shelf.earlier(whole.id, language).map((version) => ({ ...version, language })),
+    ).filter(({ value }) => value.code !== workbench.work.code);
+    if (others.length === 0) return nothing;
+    const inOther = (/** @type {Language} */ it) =>
+      it === workbench.language ? "" : `, in ${STYLE_NAMES[it]}`;
     const items = () =>
-      others.map(({ value: { code }, cause, time }) => ({
-        label: capital(originWords(cause)),
+      others.map(({ value: { code }, cause, time, language }) => ({
+        label: capital(originWords(cause)) + inOther(language),
         hint: time > 0 ? timeWords(time) : "",
         run: () => {
           this.place(whole, language, code, "bringing back earlier code");

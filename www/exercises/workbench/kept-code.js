@@ -8,6 +8,7 @@ import { routeHash } from "../../run/links/route.js";
 import { CLASSES, classIn } from "../runtime/classes.js";
 import { fetched } from "../runtime/python-files.js";
 import { CHECKS_VERSION, isMarkOf } from "./mark.js";
+import { assembled } from "./own-raft.js";
 import { isWritten, starters } from "./starters.js";
 import { LANGUAGES, codesOf, readWorks, workIn } from "./work.js";
 
@@ -18,24 +19,56 @@ const [OLD_WORKS, OLD_EARLIER] = ["synod.exercises", "synod.exercises-earlier"];
 const oldFields = (/** @type {string} */ key) => fieldsOf(recall(key, "localStorage"));
 
 /** An id is "paxos python". @param {string} id */
-const partsOf = (id) => /** @type {[string, Language]} */ (id.split(/ (?=\w+$)/));
-/** An earlier version has only its code. @param {unknown} code */
-const bare = (code) => workIn({ code });
+export const partsOf = (id) => /** @type {[string, Language]} */ (id.split(/ (?=\w+$)/));
+/**
+ * An earlier version has only its code, and its mark if that code is done.
+ * @param {unknown} code
+ * @param {Work["mark"]} [mark]
+ */
+const bare = (code, mark) => workIn({ code, mark });
+
+export const STYLE_NAMES = { python: "Python", class: "Python class", javascript: "JavaScript" };
 
 /** @type {() => Promise<{ id: string, title: string }[]>} */
-const exercises = once(async () => (await fetched("exercises/index.json")).json());
+export const exercises = once(async () => (await fetched("exercises/index.json")).json());
+
+/** @param {string} id of an exercise */
+export const titleOf = async (id) =>
+  (await exercises().catch(() => [])).find((it) => it.id === id)?.title ?? id;
+
+/**
+ * Finds the mark that some code has earned.
+ * @param {string} id
+ * @param {string} code
+ * @param {(Work | null)[]} [works] by default, the stored work and its earlier code
+ */
+export function markFor(id, code, works = [keptCode.get(id), ...keptCode.earlier(id).map((it) => it.value)]) {
+  const [exercise, language] = partsOf(id);
+  const name = Object.keys(CLASSES).find((it) => CLASSES[it] === exercise);
+  const whole = assembled({ id: exercise, class: name }, language, code, new WorkStore()).code;
+  return works.map((work) => work?.mark).find((mark) => isMarkOf(mark, whole));
+}
+
+/** The starter of a style at which the learner has only looked is no work. @type {(work: Work, id: string) => string[]} */
+const gist = (work, id) =>
+  codesOf(work)
+    .filter((code) => isWritten(partsOf(id)[0], code))
+    .sort();
 
 /** @type {Shelf<Work>} */
 export const keptCode = new Shelf({
   name: "code",
   title: "Exercises",
   read: (value, id) => (LANGUAGES.includes(partsOf(id)[1]) ? workIn(value) : null),
-  gist: (work) => codesOf(work).sort(),
+  gist,
+  async contentOf(work, id) {
+    if (work.set_aside !== undefined) await keptCode.kind.prepare?.(id);
+    return gist(work, id);
+  },
   async describe(_, id) {
     const [lesson, language] = partsOf(id);
-    const title = (await exercises().catch(() => [])).find((it) => it.id === lesson)?.title ?? lesson;
-    const detail = language === "python" ? "Python" : "JavaScript";
-    return { title, detail, href: `${routeHash("exercises", { lesson })}&language=${language}` };
+    const href = `${routeHash("exercises", { lesson })}&language=${language}`;
+    return { title: await titleOf(lesson), detail: STYLE_NAMES[language], href };
   },
   merge,
   async prepare(id) {
@@ -56,6 +89,7 @@ export const keptCode = new Shelf({
   },
   old: {
     key: OLD_WORKS,
+    gist: (work) => codesOf(work).sort(),
     read: () => entriesOf(oldFields(OLD_WORKS)),
     remove(id) {
       const [all, [exercise, language]] = [oldFields(OLD_WORKS), partsOf(id)];
@@ -95,19 +129,19 @@ function oldVersions() {
  * The best code is open: see `rankOf`. Among equals, that is the newer one. The best code in the other style of Python is
  * set aside, and the rest becomes earlier versions.
  * @param {Work} newer @param {Work} older @param {(lost: Work, from: Work) => void} keep @param {string} id
- * @param {boolean} [isFile]
+ * @param {{ age?: string }} [file] if one of the two comes from a file
  */
-function merge(newer, older, keep, id, isFile) {
+function merge(newer, older, keep, id, file) {
   const [exercise, language] = partsOf(id);
   const isClass = (/** @type {string} */ code) =>
     language === "python" && CLASSES[classIn(code) ?? ""] === exercise;
-  // Done code wins only where a file is opened. Otherwise no tab could edit it, and no earlier version could come back.
-  const rankOf = (/** @type {string} */ code) =>
-    !isWritten(exercise, code)
-      ? 0
-      : isFile && [newer, older].some(({ mark }) => isMarkOf(mark, code))
-        ? 2
-        : 1;
+  // Done code wins only against a rival in a file. Otherwise no tab could edit it, and no earlier version could come back.
+  // Work that has the mark without the code grew from that code, and is no rival.
+  const isBest = (/** @type {string} */ code) => {
+    const marked = [newer, older].filter((work) => markFor(id, code, [work]));
+    return file && !file.age && marked.length > 0 && marked.every((it) => codesOf(it).includes(code));
+  };
+  const rankOf = (/** @type {string} */ code) => (isWritten(exercise, code) ? 1 + (isBest(code) ? 1 : 0) : 0);
   const all = [newer, older].flatMap((work) =>
     codesOf(work).map((code) => ({ code, work, rank: rankOf(code) })),
   );
@@ -115,10 +149,11 @@ function merge(newer, older, keep, id, isFile) {
   const written = rest.filter(({ code, rank }) => rank > 0 && code !== best.code);
   const other = written.find(({ code }) => isClass(code) !== isClass(best.code));
   const set_aside = other?.code ?? (best.code === newer.code ? newer.set_aside : undefined);
-  for (const { code, work } of written) if (code !== set_aside) keep(bare(code), work);
+  for (const { code, work } of written)
+    if (code !== set_aside) keep(bare(code, markFor(id, code, [newer, older])), work);
   const open = best.code === best.work.code ? best.work : bare(best.code);
-  const marks = [newer.mark, older.mark];
-  const mark = marks.find((it) => isMarkOf(it, best.code)) ?? marks.find(Boolean);
+  const marks = [best.code, set_aside ?? ""].map((code) => markFor(id, code, [newer, older]));
+  const mark = marks.find(Boolean) ?? best.work.mark;
   const part_hints = { ...older.part_hints };
   for (const [part, count] of Object.entries(newer.part_hints ?? {}))
     part_hints[part] = Math.max(count, part_hints[part] ?? 0);
@@ -156,6 +191,7 @@ export class WorkStore {
 
   /** @param {string} exercise @param {Language} language @param {string} code @param {string} cause what replaces it */
   keepEarlier(exercise, language, code, cause) {
-    keptCode.keepEarlier(`${exercise} ${language}`, bare(code), cause);
+    const id = `${exercise} ${language}`;
+    keptCode.keepEarlier(id, bare(code, markFor(id, code)), cause);
   }
 }

@@ -33,7 +33,8 @@ export const keptChapters = new Shelf({
     return { title: chapter.title, detail, href: routeHash("learn", { chapter: name }) };
   },
   merge(newer, older) {
-    const both = Object.entries({ ...older, ...newer }).map(([step, answer]) => [
+    // The steps keep their order, so an older copy changes nothing.
+    const both = Object.entries({ ...newer, ...older, ...newer }).map(([step, answer]) => [
       step,
       {
         done: Boolean(answer?.done || older[step]?.done),
@@ -41,6 +42,13 @@ export const keptChapters = new Shelf({
       },
     ]);
     return Object.fromEntries(both);
+  },
+  // A game of a puzzle that the file has solved is over.
+  async opened(name, before, cause) {
+    if (name !== "Puzzles") return;
+    const { games } = await import("./puzzle/games.js");
+    for (const { id } of games.list())
+      if (answersOf(name)[id]?.done && !before?.[id]?.done) games.replace(id, null, cause, false);
   },
   old: oldChapters("synod.chapters"),
 });

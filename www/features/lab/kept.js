@@ -21,6 +21,7 @@ export const labTexts = new Shelf({
   name: "lab",
   title: "Text lab",
   isPassing: true,
+  gist: ({ steps }) => steps,
   read(value) {
     const { algorithm, texts, connected, steps } = /** @type {OwnText} */ (value);
     const isStep = (/** @type {unknown} */ step) => {

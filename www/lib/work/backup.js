@@ -3,8 +3,9 @@
 import { saveFile } from "../dom.js";
 import { counted, listed } from "../format.js";
 import { errorWords } from "../notices.js";
-import { noteExport } from "../persistence.js";
+import { askForPersistence, noteExport } from "../persistence.js";
 import { fieldsOf, isRecord } from "../unchecked.js";
+import { entriesIn, noteCopy, withOwnIds } from "./copies.js";
 import { asideWords, mergeFromFile } from "./from-file.js";
 import { KINDS } from "./kinds.js";
 import { withoutSecrets } from "./link-secrets.js";
@@ -18,11 +19,11 @@ const FORMAT = 1;
 /** A notice only counts more texts than this. */
 const TITLES_MAX = 10;
 
-/** @typedef {{ id: string, value: any, time: number }} Entry */
+/** `from` is only in a backup: see copies.js. @typedef {{ id: string, value: any, time: number, from?: string[] }} Entry */
 /**
  * What this file needs of a kind. A `Shelf` has it, and so do the texts, which have their own store.
  * @typedef {object} Source
- * @property {Pick<import("./shelf.js").Kind<any>, "name" | "title" | "describe" | "open" | "isSecret">} kind
+ * @property {Pick<import("./shelf.js").Kind<any>, "name" | "title" | "describe" | "open" | "isSecret" | "hasRandomIds">} kind
  * @property {() => Entry[] | Promise<Entry[]>} list
  * @property {(entry: Entry, isForFile: boolean) => Promise<unknown>} [pack] its whole value, if that is not the listed one
  * @property {(id: string, value: unknown, cause: string, time: number) => Merged | Promise<Merged>} mergeIn throws for a damaged value
@@ -60,10 +61,12 @@ async function removeForNow(source, entry) {
   const value = source.pack ? await source.pack(entry, false) : entry.value;
   const shelf = source instanceof Shelf ? source.versions : null;
   const versions = shelf?.list().filter((each) => each.value.of === id) ?? [];
+  const copies = source instanceof Shelf ? source.copiesOf(id) : [];
   await source.remove(id);
   return async () => {
     const cause = "undoing a deletion";
     await source.mergeIn(id, value, cause, time);
+    if (source instanceof Shelf) source.addCopies(id, copies);
     for (const each of versions) shelf?.mergeIn(each.id, each.value, cause, each.time);
   };
 }
@@ -71,11 +74,13 @@ async function removeForNow(source, entry) {
 /** Each kind with its things. A kind that cannot be read has a `failure`. */
 export async function listWork() {
   const listOne = async (/** @type {Source} */ source) => {
-    const { name, title, describe, open } = source.kind;
+    const { name, title, describe, open, hasRandomIds } = source.kind;
     const thingOf = async (/** @type {Entry} */ { id, value, time }) => ({
       ...(await describe(value, id)),
       id,
       time,
+      /** What tells the thing if it comes back. Another text may get a deleted text's id. */
+      signs: hasRandomIds ? [id, JSON.stringify(value)] : [fieldsOf(value).identity || id],
       open: async () => void (await open?.(id)),
       remove: () => removeForNow(source, { id, value, time }),
     });
@@ -105,7 +110,8 @@ export async function backUp() {
       const value = source.pack
         ? await source.pack(entry, true).catch(miss(`“${entry.value.title}”`))
         : entry.value;
-      if (value !== undefined) (kinds[name] ??= []).push({ ...entry, value });
+      const from = source instanceof Shelf && source.versions ? await noteCopy(source, entry) : undefined;
+      if (value !== undefined) (kinds[name] ??= []).push({ ...entry, value, from });
     }
   }
   if (!hasRead()) left.push("This browser's storage does not answer, so the backup may lack older work.");
@@ -132,22 +138,28 @@ export async function restore(json, file) {
   /** @type {Merged[]} */
   const merged = [];
   const known = await sources();
-  for (const [name, entries] of Object.entries(kinds)) {
+  const lists = { ...kinds };
+  for (const source of known)
+    if (source instanceof Shelf && source.kind.hasRandomIds)
+      Object.assign(lists, await withOwnIds(source, kinds));
+  for (const [name, entries] of Object.entries(lists)) {
     const source = known.find(({ kind }) => kind.name === name);
-    const merge = source?.mergerOf?.([entries].flat().map((entry) => fieldsOf(entry).value));
+    const merge = source?.mergerOf?.(entriesIn(entries).map(({ value }) => value));
     if (!source) left.push(`This Synod cannot open work of the kind “${name}”.`);
     else
-      for (const { id, value, time } of [entries].flat().map(fieldsOf))
+      for (const { id, value, time, from } of entriesIn(entries))
         try {
           if (typeof id !== "string" || typeof time !== "number") throw new Error("It is damaged.");
           // Another computer's clock may be ahead.
           const at = Math.min(time, Date.now());
           if (merge) merged.push(await merge(id, value, at));
-          if (source instanceof Shelf) merged.push(await mergeFromFile(source, id, value, file, at));
+          if (source instanceof Shelf)
+            merged.push(await mergeFromFile(source, id, value, file, { time: at, from, kinds }));
         } catch (error) {
           left.push(`“${id ?? "An entry"}” of “${source.kind.title}” was not opened. ${errorWords(error)}`);
         }
   }
+  if (merged.length > 0) void askForPersistence();
   if (!(await isStored())) left.push("This browser could not store it, so keep the file.");
   const count = merged.filter(({ hasChanged }) => hasChanged).length;
   const words = [

@@ -3,9 +3,10 @@
 import { saveFile } from "../dom.js";
 import { listed } from "../format.js";
 import { errorWords, notice } from "../notices.js";
-import { noteExport } from "../persistence.js";
+import { askForPersistence, noteExport } from "../persistence.js";
 import { FILE_VERSION, resultsFile } from "../results.js";
 import { fieldsOf, isRecord } from "../unchecked.js";
+import { noteCopy } from "./copies.js";
 import { asideWords, mergeFromFile } from "./from-file.js";
 import { KINDS } from "./kinds.js";
 import { withoutSecrets } from "./link-secrets.js";
@@ -28,10 +29,12 @@ async function fieldsAndShelves() {
 export async function exportText() {
   const all = await fieldsAndShelves();
   if (all.every(([, shelf]) => shelf.isEmpty)) return null;
+  const noted = all.flatMap(([, shelf]) => shelf.list().map((entry) => noteCopy(shelf, entry)));
   const written = all.map(([field, shelf]) => [
     field,
     shelf.kind.handIn?.write() ?? Object.fromEntries(shelf.list().map(({ id, value }) => [id, value])),
   ]);
+  await Promise.all(noted);
   return withoutSecrets(resultsFile(Object.fromEntries(written)));
 }
 
@@ -50,8 +53,8 @@ export async function handIn() {
 export const isExport = (json) => "synod_exercises" in fieldsOf(json);
 
 /**
- * Merges an export. It has no dates, so its code counts as the newer one. Throws a sentence, and changes nothing, if the
- * file is damaged.
+ * Merges an export. It has no dates, so its code counts as the newer one, unless this browser's code grew from it. Throws a
+ * sentence, and changes nothing, if the file is damaged.
  * @param {unknown} json
  * @param {string} name the file's
  * @returns {Promise<{ words: string, left: string[], href: string, hrefs: string[] }>} `hrefs` show its parts, and `href` the first
@@ -80,6 +83,7 @@ export async function takeExport(json, name) {
     hrefs.push(href);
   }
   if (titles.size === 0) throw new Error(["This file has no work in it.", ...left].join(" "));
+  void askForPersistence();
   const words = [`Opened ${name}: ${listed([...titles])}.`, ...asideWords(merged)].join(" ");
   return { words, left, href: hrefs[0], hrefs };
 }

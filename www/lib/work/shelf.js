@@ -13,7 +13,9 @@ import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.j
  * @property {string} key how they begin, in `localStorage`
  * @property {() => [string, unknown][]} read their ids and values, the latest first
  * @property {(id: string) => unknown} remove
+ * @property {(value: any) => unknown} [gist] the kind's, as it was in those releases. Stored stamps have its hash
  */
+/** What a file's value is, if it or this browser's value grew from the other. @typedef {"older" | "newer"} Age */
 /**
  * @template T
  * @typedef {object} Kind
@@ -22,12 +24,17 @@ import { itemOf, itemsOf, newItem, onAnyChange, shelves, store } from "./store.j
  * @property {(value: unknown, id: string) => T | null} read throws or returns null for a damaged value
  * @property {(value: T, id: string) => Description | Promise<Description>} describe
  * @property {(id: string) => unknown} [open] prepares its `href`
- * @property {(newer: T, older: T, keep: (lost: T, from?: T) => void, id: string, isFile?: boolean) => T} [merge] for two
- *   values of which neither was made from the other. It passes to `keep` what its result lacks, and `newer` if that had it.
+ * @property {(newer: T, older: T, keep: (lost: T, from?: T) => void, id: string, file?: { age?: Age }) => T} [merge] for two
+ *   values that meet. It passes to `keep` what its result lacks, and `newer` if that had it.
  *   By default, the older one becomes an earlier version
  * @property {(id: string) => Promise<unknown>} [prepare] loads what `merge` needs
- * @property {(value: T) => unknown} [gist] the part that the user has made. A change of the rest, such as a verdict,
+ * @property {(value: T, id: string) => unknown} [gist] the part that the user has made. A change of the rest, such as a verdict,
  *   does not make the value newer
+ * @property {(value: T, id: string) => Promise<unknown>} [contentOf] what equal copies share, if their values can differ
+ * @property {boolean} [hasRandomIds] whether the same thing can have another id in another browser
+ * @property {(id: string, kinds: Record<string, unknown>) => boolean} [isOver] whether this browser has finished what a
+ *   backup with these kinds has only begun
+ * @property {(id: string, before: T | null, cause: string) => unknown} [opened] called when a file's value has been merged
  * @property {boolean} [isPassing] whether it arises by the way, so that no browser should ask the user about keeping it
  * @property {{ write: () => unknown, read: (file: unknown) => Promise<{ found: [string, unknown][], left: string[] }> }} [handIn]
  *   its form in an export
@@ -45,7 +52,7 @@ export const earlierId = (id, value) => `${id} ${hashOf(JSON.stringify(value))}`
 /** Such as "before Reset" or "from monday.json". @param {string} cause of an earlier version */
 export const originWords = (cause) => (cause.startsWith("from ") ? cause : `before ${cause}`);
 
-/** @param {string} cause @param {{ name: string, json: string | null }} [file] with the value that it brings */
+/** @param {string} cause @param {{ name: string, json: string | null, age?: Age }} [file] with the value that it brings */
 const mergeFor = (cause, file) => ({
   cause,
   file,
@@ -94,11 +101,12 @@ export class Shelf {
     const here = itemOf(this.kind.name, id);
     const json = value === null ? null : JSON.stringify(value);
     if (json === (here?.json ?? null)) return;
-    const { name, gist, isPassing } = this.kind;
+    const { name, gist = (whole) => this.parse(id, JSON.stringify(whole)), isPassing } = this.kind;
     const item = newItem(name, id, json, here);
-    const before = gist && value !== null && this.get(id);
-    const isSame = here && before && JSON.stringify(gist(before)) === JSON.stringify(gist(value));
+    const before = value !== null && this.get(id);
+    const isSame = here && before && JSON.stringify(gist(before, id)) === JSON.stringify(gist(value, id));
     store(isSame ? { ...item, time: here.time } : item, isEdit);
+    if (value === null) this.addCopies(id, null);
     if (isEdit && !isPassing) void askForPersistence();
   }
 
@@ -113,14 +121,16 @@ export class Shelf {
    * Merges a value from elsewhere. Throws if it is damaged.
    * @param {string} id @param {unknown} found @param {string} cause @param {number} [time] of its last change
    * @param {string} [file] the name of the one that has it
+   * @param {Age} [age] overrules `time`
    */
-  mergeIn(id, found, cause, time, file) {
+  mergeIn(id, found, cause, time, file, age) {
     const [here, value] = [itemOf(this.kind.name, id), this.parse(id, JSON.stringify(found))];
     if (value === null) throw new Error("It is damaged.");
     const item = newItem(this.kind.name, id, JSON.stringify(value));
-    const merging = mergeFor(cause, file ? { name: file, json: item.json } : undefined);
-    if (item.json !== here?.json)
-      this.storeMerged({ ...item, time: time ?? Math.max(item.time, here?.time ?? 0) }, merging);
+    const merging = mergeFor(cause, file ? { name: file, json: item.json, age } : undefined);
+    let at = time ?? Math.max(item.time, here?.time ?? 0);
+    if (here && age) at = age === "older" ? here.time - 1 : Math.max(at, here.time);
+    if (item.json !== here?.json) this.storeMerged({ ...item, time: at }, merging);
     const { hasReplaced, hasYielded } = merging;
     return {
       hasReplaced,
@@ -154,6 +164,25 @@ export class Shelf {
     this.versions?.put(earlierId(id, value), { of: id, value, cause }, false);
   }
 
+  /**
+   * The prints of the copies in files from which a value grew: see copies.js.
+   * @param {string} id
+   * @returns {string[]}
+   */
+  copiesOf(id) {
+    return JSON.parse(itemOf(`${this.kind.name}-copies`, id)?.json ?? "[]");
+  }
+
+  /**
+   * @param {string} id
+   * @param {string[] | null} prints null forgets all, because the next value grows from nothing
+   */
+  addCopies(id, prints) {
+    const [kind, known] = [`${this.kind.name}-copies`, this.copiesOf(id)];
+    const all = prints ? [...new Set([...known, ...prints])] : [];
+    if (all.length !== known.length) store(newItem(kind, id, JSON.stringify(all), itemOf(kind, id)), true);
+  }
+
   /** @param {(id: string) => void} listener called for all changes but this tab's `put` and `replace` */
   onChange(listener) {
     onAnyChange(({ kind, id }) => kind === this.kind.name && listener(id));
@@ -182,7 +211,7 @@ export class Shelf {
       if (isFiles) merging.hasYielded = true;
       this.keepEarlier(id, lost, isFiles ? `from ${merging.file?.name}` : merging.cause);
     };
-    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep, id, Boolean(this.merging.file)));
+    if (this.kind.merge) return JSON.stringify(this.kind.merge(a, b, keep, id, this.merging.file));
     keep(b);
     return newer;
   }
@@ -193,7 +222,9 @@ export class Shelf {
     for (const [place, [id, found]] of (old?.read() ?? []).entries()) {
       const value = this.parse(id, JSON.stringify(found));
       if (value === null) continue;
-      const [made, whole] = [gist?.(value) ?? value, value].map((part) => hashOf(JSON.stringify(part)));
+      const [made, whole] = [(old?.gist ?? gist)?.(value, id) ?? value, value].map((part) =>
+        hashOf(JSON.stringify(part)),
+      );
       const stamp = `${made} ${whole}`;
       const [here, last] = [itemOf(name, id), this.lastOld.get(id)];
       this.lastOld.set(id, value);

@@ -23,6 +23,7 @@ export const isEmpty = ({ title, items }) => title === "" && items.length === 0;
 export const playlists = new Shelf({
   name: "playlists",
   title: "Playlists",
+  hasRandomIds: true,
   read(value) {
     const playlist = readPlaylist({ playlist: VERSION, ...fieldsOf(value) });
     return isEmpty(playlist) ? null : playlist;

@@ -45,7 +45,8 @@ export const quizzes = new Shelf({
     const detail = `${answers.filter((answer) => !isOpen(answer)).length} of ${answers.length} answered`;
     return { title: `${TITLES[protocol] ?? protocol}: ${name}`, detail, href: onwardHash(answers, id) };
   },
-  merge(newer, older, keep) {
+  merge(newer, older, keep, _, file) {
+    if (file?.age) return newer;
     const merged = newer.map(
       (answer, place) =>
         [answer, older[place]].find((each) => !isOpen(each)) ?? answer ?? older[place] ?? null,
