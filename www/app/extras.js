@@ -100,6 +100,7 @@ FILE_KINDS.push(
 
 addKinds({
   code: async () => (await import("../exercises/workbench/kept-code.js")).keptCode,
+  changes: async () => (await import("../exercises/workbench/kept-changes.js")).keptChanges,
   chapters: async () => (await import("../extras/course/progress.js")).keptChapters,
   "first-course": async () => (await import("../extras/course/progress.js")).keptFirstCourse,
   puzzles: async () => (await import("../extras/course/puzzle/games.js")).games,

@@ -11,6 +11,7 @@ import { textOf } from "../judge/format.js";
 import { confirmCode, trustCode } from "../runtime/trust.js";
 import { Change, changeStyles, judgeOf } from "./change.js";
 import { drawLink } from "./homework.js";
+import { keptChanges } from "./kept-changes.js";
 import { verdictsOf } from "./mark.js";
 import { assembled } from "./own-raft.js";
 import { diffView } from "./solution.js";
@@ -44,11 +45,13 @@ const IDEAS = ["Delete a line that sends a message.", "Turn a condition into its
  * A learner who comes from their own work stays in its style. Otherwise, as after a reload, the tab's latest change goes on.
  * @param {Workbench} workbench
  * @param {Exercise} exercise
+ * @param {string | null} named by the address
  */
-function styleFor(workbench, exercise) {
+function styleFor(workbench, exercise, named) {
   const language = languageOf(workbench.preferred);
   const saved = workbench.shelf.workOn(exercise.id, language);
   const wishes = [
+    named,
     workbench.whole?.id === exercise.id && workbench.style,
     Change.latestStyle(exercise),
     saved ? styleOf(exercise, language, saved.code) : workbench.preferred,
@@ -63,10 +66,11 @@ function styleFor(workbench, exercise) {
  * @param {Workbench} workbench
  * @param {string} id of the exercise
  * @param {string} field "1", or a packed change
+ * @param {string | null} style
  */
-export async function openChange(workbench, id, field) {
+export async function openChange(workbench, id, field, style) {
   const isLinked = field !== "1";
-  if (!isLinked && workbench.change?.exercise.id === id) return;
+  if (!isLinked && !style && workbench.change?.exercise.id === id) return;
   const visit = currentVisit();
   const exercise = await workbench.read(id);
   if (visit !== currentVisit()) return;
@@ -78,7 +82,7 @@ export async function openChange(workbench, id, field) {
       throw new Error(`Synod cannot judge a change of “${exercise.title}”.`);
     const change = isLinked
       ? await Change.unpack(exercise, field)
-      : new Change(exercise, styleFor(workbench, exercise));
+      : new Change(exercise, styleFor(workbench, exercise, style));
     if (isLinked && !left.signal.aborted) await confirmCode(runOf(change), left.signal);
     if (left.signal.aborted) return;
     // A reload must not bring the link's code back over later edits.
@@ -188,6 +192,7 @@ function drawStart(change, workbench) {
 export function drawChange(change, workbench) {
   if (!change.isMade) return drawStart(change, workbench);
   const putBack = () => {
+    keptChanges.replace(change.id, null, "putting the rule back");
     workbench.editor?.replace(change.working);
     workbench.host.querySelector("h1")?.focus();
   };

@@ -1,5 +1,5 @@
-// "Change a rule": working code, ours or the learner's, with the user's change. Only the tab keeps it, apart from the learner's work.
-// It keeps one change for each exercise and style, until it is closed or a link replaces that change.
+// "Change a rule": working code, ours or the learner's, with the user's change. It is stored apart from the learner's work on the
+// exercise (kept-changes.js). The tab remembers only the style, and the base of a change that is not made yet.
 
 import { counted, megabytes } from "../../lib/format.js";
 import { recall, remember } from "../../lib/session.js";
@@ -8,6 +8,7 @@ import { pack, unpack } from "../../run/links/share.js";
 import { textOf } from "../judge/format.js";
 import { outcomeSearch, outcomesOf } from "../judge/search/outcomes.js";
 import { HUNT } from "../judge/search/strategies.js";
+import { baseIn, keptChanges } from "./kept-changes.js";
 import { CODE_BYTES_MAX } from "./opened-files.js";
 import { hasSolution, languageOf, stylesOf } from "./styles.js";
 
@@ -104,15 +105,6 @@ function forOutcomes(exercise, language, base) {
   };
 }
 
-/**
- * @param {unknown} found
- * @returns {Base | null}
- */
-function baseIn(found) {
-  const { code, waived } = fieldsOf(found);
-  return typeof code === "string" && Array.isArray(waived) ? { code, waived: waived.map(String) } : null;
-}
-
 /** @param {string} code */
 function checkSize(code) {
   if (code.length > CODE_BYTES_MAX) throw new Error(`Its code is larger than ${megabytes(CODE_BYTES_MAX)}.`);
@@ -125,7 +117,7 @@ export class Change {
   /**
    * @param {Exercise} exercise
    * @param {Style} style an exercise without a class takes handlers in its place
-   * @param {string} [code] by default, the tab's latest change, or else the working code
+   * @param {string} [code] by default, the stored change, or else the working code
    * @param {Base | null} [base] that of `code`. Without one, the change begins from the exercise's solution
    */
   constructor(exercise, style, code, base) {
@@ -133,25 +125,27 @@ export class Change {
     this.original = exercise;
     this.language = languageOf(style);
     this.style = form ? style : this.language;
-    this.key = `synod.exercises-change ${exercise.id} ${this.style}`;
-    this.base = base ?? (code === undefined ? baseIn(recall(`${this.key} base`)) : null);
+    this.id = `${exercise.id} ${this.style}`;
+    this.baseKey = `synod.exercises-change ${this.id} base`;
+    const kept = keptChanges.get(this.id);
+    this.base = base ?? (code === undefined ? baseIn(kept ? kept.base : recall(this.baseKey)) : null);
     this.exercise = forOutcomes(exercise, this.language, this.base);
     /** The form of the exercise, with the checks that grade. */
     this.form = form ?? exercise;
     this.working = this.base?.code ?? textOf(this.form.source[this.language], "solution");
-    const kept = recall(this.key);
     /** @type {import("./work.js").Work} */
     this.work = {
-      code: code ?? (typeof kept === "string" ? kept : this.working),
+      code: code ?? kept?.code ?? this.working,
       hints: 0,
       shown: false,
       passed: [],
     };
   }
 
-  /** The style of the tab's latest change to an exercise. @param {Exercise} exercise @returns {Style | undefined} */
+  /** The style of the tab's latest change to an exercise, or else of the browser's. @param {Exercise} exercise @returns {Style | undefined} */
   static latestStyle(exercise) {
-    return styleIn(exercise, recall(styleKey(exercise)));
+    const [latest] = keptChanges.list(`${exercise.id} `);
+    return styleIn(exercise, recall(styleKey(exercise)) ?? latest?.id.split(" ").at(-1));
   }
 
   /**
@@ -181,13 +175,13 @@ export class Change {
     return this.work.code.split("\n").findIndex((line, at) => line !== working[at]) + 1;
   }
 
-  /** Returns whether the browser stored the change. */
-  keep() {
-    return (
-      remember(`${this.key} base`, this.base) &&
-      remember(this.key, this.isMade ? this.work.code : null) &&
-      remember(styleKey(this.exercise), this.style)
-    );
+  /** @param {string} [cause] why the stored change stays as an earlier version */
+  keep(cause) {
+    const value = this.isMade ? { code: this.work.code, base: this.base } : null;
+    if (cause) keptChanges.replace(this.id, value, cause);
+    else keptChanges.put(this.id, value);
+    remember(this.baseKey, this.base);
+    remember(styleKey(this.exercise), this.style);
   }
 
   get isMade() {

@@ -153,7 +153,8 @@ export class CodeEditor {
         if (update.docChanged) onChange(this.code, replacesAll(update));
       }),
     ];
-    this.view = new EditorView({ parent: host, extensions: this.extensions });
+    this.host = host;
+    this.view = new EditorView({ extensions: this.extensions });
   }
 
   get code() {
@@ -163,6 +164,8 @@ export class CodeEditor {
   /** @param {string} code @param {import("../judge/format.js").Language} language */
   show(code, language) {
     const indent = indentUnit.of(language === "python" ? "    " : "  ");
+    // The editor appears with its first code, which would replace what was typed before.
+    if (!this.view.dom.parentNode) this.host.append(this.view.dom);
     // A new state has no history: Undo must not bring in the code of another exercise or language.
     const extensions = [this.extensions, LANGUAGES[language](), indent];
     this.view.setState(EditorState.create({ doc: code, extensions }));

@@ -10,6 +10,7 @@ import { stylesOf } from "./styles.js";
 import { drawSyntaxError } from "./syntax-error.js";
 import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
 import { notice } from "../../lib/notices.js";
+import { isStored } from "../../lib/work/store.js";
 import { Workbench } from "./workbench.js";
 import "./exercises.css";
 import "./code-editor.css";
@@ -48,12 +49,15 @@ export class ExercisesPage {
     if (this.host.hidden || !(ctrlKey || metaKey) || altKey || shiftKey || event.defaultPrevented) return;
     const isReading = target instanceof Element && target.closest(".exercise-pane, .exercise-run, dialog");
     if (key === "f" && !isReading) workbench.editor?.find();
-    else if (key === "s" && workbench.change)
-      notice("This tab keeps the change. “Share the change” makes a link of it.");
-    else if (key === "s")
-      notice("Your code is kept in this browser as you type. “Save” writes it to a file.");
+    else if (key === "s") void this.tellOfStorage();
     else return;
     event.preventDefault();
+  }
+
+  async tellOfStorage() {
+    const way = this.workbench.change ? "“Share the change” makes a link" : "“Save” writes it to a file";
+    if (await isStored()) notice(`Your code is kept in this browser as you type. ${way}.`);
+    else notice(`This browser cannot store your code. ${way}.`, { bad: true });
   }
 
   drawHead() {

@@ -27,6 +27,7 @@ import { Grader } from "./grader.js";
 import { Guide } from "./guide.js";
 import { openHomework } from "./homework.js";
 import { Hunter } from "./hunter.js";
+import { keptChanges } from "./kept-changes.js";
 import { WorkStore, keptCode } from "./kept-code.js";
 import { openLinkedFailure } from "./linked-failure.js";
 import { markOf, verdictsOf } from "./mark.js";
@@ -116,6 +117,9 @@ export class Workbench {
       if (this.raft && this.assemble()) this.grade(PAUSE_MS);
       this.draw();
     });
+    keptChanges.onChange((id) => {
+      if (id === this.change?.id) this.showChange(new Change(this.change.original, this.change.style));
+    });
   }
 
   /** @param {Route} route */
@@ -142,11 +146,11 @@ export class Workbench {
       const begun = this.list.find(({ id }) => works[id]);
       const id = (exists ? route.lesson : this.exercise?.id) ?? (begun ?? this.list[0]).id;
       this.wanted = id;
+      const fields = new URLSearchParams(route.query);
       if (exists && route.change !== null) {
-        await openChange(this, id, route.change);
+        await openChange(this, id, route.change, fields.get("style"));
         return this.preview();
       }
-      const fields = new URLSearchParams(route.query);
       const wantsClass = fields.get("style") === "class";
       const named = LANGUAGES.find((it) => it === fields.get("language"));
       // Stored work keeps its language, and finished work comes first.
@@ -217,7 +221,7 @@ export class Workbench {
     this.whole = change.exercise;
     this.change = change;
     this.turn(change.language);
-    this.keep();
+    change.keep("opening another change");
     this.editor?.showLine(change.firstLine);
   }
 
@@ -318,10 +322,8 @@ export class Workbench {
   }
 
   keep(exercise = this.exercise, language = this.language, work = this.work) {
-    if (work === this.change?.work) {
-      if (!this.change.keep())
-        notice("This change cannot be saved in this browser. Share it before you leave.", { bad: true });
-    } else if (exercise) this.shelf.keep(exercise.id, language, work);
+    if (work === this.change?.work) this.change.keep();
+    else if (exercise) this.shelf.keep(exercise.id, language, work);
   }
 
   /**
