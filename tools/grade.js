@@ -11,7 +11,7 @@ import { readCourse } from "../www/exercises/grader/command.js";
 import { languageOf, readText } from "../www/exercises/grader/files.js";
 import { requireWorks } from "../www/exercises/grader/neighbours.js";
 import { gradeAll, searchDepth } from "../www/exercises/grader/pool.js";
-import { exportedCodes } from "../www/exercises/grader/works.js";
+import { exportedCodes } from "../www/exercises/workbench/exported.js";
 import { counted } from "../www/lib/format.js";
 import { escapeControls } from "../www/lib/text.js";
 import { withPlaces } from "../www/exercises/runtime/bundle.js";

@@ -14,7 +14,7 @@ import { languageOf } from "./files.js";
  * @property {SourceFile[]} [sources] its own code, and then any further files in it, with names relative to its folder
  * @property {import("../judge/format.js").Language} [language]
  * @property {boolean} [isPasted] the code comes from a text or from online text, so its layout may have suffered
- * @property {string} [exported] the text of an export
+ * @property {string} [exported] the text of an export, or of a backup
  * @property {string} [problem]
  * @property {string} [misread] why `sources` is not the code that the student wrote: it tells the exercise, but must not run
  * @property {boolean} [isUnread] it may hold work, but a limit has kept it from being read
@@ -64,7 +64,8 @@ export function contentsOf(name, bytes) {
  */
 function contentsIn(name, text) {
   const language = languageOf(name);
-  if (/\.json$/i.test(name)) return text.includes("synod_exercises") ? { exported: text } : notAnExport(text);
+  if (/\.json$/i.test(name))
+    return /synod_(exercises|backup)/.test(text) ? { exported: text } : notAnExport(text);
   if (/\.txt$/i.test(name)) return pasted(name, text) ?? { problem: NO_CODE, isMinor: true };
   if (/\.html$/i.test(name))
     return pasted(name, textOfPage(text)) ?? { problem: "This online text holds no code.", isMinor: true };

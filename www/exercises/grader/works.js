@@ -3,9 +3,8 @@
 import { posix } from "node:path";
 import { exerciseFor } from "../judge/format.js";
 import { TEST_FILE, byFunctions, recognise, sharesFunctions } from "../judge/recognise.js";
-import { isStarter } from "../workbench/styles.js";
+import { exportedCodes } from "../workbench/exported.js";
 import { codesOf, readWorks } from "../workbench/work.js";
-import { withUnixLines } from "../../lib/encoding.js";
 import { joinFiles } from "../runtime/bundle.js";
 import { CLASSES, classIn, classesIn, driving } from "../runtime/classes.js";
 import { Modules, missingRaft, withRaft } from "../runtime/imports.js";
@@ -180,29 +179,14 @@ function worksOfExport({ file, exported = "" }, { exercises }, left) {
         return [];
       }
       const codes = exportedCodes(read.works, exercise, language);
-      const remark =
-        codes.length > 1 ? "The export has both styles of Python, and the better one counts." : undefined;
+      const remarks = [
+        /^\W*synod_backup/.test(exported) && "This is a backup, not an export. Only its current code counts.",
+        codes.length > 1 && "The export has both styles of Python, and the better one counts.",
+      ];
+      const remark = remarks.filter(Boolean).join(" ") || undefined;
       return codes.map((code) => ({ file, exercise, language, code, modules: [], remark }));
     }),
   );
-}
-
-/**
- * The code of each style of a work in an export, as the page runs it: with the exercise's class driven, and with the
- * learner's Raft. A starter beside other code is left out, because the learner has only looked at it.
- * @param {import("../workbench/work.js").Works} works
- * @param {Exercise} exercise
- * @param {Language} language
- */
-export function exportedCodes(works, exercise, language) {
-  const work = works[exercise.id][language];
-  const all = [...new Set(work ? codesOf(work).map(withUnixLines) : [])];
-  if (language !== "python") return all.slice(0, 1);
-  const edited = all.filter((code) => !isStarter(exercise, language, code));
-  const stored = works[CLASSES[RAFT]]?.python;
-  const raft = [stored?.code, stored?.set_aside].find((it) => it && classesIn(it).includes(RAFT));
-  const codes = edited.length > 0 ? edited : all.slice(0, 1);
-  return codes.map((code) => withRaft(driving(code, exercise.class), withUnixLines(raft ?? "")));
 }
 
 /** A lock manager may import the student's Raft by a name that its file no longer has. @param {Found} work @param {Found[]} works @returns {Found} */

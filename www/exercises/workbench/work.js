@@ -28,7 +28,7 @@ export const LANGUAGES = /** @type {const} */ (["python", "javascript"]);
 export const codesOf = ({ code, set_aside }) => (set_aside === undefined ? [code] : [code, set_aside]);
 
 /**
- * Reads the code in an export.
+ * Reads the code in an export, or in a backup that was handed in by mistake.
  * @param {string} text
  * @param {string[]} exercises the IDs of the existing exercises
  * @returns {{ works: Works, left: string[] }} the work in the file, and a message for each part that was skipped
@@ -41,6 +41,7 @@ export function readWorks(text, exercises) {
   } catch {
     throw new Error("This is not an export of exercises: it is not valid JSON.");
   }
+  if (fieldsOf(file).synod_backup === 1) file = asExport(fieldsOf(fieldsOf(file).kinds).code);
   if (!isRecord(file) || file.synod_exercises !== FILE_VERSION || !isRecord(file.works))
     throw new Error("This is not an export of exercises, or it comes from a later version.");
   /** @type {[string, Works[string]][]} */
@@ -69,6 +70,17 @@ export function readWorks(text, exercises) {
     if (!exists(exercise))
       left.push(`There is no exercise “${exercise}”. There are: ${exercises.join(", ")}.`);
   return { works: Object.fromEntries(found.filter(([exercise]) => exists(exercise))), left };
+}
+
+/** @param {unknown} entries the code in a backup, with ids such as "paxos python" */
+function asExport(entries) {
+  /** @type {Record<string, object>} */
+  const works = Object.create(null);
+  for (const { id, value } of [entries ?? []].flat().map(fieldsOf)) {
+    const [exercise, language] = String(id).split(/ (?=\w+$)/);
+    works[exercise] = { ...works[exercise], [language]: value };
+  }
+  return { synod_exercises: FILE_VERSION, works };
 }
 
 /** @param {unknown} found */

@@ -7,7 +7,7 @@ import { followPersistence } from "../../lib/persistence.js";
 import { FILE_VERSION } from "../../lib/results.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { takeExport } from "../../lib/work/hand-in.js";
-import { routeHash, withFields } from "../../run/links/route.js";
+import { parseRoute, routeHash, withFields } from "../../run/links/route.js";
 import { viewOf } from "../../run/catalog/views.js";
 import { prepareReadyRun } from "../../wasm/simulator.js";
 import { ArticleView } from "./article/article.js";
@@ -20,7 +20,7 @@ import { readOwnChapter } from "./own-chapter.js";
 import { OWN, dataFileOf, keptFile } from "./own-file.js";
 import { keptChapters } from "./progress.js";
 import { PuzzlePages, openOwnPuzzle } from "./puzzle/page.js";
-import { drawResults } from "./results.js";
+import { drawResults, exercisesIn } from "./results.js";
 import "./styles.css";
 
 /** @import { Article } from "./article/types" */
@@ -45,7 +45,13 @@ export class LearnPage {
     this.results = null;
     const refresh = () => this.chapters.length > 0 && !this.shown && this.draw();
     followPersistence(refresh);
-    keptChapters.onChange(refresh);
+    keptChapters.onChange((name) => {
+      refresh();
+      if (keptChapters.get(name)) return;
+      // The figures remember the answers that were deleted.
+      this.articles = new WeakMap();
+      if (!host.hidden && this.shown instanceof ArticleView) void this.go(parseRoute(location.hash));
+    });
     onPrint(
       () => !host.hidden && this.shown instanceof ArticleView,
       () => /** @type {ArticleView} */ (this.shown).print(),
@@ -169,7 +175,7 @@ export class LearnPage {
   async showExport(file) {
     const value = fieldsOf((await dataFileOf(file)).value);
     if (value.synod_exercises !== FILE_VERSION) throw new Error("It comes from a later version of Synod.");
-    this.results = { name: file.name, value };
+    this.results = { name: file.name, value, exercises: await exercisesIn(value).catch(errorWords) };
     writeRoute(routeHash("learn"), { addsEntry: this.shown !== null });
     this.show(null);
     this.host.querySelector(".course-results")?.scrollIntoView({ block: "nearest" });

@@ -1,13 +1,13 @@
 // Shows a learner's export to a teacher.
 
+import { LANGUAGES, readWorks } from "../../exercises/workbench/work.js";
 import { html, nothing } from "../../lib/dom.js";
-import { counted } from "../../lib/format.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 import { answersOf } from "./progress.js";
 import { answersWithPuzzles, shortestKey } from "./puzzle/solved.js";
 import { earlierWords, standingWords } from "./standing.js";
 
-/** A file that a learner has exported. Its fields are unchecked. @typedef {{ name: string, value: Record<string, unknown> }} Results */
+/** A file that a learner has exported. The fields of `value` are unchecked. @typedef {{ name: string, value: Record<string, unknown>, exercises: string }} Results */
 
 /** @param {Results} results @param {string} chapter */
 const earlierIn = ({ value }, chapter) =>
@@ -40,18 +40,26 @@ function rowsOf(results, listed) {
   return [...known, ...others];
 }
 
-/** @param {Results} results */
-const exercisesIn = ({ value }) =>
-  Object.entries(fieldsOf(value.works)).flatMap(([exercise, works]) =>
-    Object.entries(fieldsOf(works)).map(([language, work]) => {
-      const { passed } = fieldsOf(work);
-      return `${exercise} in ${language}, ${counted(Array.isArray(passed) ? passed.length : 0, "check")} passed`;
-    }),
+/** The sentences about the code in an export. Throws a sentence if that is damaged. @param {Results["value"]} value */
+export async function exercisesIn(value) {
+  if (Object.keys(fieldsOf(value.works)).length === 0) return "";
+  // A reader of the course needs none of this.
+  const { exercises } = await import("../../exercises/workbench/kept-code.js");
+  const { fetchExercise } = await import("../../exercises/workbench/fetch-exercise.js");
+  const { storedResult } = await import("../../exercises/workbench/exported.js");
+  const ids = (await exercises()).map(({ id }) => id);
+  const { works, left } = readWorks(JSON.stringify(value), ids);
+  const results = (await Promise.all(Object.keys(works).map(fetchExercise))).flatMap((exercise) =>
+    LANGUAGES.filter((language) => works[exercise.id][language]).map(
+      (language) => `${exercise.id} in ${language}: ${storedResult(works, exercise, language)}`,
+    ),
   );
+  const caveat = "The student’s browser has stored these results. Only the grader checks the code.";
+  return [results.length > 0 ? `Exercises: ${results.join("; ")}. ${caveat}` : "", ...left].join(" ");
+}
 
 /** @param {Results} results @param {import("./chapters.js").Listed[]} listed @param {() => void} take */
 export function drawResults(results, listed, take) {
-  const exercises = exercisesIn(results);
   return html`<section class="course-results" aria-label="Results" tabindex="-1">
     <h2>Results in ${results.name}</h2>
     <table>
@@ -71,7 +79,7 @@ export function drawResults(results, listed, take) {
         )}
       </tbody>
     </table>
-    ${exercises.length > 0 ? html`<p>Exercises: ${exercises.join("; ")}.</p>` : nothing}
+    ${results.exercises ? html`<p>${results.exercises}</p>` : nothing}
     <button @click=${take}>Add this to my work</button>
   </section>`;
 }
