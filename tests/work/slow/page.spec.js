@@ -3,7 +3,7 @@
 import { expect, test } from "@playwright/test";
 import { button } from "../../common/controls.js";
 import { failOnErrors } from "../../common/runs.js";
-import { savedBy } from "../kept.js";
+import { all, backupOf, call, savedBy, tabOf } from "../kept.js";
 
 failOnErrors();
 
@@ -53,6 +53,31 @@ test("a deletion is undone with the earlier versions, and otherwise lasts", asyn
   await expect(page.locator("#exercises .cm-content")).toHaveText("// first");
   await page.getByRole("link", { name: "Back up your work" }).click();
   await expect(page).toHaveURL(/#\/work$/);
+});
+
+test("a deleted thing that has come back has one row", async ({ page }) => {
+  await work(page);
+  const playlist = { title: "Monday", items: [] };
+  await call(page, "playlists", "put", "a", playlist, false);
+  const backup = await backupOf(page);
+  for (const name of [/^Delete: .*Echo/, "Delete: memo", "Delete: Monday"])
+    await page.getByRole("button", { name }).first().click();
+  const undos = page.getByRole("button", { name: /^Undo: / });
+  await expect(undos).toHaveCount(3);
+  await call(page, "playlists", "put", "b", playlist, false);
+  await expect(undos).toHaveCount(2);
+  await page.locator("#work input").setInputFiles(fileOf("b.json", JSON.stringify(backup)));
+  await expect(undos).toHaveCount(0);
+  await expect(rows(page)).toHaveCount(3);
+});
+
+test("a backup with only texts asks for persistent storage", async ({ browser, page }) => {
+  await work(page);
+  const { texts } = (await backupOf(page)).kinds;
+  const other = await tabOf(await browser.newContext());
+  await other.evaluate(() => void (navigator.storage.persist = async () => (window.hasAsked = true)));
+  await all(other, "restore", { synod_backup: 1, kinds: { texts } }, "a.json");
+  expect(await other.evaluate(() => window.hasAsked)).toBe(true);
 });
 
 test("a backup brings the work back after “Delete everything”, and the export has no text", async ({

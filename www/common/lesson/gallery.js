@@ -73,6 +73,9 @@ export class SavedSection {
 
   draw() {
     const lessons = savedLessons(this.director.player.info.name);
+    this.deleted = this.deleted.filter(
+      (it) => !lessons.some(({ id, packed }) => id === it.id || packed === it.packed),
+    );
     const undo = (/** @type {SavedLesson} */ lesson) =>
       html`<p>
         “${lesson.title}” is deleted. <button class="link" @click=${() => this.restore(lesson)}>Undo</button>

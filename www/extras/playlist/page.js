@@ -41,6 +41,10 @@ const PAGE = "playlist";
 /** Browsers reject much longer addresses. */
 const ADDRESS_MAX = 1_000_000;
 
+/** @param {Playlist} playlist */
+const keptEqual = (playlist) =>
+  keptPlaylists().find(({ title, items }) => playlistText({ title, items }) === playlistText(playlist));
+
 export class PlaylistPage {
   /** @param {HTMLElement} host */
   constructor(host) {
@@ -72,8 +76,7 @@ export class PlaylistPage {
     const known = kept.find(({ id }) => id === mine);
     if (known || !list) return this.choose(known ?? kept[0] ?? newPlaylist());
     const received = await unpackPlaylist(list);
-    const text = playlistText(received);
-    const same = kept.find(({ title, items }) => playlistText({ title, items }) === text);
+    const same = keptEqual(received);
     if (same) this.choose(same);
     else this.show({ id: "", ...received });
     const at = Number(fields.get("moment")) - 1;
@@ -128,7 +131,9 @@ export class PlaylistPage {
     const { id, playlist } = this;
     playlists.remove(id);
     this.choose(keptPlaylists()[0] ?? newPlaylist());
-    const undo = { label: "Undo", run: () => this.choose({ id, ...playlist }) };
+    // It may have come back meanwhile, from a backup or from its file.
+    const back = () => keptPlaylists().find((each) => each.id === id) ?? keptEqual(playlist);
+    const undo = { label: "Undo", run: () => this.choose(back() ?? { id, ...playlist }) };
     notice(`“${nameOfPlaylist(playlist)}” is deleted.`, { actions: [undo] });
   }
 
@@ -187,10 +192,7 @@ export class PlaylistPage {
   /** Opens a file as a new playlist, unless the browser has the same one. @param {File} file */
   async openFile(file) {
     const read = parsePlaylist(await fileText(file));
-    const same = keptPlaylists().find(
-      ({ title, items }) => playlistText({ title, items }) === playlistText(read),
-    );
-    this.choose(same ?? { ...newPlaylist(), ...read });
+    this.choose(keptEqual(read) ?? { ...newPlaylist(), ...read });
   }
 
   /** The browser keeps the example only once the user changes it. */

@@ -21,7 +21,7 @@ const complain = (error) => notice(errorWords(error), { bad: true, stays: true }
 export class WorkPage {
   /** @type {Section[]} */
   sections = [];
-  /** What was deleted on this page, each with the name of its section. @type {[string, Thing][]} */
+  /** What was deleted on this page, each with the name of its section and the things that were beside it. @type {[string, Thing, Thing[]][]} */
   deleted = [];
   /** Counts the readings of the list. A slow one must not replace a later one. */
   turns = 0;
@@ -41,7 +41,17 @@ export class WorkPage {
     const sections = await listWork();
     if (turn !== this.turns) return;
     this.sections = sections;
+    // A thing that has come back needs no Undo. A copy that was there all along does not count.
+    this.deleted = this.deleted.filter(([section, gone, beside]) => {
+      const fresh = this.thingsOf(section).filter(({ id }) => !beside.some((it) => it.id === id));
+      return !fresh.some(({ signs }) => signs.some((sign) => gone.signs.includes(sign)));
+    });
     this.draw();
+  }
+
+  /** @param {string} section */
+  thingsOf(section) {
+    return this.sections.find(({ name }) => name === section)?.things ?? [];
   }
 
   /** @param {() => Promise<unknown>} action */
@@ -60,8 +70,9 @@ export class WorkPage {
   remove(section, thing) {
     const remove = () =>
       this.act(async () => {
+        const beside = this.thingsOf(section).filter(({ id }) => id !== thing.id);
         const undo = await thing.remove();
-        this.deleted = [[section, { ...thing, undo }], ...this.deleted];
+        this.deleted = [[section, { ...thing, undo }, beside], ...this.deleted];
       });
     if (!thing.warning) return void remove();
     askToDelete(
