@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { beforeEach, mock, test } from "node:test";
 import { deflateRawSync } from "node:zlib";
-import { lessons } from "../../www/common/lesson/saved.js";
+import { lessons, savedForm } from "../../www/common/lesson/saved.js";
 import { WorkStore, keptCode, markFor } from "../../www/exercises/workbench/kept-code.js";
 import { markOf } from "../../www/exercises/workbench/mark.js";
 import { assembled } from "../../www/exercises/workbench/own-raft.js";
@@ -219,6 +219,7 @@ test("equal lessons are one, however a browser has compressed them", async () =>
   lessons.put("c", lesson(9));
   assert.match(await open(file), /nothing new\.$/);
   assert.deepEqual(titles(lessons), ["c: Week 1"]);
+  assert.equal(await savedForm("raft", lesson(0).packed), lesson(9).packed);
   await goTo(newBrowser());
   await open(file);
   assert.equal(lessons.list().length, 1);

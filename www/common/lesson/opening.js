@@ -4,7 +4,7 @@ import { notice } from "../../lib/notices.js";
 import { isStored } from "../../lib/work/store.js";
 import { navigate } from "../../run/links/address-bar.js";
 import { lessonHash } from "./format.js";
-import { saveLesson } from "./saved.js";
+import { saveLesson, savedForm } from "./saved.js";
 
 /** Goes to a lesson's first step. @param {{ protocol: string, packed: string }} lesson */
 export function goToLesson({ protocol, packed }) {
@@ -35,6 +35,7 @@ export function saveAndOpen({ scenario, source: { packed } }, replaced) {
 export async function openLessonFile(name, content) {
   const { checkMarks, lessonOfFile } = await import("./file.js");
   const lesson = await lessonOfFile(name, content);
-  saveAndOpen(lesson);
+  const packed = await savedForm(lesson.scenario.protocol ?? "", lesson.source.packed);
+  saveAndOpen({ ...lesson, source: { ...lesson.source, packed } });
   await checkMarks(lesson);
 }

@@ -13,16 +13,15 @@ import { routeHash } from "../../run/links/route.js";
 const OLD_KEY = "synod-lessons";
 const oldLessons = () => [recall(OLD_KEY, "localStorage") ?? []].flat();
 
+/** Two browsers may compress the same lesson differently. @param {string} packed */
+const contentOf = (packed) => unpack(packed, "").then(JSON.stringify, () => packed);
+
 /** @type {Shelf<Linked>} */
 export const lessons = new Shelf({
   name: "lessons",
   title: "Lessons",
   hasRandomIds: true,
-  // Two browsers may compress the same lesson differently.
-  contentOf: async (lesson) => ({
-    ...lesson,
-    packed: await unpack(lesson.packed, "").catch(() => lesson.packed),
-  }),
+  contentOf: async (lesson) => ({ ...lesson, packed: await contentOf(lesson.packed) }),
   read(value) {
     const { version = 1, protocol, title, packed } = fieldsOf(value);
     const hasTexts = typeof protocol === "string" && typeof title === "string" && typeof packed === "string";
@@ -46,6 +45,18 @@ export const lessons = new Shelf({
 /** A system's lessons, the latest first. @param {string} protocol @returns {SavedLesson[]} */
 export const savedLessons = (protocol) =>
   lessons.list().flatMap(({ id, value }) => (value.protocol === protocol ? [{ id, ...value }] : []));
+
+/**
+ * A lesson as this browser has packed and saved it, if it has.
+ * @param {string} protocol
+ * @param {string} packed
+ */
+export async function savedForm(protocol, packed) {
+  const content = await contentOf(packed);
+  for (const saved of savedLessons(protocol))
+    if ((await contentOf(saved.packed)) === content) return saved.packed;
+  return packed;
+}
 
 /** Returns the lesson's id. @param {Linked} lesson @param {string} [replaced] the id of its earlier form, which stays as an earlier version */
 export function saveLesson({ protocol, title, packed }, replaced) {
