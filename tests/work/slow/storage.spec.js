@@ -116,6 +116,39 @@ test("code that is typed before a slow disk has answered replaces nothing for go
   await expect(content(page)).toHaveText("// stored");
 });
 
+test("a slow write is no failure, and one that hangs is", async ({ page }) => {
+  await page.clock.install();
+  await page.goto("./#/work");
+  await expect(page.locator("main.work")).toBeVisible();
+  const warning = page.getByText("storage is full or blocked");
+  const restoreBehindAWriter = (id) =>
+    page.evaluate(async (id) => {
+      const request = indexedDB.open("synod-work");
+      await new Promise((done) => (request.onsuccess = done));
+      const items = request.result.transaction("items", "readwrite").objectStore("items");
+      const hold = () => window.isBusy && (items.get("").onsuccess = hold);
+      window.isBusy = true;
+      hold();
+      const kinds = { code: [{ id, value: { code: "mine" }, time: 1 }] };
+      window.restoring = (await window.synod.kept()).restore({ synod_backup: 1, kinds }, "a");
+    }, id);
+  const hasArrived = async (id) => (await call(page, "code", "get", id)) !== null;
+  for (const [id, ms, left] of [
+    ["echo python", 12_000, []],
+    ["raft python", 40_000, ["This browser could not store it, so keep the file."]],
+  ]) {
+    await restoreBehindAWriter(id);
+    await expect.poll(() => hasArrived(id)).toBe(true);
+    await page.clock.runFor(ms);
+    expect(await page.evaluate(() => Object.keys(localStorage).join())).toContain(id);
+    expect((await warning.count()) > 0).toBe(left.length > 0);
+    await page.evaluate(() => void (window.isBusy = false));
+    expect((await page.evaluate(() => window.restoring)).left).toEqual(left);
+    await expect.poll(() => page.evaluate(onDisk, `code/${id}`)).toContain("mine");
+  }
+  await expect(page.locator("#notices")).not.toContainText("storage is full");
+});
+
 test("a tab of 0.1.8 keeps its code, and its edits reach the new page", async ({ context, page }) => {
   const { localStorage: items } = readJson("88185d29", "storage.json").exercises;
   const old = await context.newPage();

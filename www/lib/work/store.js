@@ -7,7 +7,7 @@
 // the keys of an earlier release, and a change that was made before the disk had answered.
 //
 // A browser drops the writes of a closing tab. So that tab leaves its unwritten items in `localStorage`, and the next tab
-// that uses their kind writes them. They go there too while IndexedDB fails.
+// that uses their kind writes them. They go there too while IndexedDB fails or is slow.
 
 import { openDB } from "idb";
 import { recall, remember, storedKeys } from "../session.js";
@@ -28,6 +28,8 @@ import { fieldsOf } from "../unchecked.js";
 const [DATABASE, ITEMS, UNWRITTEN] = ["synod-work", "items", "synod-unwritten/"];
 /** A database can hang. After this long, the page goes on without it. */
 const PATIENCE_MS = 5000;
+/** A busy disk is slow, and still stores. Once it has been read, a write fails only after this long without any answer. */
+const SILENCE_MS = 30_000;
 /** A value that is further back is merged once more, which loses nothing. */
 const PAST_MAX = 64;
 
@@ -37,6 +39,8 @@ export const shelves = new Map();
 const items = new Map();
 /** @type {Map<string, Item>} */
 const unwritten = new Map();
+/** The keys of the unwritten items that have changed since the last `rescue`. @type {Set<string>} */
+const unrescued = new Set();
 /** The kinds that have taken in what `localStorage` holds for them. @type {Set<string>} */
 const adopted = new Set();
 const events = new EventTarget();
@@ -46,6 +50,8 @@ const state = {
   isClosing: false,
   isStopped: false,
   hasFailed: false,
+  /** How long the write in progress has waited for the disk's next answer. */
+  silentMs: 0,
 };
 /** @type {Promise<import("idb").IDBPDatabase> | undefined} */
 let database;
@@ -78,7 +84,7 @@ export function openWork() {
 }
 
 /** Resolves to whether all changes so far are on the disk. */
-export const isStored = async () => unwritten.size === 0 || ((await patiently(write())) ?? report(false));
+export const isStored = async () => unwritten.size === 0 || write();
 
 /** @param {string} kind @param {string} id */
 export function itemOf(kind, id) {
@@ -106,6 +112,7 @@ export function store(item, isEdit = false) {
   const settled = settle(here, item);
   items.set(key, settled);
   unwritten.set(key, settled);
+  unrescued.add(key);
   if (state.isClosing || state.hasFailed) rescue();
   if (!state.isClosing) void write();
   if (!isEdit && settled.json !== here?.json) announce(settled);
@@ -168,16 +175,24 @@ async function read(keys) {
 }
 
 /** Writes until nothing is unwritten, and resolves to whether that has worked. */
-const write = () => (writing ??= writeAll().then(report));
+function write() {
+  return (writing ??= new Promise((resolve) => {
+    state.silentMs = 0;
+    const watch = setInterval(() => {
+      rescue();
+      state.silentMs += PATIENCE_MS;
+      if (!state.hasRead || state.silentMs >= SILENCE_MS) resolve(report(false));
+    }, PATIENCE_MS);
+    const result = writeAll().finally(() => clearInterval(watch));
+    void result.then(report).then(resolve);
+  }));
+}
 
 async function writeAll() {
   try {
     await openWork();
     if (!state.hasRead && !database) void read();
-    while (unwritten.size > 0 && !state.isStopped) {
-      const late = setTimeout(report, PATIENCE_MS, false);
-      await writeOnce().finally(() => clearTimeout(late));
-    }
+    while (unwritten.size > 0 && !state.isStopped) await writeOnce();
     return !state.isStopped;
   } catch {
     disconnect();
@@ -198,6 +213,7 @@ async function writeOnce() {
       const settled = settle(isItem(there) ? there : undefined, change);
       written.push([key, change, settled]);
       await disk.put(settled, key);
+      state.silentMs = 0;
     }
   };
   await Promise.all([putAll(), done]);
@@ -207,6 +223,7 @@ async function writeOnce() {
       remember(UNWRITTEN + key, null, "localStorage");
     if (unwritten.get(key) !== change) continue;
     unwritten.delete(key);
+    unrescued.delete(key);
     items.set(key, settled);
     if (settled.json !== change.json) announce(settled);
   }
@@ -227,12 +244,15 @@ function report(isWritten) {
 /** Whether no key of an earlier release holds this value. @param {Item} item */
 const isNew = ({ stamp, old }) => stamp !== old;
 
-function rescue() {
-  for (const [key, item] of state.isStopped ? [] : unwritten) {
+/** Leaves unwritten items in `localStorage`. @param {Iterable<string>} [keys] */
+function rescue(keys = unrescued) {
+  for (const key of state.isStopped ? [] : keys) {
+    const item = /** @type {Item} */ (unwritten.get(key));
     const left = recall(UNWRITTEN + key, "localStorage");
     const settled = isItem(left) ? settle(left, item) : item;
     if (isNew(item) && settled !== left) remember(UNWRITTEN + key, settled, "localStorage");
   }
+  unrescued.clear();
 }
 
 /** Takes in what closed tabs and earlier releases have left for a kind. @param {string} kind */
@@ -251,10 +271,10 @@ function isItem(value) {
   return hasTexts && typeof time === "number" && Array.isArray(past);
 }
 
-/** @template T @param {Promise<T>} work @returns {Promise<T | undefined>} */
-function patiently(work) {
+/** @template T @param {Promise<T>} work @returns {Promise<T | undefined>} undefined if the work is late */
+export function patiently(work, ms = PATIENCE_MS) {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, PATIENCE_MS);
+    const timer = setTimeout(resolve, ms);
     void work.then(resolve).finally(() => clearTimeout(timer));
   });
 }
@@ -262,12 +282,13 @@ function patiently(work) {
 /** Empties the memory. @param {boolean} [isFinal] whether this tab must write nothing more */
 export function forgetWork(isFinal = false) {
   state.isStopped = isFinal;
-  for (const each of [items, unwritten, adopted]) each.clear();
+  for (const each of [items, unwritten, unrescued, adopted]) each.clear();
 }
 
 globalThis.addEventListener?.("pagehide", () => {
   state.isClosing = true;
-  rescue();
+  // `localStorage` may have refused some of them earlier.
+  rescue(unwritten.keys());
 });
 // Back can revive a page that has missed the messages of other tabs.
 globalThis.addEventListener?.("pageshow", ({ persisted }) => {
@@ -279,9 +300,9 @@ globalThis.addEventListener?.("pageshow", ({ persisted }) => {
 });
 globalThis.addEventListener?.("storage", ({ key, newValue }) => {
   if (!key || newValue === null) return;
-  adoptAgain(
-    ({ name, old }) => key.startsWith(`${UNWRITTEN}${name}/`) || Boolean(old && key.startsWith(old.key)),
-  );
+  const left = key.startsWith(UNWRITTEN) && recall(key, "localStorage");
+  if (isItem(left) && adopted.has(left.kind)) store(left);
+  adoptAgain(({ old }) => Boolean(old && key.startsWith(old.key)));
 });
 
 /** @param {(kind: import("./shelf.js").Kind<unknown>) => boolean} isMeant */
