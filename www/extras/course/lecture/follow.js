@@ -12,7 +12,7 @@ import { Follower } from "../../../common/lecture/follower.js";
 import { RUNS_MAX, paused } from "../../../common/lecture/slide.js";
 import { currentVisit, writeRoute } from "../../../run/links/address-bar.js";
 import { onRoute, pageAddress, routeHash } from "../../../run/links/route.js";
-import { entrySecret, storeSecret, storedSecret } from "../../../run/links/secrets.js";
+import { entrySecret, entryState, storeSecret, storedSecret } from "../../../run/links/secrets.js";
 import { timeKeys } from "../../../run/scene.js";
 import { Answering } from "./answering.js";
 import { Consent } from "./consent.js";
@@ -50,7 +50,7 @@ async function takeKeys({ query }) {
   const keys = readToken(secret);
   const room = keys.room.slice(0, ROOM_DIGITS);
   await storeSecret(`lecture/${room}`, secret);
-  writeRoute(routeHash("follow", { room }), { visit, state: { secret } });
+  writeRoute(routeHash("follow", { room }), { visit, state: entryState(secret) });
   return keys;
 }
 
