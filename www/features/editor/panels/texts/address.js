@@ -10,10 +10,16 @@ import { recall, remember } from "../../../../lib/session.js";
 import { fieldsOf } from "../../../../lib/unchecked.js";
 import { currentVisit, writeRoute } from "../../../../run/links/address-bar.js";
 import { parseRoute, routeHash } from "../../../../run/links/route.js";
-import { entrySecret, forgetSecret, storeSecret, storedSecret } from "../../../../run/links/secrets.js";
+import {
+  entrySecret,
+  entryState,
+  forgetSecret,
+  storeSecret,
+  storedSecret,
+} from "../../../../run/links/secrets.js";
 import { freshReplicaName } from "../../model/people/names.js";
 import { docOfRoom, tokenIn } from "../../relay/links.js";
-import { isShareUnstored, shareOf } from "../../storage/shares.js";
+import { isLinkAddress, isShareUnstored, shareOf } from "../../storage/shares.js";
 
 /** The `localStorage` key of this browser's random id. */
 const BROWSER = "synod-browser";
@@ -48,8 +54,9 @@ export function localRoute(route) {
   const [browser, room] = [fields.get("browser"), fields.get("room")];
   // An entry of the tab's history remembers who wrote it, even if the storage has failed or was cleared.
   const isOwn = [null, browserId(), fieldsOf(history.state).browser].includes(browser);
-  // The address of a link that has not opened yet names only the room.
-  if (isOwn && (route.doc !== null || room === null)) return route;
+  // The address of a link that has not opened yet names only the room. That of a link's text is void without its keys.
+  const needsKeys = route.doc === null || (isLinkAddress(route.doc) && !shareOf(route.doc));
+  if (isOwn && (!needsKeys || room === null)) return route;
   const doc = room?.length === ID_DIGITS ? docOfRoom(room) : undefined;
   return doc === undefined ? null : { ...route, doc };
 }
@@ -72,7 +79,7 @@ export async function takeToken(route) {
   const room = roomOf(token);
   if (room) await storeSecret(keyName(room), token, (stored) => rankOf(stored) > rankOf(token));
   const fields = { ...otherFields(route), browser: browserId(), ...(room && { room }) };
-  writeRoute(routeHash("editor", fields), { visit, state: { secret: token } });
+  writeRoute(routeHash("editor", fields), { visit, state: entryState(token) });
   return token;
 }
 
@@ -87,9 +94,9 @@ function roomOf(token) {
 
 /** Returns the token that has left this address, or null. @param {Route} route */
 async function hiddenToken({ query }) {
-  // Earlier releases hid only the owner's token. A script may open another route than the entry's.
-  const token = entrySecret() ?? fieldsOf(history.state).ownerToken;
-  if (typeof token === "string" && query === parseRoute(location.hash).query) return token;
+  // A script may open another route than the entry's.
+  const token = entrySecret();
+  if (token !== null && query === parseRoute(location.hash).query) return token;
   const room = new URLSearchParams(query).get("room");
   return room && docOfRoom(room) === undefined ? storedSecret(keyName(room)) : null;
 }
@@ -107,7 +114,7 @@ export function writeAddress(doc) {
   if (route.page !== "editor" || tokenIn(route) !== null) return;
   const [address, secret] = [addressOf(doc, otherFields(route)), tokenForEntry(doc, route)];
   if (address !== location.hash || secret !== entrySecret())
-    writeRoute(address, { state: { browser: browserId(), secret } });
+    writeRoute(address, { state: { browser: browserId(), ...entryState(secret) } });
 }
 
 /**
