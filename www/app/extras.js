@@ -4,6 +4,7 @@
 import { INVITE, LED_LECTURE, onInvite } from "../common/lecture/controls.js";
 import { noticeError } from "../lib/notices.js";
 import { recall } from "../lib/session.js";
+import { beforeErasure } from "../lib/work/erase.js";
 import { addKinds } from "../lib/work/kinds.js";
 import { playlists } from "../run/links/kept-playlists.js";
 import { presented } from "../run/links/playlist.js";
@@ -135,15 +136,20 @@ hooks.opened = (shell, route) => {
   shell.presents = presents;
 };
 
+const loadLecture = () => import("../extras/course/lecture/starting.js");
+const hasLecture = () => recall(LED_LECTURE) ?? recall(LED_LECTURE, "localStorage");
+
+// Without its key, nobody could end the lecture.
+beforeErasure.push(async () => hasLecture() && (await loadLecture()).endKept());
+
 // A lecturer starts to lead a class, or continues an earlier lecture once the first page is open.
 hooks.started = async (shell) => {
   /** @param {"invite" | "arrive" | "resume"} how */
-  const lead = (how) =>
-    import("../extras/course/lecture/starting.js").then((lecture) => lecture[how](shell)).catch(noticeError);
-  onInvite(() => lead("invite"));
+  const lead = async (how) => (await loadLecture())[how](shell);
+  onInvite(() => lead("invite").catch(noticeError));
   const isSent = location.hash.endsWith(`${INVITE}=1`);
   await shell.opening;
-  const hasLecture = recall(LED_LECTURE) ?? recall(LED_LECTURE, "localStorage");
   // A frame of the exercises shares the tab's storage.
-  if ((isSent || hasLecture) && !frameElement) lead(isSent && top === window ? "arrive" : "resume");
+  if ((isSent || hasLecture()) && !frameElement)
+    lead(isSent && top === window ? "arrive" : "resume").catch(noticeError);
 };

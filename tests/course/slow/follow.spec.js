@@ -5,6 +5,7 @@ import { DIST, findProgram, startRelay } from "../../relay/program.js";
 import { barriersIn } from "../../common/barriers.js";
 import { button } from "../../common/controls.js";
 import { failOnErrors, openRun } from "../../common/runs.js";
+import { deleteEverything, tabOf } from "../../work/kept.js";
 
 const errors = failOnErrors();
 let relay;
@@ -371,4 +372,29 @@ test("without a relay the lecturer gets advice, and a cut link is refused", asyn
   await expect(page.locator("#dialog")).toContainText("synod serve --share");
   await go(page, "#/follow?key=abc");
   await expect(page.locator("#notices")).toContainText("incomplete");
+});
+
+test("“Delete everything” ends the lecture that another tab leads, and Back does not follow it again", async ({
+  page,
+  browser,
+}) => {
+  const link = await invite(page);
+  const [student, leaver] = [await join(browser, link), await join(browser, link)];
+  for (const each of [student, leaver]) await expect(status(each)).toHaveText("Following the lecturer");
+  await go(leaver, "#/work");
+  await deleteEverything(leaver);
+  await leaver.goBack();
+  await expect(leaver.getByRole("heading", { name: "Follow a lecture" })).toBeVisible();
+
+  await deleteEverything(await tabOf(page.context(), `${relay.address}#/work`));
+  await expect(status(student)).toHaveText("The lecture has ended");
+});
+
+test("“Delete everything” deletes the key of a lecture whose relay is away", async ({ page }) => {
+  await invite(page);
+  await page.routeWebSocket(/rooms/, (socket) => socket.close());
+  await page.reload();
+  await expect(button(page, "The class cannot follow")).toBeVisible();
+  await deleteEverything(page);
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain("token");
 });

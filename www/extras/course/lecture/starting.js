@@ -56,6 +56,15 @@ export async function resume(shell) {
     offerToContinue(shell, "Your lecture has not ended. The class waits at your last step.");
 }
 
+/** @param {Kept} kept */
+const connect = ({ relay, token }) => new Lecturer({ relay: relay.url, keys: readToken(token) });
+
+/** Ends the lecture for the class, whichever tab leads it. Rejects without a connection. */
+export async function endKept() {
+  const kept = keptLecture();
+  if (kept) await connect(kept).end();
+}
+
 /** @param {Shell} shell @param {string} words */
 function offerToContinue(shell, words) {
   // Another tab may end the lecture while the offer is shown.
@@ -64,8 +73,7 @@ function offerToContinue(shell, words) {
     if (kept) use(kept).catch(noticeError);
     else notice("The lecture has ended.");
   };
-  const end = async (/** @type {Kept} */ { relay, token }) =>
-    endLecture(new Lecturer({ relay: relay.url, keys: readToken(token) }));
+  const end = async (/** @type {Kept} */ kept) => endLecture(connect(kept));
   offer = new AbortController();
   notice(words, {
     signal: offer.signal,
