@@ -216,7 +216,9 @@ function textOf(tab, address, commands) {
     tab.draw();
     const facts = Object.entries(factsOf(tab)).map(([name, value]) => [name, wordsOf(value)]);
     const lines = [
-      ...([undefined, "", true].includes(result) ? [] : [["returns", JSON.stringify(result)]]),
+      ...([undefined, "", true].includes(result) || typeof result === "function"
+        ? []
+        : [["returns", JSON.stringify(result)]]),
       ...tab.notices.splice(0).map((text) => ["notice", text]),
       ...facts.filter(([name, words]) => words !== before[name]),
     ];

@@ -165,8 +165,11 @@ test("one's own cluster: branches and Share", async ({ page, context }) => {
     await button(dialog, "Show").click();
     await page.keyboard.press("b");
     await button(dialog, "Delete").click();
-    const left = await page.evaluate(() => window.synod.player.branches.map(({ scenario }) => scenario));
-    expect(left.map(crashed)).toEqual([[1]]);
+    const left = () => page.evaluate(() => window.synod.player.branches.map(({ scenario }) => scenario));
+    expect((await left()).map(crashed)).toEqual([[1]]);
+    await button(dialog, "Undo").click();
+    expect((await left()).map(crashed)).toEqual([[1], [2]]);
+    await button(dialog, "Delete").click();
     await page.keyboard.press("Escape");
   });
 

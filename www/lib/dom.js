@@ -87,3 +87,6 @@ export function dropClickFocus({ target }) {
   const button = target instanceof SVGElement && target.closest("[role=button]");
   if (button instanceof SVGElement) button.blur();
 }
+
+/** For a button that another one replaces: the second click of a double click would press that one. @param {() => unknown} run */
+export const onFirstClick = (run) => (/** @type {MouseEvent} */ event) => void (event.detail < 2 && run());

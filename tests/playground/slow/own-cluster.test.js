@@ -256,6 +256,37 @@ test("a full list names the branch that goes next, and that one stays in the sto
   assert.deepEqual([treeOf(again), more], [[["0", -1]], []]);
 });
 
+test("a deleted branch comes back with its relatives, and is an earlier version too", async () => {
+  const tab = await visit();
+  write(tab, 1);
+  write(tab, 2);
+  for (const value of [3, 4]) {
+    tab.player.seek(1100 + 100 * (4 - value));
+    write(tab, value);
+  }
+  const tree = treeOf(tab);
+  assert.deepEqual(tree, [
+    ["1,2", -1],
+    ["1,3", 0],
+    ["1,4", 1],
+  ]);
+  const undos = [0, 1].map(() => tab.player.forget(tab.player.branches[0].id));
+  assert.deepEqual(treeOf(tab), [["1,4", -1]]);
+  for (const undo of undos.toReversed()) undo();
+  tab.save();
+  assert.deepEqual([treeOf(tab), treeOf(await visit(tab.session))], [tree, tree]);
+
+  tab.player.forget(tab.player.branches[1].id);
+  tab.save();
+  const later = await visit();
+  const earlier = clusters.versions.list().map(({ id }) => {
+    clusters.versions.kind.open(id);
+    later.own.open();
+    return treeOf(later)[0][0];
+  });
+  assert.deepEqual([...new Set(earlier)].sort(), ["1,2", "1,3"]);
+});
+
 test("the cluster that a tab of an earlier release has changed moves in", async () => {
   const tab = await visit();
   write(tab, 1);

@@ -1,6 +1,6 @@
 // Branches of the run: the one that is shown, those that are kept, and two of them compared.
 
-import { html, nothing, valueOf } from "../../lib/dom.js";
+import { html, nothing, onFirstClick, valueOf } from "../../lib/dom.js";
 import { choice } from "../../lib/fields.js";
 import { duration } from "../../lib/format.js";
 import { memoizeLast } from "../../lib/memo.js";
@@ -76,6 +76,8 @@ export function openBranches(session) {
   let pair = lastPair(player);
   /** @type {ReturnType<typeof memoizeLast<ReturnType<typeof compare>>>} */
   const compared = memoizeLast();
+  /** The branches that this dialog has deleted, the latest last. @type {{ branch: Branch, undo: () => void }[]} */
+  const deleted = [];
   const name = (/** @type {Branch} */ branch) => {
     const rename = (/** @type {Event} */ event) => {
       session.renameBranch(branch, valueOf(event).trim());
@@ -89,7 +91,7 @@ export function openBranches(session) {
     };
     const forget = () => {
       pair = [player.current, player.current];
-      session.deleteBranch(branch.id);
+      deleted.push({ branch, undo: session.deleteBranch(branch.id) });
     };
     const copy = async () => {
       if (await copyText(pageAddress() + (await session.link(branch)))) notice("The link is copied.");
@@ -98,7 +100,7 @@ export function openBranches(session) {
       ${
         branch.id === player.current
           ? html`<span class="soft">shown now</span>`
-          : html`<button @click=${show}>Show</button> <button @click=${forget}>Delete</button>`
+          : html`<button @click=${show}>Show</button> <button @click=${onFirstClick(forget)}>Delete</button>`
       }
       <button @click=${copy}>Copy the link</button>
     </div>`;
@@ -138,9 +140,21 @@ export function openBranches(session) {
         ${player.isStored(player.branch) ? "" : "A reload keeps only the run that is shown."}
         ${fullWords(player)}
       </p>
-      <section>${table(rows, { kind: "compare", head })}</section>
+      <section>
+        ${table(rows, { kind: "compare", head })}
+        <p class="note" role="status">${drawDeleted(player, deleted)}</p>
+      </section>
       ${branches.length > 1 ? comparison() : nothing}`;
   });
+}
+
+/** Offers to undo the latest deletion. @param {Player} player @param {{ branch: Branch, undo: () => void }[]} deleted */
+function drawDeleted(player, deleted) {
+  const branch = deleted.at(-1)?.branch;
+  if (!branch) return nothing;
+  return html`“${branch.name}” is deleted.
+    ${player.isStored(branch) ? "“Your work” keeps it as an earlier version." : nothing}
+    <button class="link" @click=${() => deleted.pop()?.undo()}>Undo</button>`;
 }
 
 /** Says which branch goes next, if the list is full. @param {Player} player */

@@ -282,11 +282,27 @@ export class LoadedRun {
     );
   }
 
-  /** @param {number} id */
+  /** Deletes a branch that is not shown. Returns a function that undoes that; undo the latest deletion first. @param {number} id */
   forget(id) {
-    if (id === this.current) return;
-    this.branches = without(this.branches, id);
+    const before = this.branches;
+    const gone = before.find((branch) => branch.id === id);
+    if (!gone || id === this.current) return () => {};
+    this.setAside(gone, "deleting the branch");
     this.changed();
+    return () => {
+      // Its children have moved to its parent, and may have new names.
+      const left = new Map(this.branches.map((branch) => [branch.id, branch]));
+      for (const { id: each, parent, fork_ms } of before)
+        Object.assign(left.get(each) ?? {}, { parent, fork_ms });
+      this.branches = this.branches.toSpliced(before.indexOf(gone), 0, gone);
+      this.changed();
+    };
+  }
+
+  /** Takes a branch from the list. Returns whether the store keeps it as an earlier version. @param {Branch} branch @param {string} cause */
+  setAside(branch, cause) {
+    this.branches = without(this.branches, branch.id);
+    return this.keepers.some((keeper) => keeper.setAside(branch, cause));
   }
 
   /**
@@ -296,12 +312,8 @@ export class LoadedRun {
   begin(branch) {
     this.current = this.nextBranch++;
     this.branches.push({ ...branch, id: this.current, name: freeName(this.branches, branch.name) });
-    for (let oldest = this.nextToGo; oldest && this.siblings.length > BRANCHES_MAX; oldest = this.nextToGo) {
-      const gone = oldest;
-      const isKept = this.keepers.some((keeper) => keeper.setAside(gone));
-      this.branches = without(this.branches, gone.id);
-      this.listener.onForgotten(gone.name, isKept);
-    }
+    for (let oldest = this.nextToGo; oldest && this.siblings.length > BRANCHES_MAX; oldest = this.nextToGo)
+      this.listener.onForgotten(oldest.name, this.setAside(oldest, "the list of branches was full"));
     if (this.nextToGo) this.listener.onFull?.();
   }
 

@@ -67,7 +67,7 @@ export interface Runs {
 /** Stores some of a player's branches. */
 export interface Keeper {
   holds(branch: Branch): boolean;
-  setAside(branch: Branch): boolean;
+  setAside(branch: Branch, cause: string): boolean;
   /** Stores at once what is waiting for that. */
   flush(): void;
 }

@@ -126,9 +126,9 @@ export class PlaygroundSession extends Session {
     this.writable.remember();
   }
 
-  /** @param {number} id */
+  /** Returns a function that undoes it. @param {number} id */
   deleteBranch(id) {
-    this.writable.forget(id);
+    return this.writable.forget(id);
   }
 
   // Opening a run.
