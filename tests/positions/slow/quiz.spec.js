@@ -53,6 +53,17 @@ test("ticks survive a reload before they are checked, and count as no answer", a
   await expect(page.locator(".quiz-verdict h2")).toBeVisible();
 });
 
+test("a double click on “Check” shows the verdict, and stays at its question", async ({ page }) => {
+  const { prompt } = await openTask(page, ({ several }) => several);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Space");
+  await page.getByRole("button", { name: "Check" }).click();
+  await page.getByRole("button", { name: "Next question" }).dispatchEvent("click", { detail: 2 });
+  expect(await page.locator("#quiz h1").innerText()).toBe(prompt);
+  await page.getByRole("button", { name: "Next question" }).click();
+  await expect(page.locator(".quiz-verdict")).toHaveCount(0);
+});
+
 test("the keyboard answers on a phone's board", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const { choices, solution } = await openTask(page, ({ topic }) => topic === "winners");
@@ -94,6 +105,7 @@ test("each sheet is one page without answers, and the key has them", async ({ pa
   await expect(page.locator(".quiz-reasons")).toHaveCount(3);
   const [overview, ...reasons] = await printed();
   expect(overview).toContain("seed 987654");
+  expect(reasons.map((text) => text.match(/^Paxos: key to sheet (\d)/)?.[1])).toEqual(["1", "2", "3"]);
   expect(reasons.join()).toMatch(/key to sheet 1.*misconception.*key to sheet 3/);
 });
 
@@ -133,8 +145,40 @@ test("the address of sheets has no seed, and opens them only in the teacher's br
   await other.close();
 });
 
+test("sheets and a quiz for practice never share a seed, and no address has that of sheets", async ({
+  page,
+}) => {
+  const seedOfKey = async () => {
+    await page.getByRole("button", { name: "Answer key" }).click();
+    return (await page.locator(".quiz-overview header").innerText()).match(/seed (\d+)/)[1];
+  };
+  await page.goto("./#/quiz?protocol=kv&seed=2014&level=easy");
+  const addresses = [];
+  page.on("framenavigated", (frame) => addresses.push(frame.url()));
+  await page.getByRole("button", { name: "Sheets for a class" }).click();
+  const seed = await seedOfKey();
+  expect(seed).not.toBe("2014");
+
+  await page.locator(".quiz-overview").getByRole("link", { name: "1" }).click();
+  await expect(page.locator(".quiz-head")).toContainText("Sheet 1");
+  await page.reload();
+  await expect(page.locator(".quiz-head")).toContainText("Sheet 1");
+  expect(await page.evaluate(() => window.synod.quiz.questions.sitting.order.seed)).toBe(Number(seed));
+  await page.goBack();
+  await page.getByRole("link", { name: "Quiz me" }).click();
+  await expect(page.locator(".quiz-steps button")).toHaveCount(8);
+  expect(addresses.join()).not.toContain(seed);
+
+  await page.goto(`./#/quiz?protocol=kv&seed=${seed}&level=easy&sheet=2`);
+  await expect(page.locator(".quiz-head")).toContainText("Sheet 2");
+  expect(page.url()).not.toContain(seed);
+  await page.getByRole("button", { name: "Sheets for a class" }).click();
+  expect(await seedOfKey()).not.toBe(seed);
+});
+
 test("a question on the screen is printed without its seed", async ({ page }) => {
-  await openTask(page, () => true);
+  await page.goto("./#/quiz?protocol=kv&seed=2014");
+  await expect(page.locator(".quiz-steps button")).toHaveCount(8);
   const address = page.url();
   expect(await printedMargins(page)).not.toContain("seed");
   await expect(page).toHaveURL(address);

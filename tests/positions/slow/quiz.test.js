@@ -89,7 +89,7 @@ test("an address with a wrong value names the field", () => {
 });
 
 test("the first answer stands, and the browser keeps it for this quiz alone", async () => {
-  const order = orderOf("raft");
+  const order = { ...orderOf("raft"), sheet: 0 };
   const first = await Sitting.open(engine, order);
   for (const choice of first.tasks[0].solution.picked) first.toggle(0, choice);
   await first.answer(0);
@@ -110,13 +110,35 @@ test("the first answer stands, and the browser keeps it for this quiz alone", as
 });
 
 test("a finished quiz is not resumed", async () => {
-  const sitting = await Sitting.open(engine, orderOf("kv"));
+  const sitting = await Sitting.open(engine, { ...orderOf("kv"), sheet: 0 });
   for (const [place, { solution }] of sitting.tasks.entries()) {
     for (const choice of solution.picked) sitting.toggle(place, choice);
     await sitting.answer(place);
   }
   sitting.keep(sitting.nextOpen(7));
   assert.deepEqual([sitting.score, unfinishedHash("kv")], [8, null]);
+});
+
+test("a link for practice does not resume a sheet", async () => {
+  const sitting = await Sitting.open(engine, orderOf("kv"));
+  sitting.toggle(0, 0);
+  await sitting.answer(0);
+  sitting.keep(1);
+  assert.equal(unfinishedHash("kv"), null);
+  sessionStorage.setItem("synod-quiz-kv", "null");
+  assert.equal(unfinishedHash("kv"), null, "Nor does a new tab");
+});
+
+test("sheets never get a seed that a quiz for practice can have", (t) => {
+  t.mock.method(Math, "random", () => 1 - Number.EPSILON);
+  const highest = readAddress("").order.seed;
+  for (const random of [0, highest, 2 ** 32 - highest - 2, 2 ** 32 - highest - 1, 2 ** 32 - 1]) {
+    t.mock.method(crypto, "getRandomValues", (array) => array.fill(random));
+    for (const query of ["sheets=4", "sheet=1"]) {
+      const { seed } = readAddress(query).order;
+      assert.ok(seed > highest && seed < 2 ** 32, `${query} has the seed ${seed}`);
+    }
+  }
 });
 
 test("a stored answer that does not fit its question counts as not given", async () => {

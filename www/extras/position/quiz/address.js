@@ -10,8 +10,14 @@ export const RISING = "Easy to hard";
 export const SHEETS_MAX = 60;
 const SEED_MAX = 2 ** 32 - 1;
 
-/** A seed that is short enough to write on a blackboard. */
-export const newSeed = () => 1 + Math.floor(Math.random() * 999_999);
+const PRACTICE_SEEDS = 999_999;
+
+/** A seed for practice, which is short enough to write on a blackboard. */
+export const newSeed = () => 1 + Math.floor(Math.random() * PRACTICE_SEEDS);
+
+/** A seed for sheets. It opens their key, so it is one that no quiz for practice gets, and that none helps to guess. */
+export const newSheetsSeed = () =>
+  SEED_MAX - (crypto.getRandomValues(new Uint32Array(1))[0] % (SEED_MAX - PRACTICE_SEEDS));
 
 /**
  * Reads an address. Throws if a field has a wrong value.
@@ -31,10 +37,11 @@ export function readAddress(query) {
     throw new Error("In the address of a quiz, “level” must be easy, medium or hard.");
   const seed = number("seed", SEED_MAX);
   const protocol = fields.get("protocol") || "raft";
+  const [sheet, sheets] = ["sheet", "sheets"].map((name) => number(name, SHEETS_MAX) ?? 0);
   return {
-    order: { protocol, seed: seed ?? newSeed(), level, sheet: number("sheet", SHEETS_MAX) ?? 0 },
+    order: { protocol, seed: seed ?? (sheet || sheets ? newSheetsSeed() : newSeed()), level, sheet },
     question: number("question", 99) || 1,
-    sheets: number("sheets", SHEETS_MAX) ?? 0,
+    sheets,
     isKey: fields.has("key"),
     hasSeed: seed !== null,
   };

@@ -4,7 +4,8 @@ import { html } from "../../../lib/dom.js";
 import { menuButton } from "../../../lib/menu.js";
 import { POSITION_PROTOCOLS } from "../../../run/links/route.js";
 import { TITLES } from "../../../run/catalog/titles.js";
-import { LEVELS, RISING, quizHash } from "./address.js";
+import { LEVELS, RISING } from "./address.js";
+import { shownHash } from "./hidden-seed.js";
 
 /** @import { Address, Level, Order } from "./types" */
 
@@ -12,7 +13,7 @@ import { LEVELS, RISING, quizHash } from "./address.js";
 export function drawHead(address, place) {
   const { order } = address;
   const open = (/** @type {Partial<Order>} */ change) => () =>
-    void (location.hash = quizHash({ ...address, order: { ...order, ...change }, question: 1 }));
+    void (location.hash = shownHash({ ...address, order: { ...order, ...change }, question: 1 }));
   const systems = () =>
     POSITION_PROTOCOLS.map((protocol) => ({ label: TITLES[protocol], run: open({ protocol }) }));
   const levels = /** @type {[Level | null, string][]} */ ([[null, RISING], ...Object.entries(LEVELS)]);

@@ -7,7 +7,7 @@ import { parseRoute } from "../../../run/links/route.js";
 import { PositionEngine } from "../../../wasm/position-engine.js";
 import { quizHash, readAddress } from "./address.js";
 import { quizzes } from "./answers.js";
-import { hideSeedForPrint, withSeed } from "./hidden-seed.js";
+import { hideSeed, hideSeedForPrint, withSeed } from "./hidden-seed.js";
 import { QuestionsView } from "./questions.js";
 import { SheetsView } from "./sheets.js";
 import { Sitting, unfinishedHash } from "./sitting.js";
@@ -38,6 +38,7 @@ export class QuizPage {
     const turn = ++this.turns;
     const isShown = () => turn === this.turns && parseRoute(location.hash).page === "quiz";
     const address = resumed(readAddress(await withSeed(query)));
+    if (isShown()) await hideSeed(address);
     const look = await loadLook(address.order.protocol);
     if (!isShown()) return;
     if (address.sheets > 0) return this.sheets.show(look, address, isShown);
@@ -58,6 +59,6 @@ export class QuizPage {
 /** An address that names only the system continues an unfinished quiz. @param {ReturnType<typeof readAddress>} address */
 function resumed(address) {
   const { order, hasSeed, sheets } = address;
-  const left = hasSeed || order.level || sheets > 0 ? null : unfinishedHash(order.protocol);
+  const left = hasSeed || order.level || order.sheet || sheets > 0 ? null : unfinishedHash(order.protocol);
   return left ? readAddress(parseRoute(left).query) : address;
 }

@@ -4,7 +4,8 @@ import { unsafeHTML } from "lit-html/directives/unsafe-html.js";
 import { guard, html, nothing } from "../../../lib/dom.js";
 import { positionSvg } from "../../../common/position/paint.js";
 import { TITLES } from "../../../run/catalog/titles.js";
-import { LEVELS, RISING, quizHash } from "./address.js";
+import { LEVELS, RISING } from "./address.js";
+import { shownHash } from "./hidden-seed.js";
 import { answerWords, askedMark, isPointed, partsOf, solvedMark } from "./marks.js";
 import { assumptionsOf } from "./notes.js";
 
@@ -73,7 +74,7 @@ export const drawKey = (look, order, sheets) =>
           ${sheets.map(
             (tasks, k) =>
               html`<tr>
-                <th scope="row"><a href=${quizHash({ order: { ...order, sheet: k + 1 } })}>${k + 1}</a></th>
+                <th scope="row"><a href=${shownHash({ order: { ...order, sheet: k + 1 } })}>${k + 1}</a></th>
                 ${tasks.map((task) => html`<td>${answerWords(task, task.solution.picked)}</td>`)}
               </tr>`,
           )}

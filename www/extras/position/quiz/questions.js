@@ -1,15 +1,15 @@
 // A quiz on the screen: one question at a time, answered on the board.
 
-import { html, nothing, render } from "../../../lib/dom.js";
+import { html, nothing, onFirstClick, render } from "../../../lib/dom.js";
 import { notice, noticeError } from "../../../lib/notices.js";
 import { runHash } from "../../../common/lesson/built.js";
-import { writeRoute } from "../../../run/links/address-bar.js";
 import { positionHash } from "../../../run/links/route.js";
 import { Board } from "../../../common/position/board.js";
 import { partOf } from "../../../common/position/marks.js";
-import { LEVELS, newSeed, quizHash } from "./address.js";
+import { LEVELS, newSeed, newSheetsSeed, quizHash } from "./address.js";
 import { quizzes } from "./answers.js";
 import { drawHead } from "./head.js";
+import { shownHash, writeAddress } from "./hidden-seed.js";
 import { answerWords, askedMark, isPointed, partsOf, pickedParts, remarkMark, solvedMark } from "./marks.js";
 import { assumptionsOf } from "./notes.js";
 import { drawResults, drawVerdict, signOf, stateOf } from "./verdict.js";
@@ -42,8 +42,8 @@ export class QuestionsView {
     return this.sitting.tasks[this.place];
   }
 
-  get hash() {
-    return quizHash({ order: this.sitting.order, question: this.place + 1 });
+  get address() {
+    return { order: this.sitting.order, question: this.place + 1 };
   }
 
   /** Shows a task or the results, and writes that into the address. @param {number} place */
@@ -53,7 +53,7 @@ export class QuestionsView {
     // Several right choices speak for themselves. Their reasons are one click away.
     this.remark = verdict && !(verdict.is_right && this.task?.several) ? verdict.remarks[0] : null;
     this.sitting.keep(this.place);
-    writeRoute(this.hash);
+    writeAddress(this.address);
     this.draw();
   }
 
@@ -106,7 +106,8 @@ export class QuestionsView {
 
   /** Opens the run that proves a remark. @param {Remark} remark */
   async watch({ run }) {
-    const { task, hash, sitting } = this;
+    const { task, sitting } = this;
+    const hash = shownHash(this.address);
     if (!task || !run) return;
     const built = await sitting.engine.run({ protocol: sitting.order.protocol, text: task.text }, run);
     const address = built && (await runHash(built, { back: { hash } }));
@@ -191,6 +192,8 @@ export class QuestionsView {
     const go = (/** @type {string} */ hash) => () => void (location.hash = hash);
     const point = task?.cells.map(partOf)[0] ?? "";
     const onBoard = task && go(positionHash(order.protocol, { text: task.text, point }));
+    // Whoever has the link of this quiz must not get the key to the sheets.
+    const sheets = () => shownHash({ order: { ...order, seed: newSheetsSeed() }, sheets: SHEETS_USUAL });
     return html`<div class="position-foot quiz-foot">
       ${this.drawNext()}
       <nav class="quiz-steps" aria-label="Questions">
@@ -209,7 +212,7 @@ export class QuestionsView {
       <div class="quiz-more">
         ${verdicts.some(Boolean) ? html`<button @click=${() => this.startAgain()}>Start again</button>` : nothing}
         ${onBoard ? html`<button @click=${onBoard}>Edit position</button>` : nothing}
-        <button @click=${go(quizHash({ order, sheets: SHEETS_USUAL }))}>Sheets for a class</button>
+        <button @click=${() => (location.hash = sheets())}>Sheets for a class</button>
       </div>
     </div>`;
   }
@@ -218,7 +221,7 @@ export class QuestionsView {
   drawNext() {
     const { task, place, sitting } = this;
     const button = (/** @type {string} */ label, /** @type {() => unknown} */ run, isDisabled = false) =>
-      html`<button class="primary" ?disabled=${isDisabled} @click=${run}>${label}</button>`;
+      html`<button class="primary" ?disabled=${isDisabled} @click=${onFirstClick(run)}>${label}</button>`;
     if (!task) {
       const order = { ...sitting.order, seed: newSeed(), sheet: 0 };
       return button("Another quiz", () => (location.hash = quizHash({ order })));

@@ -7,9 +7,9 @@ import { notice } from "../../../lib/notices.js";
 import { nextTask } from "../../../lib/tasks.js";
 import { homeworkHash } from "../../../common/lecture/homework.js";
 import { pageAddress } from "../../../run/links/route.js";
-import { SHEETS_MAX, newSeed, quizHash } from "./address.js";
+import { SHEETS_MAX, newSeed, newSheetsSeed, quizHash } from "./address.js";
 import { drawHead } from "./head.js";
-import { writeSheetsAddress } from "./hidden-seed.js";
+import { shownHash } from "./hidden-seed.js";
 import { drawKey, drawSheet } from "./paper.js";
 
 /** @import { Look } from "../../../common/position/types" */
@@ -42,8 +42,6 @@ export class SheetsView {
     const id = quizHash({ order });
     if (this.made.id !== id) this.made = { id, sheets: [] };
     const { sheets } = this.made;
-    await writeSheetsAddress(address);
-    if (!isShown()) return;
     for (let count = 0; count < address.sheets; count++) {
       this.draw(look, address, count);
       const tasks = sheets[count] ?? (await this.make({ ...order, sheet: count + 1 }));
@@ -115,7 +113,7 @@ function drawControls(view, address) {
   const asked = () => view.asked ?? address;
   // These changes replace the address, so that Back leads to the quiz.
   const change = (/** @type {Partial<Address>} */ fields) =>
-    location.replace(quizHash((view.asked = { ...asked(), ...fields })));
+    location.replace(shownHash((view.asked = { ...asked(), ...fields })));
   const printAll = () => {
     view.toPrint = quizHash(asked());
     view.printIfReady();
@@ -146,8 +144,8 @@ function drawControls(view, address) {
     </div>
     <button class="primary" @click=${printAll}>${isKey ? "Print the key" : "Print the sheets"}</button>
     <button @click=${copy}>Copy the link</button>
-    <button @click=${() => change({ order: { ...order, seed: newSeed() } })}>Other positions</button>
-    <a href=${quizHash({ order })}>Quiz me</a>
+    <button @click=${() => change({ order: { ...order, seed: newSheetsSeed() } })}>Other positions</button>
+    <a href=${quizHash({ order: { ...order, seed: newSeed(), sheet: 0 } })}>Quiz me</a>
     <a href=${homeworkHash(order.protocol)}>Set homework</a>
   </div>`;
 }

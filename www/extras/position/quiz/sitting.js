@@ -9,13 +9,14 @@ import { isOpen, onwardHash, orderOf, quizzes, tabKey } from "./answers.js";
 /** @typedef {import("../../../wasm/position-engine.js").PositionEngine} Engine */
 
 /**
- * The link to this tab's unfinished quiz, or else to the latest one of any tab, or null.
+ * The link to this tab's unfinished quiz, or else to the latest one of any tab, or null. A sheet does not count: it may
+ * be an exam.
  * @param {string} protocol
  */
 export function unfinishedHash(protocol) {
   const { resume } = fieldsOf(recall(tabKey(protocol)));
-  if (resume !== undefined) return typeof resume === "string" ? resume : null;
-  const latest = quizzes.list().find(({ id }) => orderOf(id).protocol === protocol);
+  if (resume !== undefined) return typeof resume === "string" && !orderOf(resume).sheet ? resume : null;
+  const latest = quizzes.list().find(({ id }) => orderOf(id).protocol === protocol && !orderOf(id).sheet);
   return latest?.value.some(isOpen) ? onwardHash(latest.value, latest.id) : null;
 }
 
