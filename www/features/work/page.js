@@ -94,8 +94,8 @@ export class WorkPage {
   askToDeleteAll() {
     const words = html`<p>
         This deletes all your work from this browser, and the keys of your shared texts. It cannot be undone.
-        Other tabs of Synod start again. Close the browser afterwards, because its history may still hold your
-        links.
+        Other tabs of Synod start again, and a lecture that you lead ends. Close the browser afterwards,
+        because its history may still hold your links.
       </p>
       <p>Shared texts stay on their relay. Without the owner’s link, you can no longer delete them there.</p>
       <p><button @click=${this.backUp}>Back up first</button></p>`;
