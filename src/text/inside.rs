@@ -5,7 +5,7 @@
 use super::id::{ElementId, Id, Version};
 use super::oplog::Piece;
 use super::tree::Place;
-use super::{Anchor, Edit, Extent, Replica};
+use super::{Anchor, Bias, Edit, Extent, Replica};
 use std::iter::successors;
 
 /// Of adjacent deleted elements, so many are listed. One more stands for the rest.
@@ -46,6 +46,8 @@ pub struct Tie {
     pub at: Extent,
     /// In the order of the text, each with what its replica wrote from there on.
     pub siblings: [(ElementId, String); 2],
+    /// For each sibling, the anchors around those letters, if all of them are deleted.
+    pub hidden: [Option<[Anchor; 2]>; 2],
     /// Whether the lower identity goes first. Otherwise the later right origin does.
     pub is_by_id: bool,
 }
@@ -167,9 +169,11 @@ impl Replica {
             .take(CLIMB_MAX)
             .find_map(|second| Some([self.ancestor_beside(previous, second)?, second]))?;
         let [first, second] = ids.map(|id| self.log.origins(id).map(|(_, right)| right));
+        let [(a, a_hidden), (b, b_hidden)] = ids.map(|id| self.quote(id));
         Some(Tie {
             at: self.tree.before(place, &self.log.agents).into(),
-            siblings: ids.map(|id| (self.element_id(id), self.quote(id))),
+            siblings: [(self.element_id(ids[0]), a), (self.element_id(ids[1]), b)],
+            hidden: [a_hidden, b_hidden],
             is_by_id: first == second,
         })
     }
@@ -201,8 +205,9 @@ impl Replica {
         (Hook { parent: (!up.is_edge()).then(|| self.element_id(up)), is_left }, up)
     }
 
-    /// What a replica wrote from an element on. Deleted scalars count only if there are no others.
-    fn quote(&mut self, first: Id) -> String {
+    /// What a replica wrote from an element on. Deleted scalars count only if there are no others, and come with
+    /// the anchors around them.
+    fn quote(&mut self, first: Id) -> (String, Option<[Anchor; 2]>) {
         let start = self.tree.locate(first);
         let is_later = |id: Id| id.agent == first.agent && id.seq >= first.seq;
         // A new line begins with its line break, and its words are typed before that.
@@ -213,7 +218,13 @@ impl Replica {
         if places.iter().any(|&place| self.is_visible(place)) {
             places.retain(|&place| self.is_visible(place));
         }
-        places.into_iter().map(|place| self.scalar(place)).collect()
+        let anchor = |&place: &Place, bias| Anchor {
+            element: Some(self.element_id(self.tree.id(place))),
+            bias,
+        };
+        let ends = places.first().filter(|&&place| !self.is_visible(place)).zip(places.last());
+        let hidden = ends.map(|(from, to)| [anchor(from, Bias::After), anchor(to, Bias::Before)]);
+        (places.into_iter().map(|place| self.scalar(place)).collect(), hidden)
     }
 
     fn places_from(&self, first: Option<Place>) -> impl Iterator<Item = Place> + '_ {

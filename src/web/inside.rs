@@ -11,8 +11,8 @@ const TYPES: &str = r#"/** The identity of a letter or an operation. */
 export type TextId = [replica: string, seq: number];
 /** `letter` is null for letters that are left out. `parent` is null for the root of the tree. */
 export interface TextLetter { id: TextId; letter: string | null; visible: boolean; parent: TextId | null; isLeft: boolean }
-/** Two insertions at one place whose writers had not seen each other's. They meet at `at`. Identities order them, or else right origins. */
-export interface TextTie { at: number; siblings: [id: TextId, words: string][]; isById: boolean }
+/** Two insertions at one place whose writers had not seen each other's. They meet at `at`. Identities order them, or else right origins. `fates` says what has become of the words. */
+export interface TextTie { at: number; siblings: [id: TextId, words: string][]; fates: ("kept" | "moved" | "deleted")[]; isById: boolean }
 /** The letters around a cursor, how many are before it, and the nearest tie. */
 export interface TextInside { letters: TextLetter[]; cursor: number; tie: TextTie | null }
 /** `len` operations of one kind. `text` is the start of an insertion. */
@@ -35,6 +35,7 @@ struct WebLetter {
 struct WebTie {
     at: usize,
     siblings: [(WebId, String); 2],
+    fates: [&'static str; 2],
     is_by_id: bool,
 }
 
@@ -73,9 +74,15 @@ impl WebTextReplica {
             parent: letter.hook.parent.map(web_id),
             is_left: letter.hook.is_left,
         });
+        let fate = |hidden: Option<[Anchor; 2]>| match hidden {
+            None => "kept",
+            Some(ends) if self.journal.follow(&self.replica(), &[ends])[0].is_empty() => "deleted",
+            Some(_) => "moved",
+        };
         let tie = inside.tie.map(|tie| WebTie {
             at: tie.at.utf16,
             siblings: tie.siblings.map(|(id, words)| (web_id(id), words)),
+            fates: tie.hidden.map(fate),
             is_by_id: tie.is_by_id,
         });
         Ok(shown(&WebInside { letters: letters.collect(), cursor: inside.cursor, tie }))

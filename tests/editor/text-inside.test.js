@@ -33,6 +33,23 @@ test("two words at one place are explained by their IDs, in both tabs", () => {
   );
 });
 
+test("only words that have moved have an old place", () => {
+  const [ann, bob] = replicas();
+  ann.insert(0, "- ");
+  bob.merge(ann);
+  bob.insert(2, "juice");
+  ann.insert(2, "xfigs");
+  ann.delete(2, 1);
+  ann.merge(bob);
+  assert.match(explain(ann, 6), /^Why “figs” comes before “juice”\./);
+  const since = ann.historyLength - 5;
+  ann.delete(2, 4);
+  assert.match(explain(ann, 2), /^Why the deleted “xfigs” comes before “juice”\./);
+  ann.insert(0, "figs");
+  ann.recordPastes(since, ann.cutsSince(since));
+  assert.match(explain(ann, 6), /^Why the old place of “xfigs” comes before “juice”\./);
+});
+
 test("the headline quotes no further line", () => {
   const [ann, bob] = replicas();
   ann.insert(0, "apples\ntea");

@@ -12,6 +12,7 @@ import { counted, shortened } from "../../../../lib/format.js";
 
 const DIGITS_MIN = 2;
 const QUOTE_MAX = 20;
+const FATES = { kept: "", moved: "the old place of ", deleted: "the deleted " };
 
 export const CONFLICT_OF_MEANING =
   "Conflict-free means that all tabs agree on the order of the letters, not that the words make sense, so the editor still marks conflicts of meaning.";
@@ -69,12 +70,12 @@ export function orderWords({ letters, cursor, tie }, names, author) {
  * @param {Names} names
  * @returns {[string, string]}
  */
-function tieWords({ siblings, isById }, letters, names) {
+function tieWords({ siblings, fates, isById }, letters, names) {
   const roots = siblings.map(([id]) => letters.find((each) => isSameId(each.id, id)));
   const [first, second] = siblings.map(([id, words], k) => ({
     id: names.id(id),
     writer: names.writer(id[0]),
-    words: `${roots[k]?.visible === false ? "the old place of " : ""}${quoted(firstLine(words))}`,
+    words: `${FATES[fates[k]]}${quoted(firstLine(words))}`,
   }));
   const writers =
     first.writer === second.writer ? `Two tabs of ${first.writer}` : `${first.writer} and ${second.writer}`;
