@@ -1,11 +1,12 @@
 // How often an undo does harm, in random runs of writers who are always in sync. The first runs edit words, and Yjs plays
-// them too. The others also move, cut, paste and redo (tests/editor/undo-runs.js), and count the skips.
+// them too. The others also move, cut, paste and redo (tests/editor/undo-runs.js), and count the skips. The last
+// ones also restore versions.
 // `node benches/undo.mjs [runs] [first seed]` needs www/pkg, and `npm ci --prefix benches/peers`.
 import { createRequire } from "node:module";
 
 // The tests' typists have no types. A computed address keeps them out of the type check.
 const { sync, withTypists } = await import(new URL("../tests/editor/typists.js", import.meta.url).href);
-const { HARMS, pressesOf, pressesWithoutSkips } = await import(
+const { HARMS, RESTORE_HARMS, pressesOf, pressesWithoutSkips, restoresOf } = await import(
   new URL("../tests/editor/undo-runs.js", import.meta.url).href
 );
 const Y = createRequire(new URL("peers/", import.meta.url))("yjs");
@@ -146,3 +147,16 @@ for (const writers of [2, 3])
       `(${kinds.join(", ")}); ${count(({ skip }) => skip)} skips, ${count(({ isNeedless }) => isNeedless)} needless`,
     );
   }
+
+for (const writers of [2, 3]) {
+  /** @type {Press[]} */
+  const restores = [];
+  for (const seed of SEEDS) restores.push(...(await restoresOf(seed, writers)));
+  const kinds = RESTORE_HARMS.map(
+    (/** @type {string} */ kind) => `${kind} ${restores.filter(({ harms }) => harms.includes(kind)).length}`,
+  );
+  const harmful = restores.filter(({ harms }) => harms.length > 0).length;
+  console.log(
+    `Restores, ${writers} writers: of ${restores.length}, ${harmful} do harm (${kinds.join(", ")})`,
+  );
+}

@@ -1,53 +1,42 @@
 //! Restores a past version of the text.
 //!
 //! A restore undoes deletions and inserts no copies. So the text appears once, even if two replicas restore
-//! the same version concurrently.
+//! the same version concurrently. `merge::restore` decides which letters go and which come back.
 
 use super::history::outside;
-use super::id::{Id, Version};
-use super::oplog::{Op, Piece, restore};
-use super::{Error, ME, Patch, Replica};
-use std::collections::BTreeMap;
-use std::ops::Range;
+use super::id::{ElementId, Id, Version};
+use super::merge::Journal;
+use super::oplog::{Op, Piece};
+use super::{ME, Patch, Replica};
 
 /// Ranges of one replica's elements or operations, as start and length.
 type Stretches = Vec<(Id, u32)>;
 
 impl Replica {
-    /// Restores the text of `version`, as one undo step. Insertions after `seen` stay: others wrote them
-    /// while the user viewed the past. Returns how the text changed.
+    /// Restores the text of `version`, as one undo step. Returns how the text changed.
+    ///
+    /// Insertions after `seen` stay: others wrote them while the user viewed the past. Each stays with its whole word, and
+    /// what it replaced stays away. So the restore makes no word that nobody wrote.
     pub fn revert(&mut self, version: &Version, seen: &Version) -> Vec<Patch> {
-        self.revert_outside(version, seen, &[])
+        // Only a spared range can be invalid.
+        Journal::default().revert(self, version, seen, &[]).unwrap_or_default()
     }
 
-    /// Like [`revert`](Replica::revert), but deletes nothing in these ranges of the current text. They count UTF-16
-    /// units, and may overlap.
-    #[doc(hidden)]
-    pub fn revert_sparing_utf16(
-        &mut self,
-        version: &Version,
-        seen: &Version,
-        spared: &[Range<usize>],
-    ) -> Result<Vec<Patch>, Error> {
-        let mut ranges = BTreeMap::new();
-        for range in spared.iter().filter(|range| range.start < range.end) {
-            if range.end > self.len_utf16() {
-                return Err(Error::OutOfRange { index: range.end, len: self.len_utf16() });
-            }
-            let (from, to) = (self.chars_at(range.start)?, self.chars_at(range.end)?);
-            restore(&mut ranges, from as u32, to as u32, |_, _| {});
+    /// Hides the first elements and shows the second, as the undo step of a revert.
+    pub(super) fn toggle(&mut self, elements: [Vec<(ElementId, u32)>; 2]) -> Vec<Patch> {
+        let [shown, back] = elements.map(|all| {
+            let local = |(id, len): (ElementId, u32)| {
+                Some((Id { agent: self.log.find(id.replica)?, seq: id.seq }, len))
+            };
+            Stretches::from_iter(all.into_iter().filter_map(local))
+        });
+        let mut hidden = vec![Vec::new(); self.log.agents.len()];
+        for (first, len) in back {
+            hidden[first.agent as usize].push((first.seq, first.seq + len));
         }
-        Ok(self.revert_outside(version, seen, &Vec::from_iter(ranges)))
-    }
-
-    /// `spared` are sorted, disjoint ranges of scalars.
-    fn revert_outside(
-        &mut self,
-        version: &Version,
-        seen: &Version,
-        spared: &[(u32, u32)],
-    ) -> Vec<Patch> {
-        let (shown, hidden) = self.differences(version, seen, spared);
+        for stretches in &mut hidden {
+            stretches.sort_unstable();
+        }
         let restored = self.deletions_of(&hidden);
         let all = shown.iter().chain(&restored).map(|&(_, len)| u64::from(len));
         let start = self.log.next(ME);
@@ -63,40 +52,6 @@ impl Replica {
         }
         self.steps.record_revert(&self.log, start);
         patches
-    }
-
-    /// By replica: the elements in `seen` that are visible and not spared but were not at `version`, and the
-    /// elements that were visible at `version` but are deleted.
-    fn differences(
-        &self,
-        version: &Version,
-        seen: &Version,
-        spared: &[(u32, u32)],
-    ) -> (Stretches, Vec<Vec<(u32, u32)>>) {
-        let deleted = self.deleted(&|name| version.of(name));
-        let mut shown = Vec::new();
-        let mut hidden = vec![Vec::new(); self.log.agents.len()];
-        let mut index = 0;
-        for span in self.tree.spans() {
-            let name = self.log.name(span.agent);
-            let end = span.seq + span.len;
-            let then = outside(&deleted[span.agent as usize], span.seq, end.min(version.of(name)));
-            if span.dels > 0 {
-                hidden[span.agent as usize].extend(then);
-                continue;
-            }
-            let index_of = |seq| index + (seq - span.seq);
-            let id = |at| Id { agent: span.agent, seq: span.seq + (at - index) };
-            for (from, to) in outside(&then, span.seq, end.min(seen.of(name))) {
-                let removed = outside(spared, index_of(from), index_of(to));
-                shown.extend(removed.iter().map(|&(from, to)| (id(from), to - from)));
-            }
-            index += span.len;
-        }
-        for stretches in &mut hidden {
-            stretches.sort_unstable();
-        }
-        (shown, hidden)
     }
 
     /// All deletions of these elements that have not been undone.

@@ -373,18 +373,27 @@ impl WebTextReplica {
         Ok(self.replica_mut().resolve(&anchor).map(|extent| extent.utf16))
     }
 
-    /// Makes the text again what it was at `version`, as one step of undo. What was inserted since `seen`
-    /// stays. Returns how the text changed.
+    /// Makes the text again what it was at `version`, as one step of undo. Returns how the text changed. What was inserted
+    /// since `seen` stays with its whole word, and what it replaced stays away. So does a move that the journal records,
+    /// if its passage has such an insertion.
     ///
     /// # Errors
     /// When `version` or `seen` is not a valid version.
     pub fn revert(&mut self, version: &[u8], seen: &[u8]) -> Result<JsPatches, JsError> {
-        let version = Version::from_bytes(version).map_err(wrong)?;
-        let seen = Version::from_bytes(seen).map_err(wrong)?;
-        Ok(show_patches(&self.replica_mut().revert(&version, &seen)))
+        self.revert_sparing(version, seen, &[])
     }
 
-    /// Like `revert`, but deletes nothing in some ranges of the current text. `spared` has the start and the end of each.
+    /// Undoes all deletions since `version`, and keeps all insertions, whatever words that gives.
+    ///
+    /// # Errors
+    /// When `version` is not a valid version.
+    #[wasm_bindgen(js_name = revertDeletions)]
+    pub fn revert_deletions(&mut self, version: &[u8]) -> Result<JsPatches, JsError> {
+        let version = Version::from_bytes(version).map_err(wrong)?;
+        Ok(show_patches(&self.replica_mut().revert_deletions(&version)))
+    }
+
+    /// Like `revert`, but also keeps some ranges of the current text. `spared` has the start and the end of each.
     ///
     /// # Errors
     /// As for `revert`, and when a range is not in the text, or cuts a surrogate pair.
@@ -399,7 +408,7 @@ impl WebTextReplica {
         let seen = Version::from_bytes(seen).map_err(wrong)?;
         let (pairs, _) = spared.as_chunks::<2>();
         let spared: Vec<_> = pairs.iter().map(|&[from, to]| from as usize..to as usize).collect();
-        let patches = self.replica_mut().revert_sparing_utf16(&version, &seen, &spared);
+        let patches = self.with_journal(|journal, it| journal.revert(it, &version, &seen, &spared));
         Ok(show_patches(&patches.map_err(wrong)?))
     }
 

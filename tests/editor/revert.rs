@@ -2,6 +2,8 @@
 
 use super::undo::{meet, two};
 use crate::pair::{Rng, carry_out};
+use std::collections::BTreeSet;
+use synod::text::merge::Journal;
 use synod::text::{Replica, ReplicaId};
 
 #[test]
@@ -99,6 +101,100 @@ fn a_restore_keeps_unseen_edits() {
     assert_eq!(ann.text(), "Minutes. Nonsense. A whole paragraph.");
 }
 
+/// Makes an edit such as `on [Monday|Friday]`. The text before the bracket finds the place.
+fn edit(replica: &mut Replica, edit: &str) {
+    let [before, old, new, _] = Vec::from_iter(edit.split(['[', '|', ']']))[..] else {
+        panic!("{edit}")
+    };
+    let text = replica.text();
+    let at = text.find(&format!("{before}{old}")).expect(edit) + before.len();
+    replica.replace(text[..at].chars().count(), old.chars().count(), new).unwrap();
+}
+
+/// Ann edits the first text, Bob edits too, and she restores the first text without having seen his edits.
+fn restored(first: &str, own: &str, theirs: &[&str], is_concurrent: bool) -> String {
+    let (mut ann, mut bob) = two(first);
+    let version = ann.version();
+    edit(&mut ann, own);
+    let seen = ann.version();
+    if !is_concurrent {
+        meet(&mut ann, &mut bob);
+    }
+    theirs.iter().for_each(|it| edit(&mut bob, it));
+    meet(&mut ann, &mut bob);
+    let before = ann.text();
+    ann.revert(&version, &seen);
+    let text = ann.text();
+    if text != before {
+        ann.undo();
+        assert_eq!(ann.text(), before);
+    }
+    text
+}
+
+#[test]
+fn a_restore_keeps_whole_edits_and_whole_words() {
+    let cases: [(&str, &[&str], &str); 14] = [
+        ("[ten|nine]", &["[Monday|Friday]"], "Meet on Friday at ten."),
+        ("[ten|nine]", &["[on Monday|tomorrow]"], "Meet tomorrow at ten."),
+        ("[ten|nine]", &["[Mon|Fri]"], "Meet on Friday at ten."),
+        ("[ten|nine]", &["Meet [|today ]", "[on Monday |]"], "Meet today at ten."),
+        ("[ten|nine]", &["[on Monday|]", "[Meet|Eat]", "Eat [|now]"], "Eat now at ten."),
+        ("[ten|nine]", &["[on Monday |]"], "Meet on Monday at ten."),
+        ("[ten|nine]", &["[.|!]"], "Meet on Monday at nine!"),
+        ("[ten|nine]", &["nine[| sharp]"], "Meet on Monday at nine sharp."),
+        ("[on Monday|next week]", &["[next week|today]"], "Meet today at ten."),
+        ("[ten|half past nine]", &["[nine|six]"], "Meet on Monday at half past six."),
+        ("[Monday|]", &["on [|Friday]"], "Meet on Friday at ten."),
+        ("Meet [|my old friend ]", &["friend[|s]"], "Meet friends on Monday at ten."),
+        ("ten.[| Oops.\n]", &["\n[|Bye.]"], "Meet on Monday at ten.\nBye."),
+        ("[ten|十時]", &["[Monday|月曜日]"], "Meet on 月曜日 at ten."),
+    ];
+    for (own, theirs, expected) in cases {
+        assert_eq!(restored("Meet on Monday at ten.", own, theirs, false), expected);
+    }
+}
+
+#[test]
+fn a_restore_brings_back_the_passage_around_a_concurrent_edit() {
+    for (own, theirs, expected) in [
+        ("[Pay 100 euros.\n|]", "[100|250]", "Pay 250 euros.\nGo."),
+        ("[Pay 100 euros.\n|]", "1[|5]", "Pay 1500 euros.\nGo."),
+        ("[Pay 100 euros.\n|]", "euros[| now]", "Pay 100 euros now.\nGo."),
+        ("[100|150]", "[100|120]", "Pay 120 euros.\nGo."),
+    ] {
+        assert_eq!(restored("Pay 100 euros.\nGo.", own, &[theirs], true), expected);
+    }
+}
+
+#[test]
+fn a_restore_makes_no_word_that_nobody_wrote() {
+    let words = |replica: &Replica| {
+        BTreeSet::from_iter(replica.text().split_whitespace().map(String::from))
+    };
+    for seed in 0..300 {
+        let mut rng = Rng::new(seed);
+        let mut pair = <[Replica; 2]>::from(two("one two three\nfour five"));
+        let (mut past, mut written) = (vec![pair[0].version()], words(&pair[0]));
+        for _ in 0..12 {
+            let [ann, bob] = &mut pair;
+            let writer = if rng.below(2) == 0 { &mut *ann } else { &mut *bob };
+            if rng.below(4) == 0 {
+                let version = rng.below(past.len());
+                writer.revert(&past[version], &past[version + rng.below(past.len() - version)]);
+                assert!(words(writer).is_subset(&written), "seed {seed}: {:?}", writer.text());
+            } else {
+                let at = rng.below(writer.len() + 1);
+                let deleted = rng.below(2) * rng.below((writer.len() - at).min(8) + 1);
+                writer.replace(at, deleted, ["", "x", " yy", "zz ", "u v"][rng.below(5)]).unwrap();
+                written.extend(words(writer));
+            }
+            meet(ann, bob);
+            past.push(ann.version());
+        }
+    }
+}
+
 #[test]
 #[ignore = "slow"]
 fn every_version_can_be_restored() {
@@ -149,17 +245,17 @@ fn every_version_can_be_restored() {
 fn a_revert_spares_ranges_of_the_current_text() {
     let (mut ann, _) = two("old 😀 end");
     let first = ann.version();
-    ann.replace(0, 3, "a😀bcdef").unwrap();
-    let seen = ann.version();
+    ann.insert(0, "a😀b c d ").unwrap();
+    let (seen, journal) = (ann.version(), Journal::default());
     for wrong in [0..2, 3..99] {
-        assert!(ann.revert_sparing_utf16(&first, &seen, &[wrong]).is_err());
+        assert!(journal.revert(&mut ann, &first, &seen, &[wrong]).is_err());
     }
     assert_eq!(ann.version(), seen);
-    ann.revert_sparing_utf16(&first, &seen, &[6..7, 1..4, 3..4]).unwrap();
-    assert_eq!(ann.text(), "😀beold 😀 end");
+    journal.revert(&mut ann, &first, &seen, &[7..9, 0..5, 3..4]).unwrap();
+    assert_eq!(ann.text(), "a😀b d old 😀 end");
     assert!(ann.has_reverted() && !ann.has_undone_revert());
     ann.undo();
-    assert_eq!(ann.text(), "a😀bcdef 😀 end");
+    assert_eq!(ann.text(), "a😀b c d old 😀 end");
     assert!(!ann.has_reverted() && ann.has_undone_revert());
 }
 

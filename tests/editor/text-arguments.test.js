@@ -25,6 +25,7 @@ const CALLS = [
   ["lastEdits", version, (it, bytes) => it.lastEdits(bytes, 5)],
   ["revert", version, (it, bytes) => it.revert(bytes, version)],
   ["revert", version, (it, bytes) => it.revert([], bytes)],
+  ["revertDeletions", version, (it, bytes) => it.revertDeletions(bytes)],
   ["revertSparing", version, (it, bytes) => it.revertSparing(bytes, bytes, [0, 1])],
   ["resolve", anchor],
   ["followCursor", anchor],

@@ -101,6 +101,13 @@ class Typist {
     return this;
   }
 
+  /** Restores a version, and answers the page's question about the words of others. */
+  restore(version, seen = this.text.replica.version(), keeps = true) {
+    const spared = keeps ? this.text.restores.preview(version, seen).flatMap(({ ranges }) => ranges) : [];
+    this.text.hooks.onPatches(this.text.revert(version, seen, spared), true);
+    return this;
+  }
+
   click(mark = this.marks[0], side = mark.sides.at(-1)) {
     return this.edit(() => settleConflict(this.text, mark, side));
   }

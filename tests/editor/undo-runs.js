@@ -1,4 +1,5 @@
-// Random runs of writers who edit, move, cut, paste, undo and redo, always in sync. The laws and benches/undo.mjs share them.
+// Random runs of writers who edit, move, cut, paste, undo, redo and restore, always in sync. The laws and
+// benches/undo.mjs share them.
 //
 // Each word, such as `w7x`, and each ending, such as `e8y`, is unique. So the texts before and after a press show its harm,
 // without a look at the replica. A skip is needless if the same run, with that one step not skipped, shows no harm there.
@@ -70,6 +71,9 @@ export const HARMS = {
   },
 };
 
+/** The kinds of harm that a restore is judged by. `missed` is none of them, because a restore may leave an edit as it is. */
+export const RESTORE_HARMS = ["lost", "revived", "doubled", "glued", "torn", "astray"];
+
 class Run {
   count = 0;
   /** Where the last edit was. */
@@ -77,6 +81,8 @@ class Run {
   /** All edits, with the words that they added and removed. */
   steps = [];
   log = [];
+  /** The version and the text before each act, and who made that act. */
+  past = [];
 
   constructor(seed) {
     this.seed = seed;
@@ -164,13 +170,73 @@ class Run {
     return { harms: Object.keys(HARMS).filter((name) => HARMS[name](facts)) };
   }
 
-  /** Returns the presses up to act `until`. Nothing is skipped from act `unguarded` on. */
-  play(all, unguarded, until) {
+  /**
+   * Restores an earlier version. Others may have written while the typist looked at it, and the typist keeps their older
+   * words or removes them. Returns the kinds of harm.
+   */
+  restore(typist, act) {
+    const from = this.below(act);
+    const lookedFrom = Math.max(
+      from,
+      this.past.slice(0, act).findLastIndex((it) => it.typist === typist) + 1,
+    );
+    const [seen, keeps] = [lookedFrom + this.below(act + 1 - lookedFrom), this.below(2) === 0];
+    const before = typist.words;
+    typist.restore(this.past[from].version, this.past[seen].version, keeps);
+    const isKept = (step) =>
+      step.typist !== typist &&
+      step.act >= (keeps ? from : seen) &&
+      step.added.some((it) => before.includes(it));
+    const kept = this.steps.filter(isKept);
+    const removable = onlyIn(before, kept.flatMap(({ added }) => added).join());
+    const due = { act: -1, goes: [], comes: [], step: { carried: [] } };
+    const facts = {
+      before,
+      after: typist.words,
+      due,
+      own: [{ added: removable, removed: [] }],
+      others: kept,
+    };
+    // The version may have glued or doubled words of its own.
+    const isOld = (name) =>
+      /glued|doubled/.test(name) && !HARMS[name]({ ...facts, before: this.past[from].words });
+    const harms = RESTORE_HARMS.filter((name) => HARMS[name](facts) && !isOld(name));
+    return { harms, how: `restores ${from}, has seen ${seen}, ${keeps ? "keeps" : "removes"}` };
+  }
+
+  /** Plays edits, presses and restores. Returns the restores. */
+  playWithRestores(all) {
+    const restores = [];
+    this.play(all, Infinity, ACTS - 1, (typist, act) => {
+      if (act === 0 || this.below(4) > 0) return false;
+      const { harms, how } = this.restore(typist, act);
+      this.log.push(`${all.indexOf(typist)} ${how}: ${JSON.stringify(typist.words)}`);
+      restores.push({ harms, story: this.story });
+      return true;
+    });
+    return restores;
+  }
+
+  get story() {
+    return [JSON.stringify(this.first), ...this.log].join("\n");
+  }
+
+  /**
+   * Returns the presses up to act `until`. Nothing is skipped from act `unguarded` on. If `actsInstead` returns true, it
+   * has made the act, and the typist undoes nothing older.
+   */
+  play(all, unguarded, until, actsInstead = () => false) {
     const [presses, mirrors] = [[], all.map(() => ({ undo: [], redo: [] }))];
     for (let act = 0; act <= until; act++) {
       if (act === unguarded) for (const { text } of all) text.replica.skipHarmfulStep = () => undefined;
       const who = this.below(all.length);
       const [typist, stacks] = [all[who], mirrors[who]];
+      this.past.push({ typist, version: typist.text.replica.version(), words: typist.words });
+      if (actsInstead(typist, act)) {
+        mirrors[who] = { undo: [], redo: [] };
+        sync(all);
+        continue;
+      }
       const which = stacks.redo.length > 0 && this.below(2) ? "redo" : "undo";
       const isPress = stacks[which].length > 0 && this.below(5) < 2;
       const press = isPress && this.press(typist, which, stacks, act);
@@ -178,7 +244,7 @@ class Run {
       if (edit) mirrors[who] = { undo: [...stacks.undo, edit], redo: [] };
       if (press || edit)
         this.log.push(`${who} ${press ? which : edit.step.name}: ${JSON.stringify(typist.words)}`);
-      if (press) presses.push({ ...press, act, story: [JSON.stringify(this.first), ...this.log].join("\n") });
+      if (press) presses.push({ ...press, act, story: this.story });
       sync(all);
     }
     return presses;
@@ -203,4 +269,12 @@ export async function pressesOf(seed, writers) {
     Object.assign(press, { isNeedless: harms.length === 0, story });
   }
   return presses;
+}
+
+/** The restores of a run that has some. Each has its `harms`, and the `story` up to it. */
+export async function restoresOf(seed, writers) {
+  const run = new Run(seed);
+  let restores = [];
+  await withTypists(writers, run.first, (...all) => (restores = run.playWithRestores(all)));
+  return restores;
 }

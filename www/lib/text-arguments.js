@@ -53,6 +53,7 @@ const OF_REPLICA = {
   inside: [BYTES],
   follow: [ANCHORS],
   revert: [BYTES, BYTES],
+  revertDeletions: [BYTES],
   revertSparing: [BYTES, BYTES, INDEXES],
   readJournal: [TEXT, null, BYTES],
 };

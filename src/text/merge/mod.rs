@@ -31,6 +31,7 @@
 //! | `keys`, `lines`, `mend` | record edits of whole lines in one way, find the lines that a merge has spoiled, and offer a mend |
 //! | `void` | keep undo out of the lines that others have deleted |
 //! | `skip`, `since`, `trial` | skip an undo that would spoil another writer's later edit |
+//! | `restore` | keep whole edits and whole words when a version is restored |
 //! | `paste`, `moves` | recognise moves, and follow letters through them |
 //! | `copies`, `vacated`, `stranded` | find passages that were moved twice, or moved and edited |
 //! | `choose`, `by_hand`, `repair` | settle a conflict, and leave one wording after concurrent choices |
@@ -74,6 +75,7 @@ mod moves;
 mod paste;
 mod ranges;
 mod repair;
+mod restore;
 mod since;
 mod skip;
 mod sorting;

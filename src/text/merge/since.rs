@@ -90,7 +90,7 @@ pub fn letters_in(survey: &Survey<'_>, view: &View<'_>) -> Vec<Range<u32>> {
 }
 
 /// The letters that would be visible if each writer had made only the given operations.
-fn letters_after(
+pub fn letters_after(
     Survey { layout, touches, .. }: &Survey<'_>,
     ops_of: &dyn Fn(ReplicaId) -> Vec<Range<u32>>,
 ) -> Vec<Range<u32>> {

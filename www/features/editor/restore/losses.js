@@ -24,8 +24,10 @@ export function lossesOf(text, version, patches) {
   /** @type {string[]} */
   const returned = [];
   changesOf(patches, before.length).iterChanges((from, to, _fromB, _toB, inserted) => {
-    if (from < to) removed.push({ from, to });
-    returned.push(inserted.toString());
+    const words = inserted.toString();
+    if (from < to && words.trim() !== before.slice(from, to).trim()) removed.push({ from, to });
+    // If Bob has changed "1" to "2" and "2" to "3", then the "2" that returns is not his.
+    if (from === to || inserted.lines > 1 || words.length >= DISTINCT_LENGTH) returned.push(words);
   });
   const isReturned = matcherOf(returned.join("\n"));
   /** @type {Map<string, Loss>} */

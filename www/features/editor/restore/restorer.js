@@ -1,11 +1,13 @@
 // Restores an earlier version while others edit the text too.
 
+import { readJournal } from "../../../lib/entries.js";
 import { textReplica } from "../../../wasm/text.js";
 import { freshReplicaName } from "../model/people/names.js";
 import { countOf, readVersion, writeVersion } from "../model/version-vector.js";
 import { lastRestoresOf, recordLastRestore, recordRestore } from "../model/versions/records.js";
 import { lossesOf } from "./losses.js";
 
+/** @import { Range } from "../model/passages.js" */
 /**
  * @typedef {import("../model/text").Parts<"author" | "people">
  *   & import("../model/versions/records.js").TextParts} TextParts
@@ -13,6 +15,9 @@ import { lossesOf } from "./losses.js";
 
 /** A record names at most this many people who lost words, so that it fits into an annotation. */
 const LOST_MAX = 300;
+
+/** @param {Range[]} ranges */
+const endsOf = (ranges) => Uint32Array.from(ranges.flatMap(({ from, to }) => [from, to]));
 
 /**
  * Restores versions, and repairs one conflict. Suppose two tabs restore at once, and one undoes its restore before it
@@ -32,27 +37,36 @@ export class Restores {
 
   /** The words of others that a restore would remove now. @param {Uint8Array} version @param {Uint8Array} seen */
   preview(version, seen) {
-    const { replica } = this.text;
+    return lossesOf(this.text, this.text.replica.version(), this.tryOut(version, seen, []).patches);
+  }
+
+  /**
+   * Makes a restore on a copy. Returns its patches, and the text that it gives.
+   * @param {Uint8Array} version
+   * @param {Uint8Array} seen
+   * @param {Range[]} spared
+   */
+  tryOut(version, seen, spared) {
     const copy = textReplica(freshReplicaName());
     try {
-      copy.applyQuietly(replica.encode());
-      return lossesOf(this.text, replica.version(), copy.revert(version, seen));
+      copy.applyQuietly(this.text.replica.encode());
+      readJournal(copy, this.text.annotations.all());
+      return { patches: copy.revertSparing(version, seen, endsOf(spared)), words: copy.text() };
     } finally {
       copy.free();
     }
   }
 
   /**
-   * Restores a version.
+   * Restores a version. What it keeps, it keeps with the whole edit (see src/text/merge/restore.rs).
    * @param {Uint8Array} version
    * @param {Uint8Array} seen text inserted after this version is kept
-   * @param {import("../model/passages.js").Range[]} [spared] so are these ranges
+   * @param {Range[]} [spared] so are these ranges
    */
   restore(version, seen, spared = []) {
     const { replica } = this.text;
     const [earlier, words] = [replica.version(), replica.text()];
-    const ends = Uint32Array.from(spared.flatMap(({ from, to }) => [from, to]));
-    const patches = replica.revertSparing(version, seen, ends);
+    const patches = replica.revertSparing(version, seen, endsOf(spared));
     if (patches.length === 0) return patches;
     [this.before, this.undoneAt] = [{ count: countOf(earlier, replica.name), text: words }, null];
     recordLastRestore(this.text);
@@ -97,7 +111,7 @@ export class Restores {
     });
     if (!isConcurrent) return [];
     this.before = this.undoneAt = null;
-    const withoutOurs = writeVersion(now.set(replica.name, before.count));
-    return replica.revert(withoutOurs, withoutOurs);
+    // What we have typed since then replaces nothing, so it must not keep the old text away.
+    return replica.revertDeletions(writeVersion(now.set(replica.name, before.count)));
   }
 }
