@@ -65,6 +65,35 @@ test("a restore asks again about words that come back while it asks", async ({ d
   expect(await textOf(ann)).toBe(FIRST + SECOND);
 });
 
+test("the question shows the text that each answer gives", async ({ device }) => {
+  const [ann, bob] = await pair(device, FIRST);
+  await converge([ann, bob], FIRST);
+  await put(bob, FIRST.indexOf("9000"), "7525", 4);
+  await converge([ann, bob], "7525");
+  await restoreFirst(ann);
+  const outcome = (answer) => ann.getByRole("figure", { name: `If you ${answer}` }).locator("blockquote");
+  await expect(outcome("keep")).toHaveText("The salary is 7525.");
+  await expect(outcome("remove")).toHaveText("The salary is 9000.");
+  await expect(outcome("keep").locator("mark")).toHaveText("7525");
+  expect(await barriersIn(ann, "dialog")).toEqual([]);
+  await button(ann, "Restore and keep their text").click();
+  expect(await textOf(ann)).toBe("The salary is 7525.\n");
+});
+
+test("a notice is above the Find bar", async ({ device }) => {
+  const [ann, bob] = await writtenByTwo(device);
+  await restoreFirst(ann, "remove");
+  await expect(notices(bob)).toContainText("which removed words that you wrote");
+  await bob.locator(".cm-content").press("ControlOrMeta+f");
+  const isAbove = await bob.locator(".cm-panels").evaluate((bar) => {
+    const { left, top } = bar.getBoundingClientRect();
+    const all = document.getElementById("notices");
+    Object.assign(all.style, { left: `${left}px`, top: `${top}px`, bottom: "auto" });
+    return all.contains(document.elementFromPoint(left + 20, top + 10));
+  });
+  expect(isAbove).toBe(true);
+});
+
 test("a writer learns once that a restore made offline has removed their words", async ({ device }) => {
   const [ann, bob] = await writtenByTwo(device);
   await toggle(ann, "Offline");

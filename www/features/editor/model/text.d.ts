@@ -45,6 +45,7 @@ export interface Annotations {
   digest: number;
   get(key: string): unknown;
   under(prefix: string): [string, unknown][];
+  all(): import("../../../lib/entries.js").Entry[];
   set(key: string, value: unknown): void;
   /** The conflicts that earlier releases have stored. */
   earlier: {
