@@ -292,7 +292,7 @@ test("a clean copy has the words, and no trace of anything else", async () => {
   assert.equal(copy.replica.historyLength, [...read(copy)].length);
   assert.deepEqual(
     file.annotations.map(({ key }) => key.split("/")[0]),
-    ["author", "person", "line-end"],
+    ["identity", "author", "person", "line-end"],
   );
   assert.deepEqual(
     file.authors.map(({ name }) => name),

@@ -19,7 +19,7 @@ import {
 } from "../../../../run/links/secrets.js";
 import { freshReplicaName } from "../../model/people/names.js";
 import { docOfRoom, tokenIn } from "../../relay/links.js";
-import { isLinkAddress, isShareUnstored, shareOf } from "../../storage/shares.js";
+import { isShareUnstored, shareOf } from "../../storage/shares.js";
 
 /** The `localStorage` key of this browser's random id. */
 const BROWSER = "synod-browser";
@@ -54,9 +54,8 @@ export function localRoute(route) {
   const [browser, room] = [fields.get("browser"), fields.get("room")];
   // An entry of the tab's history remembers who wrote it, even if the storage has failed or was cleared.
   const isOwn = [null, browserId(), fieldsOf(history.state).browser].includes(browser);
-  // The address of a link that has not opened yet names only the room. That of a link's text is void without its keys.
-  const needsKeys = route.doc === null || (isLinkAddress(route.doc) && !shareOf(route.doc));
-  if (isOwn && (!needsKeys || room === null)) return route;
+  // The address of a link that has not opened yet names only the room.
+  if (isOwn && (route.doc !== null || room === null)) return route;
   const doc = room?.length === ID_DIGITS ? docOfRoom(room) : undefined;
   return doc === undefined ? null : { ...route, doc };
 }
