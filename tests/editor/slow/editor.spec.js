@@ -6,6 +6,7 @@ import {
   annAndBob,
   choose,
   converge,
+  dropFile,
   errors,
   openTab,
   opened,
@@ -289,7 +290,8 @@ test("what is no text is not taken in, and half a pair moves no cursor", async (
   await expect(ann.locator("#notices")).toContainText("nothing.txt is empty");
   expect(await textOf(ann)).toBe("ab");
   await file("wide.txt", Buffer.from("\ufeffcd", "utf16le"));
-  await expect.poll(() => textOf(ann)).toBe("cd");
+  await opened(ann, "wide");
+  expect(await textOf(ann)).toBe("cd");
   await ann.evaluate(() => {
     const { view } = window.synod.editor;
     view.dispatch({ selection: { anchor: 1 } });
@@ -322,11 +324,7 @@ test("emoji stay whole, composed letters arrive, line ends are one", async ({ co
   await session.send("Input.insertText", { text: "日本" });
   await converge([ann, bob], "日本", "a🙃b", "!");
   expect(await textOf(ann)).not.toContain("に");
-  await ann.locator("input[type=file]").setInputFiles({
-    name: "lines.txt",
-    mimeType: "text/plain",
-    buffer: Buffer.from("one\r\ntwo\rthree"),
-  });
+  await dropFile(ann.locator(".cm-content"), "one\r\ntwo\rthree");
   await converge([ann, bob], "one\ntwo\nthree");
 });
 
