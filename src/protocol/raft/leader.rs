@@ -128,8 +128,10 @@ impl<M: StateMachine> Raft<M> {
                 return out.ignore("a refusal of entries that fit every log");
             }
             // Some mutants lose acknowledged entries on purpose. A repair would hide their effect.
-            AppendResult::Refused { last, .. } if last == 0 || self.options.mutant.is_none() => {
-                peer.check_for_lost_log(last, self.options.election_timeout[1]);
+            AppendResult::Refused { prev, last, .. }
+                if last == 0 || self.options.mutant.is_none() =>
+            {
+                peer.check_for_lost_log(prev, last, self.options.election_timeout[1]);
             }
             _ => {}
         }

@@ -120,17 +120,25 @@ impl Peer {
         }
     }
 
-    /// The follower says that its log ends at `last`. If that is before `matched`, the response is
-    /// usually just late. But if the follower has sent only refusals for `timeout`, it has lost its
-    /// disk, and the leader starts again from the end of its log.
+    /// The follower has refused the append after entry `prev`, and its log ends at `last`. That may contradict what it has
+    /// acknowledged, in two ways:
+    ///
+    /// - Its log ends before `matched`.
+    /// - Its log is long enough, but has another entry at `matched`. Say that it has acknowledged entry 2 of term 2, and
+    ///   loses its disk. Then a deposed leader reaches it first, and gives it three entries of term 1.
+    ///
+    /// Such a response is usually just late. But if the follower has sent only refusals for `timeout`, it has lost its
+    /// disk. The leader then forgets the acknowledgements, and searches again for the place where the logs match.
     ///
     /// The paper assumes that disks survive, so its matchIndex never decreases. Such a follower would
     /// then never catch up under this leader, even if an operator removed it and added it again.
-    pub(super) fn check_for_lost_log(&mut self, last: u64, timeout: Micros) {
+    pub(super) fn check_for_lost_log(&mut self, prev: u64, last: u64, timeout: Micros) {
+        let lacks_matched = last < self.matched || prev == self.matched;
         let only_refuses = self.heard.is_some_and(|heard| heard.since(self.accepted) >= timeout);
-        if last < self.matched && only_refuses {
+        if lacks_matched && only_refuses {
+            let next = last.min(self.matched) + 1;
             (self.matched, self.commit) = (0, 0);
-            self.probe_from(last + 1);
+            self.probe_from(next);
         }
     }
 

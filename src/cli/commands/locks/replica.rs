@@ -42,9 +42,7 @@ use std::collections::BTreeMap;
 use std::io;
 use synod::base::{Effect, Micros, Milestone as _, NodeId, RequestId};
 use synod::protocol::locks;
-use synod::protocol::raft::{
-    self, Append, AppendResult, Batch, Disk, Milestone, Options, Position, Reply,
-};
+use synod::protocol::raft::{self, Append, Batch, Disk, Milestone, Options, Position, Reply};
 
 /// The longest time until a client in a queue is told to repeat its request.
 pub const POLL: Micros = Micros::from_ms(1_000);
@@ -358,7 +356,7 @@ impl<S: Storage, C> Replica<S, C> {
                 return Ok(());
             }
         }
-        let effects = self.driver.receive(from, without_refused_end(message), now);
+        let effects = self.driver.receive(from, message, now);
         self.perform(effects, now);
         Ok(())
     }
@@ -576,20 +574,6 @@ impl<S: Storage, C> Replica<S, C> {
             Caller::Follower(node, serial) => self.message(node, Body::Response(serial, response)),
         }
     }
-}
-
-/// Makes a refusal say that its sender's log ends before the refused entry.
-///
-/// The core sees a lost disk in a log that is shorter than what its node has acknowledged. But a journal that loses its end
-/// may show entries again that a leader had replaced. Say that a node has acknowledged entry 9 of term 3, and is now back at
-/// entry 12 of term 2. It refuses entry 9 for ever, and its leader would never go back further.
-fn without_refused_end(mut message: raft::Message<Service>) -> raft::Message<Service> {
-    if let raft::Message::AppendEntriesReply(reply) = &mut message
-        && let AppendResult::Refused { prev, last, .. } = &mut reply.result
-    {
-        *last = prev.saturating_sub(1).min(*last);
-    }
-    message
 }
 
 pub fn unavailable(message: &str) -> Response {
