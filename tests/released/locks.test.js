@@ -105,10 +105,36 @@ for (const [release, file] of [
     }
   });
 
+/** Runs `force-start` once the nodes say that they need it. */
+async function forceStart(t, { nodes, run }) {
+  const needsIt = async ({ address }) => {
+    const { body } = await call(t, address, { request: "GET /node" });
+    return body.refusals.join().includes("a majority has no whole journal");
+  };
+  while (!(await Promise.all(nodes.map(needsIt))).includes(true));
+  const { status, stderr } = run(PROGRAM, "locks", "force-start");
+  assert.equal(status, 0, stderr);
+}
+
+test("the journals and marks of 9c451347 give each grant", LIMIT, async (t) => {
+  const prepare = (cwd) => {
+    mkdirSync(join(cwd, "data"));
+    for (const name of [0, 1, 2].flatMap((id) => [`node-${id}.journal`, `node-${id}.lock`]))
+      copyFileSync(join(cwd, name), join(cwd, "data", name));
+  };
+  const { nodes } = await startCluster(t, { prepare }, "9c451347");
+  const { cluster, locks, next_token } = readJson("9c451347", "locks/expected.json");
+  const ask = async (request, body) => (await call(t, nodes[0].address, { request, body })).body;
+  assert.deepEqual(withKeysOf(locks, (await ask("GET /status")).locks), locks);
+  assert.equal((await ask("GET /node")).cluster, cluster);
+  assert.equal((await ask("POST /acquire", { client: "ann", lock: "new" })).token, next_token);
+});
+
 test("one journal of 8caf3ed1 gives its grants to two empty nodes", LIMIT, async (t) => {
   const { data, steps } = readJson("8caf3ed1", "locks/stored.json");
   const prepare = (cwd) => [0, 1].forEach((id) => rmSync(join(cwd, `data/node-${id}.journal`)));
-  const { nodes } = await startCluster(t, { data, prepare }, "8caf3ed1");
+  const { nodes, run } = await startCluster(t, { data, prepare }, "8caf3ed1");
+  await forceStart(t, { nodes, run });
   const { response } = steps[0];
   assert.deepEqual(withKeysOf(response, (await call(t, nodes[0].address, steps[0])).body), response);
 });
@@ -118,7 +144,8 @@ test("the copy that a node of 88185d29 has kept gives its lost grant", LIMIT, as
     mkdirSync(join(cwd, "data"));
     copyFileSync(join(cwd, "node-1.bf156298.copy"), join(cwd, "data/node-1.journal"));
   };
-  const { nodes } = await startCluster(t, { prepare }, "88185d29");
+  const { nodes, run } = await startCluster(t, { prepare }, "88185d29");
+  await forceStart(t, { nodes, run });
   const { body } = await call(t, nodes[0].address, { request: "GET /status" });
   const holders = [{ client: "writer", mode: "exclusive", token: 6 }];
   assert.deepEqual(body.locks, [{ lock: "printer", holders, queue: [] }]);

@@ -91,7 +91,7 @@ fn force_command() -> Command {
             text.parse().map(NodeId).map_err(|_| "a node's number is expected")
         });
     Command::new("force-start")
-        .about("Makes the nodes that wait for a missing one go on without it. That can lose grants")
+        .about("Makes the nodes that wait go on without the missing nodes or journals. That can lose grants")
         .arg(without)
 }
 

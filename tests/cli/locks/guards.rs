@@ -70,7 +70,7 @@ fn a_node_says_when_it_cannot_read_another() {
     cluster.start(0);
     let [own, other] = [0, 1].map(|id| cluster.api.addresses[id]);
     let mut link = TcpStream::connect(own).unwrap();
-    let upgrade = "Connection: upgrade\r\nUpgrade: synod-locks/3\r\nsynod-from: 1";
+    let upgrade = "Connection: upgrade\r\nUpgrade: synod-locks/4\r\nsynod-from: 1";
     let head = format!("{}{upgrade}\r\nsynod-nodes: {own},{other}", cluster.api.headers());
     write!(link, "GET /peer HTTP/1.1\r\n{head}\r\n\r\n{{}}\n").unwrap();
     // The node closes the link.

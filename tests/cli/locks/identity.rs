@@ -58,7 +58,7 @@ fn a_foreign_journal_is_refused_and_the_repair_loses_no_grant() {
 }
 
 #[test]
-fn empty_nodes_copy_the_grants_and_say_so() {
+fn a_majority_of_empty_nodes_waits_and_copies_the_grants_when_it_is_forced() {
     let mut cluster = Cluster::running(3, "");
     cluster.api.acquire("ann", "a");
     cluster.await_same_entry();
@@ -66,6 +66,8 @@ fn empty_nodes_copy_the_grants_and_say_so() {
     for id in 1..3 {
         cluster.launch(id, "mkdir -p elsewhere; cd elsewhere");
     }
+    line_with("a majority has no whole journal", &mut cluster.nodes[1].as_mut().unwrap().1);
+    assert_eq!(crate::run(&mut cluster.locks("", &["force-start"]), "").0, 0);
     let wish = json!({ "client": "bob", "lock": "a", "wait_ms": 0 });
     assert_eq!(cluster.api.call("/acquire", &wish)["error"], "busy");
     line_with("starts no new cluster", &mut cluster.nodes[1].as_mut().unwrap().1);

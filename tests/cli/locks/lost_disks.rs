@@ -77,6 +77,9 @@ fn the_named_command_starts_a_new_cluster_once() {
     fs::remove_file(cluster.folder.path().join("data/node-1.journal")).unwrap();
     cluster.start(1);
     waiting_line(&mut cluster, 1);
+    // Node 2 has never had a journal, so a majority has none.
     cluster.start(2);
+    line_with("a majority has no whole journal", &mut cluster.nodes[1].as_mut().unwrap().1);
+    assert_eq!(run(&mut cluster.locks("", &["force-start"]), "").0, 0);
     assert_eq!(cluster.api.call("/status", &Value::Null)["locks"][0]["lock"], "a");
 }

@@ -19,8 +19,8 @@ pub struct State {
     /// The file that has the journal's name, and the one that has it after a power cut.
     named: Option<usize>,
     named_on_device: Option<usize>,
-    /// The marks since the last power cut. Any of them may be the one on the device.
-    marks: Vec<Vec<u8>>,
+    /// The marks since the last power cut. Any of them may be the one on the device, or a mix of two.
+    pub marks: Vec<Vec<u8>>,
     /// After this many further operations, each one fails.
     pub fuse: Option<u64>,
     pub syncs: u64,
@@ -44,6 +44,16 @@ impl Device {
         self.clone().read().unwrap().unwrap()
     }
 
+    /// Puts another file in the journal's place, or none. The mark stays.
+    pub fn replace_journal(&self, bytes: Option<&[u8]>) {
+        let state = &mut *self.0.borrow_mut();
+        state.named = bytes.map(|bytes| {
+            state.files.push(File { bytes: bytes.to_vec(), synced: bytes.len() });
+            state.files.len() - 1
+        });
+        state.named_on_device = state.named;
+    }
+
     /// Mostly, all that was not synced is lost. Sometimes a part of it stays, or the new name does.
     pub fn cut_power(&self, rng: &mut Draws) {
         let state = &mut *self.0.borrow_mut();
@@ -52,7 +62,12 @@ impl Device {
         }
         state.named_on_device = state.named;
         let kept = rng.between(0, state.marks.len() as u64) as usize;
-        state.marks = state.marks.get(kept).cloned().into_iter().collect();
+        let mut mark = state.marks.get(kept).cloned();
+        if let Some((old, new)) = mark.as_mut().zip(state.marks.last()) {
+            let point = rng.between(0, 2 * new.len() as u64) as usize;
+            old.iter_mut().zip(new).skip(point).for_each(|(old, new)| *old = *new);
+        }
+        state.marks = mark.into_iter().collect();
         let Some(File { bytes, synced }) = state.named.map(|named| &mut state.files[named]) else {
             return;
         };

@@ -2,7 +2,7 @@
 
 use super::acquire;
 use super::device::Device;
-use super::network::Network;
+use super::network::{Network, TICK};
 use crate::common::seeds::seeds;
 use serde_json::json;
 use synod::base::NodeId;
@@ -115,6 +115,12 @@ fn check(seed: u64, mix: &[Kind], good: &Stored, foreign: &Stored) {
         assert_eq!(has_said(&network, "different clusters"), is_torn, "{case}");
         return;
     };
+    if 2 * empties > mix.len() && locks > 0 {
+        pass(&mut network, 3_000);
+        assert!(network.reports().iter().all(|it| it.leader.is_none()), "{case}");
+        assert!(has_said(&network, "a majority has no whole journal"), "{case}");
+        network.force(&[]);
+    }
     if helpers < empties {
         pass(&mut network, 5_000);
         for (id, _) in mix.iter().enumerate().filter(|(_, kind)| **kind == Empty) {
@@ -154,7 +160,7 @@ fn no_mix_of_nodes_starts_a_second_cluster() {
 }
 
 #[test]
-fn two_empty_nodes_copy_the_third() {
+fn two_empty_nodes_copy_the_third_only_when_they_are_forced() {
     for good in [Stored::new(1, 3, 2), unnamed(3)] {
         seeds(12).take(100).for_each(|seed| check(seed, &[Good, Empty, Empty], &good, &good));
     }
@@ -180,6 +186,9 @@ fn an_empty_node_votes_when_the_foreign_one_has_been_emptied() {
     assert!(network.reports()[2].refusals[0].contains("different clusters"));
     network.devices[1] = Device::default();
     network.start(NodeId(1)).unwrap();
+    pass(&mut network, 1_000);
+    assert!(network.reports()[2].refusals[0].contains("a majority has no whole journal"));
+    network.force(&[]);
     network.settle("without the foreign journal");
     assert_eq!(network.reports()[1].cluster, good.identity);
 }
@@ -189,7 +198,6 @@ fn entries_that_were_seen_once_rule_out_a_new_cluster() {
     let mut network = Network::new(1, 3);
     network.devices[0] = Device::with(&Stored::new(1, 3, 2).journals[0]);
     network.ids().into_iter().for_each(|id| network.start(id).unwrap());
-    // This is shorter than an election timeout.
     pass(&mut network, 180);
     network.nodes[0] = None;
     pass(&mut network, 8_000);
@@ -197,6 +205,28 @@ fn entries_that_were_seen_once_rule_out_a_new_cluster() {
         network.reports().iter().all(|it| it.last == 0 && it.refusals[0].contains("Start node 0"))
     );
     network.start(NodeId(0)).unwrap();
+    network.force(&[]);
     network.settle("with the good node");
     assert_eq!(network.reports()[1].lock_count, 2);
+}
+
+#[test]
+fn a_new_cluster_starts_although_a_node_has_heard_empty_nodes_and_then_entries() {
+    let mut network = Network::<()> { keeps_order: true, ..Network::running(1, 3) };
+    // Node 2 hears only node 0, and only at first. Its own answers arrive.
+    for _ in 0..100 {
+        for id in network.ids() {
+            let is_lost = |(from, to, json): &(NodeId, NodeId, String)| {
+                to.0 == 2
+                    && json.contains("\"answer\"")
+                    && (from.0 == 1 || !json.contains("\"floor\":null"))
+            };
+            network.messages.retain(|it| !is_lost(it));
+            network.step(id).unwrap();
+        }
+        network.now += TICK;
+    }
+    let reports = network.reports();
+    assert!(reports[1].last > 0 && reports[2].waiting);
+    network.settle("with all answers");
 }

@@ -195,6 +195,90 @@ fn a_journal_that_has_lost_its_end_counts_as_a_lost_disk() {
 }
 
 #[test]
+fn an_older_copy_of_a_journal_counts_as_a_lost_disk() {
+    for restarts in 0..3 {
+        let mut cluster = Cluster::new();
+        let (leader, witness, behind) = (cluster.leader, cluster.witness, cluster.behind);
+        let device = cluster.network.devices[witness.index()].clone();
+        let copy = device.journal();
+        cluster.network.request(leader, (), acquire("ann", "b"));
+        cluster.pass(100, |it| it.1 != behind);
+        (0..restarts).for_each(|_| cluster.network.start(witness).unwrap());
+        // The first start gives the copy a new number. It must not make it whole.
+        device.replace_journal(Some(&copy));
+        (0..2).for_each(|_| cluster.network.start(witness).unwrap());
+        assert!(cluster.waits_without_leader().contains("without a whole journal"));
+        cluster.network.start(leader).unwrap();
+        cluster.network.settle("with all nodes");
+        assert_eq!(cluster.network.reports()[witness.index()].lock_count, 8);
+    }
+}
+
+#[test]
+fn a_majority_without_whole_journals_waits_for_the_command() {
+    for cuts in [[false, false], [true, false], [true, true]] {
+        let mut cluster = Cluster::new();
+        let lost = [cluster.leader, cluster.witness];
+        for (id, is_cut) in lost.into_iter().zip(cuts) {
+            let device = &cluster.network.devices[id.index()];
+            let journal = device.journal();
+            let first = journal.split_inclusive(|byte| *byte == b'\n').next();
+            device.replace_journal(first.filter(|_| is_cut));
+            cluster.network.start(id).unwrap();
+        }
+        cluster.pass(3_000, |_| true);
+        assert!(cluster.network.reports().iter().all(|it| it.leader.is_none()), "{cuts:?}");
+        assert!(
+            lost.iter().all(|id| cluster.said_by(*id).contains("a majority has no whole journal"))
+        );
+        cluster.network.force(&[]);
+        cluster.network.settle("after the command");
+    }
+}
+
+#[test]
+fn a_node_counts_its_own_entries_against_a_new_cluster() {
+    let mut network = Network::<()> { keeps_order: true, ..Network::running(1, 3) };
+    // The nodes are whole, and have elected nobody yet.
+    (0..8).for_each(|_| network.tick());
+    network.nodes[2] = None;
+    network.settle("the start");
+    network.start(NodeId(0)).unwrap();
+    let copy = network.devices[0].journal();
+    network.start(NodeId(0)).unwrap();
+    network.devices[0].replace_journal(Some(&copy));
+    network.devices[1] = Device::default();
+    network.messages.clear();
+    network.ids().into_iter().for_each(|id| network.start(id).unwrap());
+    (0..150).for_each(|_| network.tick());
+    assert_eq!(Vec::from_iter(network.reports().iter().map(|it| it.waiting)), [true, true, false]);
+}
+
+#[test]
+fn answers_from_before_a_second_loss_do_not_count() {
+    let mut network = Network::<()> { keeps_order: true, ..Network::running(1, 5) };
+    let leader = network.settle("the start");
+    let [first, witness, behind] = [1, 2, 3].map(|step| NodeId((leader.0 + step) % 5));
+    let mut cluster = Cluster { network, leader, witness, behind };
+    let joins = |it: &Sent, a, b| [(a, b), (b, a)].contains(&(it.0, it.1));
+    cluster.network.request(leader, (), acquire("ann", "a"));
+    cluster.pass(60, |it| joins(it, leader, first));
+    cluster.wipe(first);
+    cluster.pass(40, |it| is_survey(it) && !joins(it, leader, first));
+    // The leader still counts the lost copy.
+    cluster.pass(140, |it| joins(it, leader, witness));
+    assert!(matches!(cluster.network.responses[..], [((), Response::Held { .. })]));
+    cluster.network.nodes[witness.index()] = None;
+    cluster.network.messages.clear();
+    cluster.wipe(leader);
+    cluster.pass(3_000, |_| true);
+    assert!(cluster.network.reports().iter().all(|it| it.leader.is_none()));
+    cluster.network.start(witness).unwrap();
+    cluster.network.settle("with all nodes");
+    assert_eq!(cluster.network.reports()[0].lock_count, 1);
+}
+
+#[test]
 fn a_node_catches_up_if_its_cut_journal_shows_replaced_entries_again() {
     let mut cluster = Cluster::new();
     let old = cluster.network.settle("with all nodes");
@@ -209,6 +293,24 @@ fn a_node_catches_up_if_its_cut_journal_shows_replaced_entries_again() {
     cluster.network.start(old).unwrap();
     cluster.network.settle("after the loss");
     assert_eq!(Vec::from_iter(cluster.network.reports().iter().map(|it| it.lock_count)), [7; 3]);
+}
+
+#[test]
+fn a_released_floor_keeps_a_shorter_log_from_leading() {
+    let mut network = Network::<()>::new(1, 3);
+    for id in network.ids() {
+        let read = |ending| {
+            std::fs::read(format!("tests/data/released/9c451347/locks/node-{id}.{ending}"))
+        };
+        network.devices[id.index()] = Device::with(&read("journal").unwrap());
+        network.devices[id.index()].0.borrow_mut().marks.push(read("lock").unwrap());
+        network.start(id).unwrap();
+    }
+    let mut cluster = Cluster { network, leader: NodeId(0), witness: NodeId(2), behind: NodeId(1) };
+    assert!(cluster.waits_without_leader().contains("waits for entry 6 of term 1"));
+    cluster.network.start(NodeId(0)).unwrap();
+    cluster.network.settle("with all nodes");
+    assert_eq!(Vec::from_iter(cluster.network.reports().iter().map(|it| it.lock_count)), [3; 3]);
 }
 
 #[test]

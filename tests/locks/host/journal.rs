@@ -1,10 +1,11 @@
 //! The file of a cluster with one node.
 
 use super::commands::locks::command::{Command, Response};
-use super::commands::locks::journal::Seat;
+use super::commands::locks::journal::{Journal, Seat};
 use super::commands::locks::replica::{Output, Replica, options};
 use super::device::Device;
 use super::{acquire, grant};
+use std::collections::BTreeSet;
 use synod::base::{Micros, NodeId};
 use synod::protocol::raft::Options;
 
@@ -101,10 +102,10 @@ fn other_damage_is_refused() {
 
 #[test]
 fn a_file_of_another_version_or_node_is_refused() {
-    let json = r#"{"version":4}"#;
+    let json = r#"{"version":5}"#;
     let later =
         format!("{:08x} {:08x} {json}\n", json.len() + 19, crc32fast::hash(json.as_bytes()));
-    assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 4"));
+    assert!(held_in(later.as_bytes()).unwrap_err().contains("has version 5"));
     let seat = Seat { nodes: 3, ..ALONE };
     let refusal =
         Replica::<_, ()>::start(options(), Device::with(&sample().0), seat, 1, drop).err();
@@ -112,6 +113,56 @@ fn a_file_of_another_version_or_node_is_refused() {
         refusal.unwrap().to_string(),
         "the file belongs to node 0 of 1, and this is node 0 of 3"
     );
+}
+
+#[test]
+fn an_older_torn_or_missing_mark_is_no_loss() {
+    let device = Device::default();
+    for lock in ["a", "b"] {
+        Node::start(&device).unwrap().ask([acquire("ann", lock)]);
+    }
+    let (journal, marks) = (device.journal(), device.0.borrow().marks.clone());
+    let mut mixes = BTreeSet::new();
+    for (old, new) in marks.iter().flat_map(|old| marks.iter().map(move |new| (old, new))) {
+        mixes.extend((0..=new.len()).map(|point| [&new[..point], &old[point..]].concat()));
+        mixes.extend((0..new.len()).map(|point| new[..point].to_vec()));
+    }
+    for mark in mixes {
+        let device = Device::with(&journal);
+        device.0.borrow_mut().marks.push(mark);
+        Journal::open(device, ALONE, |warning| panic!("{warning}")).unwrap();
+    }
+}
+
+#[test]
+fn an_older_copy_is_refused_also_after_the_journal_was_deleted() {
+    for is_deleted in [false, true] {
+        let device = Device::default();
+        (0..3).for_each(|_| drop(Node::start(&device).unwrap()));
+        let copy = device.journal();
+        if is_deleted {
+            device.replace_journal(None);
+        }
+        Node::start(&device).unwrap();
+        device.replace_journal(Some(&copy));
+        assert!(Node::start(&device).is_err_and(|error| error.contains("is older than")));
+        assert_eq!(device.journal(), copy);
+    }
+}
+
+#[test]
+fn a_mark_without_a_number_shows_a_cut_of_its_own_journal() {
+    let folder = "tests/data/released/9c451347/locks";
+    let journal = std::fs::read(format!("{folder}/node-0.journal")).unwrap();
+    let mark = std::fs::read_to_string(format!("{folder}/node-0.lock")).unwrap();
+    let longer = mark.replace("00000379", "00000479");
+    let of_another_file = longer.replace("1cffacbf", "2cffacbf");
+    for (mark, is_whole) in [(mark, true), (longer, false), (of_another_file, true)] {
+        let device = Device::with(&journal);
+        device.0.borrow_mut().marks.push(mark.into());
+        let opened = Journal::open(device, Seat { nodes: 3, ..ALONE }, drop).unwrap();
+        assert_eq!((opened.floor().is_some(), opened.saved().log.last_index()), (is_whole, 6));
+    }
 }
 
 #[test]

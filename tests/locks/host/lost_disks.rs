@@ -1,4 +1,5 @@
-//! Nodes lose their disks, one at a time, and start again at once. No lock may get a second holder.
+//! Nodes lose their disks, and start again at once. No lock may get a second holder. In some runs one disk is lost at a time.
+//! In others, any number of them are, but node 0 keeps its own.
 //!
 //! A run has short phases. In each, some nodes work together, and the others are down, paused, or cut off. A phase often
 //! ends just when a node has changed its term or its role, because the rules of `survey.rs` matter only for a moment.
@@ -49,10 +50,18 @@ pub struct Outcome {
     /// The restarts of nodes that were not whole.
     pub early_restarts: u64,
     pub snapshots: usize,
+    /// Whether the cluster has needed `force-start` in the end.
+    pub is_forced: bool,
 }
 
 struct World {
     network: Network<Caller>,
+    /// Whether several nodes may lack their journals at once.
+    loses_many: bool,
+    /// Whether node 0 has stored entries.
+    has_entries: bool,
+    /// For each node, an earlier journal of its present disk.
+    backups: BTreeMap<NodeId, Vec<u8>>,
     states: Vec<State>,
     /// The nodes that do not work with the others in this phase.
     outside: Vec<NodeId>,
@@ -75,7 +84,7 @@ struct World {
 }
 
 impl World {
-    fn new(seed: u64, nodes: usize) -> World {
+    fn new(seed: u64, nodes: usize, loses_many: bool) -> World {
         let mut network = Network::new(seed, nodes);
         // With small batches, a node that catches up has only a part of the log for a while.
         network.batch = [2, 1_000][network.rng.between(0, 1) as usize];
@@ -84,6 +93,9 @@ impl World {
         World {
             lacking: network.ids().into_iter().collect(),
             network,
+            loses_many,
+            has_entries: false,
+            backups: BTreeMap::new(),
             states: vec![State::Down; nodes],
             outside: Vec::new(),
             links: BTreeMap::new(),
@@ -147,7 +159,16 @@ impl World {
         let follows = |it: &Report| (it.role == "follower").then_some(it.node);
         let followers = self.network.reports().iter().filter_map(follows).collect();
         let victim = self.any_of(&[ids.clone(), followers].concat());
-        if ids.len() > 1 && self.lacking.iter().all(|id| *id == victim) && self.one_in(3) {
+        let may_lose = match self.loses_many {
+            // A majority that waits stays so. Most runs should do more than wait.
+            true => {
+                self.has_entries
+                    && victim.0 > 0
+                    && (self.lacking.len() < ids.len() / 2 || self.one_in(6))
+            }
+            false => ids.len() > 1 && self.lacking.iter().all(|id| *id == victim),
+        };
+        if may_lose && self.one_in(3) {
             self.lose_disk(victim);
         } else if self.one_in(4) {
             self.kill(victim);
@@ -171,12 +192,18 @@ impl World {
         }
     }
 
-    /// The whole disk is gone, or the end of the journal. The node's last messages are still under way.
+    /// The whole disk is gone, or the journal, or its end, or a backup replaces it. The node's last messages are still under way.
     fn lose_disk(&mut self, id: NodeId) {
-        if self.network.nodes[id.index()].take().is_some() && self.one_in(4) {
-            self.network.devices[id.index()].cut_journal(&mut self.network.rng);
-        } else {
-            self.network.devices[id.index()] = Device::default();
+        // Only a node that runs is sure to have its newest mark.
+        let has_mark = self.network.nodes[id.index()].take().is_some();
+        let device = self.network.devices[id.index()].clone();
+        match self.network.rng.between(0, 5) {
+            0 if has_mark => device.cut_journal(&mut self.network.rng),
+            1..=3 if has_mark => device.replace_journal(self.backups.get(&id).map(Vec::as_slice)),
+            _ => {
+                self.network.devices[id.index()] = Device::default();
+                self.backups.remove(&id);
+            }
         }
         self.lacking.insert(id);
         self.outcome.losses += 1;
@@ -263,6 +290,12 @@ impl World {
         let (report, is_whole) = (replica.report(false), replica.is_whole());
         if is_whole {
             self.lacking.remove(&id);
+        } else if !self.lacking.contains(&id) {
+            self.outcome.faults.insert("a whole journal counts as lost");
+        }
+        self.has_entries |= id.0 == 0 && report.last > 0;
+        if self.one_in(300) {
+            self.backups.insert(id, self.network.devices[id.index()].journal());
         }
         if report.role == "leader" && *self.leaders.entry(report.term).or_insert(id) != id {
             self.outcome.faults.insert("two leaders in a term");
@@ -297,10 +330,7 @@ impl World {
                 self.network.start(id).unwrap();
             }
         }
-        let Some(leader) = self.network.try_settle() else {
-            self.outcome.faults.insert("the cluster does not return");
-            return;
-        };
+        let Some(leader) = self.network.try_settle() else { return self.force() };
         self.held.clone().into_iter().for_each(|lock| self.request(leader, lock));
         self.network.try_settle();
         self.check_responses();
@@ -308,10 +338,23 @@ impl World {
             self.outcome.faults.insert("a node stops");
         }
     }
+
+    /// Only a cluster without a majority of whole journals may need `force-start`, and a node must say so.
+    fn force(&mut self) {
+        let waiting = Vec::from_iter(self.network.reports().into_iter().filter(|it| it.waiting));
+        let names_command =
+            |it: &Report| it.refusals.concat().ends_with("`synod locks force-start`.");
+        let may_wait = self.loses_many && 2 * waiting.len() >= self.states.len();
+        self.outcome.is_forced = may_wait && waiting.iter().any(names_command);
+        self.network.force(&[]);
+        if !self.outcome.is_forced || self.network.try_settle().is_none() {
+            self.outcome.faults.insert("the cluster does not return");
+        }
+    }
 }
 
-pub fn play(seed: u64, nodes: usize) -> Outcome {
-    let mut world = World::new(seed, nodes);
+pub fn play(seed: u64, nodes: usize, loses_many: bool) -> Outcome {
+    let mut world = World::new(seed, nodes, loses_many);
     (0..TICKS).for_each(|_| world.tick());
     world.heal();
     let snapshots = world.network.log.iter().filter(|line| line.contains("installs")).count();
@@ -324,11 +367,27 @@ fn no_lock_gets_a_second_holder_and_the_cluster_returns() {
     let mut sums = [0; 4];
     for seed in seeds(40).take(4_000) {
         let nodes = [3, 3, 5, 3, 2, 3, 4, 5, 3, 1][seed as usize % 10];
-        let Outcome { faults, grants, losses, early_restarts, snapshots } = play(seed, nodes);
+        let Outcome { faults, grants, losses, early_restarts, snapshots, .. } =
+            play(seed, nodes, false);
         assert!(faults.is_empty(), "seed {seed}, {nodes} nodes: {faults:?}");
         let counts = [grants as u64, losses, early_restarts, snapshots as u64];
         sums.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
     }
     println!("grants, lost disks, restarts before a node was whole, installed snapshots: {sums:?}");
+    assert!(seeds(40).count() < 10 || !sums.contains(&0), "{sums:?}");
+}
+
+#[test]
+#[ignore = "slow"]
+fn no_lock_gets_a_second_holder_while_one_node_keeps_its_disk() {
+    let mut sums = [0; 3];
+    for seed in seeds(40).take(4_000) {
+        let nodes = [3, 5, 3, 4, 5][seed as usize % 5];
+        let Outcome { faults, grants, losses, is_forced, .. } = play(seed, nodes, true);
+        assert!(faults.is_empty(), "seed {seed}, {nodes} nodes: {faults:?}");
+        let counts = [grants as u64, losses, u64::from(is_forced)];
+        sums.iter_mut().zip(counts).for_each(|(sum, count)| *sum += count);
+    }
+    println!("grants, lost disks, runs that have needed force-start: {sums:?}");
     assert!(seeds(40).count() < 10 || !sums.contains(&0), "{sums:?}");
 }

@@ -1,4 +1,4 @@
-//! `synod locks force-start`: tells the nodes that wait (`survey.rs`) to go on without the missing ones.
+//! `synod locks force-start`: tells the nodes that wait (`survey.rs`) to go on without the missing nodes and journals.
 //!
 //! It is a request to running nodes, and no option of `serve`. An option would stay in a service file, and then accept each
 //! later loss in silence. This command acts once, and fails unless it names exactly the nodes that are missing at present.

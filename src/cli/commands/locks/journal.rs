@@ -4,10 +4,12 @@
 //! first record is a [`Start`], and each later one a [`Change`]. A node syncs after each record, so a crash can tear only
 //! the last one. With each snapshot the node writes a new file, and renames it to the old one.
 //!
-//! A file that has lost its end looks like a torn one, but its node has promised what is missing. So after each sync the
-//! node notes the file's length in a *mark* outside it. The mark is not synced, and may be too low, but never too high.
+//! A file that has lost its end looks like a torn one, and an older copy looks whole. But the node has promised what is missing.
+//! So the journal numbers its rewrites, and after each sync the node notes that number and the file's length in a [`Mark`]
+//! outside it. A mark that is ahead of its journal means a lost disk. The mark is not synced, so a power cut may leave an older
+//! one, none, or a mix of two. A mix could be ahead, so the mark is a record with a checksum too.
 //!
-//! Version 1 has no identity, and its requests have no parent. Version 2 has no floor.
+//! Version 1 has no identity, and its requests have no parent. Version 2 has no floor. Version 3 has no numbers.
 
 use super::super::host::change::Change;
 use super::super::host::wire::StoredSnapshot;
@@ -21,7 +23,7 @@ use synod::base::{Micros, NodeId};
 use synod::protocol::raft::{Disk, Position};
 
 /// The version of the records.
-const VERSION: u32 = 3;
+const VERSION: u32 = 4;
 /// The bytes before a record's JSON.
 const HEAD: usize = 18;
 
@@ -64,6 +66,9 @@ pub struct Seat {
 struct Start {
     version: u32,
     seat: Seat,
+    /// The number of the rewrite that has made this file. It is above those of the earlier file and of the mark.
+    #[serde(default)]
+    rewrite: u64,
     /// It is here once the node knows that it is committed.
     identity: Option<Identity>,
     /// The log position that the node must reach before it stands for election (see `survey.rs`).
@@ -79,14 +84,39 @@ struct Versioned {
     version: u32,
 }
 
+/// How far a journal has come. Marks compare by number first, and then by length.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Mark {
+    rewrite: u64,
+    length: usize,
+}
+
+impl Mark {
+    /// The lowest mark stands for one that is torn or missing.
+    fn read(bytes: &[u8], journal: &[u8]) -> Mark {
+        // Up to version 3, a mark has only the length, and then the CRC-32 of its journal's first record.
+        let older = || number_at(bytes, 0).filter(|_| number_at(bytes, 9) == number_at(journal, 9));
+        let numbers = first_record(bytes).and_then(|(json, _)| parse(json).ok());
+        let (rewrite, length) = numbers.unwrap_or_else(|| (0, older().unwrap_or(0) as usize));
+        Mark { rewrite, length }
+    }
+
+    /// What is wrong with a journal that has come only as far as `found`.
+    fn loss(self, found: Mark) -> Option<String> {
+        (self > found).then(|| match self.rewrite == found.rewrite {
+            true => format!("has lost its last {} bytes", self.length - found.length),
+            false => "is older than the one that this node wrote last".to_owned(),
+        })
+    }
+}
+
 pub struct Journal<S> {
     storage: S,
     seat: Seat,
     saved: Disk<Service>,
     identity: Option<Identity>,
     floor: Option<Position>,
-    /// The CRC-32 of the first record, which tells this file from the earlier ones, and the file's length.
-    mark: (u32, u32),
+    mark: Mark,
 }
 
 /// What a file holds.
@@ -97,32 +127,34 @@ struct Stored {
     floor: Option<Position>,
     /// The length of a torn last record.
     torn: usize,
-    /// How many synced bytes are missing.
-    lost: usize,
+    /// Where its whole records end.
+    end: Mark,
 }
 
 impl<S: Storage> Journal<S> {
     /// Opens the journal, or creates it. It calls `warn` before it drops anything, and if there is no journal.
     pub fn open(mut storage: S, seat: Seat, warn: impl FnOnce(String)) -> io::Result<Journal<S>> {
-        let mark = storage.read_mark()?;
-        let stored = storage.read()?.map(|bytes| replay(&bytes, &mark, seat)).transpose()?;
-        match stored.as_ref().map(|stored| (stored.torn, stored.lost)) {
+        let bytes = storage.read()?;
+        let mark = Mark::read(&storage.read_mark()?, bytes.as_deref().unwrap_or_default());
+        let stored = bytes.map(|bytes| replay(&bytes, seat)).transpose()?;
+        match stored.as_ref().map(|stored| (stored.torn, mark.loss(stored.end))) {
             None => warn("has no journal, and starts empty".to_owned()),
-            Some((0, 0)) => {}
-            Some((torn, 0)) => warn(format!(
+            Some((0, None)) => {}
+            Some((torn, None)) => warn(format!(
                 "drops the last {torn} bytes of its journal, which are no whole record"
             )),
-            Some((_, lost)) if seat.nodes == 1 => {
+            Some((_, Some(loss))) if seat.nodes == 1 => {
                 return Err(io::Error::other(format!(
-                    "the file has lost its last {lost} bytes, and no other node has their grants. To go on without them, \
+                    "the file {loss}, and no other node has the missing grants. To go on without them, \
                     stop all holders of locks, and delete the file beside it that ends in .lock"
                 )));
             }
-            Some((_, lost)) => warn(format!("has lost the last {lost} bytes of its journal")),
+            Some((_, Some(loss))) => warn(format!("has a journal that {loss}")),
         }
-        let Stored { disk, identity, floor, .. } = stored.unwrap_or_default();
-        let mut journal =
-            Journal { storage, seat, saved: Disk::default(), identity, floor, mark: (0, 0) };
+        let Stored { disk, identity, floor, end, .. } = stored.unwrap_or_default();
+        // Without a floor, the node asks the others what it may have promised.
+        let (floor, mark) = (floor.filter(|_| mark <= end), mark.max(end));
+        let mut journal = Journal { storage, seat, saved: Disk::default(), identity, floor, mark };
         // This drops a torn record. It also syncs a record that a killed process has written but not synced.
         journal.rewrite(disk)?;
         Ok(journal)
@@ -163,8 +195,8 @@ impl<S: Storage> Journal<S> {
             return self.rewrite(disk);
         }
         if let Some(change) = Change::between(&self.saved, &disk) {
-            let (_, length) = self.write(&change)?;
-            self.set_mark(self.mark.0, self.mark.1.saturating_add(length))?;
+            let length = self.mark.length + self.write(&change)?;
+            self.set_mark(Mark { length, ..self.mark })?;
             self.saved = disk;
         }
         Ok(())
@@ -172,10 +204,12 @@ impl<S: Storage> Journal<S> {
 
     fn rewrite(&mut self, disk: Disk<Service>) -> io::Result<()> {
         let snapshot = disk.snapshot.as_ref().map(StoredSnapshot::from);
+        let rewrite = self.mark.rewrite + 1;
         self.storage.create_draft()?;
-        let (sum, length) = self.write(&Start {
+        let length = self.write(&Start {
             version: VERSION,
             seat: self.seat,
+            rewrite,
             identity: self.identity,
             floor: self.floor,
             snapshot,
@@ -183,26 +217,31 @@ impl<S: Storage> Journal<S> {
         })?;
         self.storage.rename_draft()?;
         self.storage.sync_folder()?;
-        self.set_mark(sum, length)?;
+        self.set_mark(Mark { rewrite, length })?;
         self.saved = disk;
         Ok(())
     }
 
-    /// Returns the record's CRC-32 and its length.
-    fn write(&mut self, record: &impl Serialize) -> io::Result<(u32, u32)> {
-        let json = serde_json::to_string(record)?;
-        let (length, sum) = (HEAD + json.len() + 1, crc32fast::hash(json.as_bytes()));
-        self.storage.append(format!("{length:08x} {sum:08x} {json}\n").as_bytes())?;
-        self.storage.sync().map(|()| (sum, length as u32))
+    /// Returns the record's length.
+    fn write(&mut self, content: &impl Serialize) -> io::Result<usize> {
+        let record = record_of(&serde_json::to_string(content)?);
+        self.storage.append(record.as_bytes())?;
+        self.storage.sync().map(|()| record.len())
     }
 
-    fn set_mark(&mut self, sum: u32, length: u32) -> io::Result<()> {
-        self.mark = (sum, length);
-        self.storage.write_mark(format!("{length:08x} {sum:08x}\n").as_bytes())
+    fn set_mark(&mut self, mark: Mark) -> io::Result<()> {
+        self.mark = mark;
+        let json = format!("[{:20},{:20}]", mark.rewrite, mark.length);
+        self.storage.write_mark(record_of(&json).as_bytes())
     }
 }
 
-fn replay(bytes: &[u8], mark: &[u8], seat: Seat) -> io::Result<Stored> {
+fn record_of(json: &str) -> String {
+    let (length, sum) = (HEAD + json.len() + 1, crc32fast::hash(json.as_bytes()));
+    format!("{length:08x} {sum:08x} {json}\n")
+}
+
+fn replay(bytes: &[u8], seat: Seat) -> io::Result<Stored> {
     let mut records = Vec::new();
     let mut rest = bytes;
     while let Some((json, after)) = first_record(rest) {
@@ -237,12 +276,11 @@ fn replay(bytes: &[u8], mark: &[u8], seat: Seat) -> io::Result<Stored> {
         )));
     }
     let disk = Change::replay(snapshot, changes);
-    let synced = number_at(mark, 0).filter(|_| number_at(mark, 9) == number_at(bytes, 9));
-    let lost = (synced.unwrap_or(0) as usize).saturating_sub(bytes.len() - rest.len());
+    let end = Mark { rewrite: start.rewrite, length: bytes.len() - rest.len() };
     // An older journal without entries may be that of a node which had just lost its disk.
     let older = (version < 3 && disk.log.last_index() > 0).then(Position::default);
-    let floor = start.floor.or(older).filter(|_| lost == 0);
-    Ok(Stored { disk, identity: start.identity, floor, torn: rest.len(), lost })
+    let floor = start.floor.or(older);
+    Ok(Stored { disk, identity: start.identity, floor, torn: rest.len(), end })
 }
 
 fn parse<T: DeserializeOwned>(json: &[u8]) -> io::Result<T> {

@@ -24,7 +24,7 @@ use tokio::time::{sleep, timeout};
 
 pub const PATH: &str = "/peer";
 /// Nodes link only to those with the same version of the messages.
-const PROTOCOL: &str = "synod-locks/3";
+const PROTOCOL: &str = "synod-locks/4";
 /// Marks a request of another node, and has its number.
 pub const FROM: HeaderName = HeaderName::from_static("synod-from");
 

@@ -76,7 +76,7 @@ enum Body {
     /// A follower passes on a request, with its own serial number.
     Request(u64, Command),
     Response(u64, Response),
-    /// A node without a whole journal asks, with the number of its start.
+    /// A node without a whole journal asks. The answer repeats the number.
     Question(u64),
     Answer(Answer),
 }
@@ -165,11 +165,11 @@ impl<S: Storage, C> Replica<S, C> {
             driver: Driver::boot(options, seat.node, seat.nodes, journal.saved().clone(), seed),
             digests: Digests::new(&journal.saved().log),
             floor: journal.floor(),
+            survey: Survey::new(seat.node, seat.nodes, journal.saved().log.last_index() > 0, seed),
             journal,
             pace: Pace::default(),
             recent: Recent::default(),
             ends: BTreeMap::new(),
-            survey: Survey::new(seat.node, seat.nodes, seed),
             said: String::new(),
             random: seed,
             open: BTreeMap::new(),
@@ -322,7 +322,7 @@ impl<S: Storage, C> Replica<S, C> {
                 let open = self.open.remove(&serial);
                 self.passed.extend(open.map(|open| self.response(open.caller, response)));
             }
-            Body::Question(start) => self.answer(from, start),
+            Body::Question(number) => self.answer(from, number),
             Body::Answer(answer) => {
                 self.survey.note(from, answer, claim);
                 self.end_survey(now);
@@ -372,13 +372,13 @@ impl<S: Storage, C> Replica<S, C> {
     }
 
     /// The device has all that the asker's earlier starts can have seen, because each flush ends with a sync.
-    fn answer(&mut self, to: NodeId, start: u64) {
-        let (saved, floor) = (self.journal.saved(), self.journal.floor().unwrap_or_default());
-        let answer = Answer { start, term: saved.term, last: saved.log.last(), floor };
+    fn answer(&mut self, to: NodeId, question: u64) {
+        let (saved, floor) = (self.journal.saved(), self.journal.floor());
+        let answer = Answer { question, term: saved.term, last: saved.log.last(), floor };
         self.passed.push(self.message(to, Body::Answer(answer)));
         // So the nodes of a new cluster end their surveys together, and the first leader has no follower that still asks.
         if self.floor.is_none() && !self.survey.has_heard(to) {
-            self.passed.push(self.message(to, Body::Question(self.survey.start)));
+            self.passed.push(self.message(to, Body::Question(self.survey.question)));
         }
     }
 
@@ -437,7 +437,7 @@ impl<S: Storage, C> Replica<S, C> {
         }
         if self.next_round().is_some_and(|due| due <= now) {
             for other in self.survey.ask(now) {
-                self.passed.push(self.message(other, Body::Question(self.survey.start)));
+                self.passed.push(self.message(other, Body::Question(self.survey.question)));
             }
             self.log_survey();
         }

@@ -14,11 +14,20 @@
 //! An answer tells only what is on the device. A floor of entries that a crash then loses might never be reached. It also
 //! tells the sender's own floor, so two losses in a row stop the cluster if they have taken the last copy of an entry.
 //!
+//! Several nodes may have lost their journals, so two more rules hold:
+//!
+//! 4. If any node has entries while a majority has no whole journal, the survey has no result. That majority may have stored a
+//!    grant which all others lack. Each answer replaces its sender's earlier one. So a slow node of a new cluster, which has
+//!    heard some nodes before their surveys ended and others after the first entry, goes on in its next round.
+//! 5. When the node hears of another loss, it asks the whole nodes again. Say that it has acknowledged an entry before its own
+//!    loss. The leader may have committed that entry after their answers, and then have lost its journal too.
+//!
 //! Only `synod locks force-start` ends these waits. The node then asks again, and takes its floor from the logs that are left.
 
 use super::identity::Claim;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use synod::base::quorum::majority;
 use synod::base::{Micros, NodeId};
 use synod::protocol::raft::Position;
 
@@ -34,11 +43,18 @@ const IF_FOREIGN: &str = "Stop each node whose --data is wrong, and keep its jou
 /// What a node has on its device.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub struct Answer {
-    /// The number of the start that has asked.
-    pub start: u64,
+    /// The number of the question.
+    pub question: u64,
     pub term: u64,
     pub last: Position,
-    pub floor: Position,
+    /// `None` before the sender's own survey has its result.
+    pub floor: Option<Position>,
+}
+
+impl Answer {
+    fn is_whole(&self) -> bool {
+        self.floor.is_some_and(|floor| self.last >= floor)
+    }
 }
 
 struct Heard {
@@ -50,8 +66,10 @@ struct Heard {
 pub struct Survey {
     id: NodeId,
     others: Vec<NodeId>,
-    /// A random number, which differs for each start.
-    pub start: u64,
+    /// Whether a part of this node's own log is left.
+    has_entries: bool,
+    /// The number of its questions. It differs for each start, and changes when earlier answers must not count.
+    pub question: u64,
     heard: BTreeMap<NodeId, Heard>,
     /// From `force-start` until the survey has its result: the nodes that need not answer.
     pub without: Option<Vec<NodeId>>,
@@ -62,11 +80,12 @@ pub struct Survey {
 }
 
 impl Survey {
-    pub fn new(id: NodeId, nodes: usize, start: u64) -> Survey {
+    pub fn new(id: NodeId, nodes: usize, has_entries: bool, seed: u64) -> Survey {
         Survey {
             id,
             others: NodeId::first(nodes).filter(|other| *other != id).collect(),
-            start,
+            has_entries,
+            question: seed,
             heard: BTreeMap::new(),
             without: None,
             command: "synod locks force-start".to_owned(),
@@ -83,8 +102,14 @@ impl Survey {
     }
 
     pub fn note(&mut self, from: NodeId, answer: Answer, claim: Claim) {
-        if answer.start == self.start {
-            self.heard.insert(from, Heard { answer, claim, round: self.round });
+        if answer.question != self.question {
+            return;
+        }
+        let earlier = self.heard.insert(from, Heard { answer, claim, round: self.round });
+        // Rule 5.
+        if !answer.is_whole() && earlier.is_none_or(|it| it.answer.is_whole()) {
+            self.heard.retain(|_, it| !it.answer.is_whole());
+            (self.question, self.due) = (self.question.wrapping_add(1), Micros::ZERO);
         }
     }
 
@@ -103,10 +128,22 @@ impl Survey {
         let is_excused = |node| self.without.as_ref().is_some_and(|it| it.contains(node));
         let is_complete = self.others.iter().all(|node| self.has_heard(*node) || is_excused(node));
         let answers = || self.heard.values().map(|it| it.answer);
-        let floors = answers().map(|it| it.floor).filter(|_| self.without.is_none());
+        let floors = answers().filter_map(|it| it.floor).filter(|_| self.without.is_none());
         let floor = answers().map(|it| it.last).chain(floors).max().unwrap_or_default();
         let term = answers().map(|it| it.term).max().unwrap_or_default();
-        (is_complete && self.is_one_cluster()).then_some((term, floor))
+        let is_safe = self.is_one_cluster() && self.lost_majority().is_none();
+        (is_complete && is_safe).then_some((term, floor))
+    }
+
+    /// The nodes without a whole journal, this one included, if they keep the survey from its result (rule 4).
+    fn lost_majority(&self) -> Option<Vec<NodeId>> {
+        let nodes = self.others.len() + 1;
+        let is_lost = |node: &NodeId| {
+            *node == self.id || self.heard.get(node).is_some_and(|it| !it.answer.is_whole())
+        };
+        let lost = Vec::from_iter(NodeId::first(nodes).filter(is_lost));
+        let is_new = !self.has_entries && self.with_entries().is_empty();
+        (lost.len() >= majority(nodes) && !is_new && self.without.is_none()).then_some(lost)
     }
 
     /// Within one cluster, the newest log has the committed identity.
@@ -130,6 +167,11 @@ impl Survey {
         let (id, missing) = (self.id, listed(&silent));
         let cause = match floor {
             _ if self.round < ROUNDS_QUIET => return None,
+            None if silent.is_empty() && self.is_one_cluster() => format!(
+                "waits, because a majority has no whole journal: {}. The other nodes may lack grants. \
+                If a journal is in another folder, restart its node with that --data",
+                listed(&self.lost_majority()?)
+            ),
             None if silent.is_empty() => {
                 let nodes = listed(&self.with_entries());
                 let found = format!("{nodes} have entries of different clusters");
