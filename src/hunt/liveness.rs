@@ -11,7 +11,7 @@ mod rest;
 
 use super::changes::without_mutant;
 use super::trial::{Breach, EVENTS_MAX};
-use crate::base::{Micros, NodeId};
+use crate::base::{Micros, NodeId, Ratio};
 use crate::scenario::{Network, Registry, Scenario, ScriptEntry, builtin};
 use crate::sim::{Action, Entry, Walk};
 use rest::Rest;
@@ -58,6 +58,20 @@ impl<'a> Watcher<'a> {
         Some(Watcher { registry, scenario, span, last, rest, violated: None })
     }
 
+    /// Like [`Watcher::of`], but a run whose `network` loses or reorders messages need not recover, even if a `link` ends that.
+    pub(super) fn of_hunt(
+        registry: &'a Registry,
+        scenario: &'a Scenario,
+        span: Micros,
+    ) -> Option<Self> {
+        let mut watcher = Watcher::of(registry, scenario, span)?;
+        if scenario.network.loss.max(scenario.network.reorder) > Ratio::ZERO {
+            watcher.last.obstacle = Some("`network` has `loss` or `reorder`");
+            watcher.rest.iter_mut().for_each(|rest| rest.is_exempt = true);
+        }
+        Some(watcher)
+    }
+
     /// The next time after `now` at which to call [`Watcher::observe`].
     pub(super) fn next_sample(&self, now: Micros) -> Option<Micros> {
         let of_rest = self.rest.as_ref().and_then(|rest| rest.next_sample(now));
@@ -77,11 +91,22 @@ impl<'a> Watcher<'a> {
         self.rest.as_ref().is_some_and(Rest::is_at_rest)
     }
 
-    /// Whether each check has come to its end by `now`. Only then does a run without a violation show liveness.
-    pub(super) fn has_checked_all(&self, now: Micros) -> bool {
+    /// Why a run that has ended at `now` without a violation does not show liveness. `None` if each check has come to its end.
+    pub(super) fn doubt(&self, now: Micros) -> Option<String> {
         let deadline = self.rest.as_ref().and_then(Rest::recovered_by);
         let has_recovered = self.is_at_rest() || deadline.is_none_or(|deadline| now >= deadline);
-        self.last.answered && self.last.sent.1.is_some() && has_recovered
+        let doubt = match self.last.obstacle {
+            Some(obstacle) => return Some(format!("At the last request, {obstacle}")),
+            None if self.last.answered && self.last.sent.1.is_some() && has_recovered => {
+                return None;
+            }
+            None if self.violated.is_some() => "The load is too high for the bandwidth",
+            None if !self.last.answered => {
+                "The last request gets no response, even without the faults"
+            }
+            None => "The run ends too soon. Raise `until_ms` by a few seconds",
+        };
+        Some(doubt.to_owned())
     }
 
     /// The violation, if any, in a run that stopped at the event limit.
@@ -150,6 +175,8 @@ struct LastRequest {
     before: u32,
     /// Whether a response is required, because all faults had ended before the request.
     counts: bool,
+    /// Why no response is required.
+    obstacle: Option<&'static str>,
     answered: bool,
     /// Messages sent up to the request, and within the span after it.
     sent: (u32, Option<u32>),
@@ -167,6 +194,7 @@ impl LastRequest {
             at: last.at,
             before: 0,
             counts: false,
+            obstacle: None,
             answered: false,
             sent: (0, None),
             busy: false,
@@ -189,9 +217,8 @@ impl LastRequest {
             return false;
         }
         if now == self.at {
-            // A busy client does not send the request.
-            let is_well = || run.is_well() && !run.recovery().is_some_and(|it| it.lacks_members);
-            self.counts = run.requests() > self.before && (is_promised || is_well());
+            self.obstacle = self.obstacle.or_else(|| self.obstacle_in(run, is_promised));
+            self.counts = self.obstacle.is_none();
             self.sent.0 = run.counts().sent;
         }
         self.answered = self.answered || (self.counts && run.is_answered(self.before));
@@ -199,6 +226,18 @@ impl LastRequest {
             self.count(run);
         }
         !self.counts || (self.answered && self.sent.1.is_some())
+    }
+
+    /// Why the request, which is due at this moment, needs no response.
+    fn obstacle_in(&self, run: &dyn Walk, is_promised: bool) -> Option<&'static str> {
+        if run.requests() == self.before {
+            return Some(
+                "the client is busy or paused, and does not send it. Name another `client`",
+            );
+        }
+        let lacks_members = || run.recovery().is_some_and(|it| it.lacks_members);
+        let fault = || run.fault().or_else(|| lacks_members().then_some("too few members run"));
+        if is_promised { None } else { fault() }
     }
 
     fn count(&mut self, run: &dyn Walk) {

@@ -3,6 +3,7 @@
 use super::budget::{Budget, Target};
 use super::coverage::Seen;
 use super::guided::{self, Corpus};
+use super::liveness::Watcher;
 use super::orders::{Bounds, ExhaustiveSearch, Reach};
 use super::pct;
 use super::rounds;
@@ -298,7 +299,8 @@ impl Hunt {
 
     fn try_out(&mut self, draft: &Draft) -> Result<Trial, ScenarioError> {
         let (registry, seen) = (&self.target.registry, Some(&mut self.seen));
-        let (trial, recovery) = judge(registry, &draft.scenario, draft.answer_within, seen)?;
+        let watcher = Watcher::of_hunt(registry, &draft.scenario, draft.answer_within);
+        let (trial, recovery) = judge(registry, &draft.scenario, watcher, seen)?;
         self.recoveries += u64::from(recovery.is_at_rest);
         Ok(trial)
     }

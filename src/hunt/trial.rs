@@ -10,6 +10,9 @@ use serde::{Deserialize, Serialize};
 /// A run ends when it has this many events and messages.
 pub(super) const EVENTS_MAX: u32 = 400_000;
 
+const NO_LAST_REQUEST: &str = "End the script with a request after the last fault has ended, \
+    and let the run go on for a few seconds";
+
 /// The property that a run violates.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -62,7 +65,7 @@ pub fn try_out(
     answer_within: Micros,
     seen: Option<&mut Seen>,
 ) -> Result<Trial, ScenarioError> {
-    Ok(judge(registry, scenario, answer_within, seen)?.0)
+    Ok(judge(registry, scenario, Watcher::of_hunt(registry, scenario, answer_within), seen)?.0)
 }
 
 /// Whether the cluster recovers for the last request of a script.
@@ -72,8 +75,8 @@ pub enum Liveness {
     Holds,
     /// It does not recover.
     Violated(Breach),
-    /// The script does not end with a request after its faults, or the run ends before all checks have.
-    Undecided,
+    /// The run cannot show it, for this reason. That has no last full stop.
+    Undecided(String),
 }
 
 /// Checks the liveness of a scenario as a hunt does. The last request has time until the run ends.
@@ -82,11 +85,15 @@ pub enum Liveness {
 /// The scenario is invalid.
 pub fn check_liveness(scenario: &Scenario) -> Result<Liveness, ScenarioError> {
     let last_at = scenario.script.last().map_or(scenario.until, |entry| entry.0.at);
-    let (trial, end) = judge(builtin::registry(), scenario, scenario.until.since(last_at), None)?;
-    Ok(match trial.breach {
-        Some(breach) if breach.is_liveness() => Liveness::Violated(breach),
-        _ if end.has_checked_all => Liveness::Holds,
-        _ => Liveness::Undecided,
+    let registry = builtin::registry();
+    let watcher = Watcher::of(registry, scenario, scenario.until.since(last_at));
+    let has_last_request = watcher.is_some();
+    let (trial, end) = judge(registry, scenario, watcher, None)?;
+    Ok(match (trial.breach, end.doubt) {
+        (Some(breach), _) if breach.is_liveness() => Liveness::Violated(breach),
+        _ if !has_last_request => Liveness::Undecided(NO_LAST_REQUEST.to_owned()),
+        (_, Some(doubt)) => Liveness::Undecided(doubt),
+        (_, None) => Liveness::Holds,
     })
 }
 
@@ -95,20 +102,26 @@ pub fn check_liveness(scenario: &Scenario) -> Result<Liveness, ScenarioError> {
 pub(super) struct Recovery {
     /// The cluster had to recover, and has.
     pub is_at_rest: bool,
-    has_checked_all: bool,
+    /// Why the checks have not come to their end.
+    doubt: Option<String>,
+}
+
+impl Recovery {
+    fn cut_short(why: &str) -> Recovery {
+        Recovery { is_at_rest: false, doubt: Some(format!("Its check ends early, because {why}")) }
+    }
 }
 
 /// Like [`try_out`], and also says how the run has recovered.
 pub(super) fn judge(
     registry: &Registry,
     scenario: &Scenario,
-    answer_within: Micros,
+    mut liveness: Option<Watcher<'_>>,
     mut seen: Option<&mut Seen>,
 ) -> Result<(Trial, Recovery), ScenarioError> {
     let mut run = registry.build_walk(scenario, EVENTS_MAX)?;
     let slice = Micros((scenario.until.0 / SAMPLES).max(1_000));
     let (mut new, mut looked) = (0, 0);
-    let mut liveness = Watcher::of(registry, scenario, answer_within);
     let mut is_over = false;
     while run.now() < scenario.until && !is_over {
         let mut to = (run.now() + slice).min(scenario.until);
@@ -118,7 +131,8 @@ pub(super) fn judge(
         let too_long = run.advance(to).is_err();
         if let Some(name) = run.breach() {
             let breach = Breach::Invariant(name.to_owned());
-            return Ok((Trial::of(run.as_ref(), Some(breach), new), Recovery::default()));
+            let recovery = Recovery::cut_short("a safety property is violated");
+            return Ok((Trial::of(run.as_ref(), Some(breach), new), recovery));
         }
         if let Some(seen) = seen.as_deref_mut() {
             new += seen.observe(run.as_ref(), looked);
@@ -127,7 +141,8 @@ pub(super) fn judge(
         if too_long {
             let storm = liveness.and_then(|it| it.storm(run.as_ref()));
             let breach = storm.or_else(|| contradicts(run.as_ref()).then_some(Breach::History));
-            return Ok((Trial::of(run.as_ref(), breach, new), Recovery::default()));
+            let why = format!("the run has more than {EVENTS_MAX} events and messages");
+            return Ok((Trial::of(run.as_ref(), breach, new), Recovery::cut_short(&why)));
         }
         is_over = liveness.as_mut().is_some_and(|it| it.observe(run.as_ref()));
     }
@@ -137,7 +152,7 @@ pub(super) fn judge(
     };
     let recovery = liveness.map_or_else(Recovery::default, |it| Recovery {
         is_at_rest: breach.is_none() && it.is_at_rest(),
-        has_checked_all: it.has_checked_all(run.now()),
+        doubt: it.doubt(run.now()),
     });
     Ok((Trial::of(run.as_ref(), breach, new), recovery))
 }

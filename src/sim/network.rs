@@ -191,32 +191,40 @@ impl Network {
         self.cuts > 0 && known && self.links[from.index() * self.nodes + to.index()].cut
     }
 
-    /// Whether every link works as at the start: none is cut, loses messages, reorders them or is
-    /// slower, and none waits for manual delivery.
+    /// What is wrong with the network, and what ends that. Nothing is wrong if no link is cut, loses messages, reorders them
+    /// or is slower than at the start. The links of one node may be slower, up to `distant`.
     #[cfg(feature = "hunt")]
-    pub(super) fn is_whole(&self) -> bool {
-        self.is_timely(Micros::NEVER, Micros::ZERO)
+    pub(super) fn fault(&self, distant: Micros) -> Option<&'static str> {
+        let usual = self.conditions[0].latency[1];
+        let link = |(place, link): (usize, &Link)| {
+            ([place / self.nodes, place % self.nodes], &self.conditions[link.conditions as usize])
+        };
+        // No message uses the link from a node to itself, and no action changes it.
+        let links = self.links.iter().enumerate().map(link).filter(|([from, to], _)| from != to);
+        let any = |is_bad: &dyn Fn(&Conditions) -> bool| links.clone().any(|(_, it)| is_bad(it));
+        let slow = links.clone().filter(|(_, it)| it.latency[1] > usual);
+        let has_all_slow_links = |node| slow.clone().all(|(ends, _)| ends.contains(&node));
+        if self.cuts > 0 || !self.client_cuts.is_empty() {
+            Some("a link is cut. `heal` ends that")
+        } else if self.manual {
+            Some("the network is `manual`")
+        } else if self.client_loss > Ratio::ZERO || any(&|it| it.loss > Ratio::ZERO) {
+            Some("messages get lost. A `link` for all nodes with `loss` 0 ends that")
+        } else if any(&|it| it.reorder > Ratio::ZERO) {
+            Some("messages overtake each other. A `link` with `reorder` 0 ends that")
+        } else if any(&|it| it.latency[1] > usual.max(distant))
+            || !(0..self.nodes).any(has_all_slow_links)
+        {
+            Some("a link is slower than `network` says. A `link` with that `latency_ms` ends that")
+        } else {
+            None
+        }
     }
 
-    /// Whether the network is whole, with at most `latency`. The links of one node may be slower, up to `distant`.
+    /// Whether the network has no fault, and at most `latency`. The links of one node may be slower, up to `distant`.
     #[cfg(feature = "hunt")]
     pub(super) fn is_timely(&self, latency: Micros, distant: Micros) -> bool {
-        let usual = self.conditions[0].latency[1];
-        let of = |link: &Link| &self.conditions[link.conditions as usize];
-        let is_bad = |now: &Conditions| {
-            now.latency[1] > usual.max(distant)
-                || now.loss > Ratio::ZERO
-                || now.reorder > Ratio::ZERO
-        };
-        let slow = (0..self.links.len()).filter(|place| of(&self.links[*place]).latency[1] > usual);
-        let slow: Vec<_> = slow.map(|place| [place / self.nodes, place % self.nodes]).collect();
-        usual <= latency
-            && self.cuts == 0
-            && self.client_cuts.is_empty()
-            && !self.manual
-            && self.client_loss == Ratio::ZERO
-            && !self.links.iter().map(of).any(is_bad)
-            && (0..self.nodes).any(|node| slow.iter().all(|ends| ends.contains(&node)))
+        self.conditions[0].latency[1] <= latency && self.fault(distant).is_none()
     }
 
     /// From this moment on random numbers come from another seed.
@@ -372,7 +380,7 @@ mod tests {
         for (change, whole) in changes {
             let mut network = Network::new(9, 2, Conditions::default(), false);
             network.set_conditions(change, |from, _| from == A);
-            assert_eq!(network.is_whole(), whole);
+            assert_eq!(network.fault(Micros::ZERO).is_none(), whole);
         }
     }
 

@@ -54,9 +54,9 @@ pub trait Walk: Simulation {
     fn facts(&self, from: u32, out: &mut Vec<u64>);
     /// The first violated property so far.
     fn breach(&self) -> Option<&'static str>;
-    /// Whether every node runs, every link works, and no message waits for manual delivery. Faulty
-    /// nodes and nodes that have left need not run.
-    fn is_well(&self) -> bool;
+    /// A fault that lasts, in words. `None` if every node runs, every link works, and no message waits for manual delivery.
+    /// Faulty nodes and nodes that have left need not run.
+    fn fault(&self) -> Option<&'static str>;
     /// How far the cluster has recovered, if its protocol says so.
     fn recovery(&self) -> Option<Recovery>;
     /// When the messages in flight will have arrived, if every link works with at most `latency`. The links of one
@@ -368,13 +368,15 @@ impl<C: Core> Walk for Run<C> {
         (self.world.mark.violations > 0).then(|| C::Invariants::NAMES[found.invariant])
     }
 
-    fn is_well(&self) -> bool {
+    fn fault(&self) -> Option<&'static str> {
         let nodes = self.world.nodes.iter().zip(NodeId::first(usize::MAX));
         let mut missing = nodes.filter(|(slot, _)| {
             let goes_on = slot.is_up() && !slot.paused;
             !goes_on && slot.conduct.is_honest()
         });
-        self.world.network.is_whole() && missing.all(|(_, node)| self.has_left(node))
+        let stopped = "a node is down or paused. `restart` or `resume` ends that";
+        let of_network = self.world.network.fault(Micros::ZERO);
+        of_network.or_else(|| missing.any(|(_, node)| !self.has_left(node)).then_some(stopped))
     }
 
     fn recovery(&self) -> Option<Recovery> {

@@ -195,3 +195,65 @@ fn liveness_names_the_exception_for_a_lone_view_changer() {
     assert!(said(3).contains("Replica 3 asks for a view change"));
     assert!(!said(0).contains("exception"));
 }
+
+/// The exit code and the output of `--liveness` for Raft, with a last request at 1,500 ms.
+fn liveness_of(network: &Value, faults: &[Value], until_ms: u32) -> (i32, String) {
+    let last = json!({ "at_ms": 1_500, "do": "request", "client": 0, "op": { "put": ["x", 1] } });
+    let script = [faults, &[last]].concat();
+    let document = json!({ "protocol": "raft", "nodes": 3, "network": network, "script": script, "until_ms": until_ms });
+    let (code, said, error) = with(&["run", "--liveness"], &document);
+    (code, said + &error)
+}
+
+#[test]
+fn liveness_is_decided_once_a_link_has_ended_the_faults_of_the_network() {
+    for fault in ["loss", "reorder"] {
+        let mend = json!({ "at_ms": 500, "do": "link", fault: 0 });
+        let (code, said) = liveness_of(&json!({ fault: 0.3 }), &[mend], 8_000);
+        assert_eq!(code, 0, "{said}");
+    }
+}
+
+#[test]
+fn liveness_says_why_it_is_undecided() {
+    let at_first = |action: &str, field: &str, value: Value| json!({ "at_ms": 500, "do": action, field: value });
+    let crashes = [0, 1].map(|node| at_first("crash", "node", json!(node)));
+    let cases: [(Value, &[Value], u32, &str); 7] = [
+        (json!({ "loss": 0.1 }), &[], 8_000, "`loss` 0"),
+        (json!({ "reorder": 0.1 }), &[], 8_000, "`reorder` 0"),
+        (json!({}), &[at_first("isolate", "node", json!(0))], 8_000, "a link is cut"),
+        (json!({}), &[at_first("link", "latency_ms", json!([5, 90]))], 8_000, "a link is slower"),
+        (json!({}), &crashes, 8_000, "a node is down"),
+        (json!({}), &[], 1_700, "Raise `until_ms`"),
+        (json!({}), &[], 1_500, "End the script with a request"),
+    ];
+    for (network, faults, until_ms, cause) in cases {
+        let (code, said) = liveness_of(&network, faults, until_ms);
+        assert!(code == 3 && said.contains(cause), "{cause}: {said}");
+    }
+}
+
+#[test]
+fn liveness_names_fast_reads_if_they_are_the_cause() {
+    let mut document = json!({
+        "version": 4, "protocol": "pbft", "nodes": 4, "options": { "read_only": true, "auth": "macs" },
+        "clients": { "count": 1, "attempts": 0 }, "until_ms": 6_000,
+        "script": [
+            { "at_ms": 0, "do": "conduct", "node": 0, "ways": ["equivocate", "wrong_reply", "to_node_3"] },
+            { "at_ms": 3_000, "do": "request", "op": { "put": ["z", 1] } },
+        ],
+    });
+    let (code, said, _) = with(&["run", "--liveness"], &document);
+    assert!(code == 1 && said.contains("The cause is the option `read_only`"), "{said}");
+    // Before version 3, a replica stays behind with either kind of read.
+    document["version"] = 2.into();
+    (document["clients"], document["until_ms"]) = (json!({ "count": 0 }), 10_000.into());
+    document["script"] = json!([
+        { "at_ms": 10, "do": "crash", "node": 3 },
+        { "at_ms": 20, "do": "request", "node": 0, "op": { "put": ["x", 1] } },
+        { "at_ms": 2_000, "do": "restart", "node": 3 },
+        { "at_ms": 9_000, "do": "request", "op": { "get": "x" } },
+    ]);
+    let (code, said, _) = with(&["run", "--liveness"], &document);
+    assert!(code == 1 && !said.contains("read_only"), "{said}");
+}

@@ -5,7 +5,7 @@ use super::files::{in_file, is_stream};
 use super::hunt::{output_path, save, size};
 use super::options::{self, flag};
 use super::outcome::Exit;
-use super::play::{self, LIVENESS_ADVICE, describe_breach};
+use super::play::{self, describe_breach};
 use super::text::{self, Text};
 use clap::{ArgMatches, Command};
 use std::path::Path;
@@ -75,7 +75,7 @@ fn first_breach(scenario: &Scenario, report: &Report, is_complete: bool) -> Resu
         Liveness::Violated(breach) => return Ok(breach),
         _ if !is_complete => format!("a part is left out. {}", play::ended_early()),
         _ if !report.left_out.is_empty() => format!("a part is left out. {}", report.left_out[0]),
-        Liveness::Undecided => format!("liveness is undecided. {LIVENESS_ADVICE}"),
+        Liveness::Undecided(why) => format!("liveness is undecided. {why}"),
         Liveness::Holds => return Err("this run violates nothing".to_owned()),
     };
     Err(format!("no violation was found, but {undecided}."))

@@ -6,12 +6,8 @@ use std::borrow::Cow;
 use std::path::Path;
 use synod::base::NodeId;
 use synod::check::text_of;
-use synod::hunt::{Breach, lone_view_changers};
+use synod::hunt::{Breach, Liveness, check_liveness, lone_view_changers};
 use synod::scenario::{BUDGET, Opened, Scenario};
-
-/// What to do if a run cannot decide liveness.
-pub const LIVENESS_ADVICE: &str = "End the script with a request after the last fault has ended, \
-    and let the run go on for a few seconds";
 
 /// Reads a scenario: a file, standard input for `-`, or a ready scenario.
 pub fn load(file: &Path) -> Result<Opened, String> {
@@ -55,6 +51,16 @@ pub fn liveness_exceptions(scenario: &Scenario) -> Vec<String> {
         )
     };
     lone.into_iter().map(note).collect()
+}
+
+/// A note that names the cause of a violation of liveness, if the same run recovers without PBFT's fast reads.
+pub fn liveness_cause(scenario: &Scenario) -> Option<String> {
+    let mut ordered = scenario.clone();
+    *ordered.options.get_mut("read_only").filter(|it| **it == true)? = false.into();
+    let note = "The cause is the option `read_only`: without it, the cluster recovers. With fast reads, each response needs \
+        a quorum of equal replies. If one replica lies and another lags, a client may wait for that in vain \
+        (Berger, Reiser and Bessani 2021)";
+    (check_liveness(&ordered).ok()? == Liveness::Holds).then(|| note.to_owned())
 }
 
 /// A violated property as a sentence.

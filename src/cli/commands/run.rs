@@ -4,9 +4,8 @@ use super::console::{eprint, eprint_line, print, print_document};
 use super::files::{self, Format, in_file, name_of};
 use super::options::{self, flag, path_of};
 use super::outcome::{Exit, Outcome};
-use super::play::{self, LIVENESS_ADVICE};
 use super::text::{self, Text};
-use super::{batch, junit};
+use super::{batch, junit, play};
 use anstyle::Style;
 use clap::{ArgMatches, Command};
 use std::collections::BTreeSet;
@@ -79,13 +78,12 @@ fn run_file(
     if args.get_flag("liveness") {
         match check_liveness(scenario).map_err(|error| in_file(file, error))? {
             Liveness::Holds => drop(report.notes.splice(..0, play::liveness_exceptions(scenario))),
-            Liveness::Undecided => {
-                report.leave_out(format!("Liveness is undecided. {LIVENESS_ADVICE}"))
-            }
+            Liveness::Undecided(why) => report.leave_out(format!("Liveness is undecided. {why}")),
             Liveness::Violated(breach) => {
                 let problem = format!("liveness: {}", play::describe_breach(&breach));
                 problems.insert(0, format!("{problem}."));
                 report.unmet.push(problem);
+                report.notes.splice(..0, play::liveness_cause(scenario));
                 (report.verdict, is_expected) = (Verdict::Violated, false);
             }
         }

@@ -24,6 +24,8 @@ pub(super) struct Rest {
     calm: Micros,
     /// Whether `calm` includes the wait for these messages.
     has_waited: bool,
+    /// Whether nothing is promised, whatever the network does.
+    pub(super) is_exempt: bool,
     /// The lowest limit of the bandwidth, in Mbit/s.
     mbps: Option<u32>,
     /// The time of the next sample, once the calm has begun.
@@ -132,7 +134,10 @@ impl Rest {
         if is_early {
             return false;
         }
-        match run.timely_from(recovery.latency, recovery.distant_latency) {
+        match run
+            .timely_from(recovery.latency, recovery.distant_latency)
+            .filter(|_| !self.is_exempt)
+        {
             Some(_) if self.has_waited => return true,
             // The copy of a duplicated message takes two delays.
             Some(arrived) if arrived.since(run.now()).0 <= 2 * recovery.latency.0 => return true,
