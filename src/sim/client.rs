@@ -233,6 +233,7 @@ impl<C: Core> World<C> {
         if self.watches(trace) {
             self.monitor.asked(id, &op, &stamp);
         }
+        self.burst = (self.now, if self.burst.0 == self.now { self.burst.1 + 1 } else { 1 });
         let request = trace.request(&mut self.mark, Request { id, op, stamp });
         let place = Place::Client(number as u16);
         let event = self.event(trace, place, cause, EventKind::Request(request));

@@ -51,7 +51,7 @@ impl fmt::Display for OverBudget {
         let OverBudget { at, budget } = self;
         write!(
             f,
-            "the run stops at {at} ms: its event budget of {budget} events and messages is used up"
+            "the run stops at {at} ms: it needs more than its event budget of {budget} events and messages"
         )
     }
 }
@@ -205,9 +205,18 @@ impl<C: Core> Run<C> {
         self.wants_bookmark = self.trace.explanations.is_some();
     }
 
+    /// Whether time will never pass again. Clients that do not pause, and get each response at once, ask for ever at one moment.
+    ///
+    /// No budget is enough for that, and using it up may take hours, because each request may add to the nodes' state. A burst
+    /// that ends is much shorter. For example, a client may read locally a few dozen times before a write needs the network.
+    fn stands_still(&self) -> bool {
+        let (_, requests) = self.world.burst;
+        requests > 1_000 + 50 * self.world.clients.len() + self.script.entries().len()
+    }
+
     fn check_budget(&self) -> Result<(), OverBudget> {
         let mark = &self.world.mark;
-        if mark.events.saturating_add(mark.flights) < self.budget {
+        if mark.events.saturating_add(mark.flights) < self.budget && !self.stands_still() {
             return Ok(());
         }
         Err(OverBudget { at: self.world.now, budget: self.budget })

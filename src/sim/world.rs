@@ -36,6 +36,8 @@ pub(super) struct World<C: Core> {
     pub script_done: usize,
     /// How many requests have ended with a response.
     pub responses: u32,
+    /// The time of the last request, and how many requests were made at exactly that time.
+    pub burst: (Micros, usize),
     /// Whether the next event is the first of a step.
     pub begins_step: bool,
     /// Reused for each input; empty between them.
@@ -59,6 +61,7 @@ impl<C: Core> World<C> {
             mark: Mark::default(),
             script_done: 0,
             responses: 0,
+            burst: (Micros::ZERO, 0),
             begins_step: true,
             effects: Effects::default(),
             found: Vec::new(),

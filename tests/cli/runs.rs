@@ -257,3 +257,20 @@ fn liveness_names_fast_reads_if_they_are_the_cause() {
     let (code, said, _) = with(&["run", "--liveness"], &document);
     assert!(code == 1 && !said.contains("read_only"), "{said}");
 }
+
+#[test]
+fn a_run_in_which_no_time_passes_ends_after_few_requests() {
+    let run = |protocol: &str, latency_ms: f64| {
+        let document = json!({
+            "protocol": protocol, "nodes": 3, "network": { "latency_ms": [latency_ms, latency_ms] }, "until_ms": 10,
+            "clients": { "count": 1, "think_ms": [0, 0], "latency_ms": [0, 0] },
+        });
+        let (code, json, _) = with(&["run", "--json"], &document);
+        let report: Value = serde_json::from_str(&json).expect("it is JSON");
+        (code, report["availability"]["asked"].as_u64().expect("a number"))
+    };
+    for protocol in ["kv", "crdt"] {
+        assert!(matches!(run(protocol, 0.0), (3, ..2_000)), "{protocol}");
+    }
+    assert!(matches!(run("kv", 0.003), (0, 1_200..)));
+}
