@@ -27,7 +27,9 @@ pub(super) const PROPERTIES: [&str; 5] =
     [TAKES_PART, CATCHES_UP, LEADER_STAYS, CHANGE_ENDS, OWN_WRITES];
 
 /// The span after the last request in which messages are counted.
-const COUNTED: Micros = Micros::from_ms(2_000);
+pub(super) const COUNTED: Micros = Micros::from_ms(2_000);
+
+pub(super) const TOO_SHORT: &str = "The run ends too soon. Raise `until_ms` by a few seconds";
 
 /// The time that a new cluster has to elect a leader before the request.
 const START: Micros = Micros::from_ms(3_000);
@@ -104,7 +106,7 @@ impl<'a> Watcher<'a> {
             None if !self.last.answered => {
                 "The last request gets no response, even without the faults"
             }
-            None => "The run ends too soon. Raise `until_ms` by a few seconds",
+            None => TOO_SHORT,
         };
         Some(doubt.to_owned())
     }

@@ -1,7 +1,7 @@
 //! Running a scenario and judging it, without the cost of a report.
 
 use super::coverage::{SAMPLES, Seen};
-use super::liveness::{self, Watcher};
+use super::liveness::{self, COUNTED, TOO_SHORT, Watcher};
 use crate::base::Micros;
 use crate::scenario::{Registry, Scenario, ScenarioError, builtin, contradicts};
 use crate::sim::Walk;
@@ -86,10 +86,13 @@ pub enum Liveness {
 pub fn check_liveness(scenario: &Scenario) -> Result<Liveness, ScenarioError> {
     let last_at = scenario.script.last().map_or(scenario.until, |entry| entry.0.at);
     let registry = builtin::registry();
-    let watcher = Watcher::of(registry, scenario, scenario.until.since(last_at));
+    let span = scenario.until.since(last_at);
+    let watcher = Watcher::of(registry, scenario, span);
     let has_last_request = watcher.is_some();
     let (trial, end) = judge(registry, scenario, watcher, None)?;
     Ok(match (trial.breach, end.doubt) {
+        // The new cluster, with which the run is compared, always gets that long for its response.
+        (Some(Breach::Silence), _) if span < COUNTED => Liveness::Undecided(TOO_SHORT.to_owned()),
         (Some(breach), _) if breach.is_liveness() => Liveness::Violated(breach),
         _ if !has_last_request => Liveness::Undecided(NO_LAST_REQUEST.to_owned()),
         (_, Some(doubt)) => Liveness::Undecided(doubt),

@@ -218,12 +218,13 @@ fn liveness_is_decided_once_a_link_has_ended_the_faults_of_the_network() {
 fn liveness_says_why_it_is_undecided() {
     let at_first = |action: &str, field: &str, value: Value| json!({ "at_ms": 500, "do": action, field: value });
     let crashes = [0, 1].map(|node| at_first("crash", "node", json!(node)));
-    let cases: [(Value, &[Value], u32, &str); 7] = [
+    let cases: [(Value, &[Value], u32, &str); 8] = [
         (json!({ "loss": 0.1 }), &[], 8_000, "`loss` 0"),
         (json!({ "reorder": 0.1 }), &[], 8_000, "`reorder` 0"),
         (json!({}), &[at_first("isolate", "node", json!(0))], 8_000, "a link is cut"),
         (json!({}), &[at_first("link", "latency_ms", json!([5, 90]))], 8_000, "a link is slower"),
         (json!({}), &crashes, 8_000, "a node is down"),
+        (json!({}), &[], 1_505, "Raise `until_ms`"),
         (json!({}), &[], 1_700, "Raise `until_ms`"),
         (json!({}), &[], 1_500, "End the script with a request"),
     ];
