@@ -3,7 +3,18 @@
 import { expect } from "@playwright/test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { button } from "../../common/controls.js";
-import { choose, comment, dropFile, opened, put, textOf, watchErrors } from "../../editor/tabs.js";
+import {
+  choose,
+  comment,
+  dropFile,
+  openTab,
+  opened,
+  put,
+  stored,
+  textOf,
+  toggle,
+  watchErrors,
+} from "../../editor/tabs.js";
 import { test } from "../../relay/devices.js";
 import { pressShare } from "../../relay/sharing.js";
 import { keptOf, putItems } from "../kept.js";
@@ -67,10 +78,10 @@ test("two copies in one backup stay two, and neither reaches the readers", async
   await ann.write("plan", " At ten.");
   await bob.openLink(links.edit);
   const [backup, empty] = [await bob.backUp(), await Writer.on(device)];
-  expect(await empty.restore(backup)).toContain("opened as separate, private texts");
+  expect(await empty.restore(backup)).toContain("opened as private texts");
   expect(await empty.contents()).toEqual([`${PLAN} At ten.`, PLAN + REMARK]);
   for (const each of [bob, empty]) expect(await each.restore(backup)).toContain("nothing new");
-  expect(await ann.restore(backup)).toContain("“plan 2” opened as a separate, private text");
+  expect(await ann.restore(backup)).toContain("“plan 2” opened as a private text");
   expect(await ann.contents()).toEqual([PLAN + REMARK, `shared: ${PLAN} At ten.`]);
 });
 
@@ -142,6 +153,40 @@ test("a link does not publish a text that has lost its keys", async ({ device })
   await bob.write(doc, REMARK);
   await bob.openLink(links.edit);
   expect(await bob.contents()).toEqual(["Other.", PLAN + REMARK, `shared: ${PLAN}`]);
+});
+
+for (const end of ["goes online", "closes"])
+  test(`a deleted text stays apart from the next one of its name when its offline tab ${end}`, async ({
+    device,
+  }) => {
+    const ann = await Writer.on(device);
+    await ann.write("notes", "Diary.");
+    const second = await openTab(ann.page.context(), "notes");
+    await toggle(second, "Offline");
+    await stored(second);
+    await ann.remove("notes");
+    await ann.page.goto("./#/editor?doc=notes");
+    await opened(ann.page, "notes 2");
+    await ann.write("notes 2", "Public.");
+    const links = await ann.share("notes 2");
+    if (end === "closes") await second.close();
+    else await toggle(second, "Offline").then(() => stored(second));
+    const reopen = async () => {
+      await ann.page.goto("./#/editor?doc=notes");
+      return ann.settled();
+    };
+    await expect.poll(reopen).toBe("notes");
+    expect(await ann.contents()).toEqual(["Diary.", "shared: Public."]);
+    expect(await readBy(device, links)).toBe("Public.");
+  });
+
+test("a backup leaves alone the address of an empty text in an offline tab", async ({ device }) => {
+  const [ann, other] = [await Writer.on(device), await Writer.on(device)];
+  await other.write("notes", PLAN);
+  const second = await openTab(ann.page.context(), "notes");
+  await toggle(second, "Offline");
+  await stored(second);
+  expect(await ann.restore(await other.backUp())).toContain("“notes 2” opened");
 });
 
 test("the untouched sample opens nothing, but one with a comment opens once", async ({ device }) => {

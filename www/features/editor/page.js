@@ -63,6 +63,7 @@ import { SharedText } from "./shared-text.js";
 import {
   cleanDoc,
   cleanTitle,
+  freeName,
   inMemory,
   isVacantLinkAddress,
   listTexts,
@@ -70,6 +71,7 @@ import {
   storedDocs,
 } from "./storage/catalog.js";
 import { storeIdentity } from "./storage/copies.js";
+import { awaitsReturn } from "./storage/offline/publish.js";
 import { claimDrafts } from "./storage/offline/switch.js";
 import { SAMPLE_DOC, sampleFile } from "./storage/sample.js";
 import { onShareChange } from "./storage/shares.js";
@@ -211,7 +213,7 @@ export class EditorPage {
       if (token === null && local && !isGone)
         return await (local.doc === null ? this.openUnnamed(local) : this.open(local));
       void this.close();
-      if (token === null) return refuseAddress(this.host, route);
+      if (token === null) return refuseAddress(this.host, isGone ? null : route);
       const doc = await findLinkedText(this.host, token, () => this.route === route && !this.host.hidden);
       if (doc !== null) await this.open({ ...route, doc });
     } catch (error) {
@@ -231,7 +233,10 @@ export class EditorPage {
     return this.open(route, isFirstVisit ? SAMPLE_DOC : texts?.[0]?.doc);
   }
 
-  /** @param {Route} route @param {string} [unnamed] the text that opens if the route names none */
+  /**
+   * @param {Pick<Route, "doc" | "beside">} route
+   * @param {string} [unnamed] the text that opens if the route names none
+   */
   async open({ doc, beside }, unnamed = DEFAULT_DOC) {
     const { texts } = this;
     const name = cleanDoc(doc ?? unnamed) || DEFAULT_DOC;
@@ -262,6 +267,7 @@ export class EditorPage {
     if (left.text) text.resume();
     else await text.open(left.unstored);
     if (!open.isCurrent) return; // The user has opened another text meanwhile.
+    if (!beside && awaitsReturn(text)) return this.openInstead(open);
     const { file, title, onOpen } = texts.arriving.get(name) ?? {};
     texts.arriving.delete(name);
     if (name === SAMPLE_DOC && text.replica.historyLength === 0) text.takeFile(sampleFile());
@@ -290,6 +296,14 @@ export class EditorPage {
     if (!beside && (open.sharing.state || !open.isBlank)) await this.markUsed();
     await texts.refresh();
     if (open.isCurrent) this.settle();
+  }
+
+  /** Opens a new text in place of a deleted one that will come back. @param {OpenText} open @returns {Promise<void>} */
+  async openInstead(open) {
+    await this.texts.refresh();
+    if (!open.isCurrent) return;
+    notice(`“${open.title}” is deleted, but an offline tab will bring it back. This is another text.`);
+    await this.open({ doc: null, beside: false }, freeName(open.title, this.texts.all));
   }
 
   /** @param {OpenText} open */

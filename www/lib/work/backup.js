@@ -174,7 +174,5 @@ export async function restore(json, file) {
 function privateWords(titles) {
   if (titles.length === 0) return [];
   const names = titles.length > TITLES_MAX ? titles.length : listed(titles.map((title) => `“${title}”`));
-  return [
-    `${names} opened as ${titles.length > 1 ? "separate, private texts" : "a separate, private text"}.`,
-  ];
+  return [`${names} opened as ${titles.length > 1 ? "private texts" : "a private text"}.`];
 }

@@ -48,8 +48,8 @@ export const inMemory = { texts: () => [] };
 /** The addresses of all texts in this browser. Rejects if the storage cannot be read. */
 export async function storedDocs() {
   const store = new TextStore("", () => {});
-  const writers = await store.readWriters().finally(() => void store.close());
-  const all = [...writers.map(([doc]) => doc), ...rescuedKeys().map(docOfKey), ...sharedDocs()];
+  const docs = await store.readDocs().finally(() => void store.close());
+  const all = [...docs, ...rescuedKeys().map(docOfKey), ...sharedDocs()];
   return [...new Set([...all, ...(await namedDocs())])];
 }
 

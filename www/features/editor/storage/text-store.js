@@ -249,16 +249,11 @@ export class TextStore {
     return withTimeout(async () => reader(await this.db, "authors").getAll()).catch(() => []);
   }
 
-  /**
-   * Lists each stored text with each replica that has written in it. A text may be only in a draft.
-   * @returns {Promise<[doc: string, replica: string][]>}
-   */
-  readWriters() {
+  /** Lists the address of each stored text, some of them several times. A text may be only in a draft, and empty there. */
+  readDocs() {
     return withTimeout(async () => {
       const keys = /** @type {[string, string][]} */ (await reader(await this.db, "covered").getAllKeys());
-      for (const [draft, counts] of await this.drafts())
-        for (const [replica] of counts) keys.push([docOfKey(draft), replica]);
-      return keys;
+      return [...keys.map(([doc]) => doc), ...[...(await this.drafts()).keys()].map(docOfKey)];
     });
   }
 

@@ -37,16 +37,19 @@ export async function findLinkedText(host, token, isCurrent) {
 }
 
 /**
- * Shows that an address was copied from another browser.
+ * Shows why an address opens no text.
  * @param {HTMLElement} host
- * @param {Route} route
+ * @param {Route | null} route one that was copied from another browser; null for that of a text which is gone
  */
-export function refuseAddress(host, { doc }) {
+export function refuseAddress(host, route) {
+  const doc = route?.doc;
   const text = doc && !doc.startsWith("shared-") ? `“\u2068${doc}\u2069”` : "The text";
   drawMessage(
     host,
     "This address does not open the text here",
-    `${text} is in the browser from which the address was copied. Open the link to edit or to read instead. Share, in that browser, shows those links.`,
+    route
+      ? `${text} is in the browser from which the address was copied. Open the link to edit or to read instead. Share, in that browser, shows those links.`
+      : "This browser no longer has the keys of this shared text. Open the link to edit or to read instead.",
   );
 }
 

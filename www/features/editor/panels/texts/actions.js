@@ -3,6 +3,7 @@
 import { openDialog } from "../../../../lib/dialog.js";
 import { fieldOf, html, nothing, onSubmit, selectField } from "../../../../lib/dom.js";
 import { errorWords, notice } from "../../../../lib/notices.js";
+import { noteDeletion } from "../../../../lib/work/erase.js";
 import { routeHash } from "../../../../run/links/route.js";
 import { forgetRead } from "../../model/comments/unread.js";
 import { forgetSeen } from "../../model/merges/review.js";
@@ -17,7 +18,7 @@ import {
   isSameTitle,
 } from "../../storage/catalog.js";
 import { cleanFile } from "../../storage/files/clean-copy.js";
-import { publishLeftDrafts } from "../../storage/offline/publish.js";
+import { deleteHistory } from "../../storage/offline/publish.js";
 import { forgetRescued, rescued } from "../../storage/rescue.js";
 import { deleteShare } from "../../storage/shares.js";
 import { TextStore } from "../../storage/text-store.js";
@@ -170,9 +171,7 @@ async function deleteText(open, discard) {
   // An update from the relay would store the text again.
   open.sharing.disconnect();
   try {
-    // The draft of a closed tab would bring the text back.
-    await publishLeftDrafts(text);
-    await text.shelf.forget();
+    await deleteHistory(text);
   } catch (error) {
     open.connect();
     return notice(`“${title}” could not be deleted. ${errorWords(error)}`, { bad: true });
@@ -188,10 +187,9 @@ export async function deleteStored(doc) {
   announceDeletion(doc);
   const [shelf, annotations] = [new TextStore(doc, () => {}), new Annotations(doc, "", () => {})];
   try {
-    await publishLeftDrafts(
+    await deleteHistory(
       /** @type {import("../../shared-text.js").SharedText} */ ({ doc, shelf, annotations }),
     );
-    await shelf.forget();
   } finally {
     await Promise.all([shelf.close(), annotations.close()]);
   }
@@ -201,6 +199,8 @@ export async function deleteStored(doc) {
 /** Deletes all of a text but its history. @param {string} doc */
 async function forgetText(doc) {
   const forgetting = forgetLinks(doc);
+  // A page in the back/forward cache would store the text again, perhaps into the next one of its name.
+  noteDeletion();
   deleteShare(doc);
   forgetRead(doc);
   forgetSeen(doc);

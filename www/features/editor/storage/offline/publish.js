@@ -1,6 +1,7 @@
 // Moves a text between the storage that all tabs read and the draft of an offline tab. A draft is published when its
 // tab goes online, or by any online tab with that text after its own has closed.
 
+import { recall, remember } from "../../../../lib/session.js";
 import { readStorage } from "../intake.js";
 import { moveRescued, rescuedKeys } from "../rescue.js";
 import { withTimeout } from "../text-store.js";
@@ -14,6 +15,8 @@ import { docOfKey, forgetReload, isDraft, isHeld, reloadMsLeft } from "./drafts.
 
 /** An offline tab sends no message when it closes, so the others look this often. */
 const WATCH_MS = 1000;
+/** The start of the key that says that a text was deleted while an offline tab had it. */
+const DELETED = "synod-deleted-but-held/";
 
 /** Watches the drafts of the other tabs that are offline, to publish each when its tab has closed. */
 export class OfflineTabs {
@@ -93,6 +96,22 @@ export async function publishLeftDrafts(text) {
   return { published, held };
 }
 
+/** Deletes the stored history of a text. @param {TextParts} text */
+export async function deleteHistory(text) {
+  // The draft of a closed tab would bring the text back.
+  const { held } = await publishLeftDrafts(text);
+  if (held > 0) remember(DELETED + text.doc, true, "localStorage");
+  await text.shelf.forget();
+}
+
+/**
+ * Whether a text that has just opened was deleted, and another tab will bring it back. Its address looks free. But a draft
+ * merges into whatever has its address, so a new text there would get the deleted words, and might be shared by then.
+ * @param {TextParts} text
+ */
+export const awaitsReturn = ({ doc, online, offlineTabs }) =>
+  online && offlineTabs.count > 0 && recall(DELETED + doc, "localStorage") !== null;
+
 /** An offline tab has no draft if it counted as closed, or ran an earlier release. @param {TextParts} text */
 async function fillDraft(text) {
   const { shelf, annotations, doc } = text;
@@ -119,4 +138,5 @@ async function publish({ shelf, annotations, doc, closed }, draft) {
   await annotations.publish(draft);
   await shelf.publish(draft);
   forgetReload(draft);
+  remember(DELETED + doc, null, "localStorage");
 }
