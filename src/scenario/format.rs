@@ -335,9 +335,11 @@ impl Scenario {
 }
 
 pub(super) fn json_of(text: &str) -> Result<Value, InvalidValue> {
-    serde_json::from_str(text).map_err(|error| {
-        InvalidValue::new("", format!("invalid JSON ({error})"), "a JSON document")
-    })
+    let read = serde_json::from_str(text).or_else(|error| match error.is_data() {
+        true => InvalidValue::read_text(text),
+        false => Err(InvalidValue::new("", format!("invalid JSON ({error})"), "a JSON document")),
+    });
+    read.map(|synod_types::Unique(value)| value)
 }
 
 impl Document {

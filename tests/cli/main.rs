@@ -161,6 +161,7 @@ fn what_is_wrong_with_a_file_is_said_plainly() {
     let own_list = file("own.json", b"[{\"who\":1}]");
     let own_names = file("own.jsonl", "{\"who\":1,\"did\":2}\n".repeat(2).as_bytes());
     let history = file("other.txt", GOOD.as_bytes());
+    let twice = file("twice.json", b"{\"protocol\":\"raft\",\n\"script\":[{\"do\":1,\"do\":2}]}");
     let (empty, cut_off) = (file("empty.json", b"\n"), file("cut.json", b"{\"version\": 2,"));
     let folder = folder.to_str().expect("a plain path");
     let nowhere = format!("{folder}/no/find.json");
@@ -179,6 +180,7 @@ fn what_is_wrong_with_a_file_is_said_plainly() {
         (&["run", &history], "this is not a scenario. For a history, use `synod check`"),
         (&["run", &empty], "the file is empty"),
         (&["run", &cut_off], "found invalid JSON (EOF while parsing"),
+        (&["run", &twice], "line 2: found `do` twice, expected each name once"),
         (&["hunt", "crdt", "--mutant", "x"], "has no rule to leave out"),
         (&["run", folder], "this is a folder, and a file is expected"),
         (&["merge", "find-*.json"], "a shard without a counterexample writes no file"),

@@ -56,9 +56,10 @@ test("a wrong mark in a solution has its place", async () => {
   await assert.rejects(readOwn(json, "# ---- solution \nx"), /line 1, column 1: .*end” is missing/);
 });
 
-test("empty texts and a field that appears twice are accepted", async () => {
-  const json = JSON.stringify({ ...own, goal: "", text: [""] }).replace("{", '{ "title": "Draft",');
+test("empty texts are accepted, and a field that appears twice is refused", async () => {
+  const json = JSON.stringify({ ...own, goal: "", text: [""] });
   assert.equal((await readOwn(json)).title, own.title);
+  await assert.rejects(readOwn(json.replace("{", '{ "title": "Draft",')), /“title” appears twice/);
 });
 
 test("files from Windows give the same exercise", async () => {

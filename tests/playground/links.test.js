@@ -80,6 +80,7 @@ test("a playlist that is damaged or too long says what is wrong", () => {
   const parse = (/** @type {any} */ data) => () => parsePlaylist(JSON.stringify({ playlist: 1, ...data }));
   const item = { link: "#/raft" };
   assert.throws(() => parsePlaylist("{"), /not JSON/);
+  assert.throws(() => parsePlaylist('{"playlist":1,"items":[],"items":[]}'), /“items” appears twice/);
   assert.throws(parse({ playlist: 2, items: [] }), /not a playlist of version 1/);
   assert.throws(parse({ items: Array(201).fill(item) }), /too long: it has 201 moments/);
   assert.throws(parse({ items: [item, { link: "javascript:alert(1)" }] }), /Moment 2 .* no link to a page/);

@@ -6,8 +6,8 @@ import { DataFile } from "../lib/data/file.js";
 export const dataFileAt = (path) => new DataFile(path, readFileSync(path));
 
 /**
- * Returns a file's value, or throws with the place of a mistake. A field may appear twice, as `JSON.parse` allows.
+ * Returns a file's value, or throws with the place of a mistake.
  * @param {string} path
  * @param {import("../lib/data/shapes.js").Shape} shape
  */
-export const readData = (path, shape) => dataFileAt(path).read(shape, { allowsRepeats: true });
+export const readData = (path, shape) => dataFileAt(path).read(shape);

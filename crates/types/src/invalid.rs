@@ -174,6 +174,9 @@ fn explain(path: String, message: &str) -> InvalidValue {
     if let Some(rest) = message.strip_prefix("missing field ") {
         return InvalidValue::new(join(&path, &quoted(rest)), "nothing", "this field");
     }
+    if let Some(name) = message.strip_prefix("duplicate field ") {
+        return InvalidValue::new(path, format!("{name} twice"), "each name once");
+    }
     InvalidValue::new(path, "something else", message)
 }
 

@@ -7,6 +7,7 @@ mod invalid;
 mod printable;
 mod strict;
 mod time;
+mod unique;
 #[doc(hidden)]
 pub mod words;
 
@@ -18,6 +19,8 @@ pub use printable::{escaped_markup, printable, printable_lines};
 #[doc(hidden)]
 pub use strict::unexpected;
 pub use time::Micros;
+#[doc(hidden)]
+pub use unique::{Unique, unique};
 
 /// The number of a client, from 0.
 pub type ClientId = u32;

@@ -114,6 +114,7 @@ test("a bad scenario is refused with its place, and the run stays", async ({ pag
   const before = await page.evaluate(() => window.synod.simulation.trace_hash());
   for (const [text, words] of [
     ["{", "not JSON"],
+    ['{ "protocol": "raft", "script": [], "script": [] }', "“script” appears twice"],
     ['{ "protocol": "raft", "nodes": 0 }', "nodes: found 0"],
     [
       '{ "protocol": "raft", "script": [{ "at_ms": 1, "do": "crash", "node": 9 }] }',

@@ -43,7 +43,7 @@ export const CORE_KINDS = [
     claims: ({ ending }, found) => !found && ending === "json",
     async open([file], { from, show }) {
       const { openOwnScenario, parseScenario } = await import("../../features/playground/opening.js");
-      const scenario = parseScenario(await fileText(file));
+      const scenario = await parseScenario(await fileText(file));
       const address = routeHash(Object.hasOwn(TITLES, scenario?.protocol) ? scenario.protocol : "raft");
       await openOwnScenario(
         scenario,

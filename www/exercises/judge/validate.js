@@ -70,7 +70,7 @@ const exerciseFields = fields(
 export function parseExercise(name, content, base = {}) {
   const file = new DataFile(name, content);
   const exercise = { ...base, ...file.value };
-  file.read(() => checkExercise(exercise), { allowsRepeats: true });
+  file.read(() => checkExercise(exercise));
   return { hints: [], ...exercise };
 }
 

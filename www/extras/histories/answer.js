@@ -1,6 +1,7 @@
 // Checks a history, the folder of a test, or the history of a scenario. The checker's worker calls this.
 
 import { checkFolder, judge } from "../../wasm/check.js";
+import { DataFile } from "../../lib/data/file.js";
 import { counted, listed } from "../../lib/format.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { simulate, startRuns } from "../../wasm/simulator.js";
@@ -57,7 +58,9 @@ function scenarioIn(text) {
   } catch {
     return undefined; // The checker reports syntax errors.
   }
-  return "protocol" in document && !("history" in document) ? document : undefined;
+  return "protocol" in document && !("history" in document)
+    ? new DataFile("The scenario", text).read()
+    : undefined;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Gets the history of a run with a learner's code. The checker's worker must not run that code, so the page uses the
 // sandbox.
 
+import { DataFile } from "../../lib/data/file.js";
 import { withSimulation, prepareRun, startRuns } from "../../wasm/simulator.js";
 
 /** The custom scenario in a text, or null if the text is anything else. @param {string} text @returns {Scenario | null} */
@@ -8,9 +9,10 @@ export function customScenarioIn(text) {
   if (!text.includes('"custom"')) return null; // Leave the parsing of a large history to the worker.
   try {
     const document = JSON.parse(text);
-    return document.protocol === "custom" && !("history" in document) ? document : null;
+    const isCustom = document.protocol === "custom" && !("history" in document);
+    return isCustom ? new DataFile("", text).read() : null;
   } catch {
-    return null; // The checker reports syntax errors.
+    return null; // The worker reports syntax errors, and a field that appears twice.
   }
 }
 

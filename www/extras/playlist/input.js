@@ -1,5 +1,6 @@
 // The forms in which the playlist page reads a playlist: a file, a link, and pasted links. Other pages do not load this.
 
+import { DataFile } from "../../lib/data/file.js";
 import { errorWords } from "../../lib/notices.js";
 import { VERSION, itemOf, readPlaylist } from "../../run/links/playlist.js";
 import { unpack } from "../../run/links/share.js";
@@ -17,13 +18,12 @@ export const unpackPlaylist = async (packed) => readPlaylist(await unpack(packed
 
 /** Throws if the file is damaged. @param {string} text */
 export function parsePlaylist(text) {
-  let data;
   try {
-    data = JSON.parse(text);
+    JSON.parse(text);
   } catch {
     throw new Error("The file is not a playlist: it is not JSON.");
   }
-  return readPlaylist(data);
+  return readPlaylist(new DataFile("The playlist", text).read());
 }
 
 /**

@@ -205,12 +205,14 @@ async function openSituation(session, { situation: name, view }, isLeft) {
 }
 
 /** @param {string} text */
-export function parseScenario(text) {
+export async function parseScenario(text) {
   try {
-    return JSON.parse(text);
+    JSON.parse(text);
   } catch (error) {
     throw new Error(`This is not JSON: ${errorWords(error)}`, { cause: error });
   }
+  const { DataFile } = await import("../../lib/data/file.js");
+  return new DataFile("The text", text).read();
 }
 
 /**

@@ -33,14 +33,10 @@ export class DataFile {
     this.value = JSON.parse(this.text);
   }
 
-  /**
-   * Returns the value, or throws if it does not fit.
-   * @param {import("./shapes.js").Shape} shape
-   * @param {{ allowsRepeats?: boolean }} [options] with `allowsRepeats`, a field may appear twice, and the last one counts
-   */
-  read(shape, { allowsRepeats = false } = {}) {
+  /** Returns the value. Throws if it does not fit, or has a field twice. @param {import("./shapes.js").Shape} shape */
+  read(shape = () => {}) {
     try {
-      if (this.#found.repeat && !allowsRepeats) throw this.#found.repeat;
+      if (this.#found.repeat) throw this.#found.repeat;
       shape(this.value, []);
     } catch (error) {
       throw this.explain(error);

@@ -13,6 +13,7 @@ pub use settings::{Distribution, Limits, Nemesis, Settings};
 use self::script::Script;
 use crate::random::Random;
 use serde::{Deserialize, Serialize};
+use synod_types::{InvalidValue, Unique};
 
 /// The latest version of `plan.json`. Version 2 added hunts, and 3 the second final reads.
 const VERSION: u64 = 3;
@@ -137,6 +138,7 @@ impl Plan {
 
     /// Reads a plan, which may have been edited by hand.
     pub fn parse(json: &str) -> Result<Plan, String> {
+        InvalidValue::read_text::<Unique>(json).map_err(|error| error.to_string())?;
         check_version(json)?;
         let plan: Plan = serde_json::from_str(json).map_err(|error| error.to_string())?;
         let Settings { concurrency, time_limit_ns, nodes, .. } = &plan.settings;
@@ -197,6 +199,8 @@ mod tests {
         let json = serde_json::to_string(&plan).unwrap();
         let fields = json.strip_prefix(r#"{"synod_plan":3,"#).expect("the version comes first");
         assert_eq!(Plan::parse(&format!("{{{fields}")), Ok(Plan { version: 1, ..plan }));
+        let twice = Plan::parse(&format!(r#"{{"faults":[],{fields}"#)).unwrap_err();
+        assert_eq!(twice, "line 1: found `faults` twice, expected each name once");
         let error = Plan::parse(r#"{"new_field":[],"synod_plan":4}"#).unwrap_err();
         assert!(error.contains("has version 4") && error.ends_with("Update Synod."), "{error}");
     }

@@ -79,7 +79,7 @@ export async function openSharing(session, { save: savePicture, open }) {
 
 /** Opens a scenario or a lesson, or throws. @param {string} text @param {Open} open */
 async function openText(text, open) {
-  const scenario = parseScenario(text);
+  const scenario = await parseScenario(text);
   if (scenario?.lesson === undefined) return open(scenario);
   const { openLessonFile } = await import("../../../common/lesson/opening.js");
   await openLessonFile("The text", new Blob([text]));
