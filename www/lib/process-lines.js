@@ -15,6 +15,9 @@ import { setFont, setPen, stroke } from "./canvas.js";
  * @property {string} font
  */
 
+/** The width of a digit in the label of a tick. */
+const DIGIT_WIDTH = 7;
+
 /** @param {Plot} plot @param {number} time */
 export function xOf({ left, width, from, to }, time) {
   return left + ((width - left) * (time - from)) / (to - from);
@@ -66,8 +69,13 @@ export function drawMargins(pen, plot, { paper, soft, ink }, formatTime, lines, 
   pen.fillStyle = soft;
   setFont(pen, `11px ${font}`, "center");
   const { step, times } = timesOf(plot);
+  // A long label, such as a time in nanoseconds, takes the room of the next ticks.
+  let free = 0;
   for (const time of times) {
-    const x = xOf(plot, time);
-    if (x > left + 4 && x < width - 24) pen.fillText(formatTime(time, step), x, top - 12);
+    const [x, label] = [xOf(plot, time), formatTime(time, step)];
+    const half = (label.length * DIGIT_WIDTH) / 2;
+    if (x <= left + 4 || x - half < free || x + Math.max(24, half) >= width) continue;
+    pen.fillText(label, x, top - 12);
+    free = x + half + 12;
   }
 }
