@@ -21,6 +21,13 @@ fn end<O, R>(call: &Call<O, R>) -> Micros {
     call.returned.as_ref().map_or(Micros::NEVER, |(at, _)| *at)
 }
 
+/// Whether an operation ended before another began. At equal times that holds only within one client.
+fn precedes<O, R>(history: &[Call<O, R>], one: usize, other: usize) -> bool {
+    let (before, call) = (&history[one], &history[other]);
+    let is_own = before.client == call.client && (before.called, one) < (call.called, other);
+    end(before) < call.called || is_own && end(before) == call.called
+}
+
 fn search<M: Model>(
     model: &M,
     history: &Calls<M>,
@@ -37,11 +44,10 @@ fn search<M: Model>(
         let call = &history[*place];
         rest.iter().all(|other| {
             let before = &history[*other];
-            let ended = before.returned.is_some() && end(before) < call.called;
             let own = before.client == call.client
                 && before.returned.is_some()
                 && (before.called, *other) < (call.called, *place);
-            !(if real_time { ended } else { own })
+            !(if real_time { precedes(history, *other, *place) } else { own })
         })
     };
     rest.iter().filter(|place| may(place)).any(|place| {
@@ -81,16 +87,15 @@ fn reach<M: Model>(
 ) {
     let left = |place: &usize| done & (1 << place) == 0 && *place != under_way;
     let rest: Vec<usize> = (0..history.len()).filter(left).collect();
-    let asked = &history[under_way];
-    if rest.iter().all(|place| end(&history[*place]) >= asked.called) {
+    if rest.iter().all(|place| !precedes(history, *place, under_way)) {
         found.insert(state.clone());
     }
     for place in &rest {
         let call = &history[*place];
         let mut others = rest.iter();
-        let waits = others.any(|other| end(&history[*other]) < call.called);
+        let waits = others.any(|other| precedes(history, *other, *place));
         let outcome = call.returned.as_ref().map(|(_, outcome)| outcome);
-        if waits || end(asked) < call.called {
+        if waits || precedes(history, under_way, *place) {
             continue;
         }
         if let Some(after) = model.step(state, &call.op, outcome) {
@@ -123,7 +128,9 @@ pub fn assert_order<M: Model>(model: &M, history: &Calls<M>, order: &[usize], re
     if real_time {
         // What comes later in the order must not have ended before what comes earlier began.
         let mut begun = Micros::ZERO;
-        for place in order {
+        for (n, place) in order.iter().enumerate() {
+            let previous = &order[n.saturating_sub(8)..n];
+            assert!(!previous.iter().any(|it| precedes(history, *place, *it)), "{place} is late");
             assert!(end(&history[*place]) >= begun, "{place} ended too early for its place");
             begun = begun.max(history[*place].called);
         }

@@ -109,7 +109,7 @@ fn no_column_vanishes_in_silence() {
     assert!(refused(table.replace("result", "output")).contains("`output`"));
     assert!(refused(table.replace("value", "key")).contains("`key` twice"));
     for text in forms("process,op,value,call,end,result\n0,write,1,1,2,\n1,read,,3,4,7") {
-        says(&judged(&text), Unknown, "`end`");
+        assert!(refused(&text).contains("`end`"), "{text}");
     }
     for text in forms("process,op,value,call,return,error\n0,write,1,1,2,timeout") {
         assert!(refused(&text).contains("expected a `status`"), "{text}");

@@ -12,6 +12,7 @@ mod porcupine;
 mod public_data;
 
 mod brute;
+mod damage;
 mod ends;
 mod eventual;
 mod exports;
@@ -22,6 +23,7 @@ mod growth;
 mod long;
 mod notes;
 mod others;
+mod own_order;
 mod public;
 mod queues;
 mod random;

@@ -203,12 +203,13 @@ impl Made for Fenced {
 }
 
 /// A small history by three clients, each of which does one thing at a time; one answer in six is a guess,
-/// and one operation in six is never answered.
-pub fn history<M: Made>(model: &M, rng: &mut Draws) -> Vec<Call<M::Op, M::Outcome>> {
+/// and one operation in six is never answered. Their clock advances once in `tick` microseconds.
+pub fn history<M: Made>(model: &M, rng: &mut Draws, tick: u64) -> Vec<Call<M::Op, M::Outcome>> {
     let count = rng.between(1, 7);
     let overlap = rng.between(0, 60);
     let mut states: Vec<(String, M::State)> = Vec::new();
     let mut free = [Micros::ZERO; 3];
+    let on_clock = |time: Micros| Micros(time.0 / tick);
     (0..count)
         .map(|n| {
             let client = rng.between(0, 2) as u32;
@@ -231,7 +232,8 @@ pub fn history<M: Made>(model: &M, rng: &mut Draws) -> Vec<Call<M::Op, M::Outcom
             let returned = called + Micros(rng.between(0, overlap));
             let lost = rng.between(0, 5) == 0;
             free[client as usize] = if lost { called } else { returned } + Micros(1);
-            Call { client, op, called, returned: (!lost).then_some((returned, answer)) }
+            let returned = (!lost).then_some((on_clock(returned), answer));
+            Call { client, op, called: on_clock(called), returned }
         })
         .collect()
 }

@@ -8,7 +8,12 @@ use synod::check::{
     Permits, Queue, Sequential, Summary, TextStore, check_briefly, check_parts, check_sequential,
 };
 
-const HISTORIES: u32 = 6_000;
+const HISTORIES: usize = 6_000;
+
+/// The tick of the clock for each history. With a coarse one, a client often calls at the instant of its last return.
+fn ticks() -> impl Iterator<Item = u64> {
+    std::iter::repeat_n(1, HISTORIES).chain([20, 50].into_iter().cycle().take(HISTORIES / 2))
+}
 const PLENTY: Limits = Limits::steps(1_000_000);
 
 type Calls<M> = Vec<Call<<M as Model>::Op, <M as Model>::Outcome>>;
@@ -35,8 +40,8 @@ fn prefix<M: Model<Op: Clone, Outcome: Clone>>(
 fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64) {
     let mut rng = Draws::new(Chance::from_seed(seed));
     let mut counts = [[0u32; 2]; 2];
-    for _ in 0..HISTORIES {
-        let calls = history(model, &mut rng);
+    for tick in ticks() {
+        let calls = history(model, &mut rng, tick);
         let expected = brute::linearizable(model, &calls);
         let (parts, _) = check_parts(model, &calls, PLENTY, &|_| true);
         let mut found = true;
@@ -44,6 +49,12 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64) {
         for part in &parts {
             match &part.finding {
                 Finding::Ordered(order) => orders.push(order.as_slice()),
+                // Only several parts together have no order.
+                Finding::Broken(blame) if blame.among.is_empty() => {
+                    found = false;
+                    let whole = prefix::<M>(&calls, blame.operation, true);
+                    assert!(!brute::linearizable(model, &whole), "{calls:?} {blame:?}");
+                }
                 Finding::Broken(blame) => {
                     found = false;
                     let of = |calls: Calls<M>| -> Calls<M> {
@@ -56,7 +67,7 @@ fn agrees<M: Made<Op: Clone>>(model: &M, seed: u64) {
                     assert!(brute::linearizable(model, &before), "{calls:?} {blame:?}");
                     assert_blame(model, &calls, blame);
                 }
-                Finding::Unknown => panic!("there was plenty"),
+                Finding::Unknown => assert!(!expected && parts.len() > 1, "there was plenty"),
             }
         }
         assert_eq!(found, expected, "{calls:?}");
@@ -154,10 +165,7 @@ fn assert_blame<M: Made<Op: Clone>>(
     }
     if blame.against.is_empty() {
         let freed = freeing(&|place| place != blame.operation);
-        let asked = &calls[blame.operation];
-        let place = freed.iter().position(|call| {
-            call.client == asked.client && call.called == asked.called && call.op == asked.op
-        });
+        let place = blame.among.iter().position(|place| *place == blame.operation);
         let states = brute::states(&Freed(model), &freed, place.expect("it is there"));
         assert_eq!(blame.states, states.into_iter().collect::<Vec<_>>(), "{calls:?} {blame:?}");
     }
@@ -213,8 +221,8 @@ fn consensus_agrees_with_trying_every_order() {
 #[test]
 fn consensus_needs_no_search() {
     let mut rng = Draws::new(Chance::from_seed(15));
-    for _ in 0..HISTORIES {
-        let calls = history(&Consensus, &mut rng);
+    for tick in ticks() {
+        let calls = history(&Consensus, &mut rng, tick);
         let found = match check_briefly(&Consensus, &calls, PLENTY) {
             Summary::Violated(_, place) => Some(place),
             other => {

@@ -34,7 +34,7 @@ fn an_event_in_another_form_is_not_skipped() {
         assert!(message.starts_with("line 5"), "{message}");
     }
     let merged = edn(&done(FINE)).replacen("}\n{", " ", 1);
-    assert!(refused(merged).contains("one :type"));
+    assert!(refused(merged).contains("`process` twice"));
     assert!(refused(txt(&done(FINE)) + "process,op,call\n").starts_with("line 1"));
     let sorted = "1,read,,7,3,4\nprocess,op,value,result,call,return\nzoe,write,1,,1,2\n";
     assert!(refused(sorted).starts_with("line 1: found an operation"));

@@ -1,6 +1,6 @@
 //! Consensus: the sequential specification, and a verdict that needs no search.
 
-use crate::search::history::History;
+use crate::search::history::{Call, History};
 use crate::search::model::Model;
 
 /// A consensus object. The first proposal sets its value, and every proposal returns that value (Herlihy, *Wait-Free
@@ -49,11 +49,21 @@ impl Consensus {
             answers.min()
         };
         let (at, place, decided) = first_answer(&|_| true)?;
-        let mut before = history.iter().filter(|call| call.called <= at);
-        match before.any(|call| call.op == *decided) {
-            true => first_answer(&|answer| answer != decided).map(|(_, place, _)| place),
-            false => Some(place),
-        }
+        // A proposal at that very instant is too late once its own client has a response.
+        let own_answer = |proposal: usize| {
+            let Call { client, called, .. } = history[proposal];
+            (0..history.len()).take_while(|_| called == at).find(|place| {
+                let call = &history[*place];
+                call.client == client
+                    && call.returned.is_some()
+                    && (call.called, *place) < (called, proposal)
+            })
+        };
+        let mut proposals = (0..history.len())
+            .filter(|it| history[*it].called <= at && history[*it].op == *decided);
+        let unproposed = proposals.try_fold(place, |last, it| Some(last.max(own_answer(it)?)));
+        let other = first_answer(&|answer| answer != decided).map(|(at, place, _)| (at, place));
+        other.into_iter().chain(unproposed.map(|place| (at, place))).min().map(|(_, place)| place)
     }
 }
 

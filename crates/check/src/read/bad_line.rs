@@ -13,6 +13,13 @@ pub(crate) struct BadLine {
     pub expected: &'static str,
 }
 
+impl BadLine {
+    /// The error for a field that stands twice in one map.
+    pub(crate) fn twice(name: &str, line: usize) -> BadLine {
+        BadLine { line, found: format!("`{name}` twice"), expected: "each name once" }
+    }
+}
+
 /// The `expected` part of an error message.
 pub(crate) type Expected = &'static str;
 

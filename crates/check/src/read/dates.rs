@@ -1,10 +1,12 @@
-//! Reads times in ISO 8601, as databases and loggers write them.
+//! Reads times in ISO 8601, as databases and loggers write them, and notices those that a spreadsheet has rounded.
 
 use super::notes::Note;
 use jiff::Timestamp;
 use jiff::fmt::temporal::Pieces;
 use jiff::tz::Offset;
 use serde_json::Number;
+use std::collections::BTreeSet;
+use synod_types::InvalidValue;
 
 /// A date with a time of day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,6 +68,46 @@ pub(crate) fn count_from_start(mut times: Vec<&mut Number>) -> (&'static str, No
             "Times are shown in {unit} after {start}. The clocks of all clients are taken to agree."
         )),
     )
+}
+
+/// The times so far whose exponent stands for digits that are not written, as in `1.77236E+12`.
+///
+/// A spreadsheet rounds a number of 12 digits or more in this way. A smaller time, such as `1.5e3`, is mostly exact. It counts as
+/// rounded if it occurs twice, because rounding changes the order only by making times equal.
+#[derive(Default)]
+pub(crate) struct Exponents(BTreeSet<String>);
+
+impl Exponents {
+    pub(crate) fn refuse_rounded(&mut self, time: &str) -> Result<(), InvalidValue> {
+        let Some((digits, exponent)) = time.split_once(['e', 'E']) else { return Ok(()) };
+        let decimals = digits.split_once(['.', ',']).map_or(0, |(_, decimals)| decimals.len());
+        let is_rounded = exponent.parse().is_ok_and(|exponent: usize| {
+            decimals < exponent
+                && (exponent >= 11 || decimals > 0 && !self.0.insert(time.to_owned()))
+        });
+        let expected = "a time with all its digits. In a spreadsheet, format the column as text before you load the original file";
+        match is_rounded {
+            true => Err(InvalidValue::new("", format!("the rounded time {time}"), expected)),
+            false => Ok(()),
+        }
+    }
+
+    /// Looks at each `call` and `return` in a JSON text. Its parser does not tell how a number was written.
+    pub(crate) fn refuse_in_json(text: &str) -> Result<(), InvalidValue> {
+        let mut all = Exponents::default();
+        for name in ["\"call\"", "\"return\""] {
+            for at in memchr::memmem::find_iter(text.as_bytes(), name) {
+                let rest = text[at + name.len()..].trim_start_matches([' ', ':', '"']);
+                let length = rest
+                    .bytes()
+                    .take_while(|it| matches!(it, b'0'..=b'9' | b'.' | b'e' | b'E' | b'+'))
+                    .count();
+                all.refuse_rounded(&rest[..length])
+                    .map_err(|it| it.under(&format!("line {}", text[..=at].lines().count())))?;
+            }
+        }
+        Ok(())
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Parses and validates Synod's own history format (docs/reference/history.md).
 
 use super::bad_line::TRANSACTIONS;
+use super::dates::Exponents;
 use super::edn::Reader;
 use super::entry::{Entry, PackedEntry};
 use super::overrides::Overrides;
@@ -12,7 +13,7 @@ use crate::model::kind::Kind;
 use serde::de::IntoDeserializer;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
-use synod_types::InvalidValue;
+use synod_types::{InvalidValue, unique};
 
 /// The format version that this build reads.
 pub const HISTORY_VERSION: u32 = 1;
@@ -56,7 +57,7 @@ pub struct DocumentOf<E> {
 pub(crate) struct PackedDocument {
     pub version: u32,
     pub model: Subject,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "unique")]
     pub initial: Value,
     pub title: Option<String>,
     pub about: Option<String>,
@@ -95,6 +96,7 @@ impl<'de> Deserialize<'de> for Subject {
 /// Reads the text of a document.
 pub(crate) fn read(text: &str, overrides: Overrides<'_>) -> Result<Parsed, InvalidValue> {
     let mut document: PackedDocument = InvalidValue::read_text(text)?;
+    Exponents::refuse_in_json(text)?;
     if document.version != HISTORY_VERSION {
         let found = document.version.to_string();
         return Err(InvalidValue::new("version", found, HISTORY_VERSION.to_string()));

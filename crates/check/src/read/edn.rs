@@ -286,9 +286,9 @@ impl<'a> Reader<'a> {
     /// Consumes the colon that JSON has after a name.
     #[inline]
     fn colon(&mut self) -> Result<(), BadLine> {
-        match !self.json || self.take(':') {
+        match !self.json || self.take(':') && self.peek() != Some(':') {
             true => Ok(()),
-            false => Err(self.wrong("a colon after the name")),
+            false => Err(self.wrong("one colon after the name")),
         }
     }
 
@@ -381,6 +381,9 @@ impl<'a> Reader<'a> {
                 other => other.to_string(),
             };
             self.colon()?;
+            if self.json && fields.contains_key(&name) {
+                return Err(BadLine::twice(&name, self.line));
+            }
             fields.insert(name, self.value(deeper)?);
             self.tags()?;
         }

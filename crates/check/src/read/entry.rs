@@ -2,11 +2,11 @@
 
 use super::packed::Packed;
 use super::record::{Moment, Status};
-use super::values::kind_of;
+use super::values::{kind_of, reports_failure};
 use serde::{Deserialize, Deserializer, de};
 use serde_json::{Number, Value};
 use std::borrow::Cow;
-use synod_types::InvalidValue;
+use synod_types::{InvalidValue, unique};
 
 /// An operation.
 #[derive(Clone, Debug, Deserialize)]
@@ -50,10 +50,20 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Whether its `result` is a response, and not empty or a word such as `timeout`.
+    pub(crate) fn has_result(&self) -> bool {
+        let is_response = |text: &str| !text.is_empty() && !reports_failure(text);
+        self.result.as_ref().is_some_and(|it| !it.is_null() && it.as_str().is_none_or(is_response))
+    }
+
     /// The outcome, if the times agree with it and with each other.
     pub(crate) fn outcome(&self) -> Result<Status, InvalidValue> {
         let status = match (self.status, &self.end) {
             (Some(Ending::Fail), _) => Status::Fail,
+            (None, None) if self.has_result() => {
+                let expected = "a time, because it has a result. If its outcome is unknown, leave the result out";
+                return Err(InvalidValue::new("return", "nothing", expected));
+            }
             (Some(Ending::Unknown), _) | (None, None) => Status::Unknown,
             (Some(Ending::Ok), None) => {
                 return Err(InvalidValue::new(
@@ -119,7 +129,7 @@ fn optional_moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<
 
 /// Distinguishes a field that is null from a field that is absent.
 pub(crate) fn given<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Value>, D::Error> {
-    Value::deserialize(deserializer).map(Some)
+    unique(deserializer).map(Some)
 }
 
 /// An [`Entry`] whose `value` and `result` may be packed.

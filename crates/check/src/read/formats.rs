@@ -15,7 +15,7 @@ use super::table;
 use super::unread::Unread;
 use super::values::shortened;
 use std::borrow::Cow;
-use synod_types::InvalidValue;
+use synod_types::{InvalidValue, Unique};
 
 pub(crate) use super::parsed::Parsed;
 
@@ -257,7 +257,9 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Content, Inva
         return Ok(Content::Log(log, Written::Lines));
     }
     let invalid = match is_list.then(|| InvalidValue::read_text(text)) {
-        Some(Ok(list)) => return from_report::read_list(list, overrides).map(Content::report),
+        Some(Ok(Unique(list))) => {
+            return from_report::read_list(list, overrides).map(Content::report);
+        }
         Some(Err(invalid)) => InvalidValue { expected: FORMS.to_owned(), ..invalid },
         None => unknown_form(text),
     };

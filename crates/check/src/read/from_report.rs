@@ -52,6 +52,7 @@ fn with_notes(mut record: Record, overrides: Overrides<'_>) -> Record {
 struct Run {
     #[serde(default, deserialize_with = "given")]
     model: Option<Value>,
+    #[serde(deserialize_with = "synod_types::unique")]
     history: Value,
 }
 
@@ -169,6 +170,9 @@ fn report(history: Value, named: ModelField, path: &str) -> Result<Record, Inval
             let found = format!("{}, which client {} has used", entry.id, entry.client);
             return wrong("id", found, "a number for each of a client's operations");
         }
+        if entry.return_ms.is_none() && entry.error.is_none() && !entry.result.is_null() {
+            return wrong("return_ms", "nothing".to_owned(), "a time, because it has a result");
+        }
         if let Some(end) = entry.return_ms.as_ref().map(Moment::of) {
             moments.push(end);
             if end < call {
@@ -270,8 +274,10 @@ fn unknown_keys(
     let (mut unknown, mut names) = (BTreeSet::new(), Names::default());
     for each in history.iter().filter(|each| !was_refused(each)) {
         let key = key_of(kind, &each.op);
+        let verb = each.op.as_object().and_then(|it| it.keys().next()).map(String::as_str);
+        let verb = verb.or(each.op.as_str()).unwrap_or_default();
         match key_value_op(&each.op) {
-            None if key != CLUSTER => {
+            None if key != CLUSTER || matches!(verb, "" | "get" | "put" | "cas" | "delete") => {
                 names.add(&key);
                 unknown.insert(key);
             }

@@ -104,7 +104,9 @@ impl Log {
         on_progress: &dyn Fn(usize),
     ) -> Result<Log, BadLine> {
         let empty = Log { transactions, ..Log::default() };
-        match empty.fill(text, written, blocks::BLOCK_BYTES, on_progress)? {
+        let (log, error) = empty.fill(text, written, blocks::BLOCK_BYTES, on_progress)?;
+        log.lost_completion().cloned().map_or(Ok(()), Err)?;
+        match (log, error) {
             (log, None) => Ok(log),
             (log, Some(bad)) if log.is_empty() => Err(bad),
             (log, Some(bad)) => {
@@ -139,6 +141,20 @@ impl Log {
             builder.forget_calls(!self.remarks.has_no_processes);
         }
         Ok((self, syntax_error))
+    }
+
+    /// The first skipped line that looks like the completion of a call which has none.
+    fn lost_completion(&self) -> Option<&BadLine> {
+        self.remarks.skipped.suspects.iter().find_map(|(name, bad)| {
+            let process =
+                self.processes.find(name).or_else(|| self.processes.find(&format!(":{name}")))?;
+            let pending = (*self.open.get(process as usize)?)?;
+            let line = match &self.transactions {
+                Some(builder) => builder.line_of_call(pending),
+                None => self.line(self.operations[pending as usize].call),
+            };
+            (line < bad.line).then_some(bad)
+        })
     }
 
     /// Whether no client did anything.
@@ -396,7 +412,12 @@ impl Log {
             (Stage::Ok, _) if is_read && !end.has_value => self.remarks.without_value.add(end.line),
             _ => {}
         }
+        // The call has left out what it writes.
+        let fills_argument = status == Status::Ok && repeats(verb) && argument.is_null();
         let logged = &mut self.operations[place];
+        if fills_argument {
+            logged.argument = self.store.copy(value);
+        }
         if status == Status::Ok && !repeats(verb) {
             let token = store.get(end.token);
             let has_token = !token.is_null() && verb == "acquire" && value.to_value() != false;

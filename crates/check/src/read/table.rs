@@ -1,8 +1,11 @@
 //! Reads Synod's own format with one operation per line: JSON Lines or CSV.
 
+mod damage;
 mod fields;
 
+use self::damage::{has_shifted, refuse_open_quote};
 use self::fields::{Fields, is_null_word, refuse_misspelt};
+use super::dates::Exponents;
 use super::document::{self, HISTORY_VERSION, PackedDocument, Subject};
 use super::edn::Reader;
 use super::encoding::{ONE_ENCODING, hides_words};
@@ -12,14 +15,14 @@ use super::notes::Note;
 use super::overrides::Overrides;
 use super::parsed::Parsed;
 use super::recognise::{Features, Sample, first_mismatch, is_known, recognise};
-use super::unread::{Unread, open_last_line};
+use super::unread::{Unread, lacks_quote, open_last_line};
 use super::values::Shape;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use std::fmt;
-use synod_types::InvalidValue;
 use synod_types::words::counted;
+use synod_types::{InvalidValue, Unique, unique};
 
 /// The optional first line of JSON Lines.
 #[derive(Default, Deserialize)]
@@ -27,6 +30,7 @@ use synod_types::words::counted;
 struct Head {
     version: Option<u32>,
     model: Option<Subject>,
+    #[serde(deserialize_with = "unique")]
     initial: Value,
     title: Option<String>,
     about: Option<String>,
@@ -39,6 +43,7 @@ pub(crate) fn read_json(
     is_list: bool,
     overrides: Overrides<'_>,
 ) -> Result<Parsed, InvalidValue> {
+    Exponents::refuse_in_json(text)?;
     let mut fields = Fields::default();
     if is_list {
         let plain = serde_json::from_str::<Vec<PackedEntry>>(text).ok();
@@ -58,8 +63,9 @@ pub(crate) fn read_json(
     let mut lines = Vec::new();
     let (mut is_plain, mut unread) = (true, None);
     let is_eof = |line| serde_json::from_str::<Value>(line).is_err_and(|error| error.is_eof());
-    let cut =
-        open_last_line(text).filter(|(_, line)| is_eof(line)).map(|(number, _)| number as u64);
+    let cut = open_last_line(text)
+        .filter(|(_, line)| is_eof(line) && !lacks_quote(line))
+        .map(|(number, _)| number as u64);
     for (number, line) in (1..).zip(text.lines()) {
         let at = |invalid| in_line(number, invalid);
         if line.trim().is_empty() {
@@ -130,8 +136,8 @@ impl<'de> Visitor<'de> for Pairs {
     }
 
     fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<Pairs, A::Error> {
-        while let Some(pair) = map.next_entry()? {
-            self.0.push(pair);
+        while let Some((name, Unique(value))) = map.next_entry()? {
+            self.0.push((name, value));
         }
         Ok(self)
     }
@@ -278,15 +284,20 @@ fn entries(
     };
     let line_of = |at: Option<&csv::Position>| header + at.map_or(0, |at| at.line() + empty(at));
     let (mut all, mut with_value) = (Rows::default(), Vec::new());
-    let (mut last, mut are_whole) = (None, true);
+    let (mut above, mut are_whole, mut exponents) = (None, true, Exponents::default());
+    let (mut row, has_quotes) = (csv::StringRecord::new(), text.contains('"'));
     let open_line = open_last_line(text).map(|(number, _)| header + number as u64);
-    for row in rows.records() {
-        let row = row.map_err(|error| {
-            let line = line_of(error.position());
-            InvalidValue::new(format!("line {line}"), error.to_string(), "a row of a table")
-        })?;
+    let no_row = |error: csv::Error| {
+        let line = line_of(error.position());
+        InvalidValue::new(format!("line {line}"), error.to_string(), "a row of a table")
+    };
+    while rows.read_record(&mut row).map_err(no_row)? {
         let line = line_of(row.position());
-        last = row.position().map(|at| (line, at.byte() as usize));
+        let is_open = open_line == Some(line);
+        if has_quotes && let Some(start) = row.position() {
+            let written = text.get(start.byte() as usize..rows.position().byte() as usize);
+            refuse_open_quote(names, &row, written.unwrap_or_default(), line)?;
+        }
         if row.iter().skip(names.len()).any(|cell| !cell.is_empty()) {
             return Err(wrong_length(
                 names,
@@ -306,34 +317,33 @@ fn entries(
             fields.decorations.add(line as usize);
             continue;
         }
-        if open_line == Some(line) && are_whole && !all.entries.is_empty() {
+        if is_open && are_whole && !all.entries.is_empty() {
             all.unread = cut_row(names, &row, line);
             if all.unread.is_some() {
                 break;
             }
         }
+        let may_be_cut = is_open && are_whole && row.len() <= names.len();
+        fields.may_be_cut = may_be_cut && names.iter().skip(row.len() - 1).any(|it| it == "return");
+        if !may_be_cut && has_shifted(names, &row, above.as_ref()) {
+            return Err(wrong_length(names, &row, line, "an empty cell needs its separator too"));
+        }
         are_whole &= row.len() >= names.len();
+        for time in ["call", "return"].into_iter().filter_map(|name| cell(names, &row, name)) {
+            exponents.refuse_rounded(time).map_err(|invalid| in_line(line, invalid))?;
+        }
         if has_value_for_result(names, &row, line, fields) {
             with_value.push(all.entries.len());
         }
         let entry = entry(names, &row, line as usize, fields);
         all.entries.push(entry.map_err(|invalid| in_line(line, invalid))?);
         all.lines.push(line);
+        std::mem::swap(&mut row, above.get_or_insert_default());
     }
-    last.map_or(Ok(()), |(line, start)| refuse_open_quote(text.get(start..), line))?;
     for place in with_value.into_iter().filter(|_| !fields.has_read_with_both) {
         all.entries[place].entry.status = Some(Ending::Unknown);
     }
     Ok(all)
-}
-
-/// The CSV reader takes the rest of the file as one cell if a quote stays open.
-fn refuse_open_quote(last_row: Option<&str>, line: u64) -> Result<(), InvalidValue> {
-    let row = last_row.unwrap_or_default().trim();
-    match row.contains('\n') && row.matches('"').count() % 2 == 1 {
-        true => Err(InvalidValue::new(format!("line {line}"), "an open quote", "a closing quote")),
-        false => Ok(()),
-    }
 }
 
 fn wrong_length(

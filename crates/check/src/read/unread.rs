@@ -21,6 +21,11 @@ impl Unread {
     }
 }
 
+/// Whether a line is a whole map with a quote too few or too many. A parser takes that for a line that stops early.
+pub(crate) fn lacks_quote(line: &str) -> bool {
+    line.trim_end().ends_with('}') && line.replace("\\\"", "").matches('"').count() % 2 == 1
+}
+
 /// The last line of a text with its number, unless it has a line end.
 pub(crate) fn open_last_line(text: &str) -> Option<(usize, &str)> {
     let last = text.rsplit('\n').next().filter(|line| !line.is_empty())?;

@@ -362,13 +362,7 @@ impl Checker<'_> {
         } else {
             Answer::Yes
         };
-        let orders: Option<Vec<&[usize]>> = parts
-            .iter()
-            .map(|part| match &part.finding {
-                Finding::Ordered(order) => Some(order.as_slice()),
-                _ => None,
-            })
-            .collect();
+        let orders: Option<Vec<_>> = parts.iter().map(|part| part.finding.order()).collect();
         let sequential = (!self.options.linearizable_only).then(|| {
             let effort = match self.options.brief_sequential && linearizable == Answer::No {
                 true => brief_effort(calls.len(), work),
@@ -384,7 +378,8 @@ impl Checker<'_> {
             let failed = blame.unwritten.as_ref().and_then(|unwritten| {
                 self.failed_write(self.record.places[blame.operation], &words(&unwritten.state))
             });
-            let excerpt = excerpt(model, calls, &part.places, blame);
+            let excerpt =
+                blame.among.first().and_then(|_| excerpt(model, calls, &part.places, blame));
             Some((part.part.clone(), Proof { excerpt, failed }))
         });
         Found {
@@ -435,7 +430,11 @@ impl Checker<'_> {
                 if let Some(Unwritten { state, later }) = &blame.unwritten {
                     described.text = self.unwritten(described.operation, &words(state), *later);
                 }
-                if let Some(mismatch) = mismatch(&blame) {
+                let together = "each key has a valid order by itself, but no order of all keys keeps each process’s own order";
+                let is_joint = blame.among.is_empty();
+                if let Some(mismatch) =
+                    is_joint.then(|| together.to_owned()).or_else(|| mismatch(&blame))
+                {
                     let answer = self.describe(described.operation);
                     described.text = format!("No order explains that {answer}: {mismatch}.");
                 }

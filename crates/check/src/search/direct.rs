@@ -117,7 +117,8 @@ impl Values {
         let mut found: Vec<Option<M::State>> = vec![None];
         let mut seen: Vec<(usize, M::State)> = Vec::new();
         let mut apart = Vec::new();
-        for (number, SearchOp { op, outcome, span: (_, returned) }) in asked.iter().enumerate() {
+        for (number, SearchOp { op, outcome, span: (_, returned), .. }) in asked.iter().enumerate()
+        {
             let own = span(asked, number);
             if outcome.is_some() && model.looks(op, *outcome) {
                 match model.needs(op, (*outcome)?) {

@@ -7,10 +7,12 @@
 use self::ahead::{BATCH_STEPS_MAX, Round, Schedule, Trial, at_once, one_by_one};
 use self::explain::Explained;
 pub(crate) use self::explain::{is_proof, minimise};
-use super::direct::{Decision, decide};
+use self::joint::reconciled;
+use self::turns::keeps_own_order;
 use super::history::History;
 use super::limits::{Limits, OnProgress, Work};
 use super::model::Model;
+use super::own_order::predecessors;
 use super::parallel::{for_pieces, workers};
 use super::walk::SearchOp;
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,6 +40,13 @@ pub enum Finding<S> {
     Unknown,
 }
 
+impl<S> Finding<S> {
+    /// The valid order, if one was found.
+    pub(crate) fn order(&self) -> Option<&[usize]> {
+        if let Finding::Ordered(order) = self { Some(order) } else { None }
+    }
+}
+
 /// Where a part of a history stops being linearizable, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Blame<S> {
@@ -45,7 +54,7 @@ pub struct Blame<S> {
     pub operation: usize,
     /// Whether the prefix is known to be the shortest. False if the search for a shorter one reached a limit.
     pub shortest: bool,
-    /// The operations of that part that had begun by then.
+    /// The operations of that part that had begun by then. Empty if only several parts together have no valid order.
     pub among: Vec<usize>,
     /// A valid order of the prefix without that return.
     pub order: Vec<usize>,
@@ -112,20 +121,22 @@ pub enum Summary {
 /// The verdict alone, without the search for the shortest invalid prefix. `None` if the search reached a limit.
 pub fn is_linearizable<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Option<bool> {
     let name: Blaming<M> = |_, places, _| Finding::Broken(Blame::of(places[0], false));
-    match brief(model, history, limits, name) {
+    let judged = judge(model, history, (limits, &|_| true), true, name);
+    match brief(&reconciled(model, history, (limits, &|_| true), judged).0) {
         Summary::Linearizable => Some(true),
         Summary::Violated(..) => Some(false),
         Summary::Unknown => None,
     }
 }
 
-/// Like [`check`], but without an explanation.
+/// Like [`check`], but without an explanation, and each part only by itself. So the wasm module of a protocol needs no second
+/// copy of the search.
 pub fn check_briefly<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Summary {
-    brief(model, history, limits, |searcher, places, furthest| searcher.name(places, furthest))
+    let name: Blaming<M> = |searcher, places, furthest| searcher.name(places, furthest);
+    brief(&judge(model, history, (limits, &|_| true), true, name).0)
 }
 
-fn brief<M: Model>(model: &M, history: &History<M>, limits: Limits, name: Blaming<M>) -> Summary {
-    let (parts, _) = judge(model, history, (limits, &|_| true), true, name);
+fn brief<S: PartialEq>(parts: &[PartVerdict<S>]) -> Summary {
     let broken = parts.iter().find_map(|part| match &part.finding {
         Finding::Broken(blame) => Some((&part.part, blame.operation)),
         _ => None,
@@ -140,7 +151,8 @@ fn brief<M: Model>(model: &M, history: &History<M>, limits: Limits, name: Blamin
 /// Checks a history against a model. Stops at the first part that is not linearizable.
 pub fn check<M: Model>(model: &M, history: &History<M>, limits: Limits) -> Verdict<M::State> {
     let blame: Blaming<M> = |searcher, places, furthest| searcher.blame(places, furthest);
-    let (parts, _) = judge(model, history, (limits, &|_| true), true, blame);
+    let judged = judge(model, history, (limits, &|_| true), true, blame);
+    let (parts, _) = reconciled(model, history, (limits, &|_| true), judged);
     let mut orders = Vec::with_capacity(parts.len());
     let mut unknown = false;
     for PartVerdict { part, finding, .. } in parts {
@@ -165,7 +177,12 @@ pub fn check_parts<M: Model>(
     go_on: OnProgress<'_>,
 ) -> (Vec<PartVerdict<M::State>>, Work) {
     let blame: Blaming<M> = |searcher, places, furthest| searcher.blame(places, furthest);
-    judge(model, history, (limits, go_on), false, blame)
+    reconciled(
+        model,
+        history,
+        (limits, go_on),
+        judge(model, history, (limits, go_on), false, blame),
+    )
 }
 
 /// Like [`check_parts`], with the same result, but on all cores.
@@ -194,7 +211,9 @@ where
         }
     };
     let blame: Blaming<M> = |searcher, places, furthest| searcher.blame(places, furthest);
-    Searcher::new(model, history, limits, go_on).judge_parts(parts, false, blame, schedule)
+    let judged =
+        Searcher::new(model, history, limits, go_on).judge_parts(parts, false, blame, schedule);
+    reconciled(model, history, (limits, go_on), judged)
 }
 
 /// A shorter history is not worth starting threads for its first round.
@@ -395,11 +414,16 @@ impl<'a, M: Model> Searcher<'a, M> {
                     op: &call.op,
                     outcome: response.map(|(_, outcome)| outcome),
                     span: (call.called, answer.map(|(at, _)| *at)),
+                    follows: None,
                 };
                 (*place, asked)
             })
         };
-        places.iter().filter_map(begun).unzip()
+        let (places, mut asked): (Vec<_>, Vec<_>) = places.iter().filter_map(begun).unzip();
+        let operation = |number: usize| (self.history[places[number]].client, asked[number].span);
+        let earlier = predecessors(asked.len(), operation);
+        asked.iter_mut().zip(earlier).for_each(|(asked, earlier)| asked.follows = earlier);
+        (places, asked)
     }
 
     /// The first response that needs a state which no client had started to write, and that state. One pass finds it,
@@ -418,7 +442,7 @@ impl<'a, M: Model> Searcher<'a, M> {
             }
         }
         let nowhere = places.iter().zip(asked).filter_map(|(place, asked)| {
-            let SearchOp { op, outcome, span } = asked;
+            let SearchOp { op, outcome, span, .. } = asked;
             let state = self.model.needs(op, (*outcome)?)?;
             let end = span.1?;
             let is_late = left.get(&state).is_none_or(|first| *first > end);
@@ -454,21 +478,10 @@ impl<'a, M: Model> Searcher<'a, M> {
             self.left = 0;
             return Search::OutOfBudget;
         };
-        match decide(self.model, &asked) {
-            Decision::Open => {}
-            Decision::Broken(suspect) => {
-                (self.left, self.suspect) = (rest, suspect);
-                return Search::None(0);
-            }
-            Decision::Ordered(order) => {
-                self.left = rest;
-                return Search::Found(order.into_iter().map(|number| places[number]).collect());
-            }
-        }
-        let timed = asked.iter().map(|asked| (asked.op, asked.outcome, asked.span));
-        if let Some(guided) = self.model.guided(timed) {
-            self.left = rest;
-            return self.follow(guided, &asked, &places);
+        match self.fast_search(&asked, &places, rest) {
+            Some(Search::Found(order)) if !keeps_own_order(&asked, &places, &order) => {}
+            Some(found) => return found,
+            None => {}
         }
         self.search_in_general(&asked, &places)
     }
@@ -577,6 +590,7 @@ impl<'a, M: Model> Searcher<'a, M> {
 
 mod ahead;
 mod explain;
+mod joint;
 mod stale;
 #[cfg(test)]
 mod tests;

@@ -3,6 +3,7 @@
 //! A history is linearizable if such an order keeps each operation behind all that ended before it began. For example, a read
 //! that overlaps `write(2)` may return the old value, but a read that begins after the write's response may not. The number of
 //! orders grows exponentially with the overlaps. So a search can reach its limit, and must then give no verdict.
+//! Equal times overlap, except within one client: see `own_order`.
 //!
 //! Start with `linear`. It first tries `direct`, which needs no search, then a model's own `guided` search, and then the
 //! general search in `walk`. `sequential` and `sessions` check weaker guarantees. `excerpt` cuts a violation down
@@ -24,6 +25,7 @@ pub(crate) mod limits;
 pub(crate) mod linear;
 pub(crate) mod model;
 pub(crate) mod ordered_ops;
+pub(crate) mod own_order;
 pub(crate) mod parallel;
 pub(crate) mod sequential;
 pub(crate) mod sessions;

@@ -11,6 +11,7 @@
 use super::history::{Call, History};
 use super::limits::{Limits, OnProgress, Work};
 use super::model::Model;
+use super::own_order::{merged, predecessors_in};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of steps between two calls of `go_on`.
@@ -67,8 +68,7 @@ pub(crate) fn check_sequential_within<M: Model>(
     (limits, mut effort): (Limits, u64),
     go_on: OnProgress<'_>,
 ) -> (Sequential, Work) {
-    if let Some(orders) = orders {
-        let order = merged(history, orders);
+    if let Some(Ok(order)) = orders.map(|it| merged(history, it, &predecessors_in(history))) {
         return (Sequential::Ordered(order), Work::default());
     }
     let mut work = Work::default();
@@ -130,33 +130,6 @@ fn add(sum: &mut Work, work: Work) {
     sum.steps += work.steps;
     sum.configurations = sum.configurations.max(work.configurations);
     sum.bytes = sum.bytes.max(work.bytes);
-}
-
-/// Merges the linearizations of the parts (Herlihy and Wing 1990, theorem 1). The part with the earliest remaining
-/// return supplies the next operation.
-fn merged<O, R>(history: &[Call<O, R>], orders: &[&[usize]]) -> Vec<usize> {
-    const LEFT_OUT: u32 = u32::MAX;
-    let mut part_of = vec![LEFT_OUT; history.len()];
-    for (part, order) in (0..).zip(orders) {
-        order.iter().for_each(|place| part_of[*place] = part);
-    }
-    let ordered = history.iter().enumerate().filter(|(place, _)| part_of[*place] != LEFT_OUT);
-    let mut returns = Vec::with_capacity(history.len());
-    returns.extend(ordered.filter_map(|(place, call)| Some((call.returned.as_ref()?.0, place))));
-    returns.sort_by_key(|(at, _)| *at);
-    let mut heads = vec![0; orders.len()];
-    let mut is_done = vec![false; history.len()];
-    let mut all = Vec::with_capacity(returns.len());
-    for (_, place) in returns {
-        let part = part_of[place] as usize;
-        while !is_done[place] {
-            let next = orders[part][heads[part]];
-            heads[part] += 1;
-            is_done[next] = true;
-            all.push(next);
-        }
-    }
-    all
 }
 
 /// The visited configurations. Each has the position of every client, one bit per thread (a pending operation is done,

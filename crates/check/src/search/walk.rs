@@ -35,6 +35,8 @@ pub(crate) struct SearchOp<'a, M: Model> {
     /// The response. `None` if the operation is pending in this prefix, or may have any response.
     pub outcome: Option<&'a M::Outcome>,
     pub span: Span,
+    /// The operation that it must follow although their times touch: see [`super::own_order`].
+    pub follows: Option<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -137,13 +139,19 @@ impl<'a, M: Model> Walk<'a, M> {
         let mut twin = vec![None; asked.len()];
         for (before, number) in opens.iter().enumerate() {
             let recent = opens[before.saturating_sub(TWINS)..before].iter().rev();
-            let mut same = recent.filter(|other| asked[**other].op == asked[*number].op);
+            let mut same = recent.filter(|other| {
+                asked[**other].op == asked[*number].op && asked[**other].follows.is_none()
+            });
             twin[*number] = same.next().copied();
         }
-        let kind = |asked: &SearchOp<'a, M>| {
+        // A write that is tied to another operation of its client cannot be moved next to any other write.
+        let mut is_followed = vec![false; asked.len()];
+        asked.iter().filter_map(|asked| asked.follows).for_each(|it| is_followed[it] = true);
+        let kind = |(number, asked): (usize, &SearchOp<'a, M>)| {
+            let is_tied = asked.follows.is_some() || is_followed[number];
             if asked.outcome.is_some() && model.looks(asked.op, asked.outcome) {
                 Kind::Read
-            } else if model.is_blind(asked.op) {
+            } else if model.is_blind(asked.op) && !is_tied {
                 Kind::Blind
             } else {
                 Kind::Other
@@ -157,7 +165,7 @@ impl<'a, M: Model> Walk<'a, M> {
         let mut walk = Walk {
             model,
             asked,
-            kinds: asked.iter().map(kind).collect(),
+            kinds: asked.iter().enumerate().map(kind).collect(),
             waiting: asked.len() - opens.len(),
             state: model.init(),
             ordered: OrderedOps::new(opens.len() as u32),
@@ -251,6 +259,11 @@ impl<'a, M: Model> Walk<'a, M> {
         true
     }
 
+    /// Whether an operation must follow one of its client that is not ordered yet.
+    fn waits(&self, number: usize) -> bool {
+        self.asked[number].follows.is_some_and(|earlier| !self.timeline.is_lifted(earlier))
+    }
+
     /// The state after an operation, or `None` if the operation is invalid or pruned here.
     fn after(&self, number: usize) -> Option<M::State> {
         let asked = &self.asked[number];
@@ -260,7 +273,8 @@ impl<'a, M: Model> Walk<'a, M> {
         let returns = self.timeline.returns(number);
         let waits_for_twin = self.twin[number].is_some_and(|twin| !self.timeline.is_lifted(twin));
         let unseen_again = self.unseen && self.kinds[number] == Kind::Blind;
-        if waits_for_twin || unseen_again || self.kinds[number] == Kind::Read {
+        if waits_for_twin || unseen_again || self.kinds[number] == Kind::Read || self.waits(number)
+        {
             return None;
         }
         let after = self.model.step(&self.state, asked.op, asked.outcome)?;
@@ -331,7 +345,7 @@ impl<'a, M: Model> Walk<'a, M> {
         while self.timeline.is_call(at) {
             let number = self.timeline.number(at);
             let SearchOp { op, outcome, .. } = self.asked[number];
-            let looks = self.kinds[number] == Kind::Read;
+            let looks = self.kinds[number] == Kind::Read && !self.waits(number);
             if looks && self.model.step(&self.state, op, outcome).is_some() {
                 self.ordered.add(self.timeline.rank(number));
                 self.waiting -= 1;
@@ -464,7 +478,8 @@ impl<'a, M: Model> Walk<'a, M> {
 
     /// Records the current state if the watched operation is open.
     fn note(&mut self) {
-        if let Some(watch) = &mut self.watch {
+        let may_begin = self.watch.as_ref().is_some_and(|watch| !self.waits(watch.number));
+        if let Some(watch) = self.watch.as_mut().filter(|_| may_begin) {
             let call = self.timeline.call(watch.number);
             let waits = !self.timeline.is_lifted(watch.number) && call < self.boundary;
             if waits && !watch.more {

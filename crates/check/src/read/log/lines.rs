@@ -59,7 +59,11 @@ pub(super) fn add_message(line: &str, number: usize, batch: &mut Batch<'_>) -> R
         return skip(line, number, batch);
     }
     let fields = Reader::new(line, number).value(0)?;
-    let message = fields["message"].as_str().and_then(|it| it.lines().next()).unwrap_or_default();
+    let Some(message) = fields["message"].as_str() else {
+        add_suspects(line, number, batch);
+        return Ok(());
+    };
+    let message = message.lines().next().unwrap_or_default();
     let Some(event) = event(message, number, &mut batch.store)? else {
         return skip(message, number, batch);
     };
@@ -141,7 +145,12 @@ fn event<'a>(
         },
     };
     // Two threads have printed into one line. The reason of a failure may quote an event.
-    if matches!(stage, Stage::Invoke | Stage::Ok) && has_event(rest.rest()) {
+    // A single quote is the rest of a damaged value.
+    let has_quote = || rest.rest().matches('"').count() % 2 == 1;
+    if matches!(stage, Stage::Invoke | Stage::Ok)
+        && !rest.rest().is_empty()
+        && (has_event(rest.rest()) || has_quote())
+    {
         return Err(wrong(EVENT));
     }
     event.error = store.add_text(rest.rest().trim());
@@ -161,8 +170,43 @@ fn skip(line: &str, number: usize, batch: &mut Batch<'_>) -> Result<(), BadLine>
     if has_event(line) {
         return Err(bad_line(line, number, EVENT));
     }
+    add_suspects(line, number, batch);
     batch.skipped.skip_line(line, number);
     Ok(())
+}
+
+/// Keeps a line that may be a completion which has lost a colon, a space or a word: `3 ok read 1`, `3:ok :read 1`, `3 :read 1`.
+/// It may as well be other output, so it is refused only if the process 3 has a call that never ends.
+fn add_suspects(line: &str, number: usize, batch: &mut Batch<'_>) {
+    if !line.contains("ok")
+        && !line.contains("fail")
+        && !line.contains(" :")
+        && !line.contains("\t:")
+    {
+        return;
+    }
+    let plain = line.replace("\\t", " ");
+    // Jepsen's analysis prints maps.
+    let plain = plain.split("{:").next().unwrap_or_default();
+    let class = |byte: &u8| (byte.is_ascii_digit(), byte.is_ascii_alphabetic());
+    let words = plain.as_bytes().chunk_by(|one, next| class(one) == class(next));
+    let words = Vec::from_iter(words.filter_map(|word| str::from_utf8(word).ok()));
+    for (at, process) in
+        words.iter().enumerate().filter(|(_, it)| it.starts_with(char::is_alphanumeric))
+    {
+        let after = &words[at + 1..];
+        let mut names = after.iter().filter(|it| it.starts_with(char::is_alphanumeric));
+        let first = names.next().copied().unwrap_or_default();
+        let is_keyword = after.first().is_some_and(|it| it.trim_start() == ":" && it.len() > 1);
+        let is_completion = match first.strip_prefix("ok").or(first.strip_prefix("fail")) {
+            Some("") => is_keyword || names.next().is_some_and(|verb| is_operation(verb)),
+            Some(verb) => is_operation(verb),
+            None => is_keyword && is_operation(first),
+        };
+        if is_completion {
+            batch.skipped.suspects.push(((*process).to_owned(), bad_line(line, number, EVENT)));
+        }
+    }
 }
 
 fn is_operation(word: &str) -> bool {

@@ -98,10 +98,18 @@ fn add_event<'a>(reader: &mut Reader<'a>, batch: &mut Batch<'a>) -> Result<(), B
     reader.take('{');
     while !reader.take('}') {
         let name = reader.lower_case_name()?;
+        let is_repeat = match &*name {
+            "process" => !store.get(event.process).is_null(),
+            "type" => !stage.is_empty(),
+            "f" => !event.verb.is_empty(),
+            "key" => event.key.is_some(),
+            "value" => event.has_value,
+            _ => false,
+        };
         match &*name {
+            // Two events may also have lost the brackets between them.
+            _ if is_repeat => return Err(BadLine::twice(&name, reader.line())),
             "process" => event.process = reader.value_into(store, 1)?,
-            // Two events have lost the brackets between them.
-            "type" if !stage.is_empty() => return Err(reader.wrong("one :type in each operation")),
             "type" => stage = reader.lower_case_keyword()?,
             "f" => event.verb = reader.lower_case_keyword()?,
             "key" => event.key = Some(reader.value_into(store, 1)?),

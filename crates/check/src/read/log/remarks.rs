@@ -1,5 +1,6 @@
 //! Collects what the reader of a log skips or assumes.
 
+use crate::read::bad_line::BadLine;
 use crate::read::notes::{Cases, Names, Note};
 
 /// The reader's skipped input and assumptions so far.
@@ -82,6 +83,8 @@ pub(super) struct Skipped {
     has_logger: bool,
     /// The fields of maps that the checker does not use.
     pub(super) fields: Names,
+    /// The lines that may be damaged completions, each with its process.
+    pub(super) suspects: Vec<(String, BadLine)>,
 }
 
 impl Skipped {
@@ -99,6 +102,7 @@ impl Skipped {
         self.lines.append(later.lines);
         self.has_logger |= later.has_logger;
         self.fields.append(&later.fields);
+        self.suspects.extend(later.suspects);
     }
 }
 

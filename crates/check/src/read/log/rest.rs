@@ -7,7 +7,7 @@ use super::lines::LACKS_RESULT;
 use crate::read::bad_line::BadLine;
 use crate::read::dates::Date;
 use crate::read::edn::{END_OF_TEXT, Reader, UNTERMINATED};
-use crate::read::unread::{Unread, open_last_line};
+use crate::read::unread::{Unread, lacks_quote, open_last_line};
 
 /// Describes the rest of a log. `last_read` is the line of the last event that was read, and `clock` has the times until then.
 pub(super) fn unread(
@@ -20,7 +20,10 @@ pub(super) fn unread(
         written == Written::Maps && matches!(Reader::new(text, 1).peek(), Some('[' | '('));
     let is_cut = !is_list
         && open_last_line(text).is_some_and(|(number, line)| {
-            bad.line == number && last_read < number && stops_early(line, &bad)
+            bad.line == number
+                && last_read < number
+                && stops_early(line, &bad)
+                && !lacks_quote(line)
         });
     let rest = text.lines().skip(last_read - usize::from(bad.line == last_read));
     // In a list on one line, the times of the events that were read cannot be told from the others.

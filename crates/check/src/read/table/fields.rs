@@ -10,13 +10,14 @@
 use crate::read::dates::{Date, count_from_start};
 use crate::read::entry::PackedEntry;
 use crate::read::notes::{Cases, Names, Note};
+use crate::read::record::Moment;
 use crate::read::values::{is_token_name, reports_failure};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Number, Value, json};
 use std::collections::BTreeSet;
 use synod_types::InvalidValue;
 
 /// The fields of an operation.
-const FIELDS: [&str; 11] =
+pub(super) const FIELDS: [&str; 11] =
     ["process", "op", "key", "value", "from", "to", "call", "return", "result", "status", "id"];
 
 /// Whether a text is what some program writes for "no value".
@@ -42,6 +43,8 @@ pub(super) struct Fields {
     pub has_read_with_both: bool,
     /// The lines that a database's client prints around the rows.
     pub decorations: Cases,
+    /// Whether the file may end within its last row, before the `return`.
+    pub may_be_cut: bool,
 }
 
 impl Fields {
@@ -144,6 +147,12 @@ impl Fields {
         notes: &mut Vec<Note>,
     ) -> Result<Option<&'static str>, InvalidValue> {
         self.read_results(entries, initial);
+        if self.may_be_cut && complete_last(entries).is_some() {
+            notes.push(Note::assumed(
+                "The last row ends before its `return`. It counts as the last to return.",
+            ));
+            self.dates += usize::from(self.dates > 0);
+        }
         let all = [
             self.ignored
                 .words()
@@ -217,6 +226,23 @@ impl Fields {
             }
         }
     }
+}
+
+/// Gives a last row that was cut after its result the widest times that it can have had, so that the result is checked.
+fn complete_last(entries: &mut [PackedEntry]) -> Option<()> {
+    let (PackedEntry { entry: last, .. }, others) = entries.split_last_mut()?;
+    (last.end.is_none() && last.status.is_none() && last.has_result()).then_some(())?;
+    let later = |one: Number, other: &Number| {
+        if Moment::of(other) > Moment::of(&one) { other.clone() } else { one }
+    };
+    let ends = others
+        .iter()
+        .map(|it| (&it.entry.process, it.entry.end.as_ref().unwrap_or(&it.entry.call)));
+    // Its call may have lost digits.
+    let own = ends.clone().filter(|(process, _)| **process == last.process);
+    last.call = own.map(|(_, end)| end).fold(last.call.clone(), later);
+    last.end = Some(ends.map(|(_, end)| end).fold(last.call.clone(), later));
+    Some(())
 }
 
 /// True or false, as databases write them.

@@ -158,6 +158,10 @@ impl Builder {
         Ok(())
     }
 
+    pub(crate) fn line_of_call(&self, id: TxnId) -> usize {
+        self.history.all[id as usize].call.line as usize
+    }
+
     /// Records the `:index` of a transaction's latest event.
     pub(crate) fn set_index(&mut self, id: TxnId, index: Option<i64>) {
         self.history.all[id as usize].index = index.and_then(|index| index.try_into().ok());

@@ -2,6 +2,7 @@
 
 use super::stale::first_stale;
 use super::{Search, Searcher};
+use crate::search::direct::{Decision, decide};
 use crate::search::guided::{Guided, Progress};
 use crate::search::model::Model;
 use crate::search::walk::{SearchOp, Walk};
@@ -15,7 +16,49 @@ const HEAD_START: u64 = 32 * TURN;
 /// A search that needs more steps for each operation is stuck. Beside them, the test for a stale response costs little.
 const USUAL_STEPS_EACH: u64 = 32;
 
+/// Whether an order of the ascending `places` keeps [`SearchOp::follows`].
+pub(super) fn keeps_own_order<M: Model>(
+    asked: &[SearchOp<'_, M>],
+    places: &[usize],
+    order: &[usize],
+) -> bool {
+    let mut is_done = vec![false; asked.len()];
+    asked.iter().all(|it| it.follows.is_none())
+        || order.iter().all(|place| {
+            let number = places.partition_point(|it| it < place);
+            is_done[number] = true;
+            asked[number].follows.is_none_or(|earlier| is_done[earlier])
+        })
+}
+
 impl<M: Model> Searcher<'_, M> {
+    /// Decides without a search, or by the model's own, if either applies. Then `rest` steps are left for that search.
+    /// Both know only intervals, so their order may break a client's own.
+    pub(super) fn fast_search(
+        &mut self,
+        asked: &[SearchOp<'_, M>],
+        places: &[usize],
+        rest: u64,
+    ) -> Option<Search> {
+        let found = match decide(self.model, asked) {
+            Decision::Broken(suspect) => {
+                self.suspect = suspect;
+                Search::None(0)
+            }
+            Decision::Ordered(order) => {
+                Search::Found(order.into_iter().map(|number| places[number]).collect())
+            }
+            Decision::Open => {
+                let timed = asked.iter().map(|asked| (asked.op, asked.outcome, asked.span));
+                let guided = self.model.guided(timed)?;
+                self.left = rest;
+                return Some(self.follow(guided, asked, places));
+            }
+        };
+        self.left = rest;
+        Some(found)
+    }
+
     /// Runs the general search. With pending operations there are two, which try them in different orders.
     pub(super) fn search_in_general(
         &mut self,
@@ -87,7 +130,7 @@ impl<M: Model> Searcher<'_, M> {
     }
 
     /// Runs a model's own search.
-    pub(super) fn follow(
+    fn follow(
         &mut self,
         mut guided: Guided<'_>,
         asked: &[SearchOp<'_, M>],
@@ -105,6 +148,10 @@ impl<M: Model> Searcher<'_, M> {
             match progress {
                 Progress::Found(order) => {
                     return Search::Found(order.into_iter().map(|number| places[number]).collect());
+                }
+                // A shorter prefix may have no order that keeps each client's own.
+                Progress::Failed(_) if asked.iter().any(|it| it.follows.is_some()) => {
+                    return Search::None(0);
                 }
                 Progress::Failed(time) => {
                     let ends = asked.iter().filter_map(|asked| asked.span.1);
