@@ -116,7 +116,7 @@ test("the history.edn of a Jepsen test is judged, also in UTF-16 and as another 
   await expect(page.locator(".history-verdicts p")).toHaveText(
     "long.edn: 2 operations by 1 process on a semaphore.",
   );
-  await expect(page.locator(".history-notes")).toContainText("set the initial value to 2");
+  await expect(page.locator("header .history-notes")).toContainText("set the initial value to 2");
 });
 
 test("an invalid history is refused, shows no other one, and can be opened again when it is mended", async ({
@@ -127,7 +127,7 @@ test("an invalid history is refused, shows no other one, and can be opened again
   const give = (/** @type {string} */ text) =>
     input.setInputFiles({ name: "mine.json", mimeType: "application/json", buffer: Buffer.from(text) });
   await give("");
-  await expect(title(page)).toHaveText("No operations");
+  await expect(title(page)).toHaveText("Not judged: it has no operations of clients");
   await give("nonsense");
   await expect(title(page)).toHaveText("This history cannot be judged");
   await expect(page.locator("#history-sentence")).toContainText("found nonsense, expected a history");
@@ -140,7 +140,7 @@ test("an invalid history is refused, shows no other one, and can be opened again
     /^protocol: found "chubby", expected paxos, raft, .* or custom\.$/,
   );
   await give(JSON.stringify({ version: 1, model: "register", operations: [] }));
-  await expect(title(page)).toHaveText("No operations");
+  await expect(title(page)).toHaveText("Not judged: it has no operations of clients");
   await expect(page.locator(".history-verdicts")).not.toContainText("consistent");
   await chooseExample(page, "A stale read");
   await expect(page.locator(".history-view")).toBeVisible();
@@ -199,7 +199,7 @@ test("the session guarantees of a store are counted, and a breach is shown", asy
   });
   await page.getByRole("button", { name: "History as intervals" }).click();
   await expect(page.locator(".history-sessions li")).toHaveCount(4);
-  await expect(title(page)).toContainText("of 4 session guarantees broken");
+  await expect(title(page)).toContainText("Session guarantees are broken");
   await page.getByRole("button", { name: "Show the first" }).first().click();
   await expect(said(page)).toContainText("After client");
 });
@@ -207,7 +207,7 @@ test("the session guarantees of a store are counted, and a breach is shown", asy
 test("a replicated text promises no single copy, and is not judged as if it did", async ({ page }) => {
   await openLesson(page, "sequence", undefined, 1500);
   await page.getByRole("button", { name: "History as intervals" }).click();
-  await expect(title(page)).toHaveText("No single copy is promised");
+  await expect(title(page)).toHaveText("Not judged: this system promises no single copy");
   const verdicts = page.locator(".history-verdicts");
   await expect(verdicts).toContainText("on copies that may differ");
   await expect(verdicts).not.toContainText("onsistent");
@@ -217,7 +217,7 @@ test("a replicated text promises no single copy, and is not judged as if it did"
 test("a guarantee that nothing put to the test is not said to be held", async ({ page }) => {
   await openLesson(page, "kv", undefined, 1e6);
   await page.getByRole("button", { name: "History as intervals" }).click();
-  await expect(title(page)).toHaveText("No session guarantee was put to the test");
+  await expect(title(page)).toHaveText("Not judged");
   await expect(page.locator(".history-sessions li")).toHaveText(
     Array(4).fill(/○ [a-z ]+\s+Not tested in this history\./),
   );
@@ -234,7 +234,7 @@ test("the text below is that of the history above, wherever it comes from", asyn
   await page
     .locator("#histories input[type=file]")
     .setInputFiles({ name: "mine.json", mimeType: "application/json", buffer: Buffer.from(file) });
-  await expect(title(page)).toHaveText("No operations");
+  await expect(title(page)).toHaveText("Not judged: it has no operations of clients");
   await expect(field).toHaveValue(file);
   await openLesson(page, "raft", undefined, 1500);
   const { history, model } = await page.evaluate(() => window.synod.simulation.report());

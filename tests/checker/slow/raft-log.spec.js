@@ -94,7 +94,7 @@ test("a pasted log and several files are checked without a request, and their te
 
   const files = [0, 1, 2].map((node) => fileOf(`n${node}.log`, linesOf(node)));
   await page.locator("#raft-log input[type=file]").setInputFiles([...files, fileOf("client.log", "put x")]);
-  await expect(page.getByRole("region", { name: "Events and details" })).toContainText(
+  await expect(page.getByRole("list", { name: "Notes on the verdict" })).toContainText(
     /Left out.*client\.log/,
   );
   await expect(page.locator("#raft-log .story p")).toContainText("At n0.log:10.");
@@ -190,7 +190,12 @@ test("a run without a finding opens with its notes, which do not repeat the head
     fileOf("out.log", outputOf("TestVote", "passes", 1).replace("--- PASS", `${cleared}\n$&`)),
   ]);
   await expect(headlineIn(page)).toContainText("No rule of Raft is broken");
-  await expect(page.getByRole("group", { name: "Details" })).toHaveText(/^\s*Note: Node 1 .*vote/);
+  await expect(page.locator("#raft-log .recording-head")).toContainText(
+    /TestVote: Clean.*Note: Node 1 .*vote/s,
+  );
+  const noted = outputOf("TestVote", "passes", 1).replace("--- PASS", `${cleared}\n$&`);
+  await openFiles(page, [fileOf("out.log", noted + outputOf("TestOther", "passes", 2))]);
+  await expect(page.getByRole("row", { name: /TestVote/ })).toContainText(/Clean.*Note: Node 1 .*vote/s);
 });
 
 test("the report of a log plays it", async ({ page }, info) => {

@@ -137,7 +137,7 @@ test("an engineer checks a history, hunts a bug in a program, and sees both in t
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(page.getByRole("button", { name: "Shrunk run" })).toHaveAttribute("aria-pressed", "true");
     await expect(page.locator("#recording .story h1")).toContainText("can only have been");
-    await page.getByRole("button", { name: "lin-kv: Invalid" }).click();
+    await page.getByRole("button", { name: "lin-kv: Not valid" }).click();
     await expect(page.locator(".recording-details code")).toHaveText(replay);
     await expect(page.getByRole("group", { name: "Details", exact: true })).toBeInViewport();
   });

@@ -32,7 +32,7 @@ test("a replicated text is not judged as a map", () => {
     assert.equal(judgement.linearizable, null);
     assert.equal(judgement.sequential, null);
     assert.equal(judgement.operations.length, report.history.length);
-    assert.equal(headline(judgement), "No single copy is promised");
+    assert.equal(headline(judgement), "Not judged: this system promises no single copy");
     assert.match(summary(judgement), /does not promise its clients a single copy/);
   }
 });
@@ -51,18 +51,17 @@ test("what is promised is judged", () => {
 });
 
 test("only session guarantees that something put to the test are said to have held", () => {
-  const of = (/** @type {[held: number, broken: number][]} */ counts) => {
+  const of = (/** @type {string} */ verdict, /** @type {[held: number, broken: number][]} */ counts) => {
     const sessions = counts.map(([held, broken]) => ({ name: "", held, broken, breaches: [] }));
     const operations = /** @type {any} */ ([{}]);
-    return headline(/** @type {any} */ ({ linearizable: null, sessions, operations, model: "siblings" }));
+    return headline(/** @type {any} */ ({ verdict, sessions, operations, model: "siblings" }));
   };
   const [none, held, broken] = /** @type {[number, number][]} */ ([
     [0, 0],
     [3, 0],
     [3, 1],
   ]);
-  assert.equal(of([none, none, none, none]), "No session guarantee was put to the test");
-  assert.equal(of([held, none, none, held]), "2 of 4 session guarantees held, the rest were not tested");
-  assert.equal(of([held, held, held, held]), "All session guarantees held");
-  assert.equal(of([held, none, none, broken]), "1 of 4 session guarantees broken");
+  assert.equal(of("yes", [held, none, none, held]), "The tested session guarantees held");
+  assert.equal(of("yes", [held, held, held, held]), "All session guarantees held");
+  assert.equal(of("no", [held, none, none, broken]), "Session guarantees are broken");
 });

@@ -1,7 +1,6 @@
 // The layout of the histories page: the menus, the verdict, the drawing, and the form for the user's own history.
 
 import { html, nothing, onSubmit, valueOf } from "../../lib/dom.js";
-import { capital } from "../../lib/format.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
 import { EXAMPLES } from "./examples.js";
@@ -10,7 +9,7 @@ import { drawOptions } from "./options.js";
 import { drawTools } from "./tools.js";
 import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
 import { drawLevelChoice, drawTransactions, strongestWords } from "./transactions.js";
-import { drawEvidence, drawVerdicts, withCode } from "./verdicts.js";
+import { drawEvidence, drawNotes, drawVerdicts, withCode } from "./verdicts.js";
 import { headline, summary } from "./words.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
@@ -36,6 +35,7 @@ export function drawPage(page) {
     <header aria-live="polite">
       <h1 class=${tone}>${title}</h1>
       <p id="history-sentence">${isNote ? withCode(sentence) : sentence}</p>
+      ${wrong || opening || page.busy || page.stopped ? nothing : drawNotes(judgement?.notes ?? [], sentence)}
     </header>
     ${wrong?.formats && wrong.formats !== wrong.expected ? html`<p class="history-formats">Supported formats: ${wrong.formats}.</p>` : nothing}
     <section
@@ -72,13 +72,8 @@ function headlineOf({ busy, judgement, wrong, stopped }) {
   if (!judgement) return ["Histories", ""];
   const { transactions, verdict } = judgement;
   const tone = { yes: "good", no: "bad", unknown: "" }[verdict];
-  if (transactions && verdict !== "unknown")
-    return [
-      capital(transactions.summary.replaceAll(/(?<=[a-z])-(?=[a-z])/g, " ")),
-      strongestWords(transactions),
-      tone,
-    ];
-  return [headline(judgement), summary(judgement), tone];
+  const sentence = transactions && verdict !== "unknown" ? strongestWords(transactions) : summary(judgement);
+  return [headline(judgement), sentence, tone];
 }
 
 /** @param {HistoriesPage} page */

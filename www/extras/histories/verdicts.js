@@ -1,9 +1,9 @@
-// The text below the drawing: the evidence, what the history contains, the weaker guarantees, and the checker's notes.
+// The text around the drawing: the checker's notes, the evidence, what the history contains, and the weaker guarantees.
 
 import { html, nothing, saveFile } from "../../lib/dom.js";
 import { capital, counted } from "../../lib/format.js";
 import { ALL_KEYS } from "./tools.js";
-import { isAboutOrder, objectWords, summary } from "./words.js";
+import { isAboutOrder, objectWords } from "./words.js";
 
 /** @typedef {import("./page.js").HistoriesPage} HistoriesPage */
 
@@ -17,6 +17,19 @@ const SEQUENTIAL = {
   no: ["bad", "✕ Not sequentially consistent"],
   unknown: ["", "? Sequential consistency undecided"],
 };
+
+/**
+ * What the checker has assumed or left out, as `synod check` prints it below the verdict.
+ * @param {Judgement["notes"]} all
+ * @param {string} sentence the verdict's own, which may have some of the notes
+ */
+export function drawNotes(all, sentence) {
+  const notes = all.filter(({ text }) => !sentence.includes(text));
+  if (notes.length === 0) return nothing;
+  return html`<ul class="history-notes" aria-label="Assumptions and skipped checks">
+    ${notes.map(({ text }) => html`<li>${withCode(text)}</li>`)}
+  </ul>`;
+}
 
 /** The operations that prove a violation, and the faults around it. @param {HistoriesPage} page */
 export function drawEvidence(page) {
@@ -49,8 +62,6 @@ export function drawVerdicts(page) {
   const { judgement } = page;
   if (!judgement) return nothing;
   const { sequential, sessions, operations, processes, transactions } = judgement;
-  const sentence = transactions && judgement.verdict !== "unknown" ? "" : summary(judgement);
-  const notes = judgement.notes.filter(({ text }) => !sentence.includes(text));
   const [tone, verdict] = SEQUENTIAL[sequential?.verdict ?? "unknown"];
   return html`<div class=${`history-verdicts ${page.busy ? "old" : ""}`}>
     <p>
@@ -66,13 +77,6 @@ export function drawVerdicts(page) {
         : nothing
     }
     ${sessions ? drawSessions(page, sessions) : nothing}
-    ${
-      notes.length > 0
-        ? html`<ul class="history-notes" aria-label="Assumptions and skipped checks">
-            ${notes.map(({ text }) => html`<li>${withCode(text)}</li>`)}
-          </ul>`
-        : nothing
-    }
   </div>`;
 }
 

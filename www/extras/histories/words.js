@@ -1,6 +1,6 @@
 // The texts that describe a judgement. Pure.
 
-import { counted, formatCount } from "../../lib/format.js";
+import { capital, counted, formatCount } from "../../lib/format.js";
 
 /** @typedef {Judgement["keys"][number]} KeyJudgement */
 
@@ -89,23 +89,16 @@ function whyNotJudged({ notes }) {
   return reasons.map(({ text }) => text).join(" ");
 }
 
-/** @param {Judgement} judgement */
+/** The verdict in the words of `synod check`. @param {Judgement} judgement */
 export function headline(judgement) {
-  const { verdict, linearizable, sessions, operations, model } = judgement;
-  if (operations.length === 0 && !judgement.transactions && verdict !== "no") return "No operations";
-  if (model === NOTHING_PROMISED) return "No single copy is promised";
-  const tested = sessions?.filter((each) => each.held + each.broken > 0) ?? [];
-  if (sessions && tested.length === 0) return "No session guarantee was put to the test";
+  const { verdict, sessions, operations, model, transactions } = judgement;
+  if (transactions) return capital(transactions.summary.replaceAll(/(?<=[a-z])-(?=[a-z])/g, " "));
+  if (operations.length === 0 && verdict !== "no") return "Not judged: it has no operations of clients";
+  if (model === NOTHING_PROMISED) return "Not judged: this system promises no single copy";
   if (verdict === "unknown") return whyNotJudged(judgement) ? "Not judged" : "Undecided";
-  const promise = OTHER_GUARANTEES[model];
-  if (promise) return verdict === "yes" ? promise.yes : promise.no;
-  if (linearizable === "yes") return "Linearizable";
-  if (linearizable === "no") return "Not linearizable";
-  if (!sessions) return "Not judged";
-  const broken = sessions.filter((each) => each.broken > 0);
-  if (broken.length > 0) return `${broken.length} of 4 session guarantees broken`;
-  if (tested.length < 4) return `${tested.length} of 4 session guarantees held, the rest were not tested`;
-  return "All session guarantees held";
+  if (!sessions) return (OTHER_GUARANTEES[model] ?? { yes: "Linearizable", no: "Not linearizable" })[verdict];
+  if (verdict === "no") return "Session guarantees are broken";
+  return `${sessions.every(({ held }) => held > 0) ? "All" : "The tested"} session guarantees held`;
 }
 
 /** How many characters of a value a verdict shows. The operation's description has the whole value. */
@@ -140,7 +133,8 @@ export function summary(judgement) {
     const blame = shortened(broken[0].blame?.text ?? "");
     const others = broken.length - 1;
     const more = others > 0 ? ` ${counted(others, "other key fails", "other keys fail")} too.` : "";
-    return blame + more;
+    const isFirst = broken[0].blame?.shortest ?? true;
+    return `${blame}${isFirst ? "" : " The first wrong response may be earlier: the search for it reached a limit."}${more}`;
   }
   if (linearizable === "unknown")
     return `The search reached a limit after ${counted(work.steps, "step")}, with up to ${counted(work.configurations, "configuration")} in memory. A valid order may still exist.`;

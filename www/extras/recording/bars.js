@@ -2,10 +2,9 @@
 
 import { fieldOf, html, keyed, nothing, onSubmit } from "../../lib/dom.js";
 import { choice, toggle } from "../../lib/fields.js";
-import { counted } from "../../lib/format.js";
 import { drawSteps, drawTransport } from "../../run/panels/transport.js";
 import { oneLine } from "./bodies.js";
-import { VERDICTS, whenWords } from "./words.js";
+import { LOG_VERDICTS, VERDICTS, drawNotes, leftOutWords, whenWords } from "./words.js";
 
 /** @import { Viewer } from "./viewer.js" */
 
@@ -29,8 +28,8 @@ export function drawHead(viewer) {
   const { recording, state } = viewer;
   const { run } = viewer.playback.excerpt;
   const { whole, shrunk } = recording;
-  const warnings =
-    run.warnings.length > 0 && !run.isLog ? `, with ${counted(run.warnings.length, "warning")}` : "";
+  const warnings = run.warnings.map((text) => `${run.isLog ? "Note" : "Warning"}: ${text}`);
+  const notes = drawNotes([...warnings, ...(run.raft?.notes ?? []), leftOutWords(run)].filter(Boolean));
   const openVerdict = () => {
     viewer.play(run);
     state.set({ side: "details" });
@@ -46,28 +45,28 @@ export function drawHead(viewer) {
     </div>`;
   const { name, failure } = run.raft?.test ?? {};
   const hasStalled = run.isLog && run.verdict === "valid" && run.raft?.stalls.length;
-  const standing = failure && run.verdict !== "invalid" ? "failed" : hasStalled ? "stalled" : run.verdict;
+  const standing = failure && run.verdict !== "invalid" ? "failed" : run.verdict;
   const title = run.isLog ? oneLine(viewer.title || name || "Raft log", 200) : run.workload;
   const verdict = html`<button
     class="quiet recording-verdict"
-    data-verdict=${standing}
+    data-verdict=${hasStalled ? "stalled" : standing}
     title="Show the verdict with its details"
     @click=${openVerdict}
   >
-    ${title}: <b>${VERDICTS[standing]}${warnings}</b>
+    ${title}: <b>${(run.isLog ? LOG_VERDICTS : VERDICTS)[standing]}</b>
   </button>`;
   // A plain log has no messages to follow, or to draw in a diagram.
   if (run.isLog)
     return html`${verdict}
       <div class="recording-filter">${viewer.tools}</div>
-      ${failure ? html`<samp class="raft-failure">${oneLine(failure, 400)}</samp>` : nothing}`;
+      ${failure ? html`<samp class="raft-failure">${oneLine(failure, 400)}</samp>` : nothing} ${notes}`;
   return html`${verdict} ${runs ?? nothing} ${keyed(viewer.playback, drawFilter(viewer))}
     <div class="segments" role="group" aria-label="How the run is shown">
       ${toggle("Cluster", state.now.face === "cluster", () => state.set({ face: "cluster" }))}
       ${run.raft ? toggle("Logs", state.now.face === "logs", () => state.set({ face: "logs" })) : nothing}
       ${toggle("Timeline", state.now.face === "time", () => state.set({ face: "time" }))}
     </div>
-    ${viewer.tools}`;
+    ${viewer.tools} ${notes}`;
 }
 
 /** @param {Viewer} viewer */

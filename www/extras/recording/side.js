@@ -8,7 +8,7 @@ import { icon } from "../../lib/icons.js";
 import { firstWhere } from "../../lib/search.js";
 import { oneLine } from "./bodies.js";
 import { drawSearch, fromMatch, withMatches } from "./raft/search.js";
-import { eventWords, leftOutWords, sizeWords, whenWords, withCode } from "./words.js";
+import { eventWords, sizeWords, whenWords, withCode } from "./words.js";
 
 /** @import { Playback } from "./playback.js" */
 /** @import { RaftLog } from "./types" */
@@ -32,8 +32,6 @@ export function drawSide(viewer) {
     >
       ${icon(way > 0 ? StepForward : StepBack)}
     </button>`;
-  const { run } = playback.excerpt;
-  const leftOut = [leftOutWords(run), ...(run.isLog ? run.warnings : [])].join(" ").trim();
   return html`<div class="recording-tabs">
       <div class="segments" role="group" aria-label="What the panel shows">
         ${toggle("Events", side === "events", () => state.set({ side: "events" }))}
@@ -41,7 +39,6 @@ export function drawSide(viewer) {
       </div>
       ${move(-1, "Previous event")} ${move(1, "Next event")}
     </div>
-    ${leftOut ? html`<p class="note">${oneLine(leftOut, 300)}</p>` : nothing}
     ${side === "events" ? drawEvents(viewer) : drawDetails(playback)}`;
 }
 
@@ -104,29 +101,26 @@ function drawEvent(viewer, id, isCurrent) {
 }
 
 /**
- * What the check of a Raft says, apart from what the headline and the picture show.
+ * What the check of a Raft says, apart from its notes and the finding that the picture shows.
  * @param {Playback} playback
  * @param {RaftLog} raft
  */
-function drawReport({ excerpt, hasFindings, index }, { findings, stalls, summary, notes }) {
+function drawReport({ hasFindings, index }, { findings, stalls, summary }) {
   const others = [...findings, ...stalls].filter((_, k) => !hasFindings || k !== index);
-  const isHeadline = excerpt.run.isLog && !hasFindings;
-  return html`${isHeadline ? nothing : html`<p>${withCode(summary)}</p>`}
-  ${others.map(
-    ({ rule, state, headline, why, cause }) =>
-      html`<p>
-        <b>${rule}, ${state.place}:</b> ${headline.replace(/\.?$/, ".")} ${why} The usual cause:
-        ${withCode(cause)}
-      </p>`,
-  )}
-  ${notes.map((line) => html`<p>${withCode(oneLine(line, LIMITS.current.length))}</p>`)}
-  ${isHeadline && notes.length === 0 ? html`<p>The check has no notes on this run.</p>` : nothing}`;
+  return html`<p>${withCode(summary)}</p>
+    ${others.map(
+      ({ rule, state, headline, why, cause }) =>
+        html`<p>
+          <b>${rule}, ${state.place}:</b> ${headline.replace(/\.?$/, ".")} ${why} The usual cause:
+          ${withCode(cause)}
+        </p>`,
+    )}`;
 }
 
 /** @param {Playback} playback */
 function drawDetails(playback) {
   const { excerpt } = playback;
-  const { warnings, command, isVirtual, end, workload, raft, isLog } = excerpt.run;
+  const { command, isVirtual, end, workload, raft, isLog } = excerpt.run;
   const report = raft ? drawReport(playback, raft) : nothing;
   if (isLog)
     return html`<div class="recording-details" role="group" aria-label="Details" tabindex="0">
@@ -138,7 +132,7 @@ function drawDetails(playback) {
     ${failure ? html`<p><b>${failure.headline}</b></p>` : nothing}
     ${failure?.details.map((line) => html`<p class="verbatim">${line}</p>`)}
     ${failure && workload.startsWith("txn") ? html`<p>To see all anomalies as pictures, use “synod open” on this test’s history.edn.</p>` : nothing}
-    ${report} ${warnings.map((line) => html`<p class="verbatim"><b>Warning:</b> ${line}</p>`)}
+    ${report}
     <p>
       The run has ${sizeWords(excerpt)}. It takes ${(end / 1000).toFixed(1)} s of
       ${isVirtual ? "virtual" : "real"} time.

@@ -61,6 +61,7 @@ export interface RunList {
     verdict: "invalid" | "failed" | "refused" | "unknown" | "valid";
     headline: string;
     rule: string | null;
+    notes: string[];
     /** It is equal for runs with the same finding or failure. */
     kind: number;
     test?: { failure: { text: string } | null };

@@ -114,11 +114,7 @@ export class Viewer {
     this.play(/** @type {Run} */ (recording.shrunk ?? recording.whole));
     // No single message explains an anomaly of transactions.
     const { workload, failure, isLog, raft } = this.playback.excerpt.run;
-    // A log without a finding or a stall may still have notes.
-    const hasDetails = isLog
-      ? !this.playback.hasFindings && raft?.notes.length
-      : failure && workload.startsWith("txn");
-    this.state.set({ side: hasDetails ? "details" : "events" });
+    this.state.set({ side: failure && workload.startsWith("txn") ? "details" : "events" });
     // A plain log has no messages, so it has no ring.
     if (isLog) this.state.set({ face: "logs", speed: 0 });
     else if (!raft && this.state.now.face === "logs") this.state.set({ face: "cluster" });

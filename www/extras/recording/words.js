@@ -1,6 +1,6 @@
 // Sentences for the events of a recording.
 
-import { html } from "../../lib/dom.js";
+import { html, nothing } from "../../lib/dom.js";
 import { counted, listed } from "../../lib/format.js";
 import { oneLine, summaryOf } from "./bodies.js";
 import { stateWords } from "./raft/states.js";
@@ -11,17 +11,33 @@ import { stateWords } from "./raft/states.js";
 const NAMES_MAX = 4;
 const NODE_FAULTS = { kill: "is killed", restart: "starts again", pause: "is paused", resume: "continues" };
 
+/** The verdicts in the words of `synod test`. */
 export const VERDICTS = {
   valid: "Valid",
-  invalid: "Invalid",
+  invalid: "Not valid",
   unknown: "No verdict",
   failed: "Test failed",
-  stalled: "No rule is broken, but it may have stalled",
+};
+
+/** The verdicts on a Raft's log in the words of `synod check`. */
+export const LOG_VERDICTS = {
+  ...VERDICTS,
+  valid: "Clean",
+  invalid: "Breaks a rule",
+  refused: "Cannot be checked",
 };
 
 /** The checker's sentences have names from programs in backticks. @param {string} text */
 export const withCode = (text) =>
   text.split(/`(\w+)`/).map((part, k) => (k % 2 ? html`<code>${part}</code>` : part));
+
+/** What stands beside a verdict: what the check has assumed or left out. @param {string[]} notes */
+export const drawNotes = (notes) =>
+  notes.length > 0
+    ? html`<ul class="recording-notes" aria-label="Notes on the verdict" tabindex="0">
+        ${notes.map((note) => html`<li>${withCode(oneLine(note, 1000))}</li>`)}
+      </ul>`
+    : nothing;
 
 /** @param {number} ms */
 export const inSeconds = (ms) => `${(ms / 1000).toFixed(4)} s`;

@@ -256,12 +256,15 @@ impl Runs {
             let finding = report.and_then(|it| it.findings.first());
             let stall = report.and_then(|it| it.stalls.first()).map(|it| it.text.clone());
             let headline = finding.map(|it| it.headline.clone()).or(stall);
+            let stalls = report.iter().flat_map(|it| &it.stalls).map(|it| &it.text);
+            let notes = stalls.chain(report.iter().flat_map(|it| &it.notes));
+            let notes = Vec::from_iter(notes.filter(|it| Some(*it) != headline.as_ref()).cloned());
             let next = kinds.len();
             json!({
                 "name": run.name(), "files": run.files, "line": run.line, "verdict": run.standing(),
                 "headline": headline.unwrap_or_else(|| run.lines().swap_remove(0)),
                 "rule": finding.map(|it| it.rule), "kind": *kinds.entry(run.kind()).or_insert(next),
-                "test": run.test, "states": run.states, "nodes": run.nodes,
+                "test": run.test, "states": run.states, "nodes": run.nodes, "notes": notes,
             })
         });
         json!({ "summary": self.counts(), "notes": self.notes(), "runs": Vec::from_iter(rows) })

@@ -25,7 +25,7 @@ impl Report<'_> {
     pub fn to_html(&self) -> String {
         let verdict = match self.whole.verdict {
             Verdict::Valid => "valid",
-            Verdict::Invalid => "invalid",
+            Verdict::Invalid => "not valid",
             Verdict::Unknown => "no verdict",
         };
         let title = format!("Test of {}: {verdict}", self.whole.workload);

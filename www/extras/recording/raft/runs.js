@@ -5,19 +5,12 @@ import { counted } from "../../../lib/format.js";
 import { loadAdvice } from "../../../lib/single-file.js";
 import { escapeControls } from "../../../lib/text.js";
 import { oneLine } from "../bodies.js";
-import { withCode } from "../words.js";
+import { LOG_VERDICTS, drawNotes, withCode } from "../words.js";
 
 /** @import { RunList } from "../types" */
 
 const MEGABYTES_MAX = 256;
 const TOO_LARGE = `The page reads at most ${MEGABYTES_MAX} MB, and “synod check” takes more. If each line has the whole log, use a printer from below: it prints only what has changed, with “from”.`;
-const VERDICTS = {
-  invalid: "Breaks a rule",
-  failed: "Test failed",
-  refused: "Not checked",
-  unknown: "No verdict",
-  valid: "Clean",
-};
 
 export class Checker {
   worker = new Worker(new URL("./raft-worker.js", import.meta.url), { type: "module" });
@@ -69,7 +62,7 @@ export function drawRuns({ runs }, addressOf) {
       <small>${oneLine(placeOf(runs[index]), 300)}</small>`;
   };
   const row = (/** @type {number[]} */ [index, ...alike]) => {
-    const { verdict, headline, rule, test } = runs[index];
+    const { verdict, headline, rule, test, notes } = runs[index];
     const quote = test?.failure?.text;
     const more = html`<details>
       <summary>${counted(alike.length, "more run")} like this</summary>
@@ -77,13 +70,13 @@ export function drawRuns({ runs }, addressOf) {
     </details>`;
     return html`<tr>
       <td class="recording-verdict" data-verdict=${verdict}>
-        <b>${VERDICTS[verdict]}</b> ${alike.length > 0 ? `×${alike.length + 1}` : nothing}
+        <b>${LOG_VERDICTS[verdict]}</b> ${alike.length > 0 ? `×${alike.length + 1}` : nothing}
       </td>
       <th scope="row">${link(index)}</th>
       <td>
         ${rule ? html`<b>${rule}:</b>` : nothing} ${withCode(oneLine(headline, 600))}
         ${quote && !headline.includes(quote) ? html`<samp>${oneLine(quote, 300)}</samp>` : nothing}
-        ${alike.length > 0 ? more : nothing}
+        ${drawNotes(notes.map((note) => `Note: ${note}`))} ${alike.length > 0 ? more : nothing}
       </td>
     </tr>`;
   };
