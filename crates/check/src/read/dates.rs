@@ -97,11 +97,13 @@ impl Exponents {
         let mut all = Exponents::default();
         for name in ["\"call\"", "\"return\""] {
             for at in memchr::memmem::find_iter(text.as_bytes(), name) {
-                let rest = text[at + name.len()..].trim_start_matches([' ', ':', '"']);
-                let length = rest
-                    .bytes()
-                    .take_while(|it| matches!(it, b'0'..=b'9' | b'.' | b'e' | b'E' | b'+'))
-                    .count();
+                let rest = &text[at + name.len()..];
+                let is_plain = |it: u8| matches!(it, b'0'..=b':' | b'.' | b' ' | b'"');
+                if !matches!(rest.bytes().find(|it| !is_plain(*it)), Some(b'e' | b'E')) {
+                    continue;
+                }
+                let rest = rest.trim_start_matches([' ', ':', '"']);
+                let length = rest.find([',', '}', '"', ' ', '\n']).unwrap_or(rest.len());
                 all.refuse_rounded(&rest[..length])
                     .map_err(|it| it.under(&format!("line {}", text[..=at].lines().count())))?;
             }

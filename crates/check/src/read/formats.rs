@@ -257,9 +257,7 @@ fn detect_and_read(text: &str, overrides: Overrides<'_>) -> Result<Content, Inva
         return Ok(Content::Log(log, Written::Lines));
     }
     let invalid = match is_list.then(|| InvalidValue::read_text(text)) {
-        Some(Ok(Unique(list))) => {
-            return from_report::read_list(list, overrides).map(Content::report);
-        }
+        Some(Ok(Unique(it))) => return from_report::read_list(it, overrides).map(Content::report),
         Some(Err(invalid)) => InvalidValue { expected: FORMS.to_owned(), ..invalid },
         None => unknown_form(text),
     };

@@ -6,7 +6,7 @@ use synod_types::{ClientId, Micros};
 /// An operation as its client saw it.
 #[derive(Clone, Debug)]
 pub struct Call<O, R> {
-    /// The client.
+    /// The client. If it calls at the instant of its last return, the two operations keep that order.
     pub client: ClientId,
     /// The operation.
     pub op: O,

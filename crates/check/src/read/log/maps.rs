@@ -93,27 +93,37 @@ fn may_mean_value(name: &str) -> bool {
 
 fn add_event<'a>(reader: &mut Reader<'a>, batch: &mut Batch<'a>) -> Result<(), BadLine> {
     let mut event = Event { line: reader.line(), ..Event::default() };
-    let mut stage = Cow::Borrowed("");
+    let (mut stage, mut is_read) = (Cow::Borrowed(""), [false; 5]);
     let store = &mut batch.store;
     reader.take('{');
     while !reader.take('}') {
         let name = reader.lower_case_name()?;
-        let is_repeat = match &*name {
-            "process" => !store.get(event.process).is_null(),
-            "type" => !stage.is_empty(),
-            "f" => !event.verb.is_empty(),
-            "key" => event.key.is_some(),
-            "value" => event.has_value,
-            _ => false,
+        // Two events may also have lost the brackets between them.
+        let mut once = |field: usize| match std::mem::replace(&mut is_read[field], true) {
+            true => Err(BadLine::twice(&name, reader.line())),
+            false => Ok(()),
         };
         match &*name {
-            // Two events may also have lost the brackets between them.
-            _ if is_repeat => return Err(BadLine::twice(&name, reader.line())),
-            "process" => event.process = reader.value_into(store, 1)?,
-            "type" => stage = reader.lower_case_keyword()?,
-            "f" => event.verb = reader.lower_case_keyword()?,
-            "key" => event.key = Some(reader.value_into(store, 1)?),
-            "value" => (event.value, event.has_value) = (reader.value_into(store, 1)?, true),
+            "process" => {
+                once(0)?;
+                event.process = reader.value_into(store, 1)?;
+            }
+            "type" => {
+                once(1)?;
+                stage = reader.lower_case_keyword()?;
+            }
+            "f" => {
+                once(2)?;
+                event.verb = reader.lower_case_keyword()?;
+            }
+            "key" => {
+                once(3)?;
+                event.key = Some(reader.value_into(store, 1)?);
+            }
+            "value" => {
+                once(4)?;
+                (event.value, event.has_value) = (reader.value_into(store, 1)?, true);
+            }
             "error" => event.error = reader.value_into(store, 1)?,
             "node" => event.node = reader.value_into(store, 1)?,
             "time" | "timestamp" => {

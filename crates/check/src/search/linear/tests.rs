@@ -230,7 +230,7 @@ fn what_nobody_wrote_is_seen_without_a_search() {
     // A read may see a concurrent write.
     let history = vec![
         answered(get(), 10, 20, KvResult::Value(Some(70))),
-        answered(KvCall::Put("x".into(), 70), 20, 25, KvResult::Ok),
+        Call { client: 91, ..answered(KvCall::Put("x".into(), 70), 20, 25, KvResult::Ok) },
     ];
     let verdict = check(&KEY_VALUE, &history, Limits::steps(2_000));
     assert!(matches!(verdict, Verdict::Linearizable(_)));
