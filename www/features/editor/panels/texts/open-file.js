@@ -45,7 +45,9 @@ export async function importFile({ texts, editors }, file, { from, isAlone, drop
  * @param {OpenText[]} editors
  */
 function placeOf({ target, clientX: x, clientY: y }, editors) {
-  const open = editors.find(({ view }) => view?.contentDOM.contains(/** @type {Node} */ (target)));
+  // `instanceof` would miss a node in the second editor's frame.
+  const node = target && "nodeType" in target ? /** @type {Node} */ (target) : null;
+  const open = editors.find(({ view }) => view?.contentDOM.contains(node));
   if (!open?.view) return undefined;
   const at = open.view.posAtCoords({ x, y }) ?? open.view.state.doc.length;
   return { open, anchor: open.text.replica.anchor(at, false) };
