@@ -268,6 +268,7 @@ fn a_run_in_which_no_time_passes_ends_after_few_requests() {
         });
         let (code, json, _) = with(&["run", "--json"], &document);
         let report: Value = serde_json::from_str(&json).expect("it is JSON");
+        assert_eq!(json.contains("raise their `think_ms`"), code == 3);
         (code, report["availability"]["asked"].as_u64().expect("a number"))
     };
     for protocol in ["kv", "crdt"] {

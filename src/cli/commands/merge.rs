@@ -73,7 +73,7 @@ fn first_breach(scenario: &Scenario, report: &Report, is_complete: bool) -> Resu
     }
     let undecided = match check_liveness(scenario).map_err(|error| error.to_string())? {
         Liveness::Violated(breach) => return Ok(breach),
-        _ if !is_complete => format!("a part is left out. {}", play::ended_early()),
+        _ if !is_complete => format!("a part is left out. {}", play::ended_early(scenario)),
         _ if !report.left_out.is_empty() => format!("a part is left out. {}", report.left_out[0]),
         Liveness::Undecided(why) => format!("liveness is undecided. {why}"),
         Liveness::Holds => return Err("this run violates nothing".to_owned()),

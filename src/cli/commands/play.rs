@@ -4,7 +4,7 @@ use super::files::{self, in_file};
 use super::ready;
 use std::borrow::Cow;
 use std::path::Path;
-use synod::base::NodeId;
+use synod::base::{Micros, NodeId};
 use synod::check::text_of;
 use synod::hunt::{Breach, Liveness, check_liveness, lone_view_changers};
 use synod::scenario::{BUDGET, Opened, Scenario};
@@ -37,8 +37,13 @@ pub fn parse(file: &Path, json: &str) -> Result<Opened, String> {
 }
 
 /// The message for a run that has reached the limit on events.
-pub fn ended_early() -> String {
-    format!("The run ended early: it has more than {BUDGET} events and messages")
+pub fn ended_early(Scenario { clients, .. }: &Scenario) -> String {
+    let advice = match clients.count > 0 && clients.think[1].max(clients.latency[1]) == Micros::ZERO
+    {
+        true => ". Its clients never wait, so raise their `think_ms` or `latency_ms` above 0",
+        false => "",
+    };
+    format!("The run ended early: it needs more than {BUDGET} events and messages{advice}")
 }
 
 /// Notes on the nodes that have not recovered, although liveness holds.

@@ -70,7 +70,7 @@ fn run_file(
         if report.verdict == Verdict::Unmet {
             report.verdict = Verdict::Undecided;
         }
-        report.leave_out(play::ended_early());
+        report.leave_out(play::ended_early(&opened.scenario));
     }
     let mut problems =
         Vec::from_iter(report.unmet.iter().map(|it| format!("not as expected: {it}.")));

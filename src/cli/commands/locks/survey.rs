@@ -168,7 +168,7 @@ impl Survey {
         let cause = match floor {
             _ if self.round < ROUNDS_QUIET => return None,
             None if silent.is_empty() && self.is_one_cluster() => format!(
-                "waits, because a majority has no whole journal: {}. The other nodes may lack grants. \
+                "waits, because a majority has no whole journal: {}. Grants may be missing. \
                 If a journal is in another folder, restart its node with that --data",
                 listed(&self.lost_majority()?)
             ),
