@@ -289,6 +289,21 @@ fn a_missing_quote_is_not_taken_for_a_cut() {
 }
 
 #[test]
+fn a_missing_blank_is_not_taken_for_a_cut() {
+    let log = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok ";
+    for end in [":read2", ":readnil"] {
+        assert!(refused(format!("{log}{end}")).starts_with("line 4"), "{end}");
+    }
+    says(&judged(&format!("{log}:rea")), Yes, "Skipped line 4");
+}
+
+#[test]
+fn a_field_without_a_name_is_refused() {
+    let log = "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, : 7}\n";
+    assert!(refused(log).starts_with("line 2"));
+}
+
+#[test]
 fn rounded_times_are_refused_and_exact_exponents_are_read() {
     let files = |[call, end]: [&str; 2]| {
         let row =
@@ -296,10 +311,20 @@ fn rounded_times_are_refused_and_exact_exponents_are_read() {
         let document = format!(r#"{{"version":1,"model":"register","operations":[{row}]}}"#);
         [format!("process,op,result,call,return\n0,read,,{call},{end}\n"), row, document]
     };
-    for text in [["1.77236E+12", "1.77237E+12"], ["1.77e3", "1.77e3"]].into_iter().flat_map(files) {
-        assert!(refused(&text).contains("the rounded time 1.77"), "{text}");
+    for text in
+        [["1.77236E+12", "1.77237E+12"], ["1.77e3"; 2], ["1E+09"; 2]].into_iter().flat_map(files)
+    {
+        assert!(refused(&text).contains("the rounded time 1"), "{text}");
     }
-    let exact = [["1.772359200100E+12"; 2], ["1e+05"; 2], ["1.5e3", "2.5e3"], ["1.5e-3"; 2]];
+    let of_r = "process,op,result,call,return\n0,read,,99999,1e+05\n1,read,,1e+05,100001\n";
+    assert_eq!(judged(of_r).verdict, Yes);
+    let exact = [
+        ["1.772359200100E+12"; 2],
+        ["1.7723592001E+12", "1.772359200101E+12"],
+        ["1.77236e+18", "1.772360000223456e+18"],
+        ["1.5e3", "2.5e3"],
+        ["1.5e-3"; 2],
+    ];
     for text in exact.into_iter().flat_map(files) {
         assert_eq!(judged(&text).verdict, Yes, "{text}");
     }

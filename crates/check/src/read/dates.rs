@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use jiff::fmt::temporal::Pieces;
 use jiff::tz::Offset;
 use serde_json::Number;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use synod_types::InvalidValue;
 
 /// A date with a time of day.
@@ -70,26 +70,49 @@ pub(crate) fn count_from_start(mut times: Vec<&mut Number>) -> (&'static str, No
     )
 }
 
-/// The times so far whose exponent stands for digits that are not written, as in `1.77236E+12`.
+/// Finds times whose exponent stands for digits that are not written, as in `1.77236E+12`.
 ///
 /// A spreadsheet rounds a number of 12 digits or more in this way. A smaller time, such as `1.5e3`, is mostly exact. It counts as
-/// rounded if it occurs twice, because rounding changes the order only by making times equal.
+/// rounded if it occurs twice, because rounding changes the order only by making times equal. But R writes `1e+05` among plain
+/// numbers, and that is exact.
+///
+/// Programs leave out zeros at the end, so the time with the most decimals tells how exact all are. With as many digits as a
+/// floating-point number holds, they are as exact as the program had them.
 #[derive(Default)]
-pub(crate) struct Exponents(BTreeSet<String>);
+pub(crate) struct Exponents {
+    decimals_max: usize,
+    has_plain_time: bool,
+    small_times: BTreeSet<String>,
+    /// For each exponent, with and without decimals: the first time that may be rounded, and its line.
+    suspects: BTreeMap<(usize, bool), (String, usize)>,
+}
 
 impl Exponents {
-    pub(crate) fn refuse_rounded(&mut self, time: &str) -> Result<(), InvalidValue> {
-        let Some((digits, exponent)) = time.split_once(['e', 'E']) else { return Ok(()) };
+    /// Of 15 significant digits, this many are decimals.
+    const DECIMALS_OF_FLOAT: usize = 14;
+
+    pub(crate) fn note(&mut self, time: &str, line: impl FnOnce() -> usize) {
+        let Some((digits, exponent)) = time.split_once(['e', 'E']) else {
+            self.has_plain_time = true;
+            return;
+        };
+        let Ok(exponent) = exponent.parse() else { return };
         let decimals = digits.split_once(['.', ',']).map_or(0, |(_, decimals)| decimals.len());
-        let is_rounded = exponent.parse().is_ok_and(|exponent: usize| {
-            decimals < exponent
-                && (exponent >= 11 || decimals > 0 && !self.0.insert(time.to_owned()))
-        });
-        let expected = "a time with all its digits. In a spreadsheet, format the column as text before you load the original file";
-        match is_rounded {
-            true => Err(InvalidValue::new("", format!("the rounded time {time}"), expected)),
-            false => Ok(()),
+        self.decimals_max = self.decimals_max.max(decimals);
+        if decimals < exponent && (exponent >= 11 || !self.small_times.insert(time.to_owned())) {
+            let suspect = self.suspects.entry((exponent, decimals > 0));
+            suspect.or_insert_with(|| (time.to_owned(), line()));
         }
+    }
+
+    pub(crate) fn refuse_rounded(&self) -> Result<(), InvalidValue> {
+        let rounded = self.suspects.iter().find(|((exponent, has_decimals), _)| {
+            self.decimals_max < Self::DECIMALS_OF_FLOAT.min(*exponent)
+                && (*exponent >= 11 || *has_decimals || !self.has_plain_time)
+        });
+        let Some((_, (time, line))) = rounded else { return Ok(()) };
+        let expected = "a time with all its digits. In a spreadsheet, format the column as text before you load the original file";
+        Err(InvalidValue::new(format!("line {line}"), format!("the rounded time {time}"), expected))
     }
 
     /// Looks at each `call` and `return` in a JSON text. Its parser does not tell how a number was written.
@@ -100,15 +123,15 @@ impl Exponents {
                 let rest = &text[at + name.len()..];
                 let is_plain = |it: u8| matches!(it, b'0'..=b':' | b'.' | b' ' | b'"');
                 if !matches!(rest.bytes().find(|it| !is_plain(*it)), Some(b'e' | b'E')) {
+                    all.has_plain_time = true;
                     continue;
                 }
                 let rest = rest.trim_start_matches([' ', ':', '"']);
                 let length = rest.find([',', '}', '"', ' ', '\n']).unwrap_or(rest.len());
-                all.refuse_rounded(&rest[..length])
-                    .map_err(|it| it.under(&format!("line {}", text[..=at].lines().count())))?;
+                all.note(&rest[..length], || text[..=at].lines().count());
             }
         }
-        Ok(())
+        all.refuse_rounded()
     }
 }
 

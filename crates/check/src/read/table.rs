@@ -330,7 +330,7 @@ fn entries(
         }
         are_whole &= row.len() >= names.len();
         for time in ["call", "return"].into_iter().filter_map(|name| cell(names, &row, name)) {
-            exponents.refuse_rounded(time).map_err(|invalid| in_line(line, invalid))?;
+            exponents.note(time, || line as usize);
         }
         if has_value_for_result(names, &row, line, fields) {
             with_value.push(all.entries.len());
@@ -340,6 +340,7 @@ fn entries(
         all.lines.push(line);
         std::mem::swap(&mut row, above.get_or_insert_default());
     }
+    exponents.refuse_rounded()?;
     for place in with_value.into_iter().filter(|_| !fields.has_read_with_both) {
         all.entries[place].entry.status = Some(Ending::Unknown);
     }

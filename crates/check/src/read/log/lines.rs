@@ -135,6 +135,7 @@ fn event<'a>(
         None if stage == Stage::Invoke && matches!(verb, ":cas" | ":add") => {
             return Err(wrong(LACKS_RESULT));
         }
+        None if has_lost_blank(verb) => return Err(wrong(EVENT)),
         // It was cut off within the name.
         None if !is_operation(verb) => return Err(wrong(LACKS_RESULT)),
         None => Slot::default(),
@@ -155,6 +156,12 @@ fn event<'a>(
     }
     event.error = store.add_text(rest.rest().trim());
     Ok(Some(event))
+}
+
+/// Whether a word is an operation that has grown together with its value, as `:read1`. No cut gives that.
+fn has_lost_blank(verb: &str) -> bool {
+    let name = verb[1..].split(|it: char| !it.is_alphabetic()).next().unwrap_or_default();
+    !is_operation(verb) && is_operation(name.trim_end_matches("nil"))
 }
 
 fn bad_line(line: &str, number: usize, expected: Expected) -> BadLine {

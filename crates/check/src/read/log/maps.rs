@@ -124,6 +124,7 @@ fn add_event<'a>(reader: &mut Reader<'a>, batch: &mut Batch<'a>) -> Result<(), B
                 once(4)?;
                 (event.value, event.has_value) = (reader.value_into(store, 1)?, true);
             }
+            "" => return Err(reader.wrong("a name for each field")),
             "error" => event.error = reader.value_into(store, 1)?,
             "node" => event.node = reader.value_into(store, 1)?,
             "time" | "timestamp" => {
