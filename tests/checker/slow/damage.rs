@@ -290,7 +290,7 @@ fn a_missing_quote_is_not_taken_for_a_cut() {
 
 #[test]
 fn a_missing_blank_is_not_taken_for_a_cut() {
-    let log = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok ";
+    let log = "0 :invoke :read nil\n0 :ok :read nil\n1 :invoke :read nil\n1 :ok ";
     for end in [":read2", ":readnil"] {
         assert!(refused(format!("{log}{end}")).starts_with("line 4"), "{end}");
     }
