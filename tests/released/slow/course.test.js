@@ -73,6 +73,14 @@ test("a teacher's chapter plays", async () => {
   assertShows(file.read(chapterShape), chapter.shows);
 });
 
+test("a teacher's chapter of 9c451347 plays each of its figures with clocks", async () => {
+  const file = dataFile(pathOf("9c451347", "chapter.json"));
+  const figures = new Set();
+  await playChapter(file, (_, __, { figure }) => figures.add(figure));
+  assert.ok(figures.size >= 3, `${figures.size}`);
+  assertShows(file.read(chapterShape), ['"clocks"']);
+});
+
 test("a teacher's puzzle plays", async () => {
   const { file, puzzle: own, view } = await loadPuzzle(pathOf(RELEASE, puzzle.file));
   file.read(() => verifyPuzzle(own, view));
