@@ -15,10 +15,16 @@ pub(crate) fn predecessors(
     count: usize,
     operation: impl Fn(usize) -> (ClientId, Span),
 ) -> Vec<Option<usize>> {
-    let mut calls = Vec::from_iter((0..count).map(|number| (operation(number).1.0, number)));
-    calls.sort_unstable();
+    let call_of = |number: usize| (operation(number).1.0, number);
+    // Most histories are in the order of their calls, and need no sorted copy.
+    let mut sorted = Vec::new();
+    if !(0..count).is_sorted_by_key(call_of) {
+        sorted.extend((0..count).map(call_of));
+        sorted.sort_unstable();
+    }
     let (mut latest, mut all) = (BTreeMap::new(), Vec::new());
-    for (called, number) in calls {
+    for (called, number) in (0..count).map(|k| sorted.get(k).copied().unwrap_or_else(|| call_of(k)))
+    {
         let Some(last) = latest.insert(operation(number).0, number) else { continue };
         let earlier = match operation(last).1 {
             (_, Some(end)) if end == called => Some(last),
