@@ -6,7 +6,7 @@
 
 import { openDB } from "idb";
 import { recall, remember, storedKeys } from "../session.js";
-import { forgetWork, patiently } from "./store.js";
+import { forgetWork, waitAtMost } from "./store.js";
 
 /** All our keys and databases begin so. Another site may share the origin. */
 const OURS = "synod";
@@ -115,7 +115,7 @@ const abandon = (tx) => Promise.allSettled([tx.done, tx.abort()]);
 
 /** Rejects if a database cannot be cleared. Otherwise the page reloads. */
 export async function deleteEverything() {
-  await patiently(Promise.allSettled(beforeErasure.map((task) => task())), TASKS_MS);
+  await waitAtMost(Promise.allSettled(beforeErasure.map((task) => task())), TASKS_MS);
   // The other tabs must find the times when they start again, and a full storage has no room for them.
   clearKeys("localStorage");
   noteDeletion();

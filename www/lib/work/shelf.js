@@ -52,7 +52,10 @@ export const earlierId = (id, value) => `${id} ${hashOf(JSON.stringify(value))}`
 /** Such as "before Reset" or "from monday.json". @param {string} cause of an earlier version */
 export const originWords = (cause) => (cause.startsWith("from ") ? cause : `before ${cause}`);
 
-/** @param {string} cause @param {{ name: string, json: string | null, age?: Age }} [file] with the value that it brings */
+/**
+ * @param {string} cause
+ * @param {{ name: string, json: string | null, age?: Age }} [file] with the value that it brings
+ */
 const mergeFor = (cause, file) => ({
   cause,
   file,

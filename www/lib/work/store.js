@@ -27,7 +27,7 @@ import { fieldsOf } from "../unchecked.js";
 
 const [DATABASE, ITEMS, UNWRITTEN] = ["synod-work", "items", "synod-unwritten/"];
 /** A database can hang. After this long, the page goes on without it. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 /** A busy disk is slow, and still stores. Once it has been read, a write fails only after this long without any answer. */
 const SILENCE_MS = 30_000;
 /** A value that is further back is merged once more, which loses nothing. */
@@ -80,7 +80,7 @@ export const onFailure = (listener) => events.addEventListener("failure", listen
 
 /** Resolves when the work has been read, or cannot be. */
 export function openWork() {
-  return (opening ??= patiently(read()).then(() => void (state.isOpen = true)));
+  return (opening ??= waitAtMost(read()).then(() => void (state.isOpen = true)));
 }
 
 /** Resolves to whether all changes so far are on the disk. */
@@ -180,9 +180,9 @@ function write() {
     state.silentMs = 0;
     const watch = setInterval(() => {
       rescue();
-      state.silentMs += PATIENCE_MS;
+      state.silentMs += TIMEOUT_MS;
       if (!state.hasRead || state.silentMs >= SILENCE_MS) resolve(report(false));
-    }, PATIENCE_MS);
+    }, TIMEOUT_MS);
     const result = writeAll().finally(() => clearInterval(watch));
     void result.then(report).then(resolve);
   }));
@@ -272,7 +272,7 @@ function isItem(value) {
 }
 
 /** @template T @param {Promise<T>} work @returns {Promise<T | undefined>} undefined if the work is late */
-export function patiently(work, ms = PATIENCE_MS) {
+export function waitAtMost(work, ms = TIMEOUT_MS) {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, ms);
     void work.then(resolve).finally(() => clearTimeout(timer));

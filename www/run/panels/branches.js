@@ -148,7 +148,11 @@ export function openBranches(session) {
   });
 }
 
-/** Offers to undo the latest deletion. @param {Player} player @param {{ branch: Branch, undo: () => void }[]} deleted */
+/**
+ * Offers to undo the latest deletion.
+ * @param {Player} player
+ * @param {{ branch: Branch, undo: () => void }[]} deleted
+ */
 function drawDeleted(player, deleted) {
   const branch = deleted.at(-1)?.branch;
   if (!branch) return nothing;

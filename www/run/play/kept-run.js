@@ -242,7 +242,11 @@ export class KeptRun {
     return { branches: stored, shown: shown < 0 ? stored.length - 1 : shown, hash: last?.hash, writer };
   }
 
-  /** Moves a branch that leaves the player to the earlier versions. Returns whether it is kept. @param {Branch} branch @param {string} cause */
+  /**
+   * Moves a branch that leaves the player to the earlier versions. Returns whether it is kept.
+   * @param {Branch} branch
+   * @param {string} cause
+   */
   setAside(branch, cause) {
     const runs = this.holds(branch) && this.runsOf([branch]);
     if (runs) this.shelf.keepEarlier(`${this.key}-${printOf(runs)}`, runs, cause);

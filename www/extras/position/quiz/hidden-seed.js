@@ -44,7 +44,10 @@ function setOf({ order }) {
 export const shownHash = (address) =>
   isOfSheets(address) ? withoutSeed(quizHash(address), { set: setOf(address) }) : quizHash(address);
 
-/** @param {Address} address @param {number} [visit] */
+/**
+ * @param {Address} address
+ * @param {number} [visit]
+ */
 export function writeAddress(address, visit) {
   const state = isOfSheets(address) ? entryState(String(address.order.seed)) : null;
   writeRoute(shownHash(address), { visit, state });

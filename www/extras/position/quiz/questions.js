@@ -192,7 +192,7 @@ export class QuestionsView {
     const go = (/** @type {string} */ hash) => () => void (location.hash = hash);
     const point = task?.cells.map(partOf)[0] ?? "";
     const onBoard = task && go(positionHash(order.protocol, { text: task.text, point }));
-    // Whoever has the link of this quiz must not get the key to the sheets.
+    // A student with this quiz's link must not get the key to the sheets.
     const sheets = () => shownHash({ order: { ...order, seed: newSheetsSeed() }, sheets: SHEETS_USUAL });
     return html`<div class="position-foot quiz-foot">
       ${this.drawNext()}
