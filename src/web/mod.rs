@@ -9,8 +9,7 @@ mod check;
 mod custom;
 #[cfg(any(feature = "runs", feature = "check"))]
 mod error;
-// The module of custom nodes needs only the shrinker. With this search it would link every protocol.
-#[cfg(all(feature = "hunt", not(all(synod_module, feature = "custom"))))]
+#[cfg(feature = "hunt")]
 mod explore;
 #[cfg(feature = "hunt")]
 mod hunt;
@@ -41,7 +40,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 pub use check::{check, check_file, draw_anomaly};
 #[cfg(feature = "custom")]
 pub use custom::{JsProgram, set_program_from_js};
-#[cfg(all(feature = "hunt", not(all(synod_module, feature = "custom"))))]
+#[cfg(feature = "hunt")]
 pub use explore::{WebExploration, explore_presets, suggested_bounds};
 #[cfg(feature = "hunt")]
 pub use hunt::{WebHunt, no_return, shrink};

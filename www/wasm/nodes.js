@@ -1,4 +1,4 @@
 // The only file that imports the simulator for the user's node code. That code's worker loads it, and so do the Node
 // tests.
 
-export { Hunt, initSync, run, setProgram, shrink, Simulation } from "../pkg/custom.js";
+export { initSync, run, setProgram, Simulation } from "../pkg/custom.js";
