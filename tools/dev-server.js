@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { listen, occupant } from "../www/system/listen.js";
 import { LiveModules } from "./live-modules.js";
-import { bindgenPath, compileBindgen, hasPackages, installPackages, needRust, target } from "./needs.js";
-import { Steps, endCommands, say } from "./run.js";
+import { needBuildTools, needRust, target } from "./needs.js";
+import { endCommands, say } from "./run.js";
 
 /** Holds the port of the last server of this checkout. */
 const PORT_FILE = join(target, "serve", "port");
@@ -39,7 +39,7 @@ export async function serve() {
   const modules = new LiveModules();
   try {
     await needRust({ wasm: true });
-    await prepare(modules);
+    await needBuildTools("Compiling Raft and the editor", (step) => modules.compileFirst(step));
     respond = (await startVite(server, modules)).middlewares;
   } catch (error) {
     ending.abort();
@@ -58,7 +58,7 @@ export async function serve() {
   modules.on("optimised", () =>
     say(`The optimised build is ready. Reload ${address} to run simulations faster.`),
   );
-  modules.update();
+  modules.complete();
 }
 
 /** @param {string} address */
@@ -67,23 +67,6 @@ const sayServed = (address) =>
     `Another "./build.sh serve" already runs for this checkout, at ${address}\n` +
       "It rebuilds as you save. To use another port, stop it first.",
   );
-
-/** Installs and compiles what is missing or out of date, in parallel. @param {LiveModules} modules */
-async function prepare(modules) {
-  const packages = hasPackages();
-  const bindgen = existsSync(bindgenPath());
-  const steps = new Steps(1 + (packages ? 0 : 1) + (bindgen ? 0 : 1));
-  await Promise.all([
-    packages || steps.take("Installing the npm packages", installPackages),
-    bindgen ||
-      steps.take("Compiling wasm-bindgen (once)", (step) => {
-        // The library compiles mostly on one core, and last. So its dependencies go first, and this build uses the other core later.
-        step.isLowPriority = true;
-        return compileBindgen(step);
-      }),
-    steps.take("Compiling the protocols", (step) => modules.compileFirst(step)),
-  ]);
-}
 
 /** @param {import("node:http").Server} server which also carries Vite's WebSocket @param {LiveModules} modules */
 async function startVite(server, modules) {

@@ -1,18 +1,11 @@
 // The wasm modules of `./build.sh serve`. Rust is compiled twice: first without optimisation (the profile `draft`), so that a
 // change shows soon, and then with optimisation (`quick`) in the background. The optimised modules replace the draft.
-// The first draft comes in two parts, so that the first page waits only for its own modules.
+// The draft comes in parts. The user waits only for the open page's module, whose library has only its own features.
 import { createHash } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import {
-  FIRST_MODULES,
-  changedModules,
-  compileModules,
-  moduleNames,
-  packageOf,
-  wrapModules,
-} from "./modules.js";
+import * as modules from "./modules.js";
 import { target } from "./needs.js";
 import { Steps, causeOf, say, seconds } from "./run.js";
 import { betweenTests } from "./tests-first.js";
@@ -29,25 +22,25 @@ const SETTLE_MS = 60;
 export const isRustSource = (path) =>
   RUST_SOURCES.includes(path.split(sep)[0]) && /(^|[\\/])(\w[^\\/]*\.rs|Cargo\.(toml|lock))$/.test(path);
 
-/** @typedef {{ complete: [], compiled: [], optimised: [], status: [] }} ModuleEvents */
-
 /**
- * Events: `complete` when no module is missing any more,
- * `compiled` when changed modules are served, `optimised` when the optimised ones replace them, and `status` when
- * `status` has changed.
- * @extends {EventEmitter<ModuleEvents>}
+ * Events: `compiled` when the open page's module has changed, `optimised` when the optimised modules replace the draft, and
+ * `status` when `status` or the served modules have changed.
+ * @extends {EventEmitter<{ compiled: [], optimised: [], status: [] }>}
  */
 export class LiveModules extends EventEmitter {
   /** Why the latest sources do not compile, or empty. */
   error = "";
-  /** The modules that are served, with the hash of their sources. @type {{ profile: "draft" | "quick", sources: string }} */
-  #served = { profile: "draft", sources: "" };
-  /** The hash of the sources that have caused `error`. */
-  #failed = "";
-  /** The modules that have not been compiled yet. @type {string[]} */
-  #missing = [];
-  /** Whether a page has requested one of them. */
-  #isAwaited = false;
+  /** The module of the page that the user has looked at last. */
+  open = modules.FIRST_MODULES[0];
+  isOptimised = false;
+  /** The hash of the sources that were compiled last, with or without an error. A new object outdates the background's work. */
+  #latest = { sources: "" };
+  /** For each module that has a draft, whether no later change is served. @type {Map<string, boolean>} */
+  #isFresh = new Map();
+  /** The modules that pages wait for. @type {Set<string>} */
+  #awaited = new Set();
+  /** The step that compiles the other modules' drafts. @type {import("./run.js").Step | undefined} */
+  #completing;
   /** Each kind of job waits for the one before it. */
   #compiling = Promise.resolve();
   #optimising = Promise.resolve();
@@ -58,28 +51,23 @@ export class LiveModules extends EventEmitter {
 
   /** What the open pages show. */
   get status() {
-    return { error: this.error, isAwaited: this.#isAwaited };
-  }
-
-  get isOptimised() {
-    return this.#served.profile === "quick";
+    return { error: this.error, isAwaited: this.#awaited.size > 0, progress: this.#completing?.progress };
   }
 
   /** Compiles for the first time. Uses the optimised modules of an earlier server if they have the same sources. @param {import("./run.js").Step} step */
   async compileFirst(step) {
-    const sources = hashSources();
-    const profile = existsSync(OPTIMISED) && readFileSync(OPTIMISED, "utf8") === sources ? "quick" : "draft";
-    const names = profile === "draft" ? FIRST_MODULES : moduleNames;
-    await compileModules(step, profile, names);
-    this.#missing = moduleNames.filter((name) => !names.includes(name));
-    this.#served = { profile, sources };
+    this.#latest = { sources: hashSources() };
+    this.isOptimised = existsSync(OPTIMISED) && readFileSync(OPTIMISED, "utf8") === this.#latest.sources;
+    if (this.isOptimised) return modules.compileModules(step, "quick");
+    await modules.compileDrafts(step, modules.FIRST_MODULES);
+    for (const name of modules.FIRST_MODULES) this.#isFresh.set(name, true);
   }
 
-  /** Compiles again if the sources have changed, or if modules are missing. */
+  /** Compiles again if the sources have changed. */
   update() {
     clearTimeout(this.#settling);
     this.#settling = setTimeout(
-      () => (this.#compiling = this.#compiling.then(() => this.#compile())),
+      () => (this.#compiling = this.#compiling.then(() => this.#compileOpen())),
       SETTLE_MS,
     );
   }
@@ -90,69 +78,101 @@ export class LiveModules extends EventEmitter {
    * @param {string} name
    */
   folderOf(name) {
+    this.open = name;
     const wrap = async () => {
-      if (this.#missing.includes(name)) {
-        this.#isAwaited = true;
-        this.emit("status");
-        await once(this, "complete");
+      while (this.#isMissing(name) && !(this.error && this.#isFresh.has(name))) {
+        this.#awaited.add(name);
+        await once(this, "status");
       }
-      const { profile } = this.#served;
-      if (changedModules(profile, [name]).length > 0)
+      this.#awaited.delete(name);
+      const profile = this.isOptimised ? "quick" : "draft";
+      if (modules.changedModules(profile, [name]).length > 0)
         await new Steps(1).take(`Preparing the module “${name}”`, (step) =>
-          wrapModules(step, profile, [name]),
+          modules.wrapModules(step, profile, [name]),
         );
-      return packageOf(profile);
+      return modules.packageOf(profile);
     };
     const job = (this.#wrapping.get(name) ?? Promise.resolve()).then(wrap, wrap);
     this.#wrapping.set(name, job);
     return job;
   }
 
-  async #compile() {
+  #isMissing = (/** @type {string} */ name) => !this.isOptimised && !this.#isFresh.get(name);
+
+  /** Returns a test of whether the sources are still those that were compiled last. After a save, Cargo may mix two versions. */
+  #watchSources(latest = this.#latest) {
+    return () => this.#latest === latest && hashSources() === latest.sources;
+  }
+
+  async #compileOpen() {
     const sources = hashSources();
-    const hasChanged = sources !== (this.error ? this.#failed : this.#served.sources);
-    if (!hasChanged && (this.error || this.#missing.length === 0)) return;
-    const what = hasChanged ? "Compiling the protocols" : "Compiling the modules of the other pages";
+    if (sources === this.#latest.sources) return;
+    this.#latest = { sources };
+    this.#completing?.interrupt();
+    const isCurrent = this.#watchSources();
+    const name = this.open;
     const started = performance.now();
     try {
-      await new Steps(1).take(what, (step) => compileModules(step, "draft"));
+      await new Steps(1).take(`Compiling the module “${name}”`, (step) =>
+        modules.compileModules(step, "draft", [name]),
+      );
     } catch (error) {
-      this.#failed = sources;
-      this.#setError(causeOf(error));
-      return say(`${this.error}\nThe server keeps serving the last good modules.`);
+      return this.#fail(error);
     }
-    // After a save during the compilation, the draft may mix two versions. The next job replaces it.
-    const isCurrent = hashSources() === sources;
-    if (!isCurrent && !this.isOptimised) this.#served = { profile: "draft", sources: "" };
-    if (!isCurrent) return this.update();
-    this.#served = { profile: "draft", sources };
-    this.#missing = [];
-    this.#isAwaited = false;
-    this.#setError("");
-    this.emit("complete");
-    if (hasChanged) {
-      this.emit("compiled");
-      say(`Rust: built in ${seconds(performance.now() - started)}`);
-    }
-    this.#optimising = this.#optimising.then(() => this.#optimise());
-  }
-
-  /** @param {string} error */
-  #setError(error) {
-    this.error = error;
+    if (!isCurrent()) return this.update();
+    await modules.keepDrafts([name]);
+    for (const other of this.#isFresh.keys()) this.#isFresh.set(other, false);
+    this.#isFresh.set(name, true);
+    this.isOptimised = false;
+    this.error = "";
     this.emit("status");
+    this.emit("compiled");
+    say(`Rust: built in ${seconds(performance.now() - started)}`);
+    void this.complete();
   }
 
-  /** A save does not stop the compiler, whose work speeds up its next run. But the modules of that run are never served. */
-  async #optimise() {
-    const draft = this.#served;
-    const isCurrent = () => this.#served === draft && hashSources() === draft.sources;
+  /** Compiles the missing drafts in the background, and then optimises. Modules that a page waits for go first. */
+  async complete() {
+    const isCurrent = this.#watchSources();
+    const compileNext = async (/** @type {import("./run.js").Step} */ step) => {
+      if (!isCurrent()) return;
+      this.#completing = step;
+      const name = [...this.#awaited, ...modules.DRAFT_GROUPS.flat()].find(this.#isMissing) ?? "";
+      const group = modules.DRAFT_GROUPS.find((names) => names.includes(name)) ?? [];
+      await modules.compileModules(step, "draft", group);
+      if (!isCurrent()) return;
+      // A page may be loading a module that is not missing, and its two files must match.
+      await modules.keepDrafts(group.filter(this.#isMissing));
+      for (const each of group) this.#isFresh.set(each, true);
+      this.emit("status");
+    };
+    try {
+      while (isCurrent() && modules.moduleNames.some(this.#isMissing))
+        await betweenTests("Compiling the modules of other pages", compileNext, () => this.#awaited.size > 0);
+      this.#optimising = this.#optimising.then(() => this.#optimise(isCurrent));
+    } catch (error) {
+      if (isCurrent()) this.#fail(error);
+    }
+  }
+
+  /** @param {unknown} error */
+  #fail(error) {
+    this.error = causeOf(error);
+    this.emit("status");
+    say(`${this.error}\nThe server keeps serving the last good modules.`);
+  }
+
+  /**
+   * A save does not stop the compiler, whose work speeds up its next run. But the modules of that run are never served.
+   * @param {() => boolean} isCurrent
+   */
+  async #optimise(isCurrent) {
     if (this.isOptimised || !isCurrent()) return;
     rmSync(OPTIMISED, { force: true });
     try {
       await betweenTests("Optimising in the background", async (step) => {
-        if (isCurrent()) await compileModules(step, "quick");
-        if (isCurrent()) await wrapModules(step, "quick");
+        if (isCurrent()) await modules.compileModules(step, "quick");
+        if (isCurrent()) await modules.wrapModules(step, "quick");
       });
     } catch (error) {
       if (isCurrent()) say(`${causeOf(error)}\nThe server keeps serving the unoptimised modules.`);
@@ -160,8 +180,8 @@ export class LiveModules extends EventEmitter {
     }
     if (!isCurrent()) return;
     mkdirSync(dirname(OPTIMISED), { recursive: true });
-    writeFileSync(OPTIMISED, draft.sources);
-    this.#served = { profile: "quick", sources: draft.sources };
+    writeFileSync(OPTIMISED, this.#latest.sources);
+    this.isOptimised = true;
     this.emit("optimised");
   }
 }

@@ -86,7 +86,7 @@ async function needWasmTarget() {
 }
 
 /** Whether the npm packages of the lock file are there. */
-export function hasPackages() {
+function hasPackages() {
   const installed = "node_modules/.installed.json";
   return (
     [installed, "node_modules/vite"].every(existsSync) &&
@@ -95,7 +95,7 @@ export function hasPackages() {
 }
 
 /** @param {Step} step */
-export async function installPackages(step) {
+async function installPackages(step) {
   const npm = windows ? "npm.cmd" : "npm";
   if (!(await ask(npm, "--version")))
     throw new Failure("npm is missing. It comes with Node (https://nodejs.org).");
@@ -126,23 +126,30 @@ export function bindgenPath() {
 }
 
 /** Compiles tools/bindgen in its own target folder, so that it can run beside the other build. @param {Step} step */
-export async function compileBindgen(step) {
+async function compileBindgen(step) {
   const aside = join(cache, "bindgen-target");
-  const args = [
-    "build",
-    "--locked",
-    "--profile",
-    "draft",
-    "--package",
-    "synod-bindgen",
-    "--target-dir",
-    aside,
-  ];
+  const args = ["build", "--locked", "--profile=draft", "--package=synod-bindgen", "--target-dir", aside];
   const env = { CARGO_BUILD_TARGET: undefined, RUSTFLAGS: undefined };
   await step.run("cargo", args, { env });
   mkdirSync(cache, { recursive: true });
   copyFileSync(join(aside, "draft", "synod-bindgen"), bindgenPath());
   rmSync(aside, { recursive: true, force: true });
+}
+
+/**
+ * Installs the npm packages and wasm-bindgen, if they are missing, while the modules compile.
+ * @param {string} what
+ * @param {(step: Step) => Promise<void>} compile
+ */
+export async function needBuildTools(what, compile) {
+  const packages = hasPackages();
+  const bindgen = existsSync(bindgenPath());
+  const steps = new Steps(1 + (packages ? 0 : 1) + (bindgen ? 0 : 1));
+  await Promise.all([
+    packages || steps.take("Installing the npm packages", installPackages),
+    bindgen || steps.take("Compiling wasm-bindgen (once)", compileBindgen),
+    steps.take(what, compile),
+  ]);
 }
 
 const MAC = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";

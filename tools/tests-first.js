@@ -37,19 +37,21 @@ const areTestsRunning = () => existsSync(RUNS) && readdirSync(RUNS).some(isAlive
  * Pausing it would keep Cargo's locks, which the tests may need.
  * @param {string} what
  * @param {(step: import("./run.js").Step) => Promise<void>} work
+ * @param {() => boolean} [isUrgent] whether it must run even beside tests
  * @returns {Promise<void>}
  */
-export async function betweenTests(what, work) {
-  if (areTestsRunning()) say(`${what} waits until the tests have ended.`);
-  while (areTestsRunning()) await setTimeout(POLL_MS);
+export async function betweenTests(what, work, isUrgent = () => false) {
+  const mustWait = () => areTestsRunning() && !isUrgent();
+  if (mustWait()) say(`${what} waits until the tests have ended.`);
+  while (mustWait()) await setTimeout(POLL_MS);
   let isInterrupted = false;
   await new Steps(1, { isBackground: true })
     .take(what, (step) => {
       const watch = setInterval(() => {
-        isInterrupted ||= areTestsRunning();
+        isInterrupted ||= mustWait();
         if (isInterrupted) step.interrupt();
       }, POLL_MS);
       return work(step).finally(() => clearInterval(watch));
     })
-    .catch((error) => (isInterrupted ? betweenTests(what, work) : Promise.reject(error)));
+    .catch((error) => (isInterrupted ? betweenTests(what, work, isUrgent) : Promise.reject(error)));
 }

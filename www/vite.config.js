@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { defineConfig } from "vite";
 import { TARGET } from "../tools/bundle.js";
-import { packageOf } from "../tools/modules.js";
+import { CORE_MODULES, packageOf } from "../tools/modules.js";
 import { target } from "../tools/needs.js";
 import { content } from "../tools/vite/content.js";
 import { Notices } from "../tools/vite/notices.js";
@@ -37,6 +37,8 @@ const coreAlone = {
  */
 export function pageConfig(mode, folderOf) {
   const isOfflineCopy = mode === OFFLINE_COPY.mode;
+  // The default suite builds no side tool's module. The exercises' files and the report's player each include one.
+  const sideFiles = mode === "core" ? undefined : exercises;
   const folder = packageOf(isOfflineCopy ? "quick" : "published");
   const cacheDir = resolve(target, "serve", "vite");
   const notices = new Notices(exercises && [exercises.PYODIDE]);
@@ -52,12 +54,12 @@ export function pageConfig(mode, folderOf) {
     logLevel: mode === "development" ? "info" : "warn",
     cacheDir,
     plugins: [
-      content(() => exercises?.exerciseFiles(folderOf, notices.collector()) ?? []),
+      content(() => sideFiles?.exerciseFiles(folderOf, notices.collector()) ?? []),
       syntax(),
       moduleImports(),
-      wasmModules(folderOf),
+      wasmModules(folderOf, mode === "core" ? CORE_MODULES : undefined),
       notices.writer(),
-      exercises ? !isOfflineCopy && reportPlayer(folderOf) : coreAlone,
+      exercises ? sideFiles && !isOfflineCopy && reportPlayer(folderOf) : coreAlone,
       serviceWorker({ fresh: isOfflineCopy }),
     ],
     build: {

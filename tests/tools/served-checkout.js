@@ -11,15 +11,16 @@ import { copyCheckout } from "./checkout-copy.js";
 
 /** A module holds the profile and the text of src/lib.rs. Before it ends, the mock asks the test for its exit status.
  * It writes the modules also if it fails, as Cargo does when only one of them has an error.
- * The run for the first page's modules calls itself "first". That for the checker alone does not ask. */
+ * A draft's run calls itself by its first module, such as "raft", and that of the other systems "commit". */
 const CARGO = `#!/usr/bin/env node
 const fs = require("fs");
 if (process.argv[2] !== "build") process.exit(console.log("cargo 1.100.0"));
 const profile = process.argv[process.argv.indexOf("--profile") + 1];
 const [source, folder] = [fs.readFileSync("src/lib.rs", "utf8"), "target/wasm32-unknown-unknown/" + profile];
 const names = process.argv.flatMap((word) => word.split("synod-wasm-").slice(1));
-const what = [names.includes("hunt") ? profile : "first", source, process.pid];
-(names.length === 1 ? Promise.resolve({ ok: true }) : fetch(process.env.CONTROL + "/" + what.join("/"))).then(async (response) => {
+console.error("Building [=> ] 3/40: serde");
+const what = [profile === "draft" ? names[0] : profile, source, process.pid];
+fetch(process.env.CONTROL + "/" + what.join("/")).then(async (response) => {
   if (!response.ok) process.exitCode = 101;
   fs.mkdirSync(folder, { recursive: true });
   for (const name of names) fs.writeFileSync(folder + "/" + name + ".wasm", profile + " " + source);
@@ -30,7 +31,7 @@ shift $(($# - 2))
 name=$(basename "$2" .wasm)
 echo "$2" >>wrapped
 cp "$2" "$1/$name"_bg.wasm
-echo "export let Hunt, initSync, run, setProgram, shrink, Simulation, profile = '$(cat "$2")';" >"$1/$name.js"`;
+echo "export let initSync, run, setProgram, Simulation, profile = '$(cat "$2")';" >"$1/$name.js"`;
 /** Gives the page modules that run. */
 const REAL_BINDGEN = `
 shift $(($# - 2))
@@ -87,8 +88,14 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
   });
   await once(control.listen(0, "127.0.0.1"), "listening");
   const CONTROL = `http://127.0.0.1:${/** @type {any} */ (control.address()).port}`;
-  /** Waits until Cargo runs with this profile and source. @param {string} what */
+  /** Waits until Cargo runs with this name and source. @param {string} what */
   const compiler = (what) => compilers.take((run) => run.what === what);
+  /** Lets these runs succeed, in this order. By default they are those that follow the address. */
+  async function finish(source, names = ["commit", "clocks", "check"]) {
+    for (const name of names) (await compiler(`${name} ${source}`)).end();
+  }
+  /** Lets a saved source compile, while the open page is Raft's. */
+  const finishEdit = (source) => finish(source, ["raft", "text", "commit", "clocks", "check"]);
 
   /** @type {Queue<string>} */
   const lines = new Queue();
@@ -113,11 +120,13 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
   }
   /** Returns the address. With "first …" the other modules are still missing then. @param {string} what */
   async function start(what) {
-    const { ended, first } = await launch(what.replace("draft", "first"));
+    const { ended, first } = await launch(what.replace(/draft|first/, "raft"));
+    const [kind, source] = what.split(" ");
     first.end();
+    if (kind !== "quick") await finish(source, ["text"]);
     const line = await Promise.race([printed("Synod is at "), ended.then(() => "")]);
     assert.ok(line, `The server has ended.\n${errors}`);
-    if (what.startsWith("draft")) (await compiler(what)).end();
+    if (kind === "draft") await finish(source);
     return (address = line.split(" ")[3]);
   }
   async function remove() {
@@ -126,5 +135,18 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
     rmSync(root, { recursive: true });
   }
   const get = async (/** @type {string} */ path) => (await fetch(address + path)).text();
-  return { root, save, compiler, lines, printed, launch, start, get, remove, stop: () => stop() };
+  return {
+    root,
+    save,
+    compiler,
+    finish,
+    finishEdit,
+    lines,
+    printed,
+    launch,
+    start,
+    get,
+    remove,
+    stop: () => stop(),
+  };
 }

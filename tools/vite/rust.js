@@ -1,6 +1,7 @@
 // A Vite plugin that compiles Rust when a file is saved, and tells the open pages. www/app/dev.js receives the events.
 import { relative, resolve } from "node:path";
 import { RUST_SOURCES, isRustSource } from "../live-modules.js";
+import { moduleNames } from "../modules.js";
 
 /** @param {import("../live-modules.js").LiveModules} modules @returns {import("vite").Plugin} */
 export const rust = (modules) => ({
@@ -15,7 +16,9 @@ export const rust = (modules) => ({
     watcher.on("ready", () => modules.update());
     modules.on("compiled", () => ws.send({ type: "full-reload" }));
     modules.on("optimised", () => ws.send("synod:optimised"));
-    modules.on("status", () => ws.send("synod:status", modules.status));
-    ws.on("synod:ask", (_, page) => page.send("synod:status", modules.status));
+    ws.on("synod:ask", ({ open }, page) => {
+      if (moduleNames.includes(open)) modules.open = open;
+      page.send("synod:status", modules.status);
+    });
   },
 });

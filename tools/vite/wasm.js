@@ -38,8 +38,13 @@ export function moduleImports() {
   };
 }
 
-/** Copies or serves the modules. @param {FolderOf} folderOf @returns {import("vite").Plugin} */
-export function wasmModules(folderOf) {
+/**
+ * Serves the modules, or copies them into the page.
+ * @param {FolderOf} folderOf
+ * @param {string[]} [copied] by default all
+ * @returns {import("vite").Plugin}
+ */
+export function wasmModules(folderOf, copied = moduleNames) {
   const read = async (/** @type {string} */ path, /** @type {string} */ name) => {
     const file = join(await folderOf(name), basename(path));
     if (!existsSync(file)) throw new Failure(`${file} is missing. Run ./build.sh build first.`);
@@ -55,6 +60,7 @@ export function wasmModules(folderOf) {
     async buildStart() {
       if (this.environment.mode !== "build") return;
       for (const [fileName, name] of MODULE_OF) {
+        if (!copied.includes(name)) continue;
         const bytes = await read(fileName, name);
         const source = fileName.endsWith(".js")
           ? minifySync(fileName, `${bytes}`, { module: true }).code

@@ -7,6 +7,7 @@ import { lessonLink } from "../run/links/address.js";
 import { keepOffline } from "./offline/offline.js";
 
 const RECONNECT_MS = 1000;
+const ASK_MS = 1000;
 const hot = /** @type {NonNullable<ImportMeta["hot"]>} */ (import.meta.hot);
 
 const firstAddress = location.href;
@@ -33,7 +34,7 @@ const isServerRunning = () =>
     () => false,
   );
 
-let statusShown = new AbortController();
+let statusShown = { text: "", removal: new AbortController() };
 
 // Vite waits for its listeners before it reloads, and ignores their errors.
 hot.on("vite:beforeFullReload", keepRun);
@@ -51,15 +52,24 @@ hot.on("vite:ws:disconnect", async () => {
   await keepRun();
 });
 
-hot.on("synod:status", ({ error, isAwaited }) => {
-  statusShown.abort();
-  statusShown = new AbortController();
-  const how = { stays: true, signal: statusShown.signal };
-  if (error) notice(`The build has failed. ${error}`, { ...how, bad: true });
-  else if (isAwaited)
-    notice("A part of Synod is still being built. The page that needs it will open by itself.", how);
+hot.on("synod:status", ({ error, isAwaited, progress }) => {
+  const waiting = `A part of Synod is still being built${progress ? `: ${progress}` : ""}. The page that needs it will open by itself.`;
+  const text = error ? `The build has failed. ${error}` : isAwaited ? waiting : "";
+  if (text === statusShown.text) return;
+  statusShown.removal.abort();
+  statusShown = { text, removal: new AbortController() };
+  if (text) notice(text, { stays: true, signal: statusShown.removal.signal, bad: Boolean(error) });
 });
-hot.send("synod:ask");
+
+/** Asks for the state of the build, and names the module that the server should compile first after an edit. */
+function ask() {
+  if (document.hidden) return;
+  const { page } = document.body.dataset;
+  const open = page === "run" ? window.synod?.page?.session.player.info?.name : page === "editor" && "text";
+  hot.send("synod:ask", { open });
+}
+ask();
+setInterval(ask, ASK_MS);
 
 hot.on("synod:optimised", () => {
   if (window !== window.top) return;

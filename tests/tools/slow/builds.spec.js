@@ -17,7 +17,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => served.remove());
 
-const finishDraft = async () => (await served.compiler("draft one")).end();
+const finishDraft = () => served.finish("one");
 const file = (/** @type {string} */ path) => join(served.root, path);
 
 /** Opens a ready scenario and pauses it. Returns the number of its events so far. @param {Page} page */
@@ -71,14 +71,14 @@ async function expectEditsToShow(page, position) {
 /** @param {Page} page @param {number} position that of the run on the page */
 async function expectErrorsToShow(page, position) {
   served.save("broken");
-  (await served.compiler("draft broken")).end(false);
+  (await served.compiler("raft broken")).end(false);
   const later = await page.context().newPage();
   await later.goto(`${address}#/playlist`);
   for (const tab of [page, later])
     await expect(tab.locator("#notices")).toContainText("The build has failed.");
   await later.close();
   served.save("two");
-  await expectReloadWithRun(page, async () => (await served.compiler("draft two")).end(), position);
+  await expectReloadWithRun(page, () => served.finishEdit("two"), position);
   await expect(page.locator("#notices")).not.toContainText("failed");
 
   const overlay = page.locator("vite-error-overlay");
@@ -98,19 +98,24 @@ test("errors show until they are fixed, edits show, and the run stays on screen"
   await expectEditsToShow(page, position);
 });
 
-test("the start page, the six clusters and the editor need only the first modules", async ({ page }) => {
-  await page.goto(address);
-  await expect(page.locator("#home svg text").first()).toBeVisible();
-  for (const name of ["raft", "paxos", "pbft", "kv", "locks", "sequence"]) {
+test("the start page, Raft and the editor need only the first modules, and the other systems the next", async ({
+  page,
+}) => {
+  const open = async (/** @type {string} */ name) => {
     await page.goto(`${address}#/${name}`);
     await page.waitForFunction(
       (name) => window.synod.player?.info.name === name && window.synod.player.sim,
       name,
     );
-  }
+  };
+  await page.goto(address);
+  await expect(page.locator("#home svg text").first()).toBeVisible();
+  await open("raft");
   await page.goto(`${address}#/editor`);
   await page.waitForFunction(() => window.synod.editor?.view);
   await expect(page.locator("#notices")).toBeEmpty();
+  await served.finish("one", ["commit"]);
+  for (const name of ["paxos", "pbft", "kv", "locks", "sequence"]) await open(name);
 });
 
 test("a late module, workers, the sandbox and a teacher's new exercise work without a reload by Vite", async ({
@@ -119,8 +124,8 @@ test("a late module, workers, the sandbox and a teacher's new exercise work with
   let loads = 0;
   page.on("load", () => loads++);
   await page.goto(`${address}#/histories`, { waitUntil: "commit" });
-  await expect(page.locator("#notices")).toContainText("still being built");
-  await finishDraft();
+  await expect(page.locator("#notices")).toContainText("still being built: 3 of 40 crates (serde)");
+  await served.finish("one", ["commit", "check", "clocks"]);
   await expect(page.locator("#histories h1")).toHaveText("Not linearizable", { timeout: 120_000 });
   await expect(page.locator("#notices")).toBeEmpty();
   await page.evaluate(() => (location.hash = "#/experiments?question=rules"));

@@ -36,16 +36,37 @@ test("the draft is served first, and the optimised modules replace it", LIMIT, a
 });
 
 test("the first modules are served at once, and a request for another one waits for it", LIMIT, async (t) => {
-  const { save, compiler, printed, start, get, module } = await checkout(t);
+  const { save, compiler, finish, printed, start, get, module } = await checkout(t);
   await start("first one");
   const waiting = get("pkg/check_bg.wasm");
   assert.equal(await module(), "draft one");
-  (await compiler("draft one")).end(false);
+  (await compiler("commit one")).end(false);
   await printed("The server keeps serving the last good modules");
   save("two");
-  (await compiler("draft two")).end();
+  // The awaited module goes before those that usually come first.
+  await finish("two", ["raft", "check"]);
   assert.equal(await waiting, "draft two");
 });
+
+test(
+  "after a save the open page's module is compiled alone, and no outdated one is served",
+  LIMIT,
+  async (t) => {
+    const { save, compiler, finish, printed, start, get, module } = await checkout(t);
+    await start("first one");
+    await finish("one", ["commit"]);
+    assert.equal(await get("pkg/paxos_bg.wasm"), "draft one");
+    const background = await compiler("clocks one");
+    save("two");
+    await background.gone;
+    await finish("two", ["paxos"]);
+    await printed("Rust: built in");
+    assert.equal(await get("pkg/paxos_bg.wasm"), "draft two");
+    const waiting = module();
+    await finish("two", ["raft"]);
+    assert.equal(await waiting, "draft two");
+  },
+);
 
 test("the optimiser ends when tests begin, and starts again even if they are killed", LIMIT, async (t) => {
   const { root, compiler, printed, start, module } = await checkout(t);
@@ -66,11 +87,11 @@ test("the optimiser ends when tests begin, and starts again even if they are kil
 });
 
 test("a save does not wait for the optimiser, whose outdated modules are never served", LIMIT, async (t) => {
-  const { save, compiler, printed, start, module } = await checkout(t);
+  const { save, compiler, finishEdit, printed, start, module } = await checkout(t);
   await start("draft one");
   const outdated = await compiler("quick one");
   save("two");
-  (await compiler("draft two")).end();
+  await finishEdit("two");
   await printed("Rust: built in");
   outdated.end();
   const failing = await compiler("quick two");
@@ -79,12 +100,12 @@ test("a save does not wait for the optimiser, whose outdated modules are never s
   failing.end(false);
   await printed("The server keeps serving the unoptimised modules");
   save("broken");
-  (await compiler("draft broken")).end(false);
+  (await compiler("raft broken")).end(false);
   await printed("The server keeps serving the last good modules");
   assert.equal(await module(), "draft two");
 
   save("two");
-  (await compiler("draft two")).end();
+  await finishEdit("two");
   (await compiler("quick two")).end();
   await printed("The optimised build is ready");
   assert.equal(await module(), "quick two");
@@ -94,12 +115,12 @@ test(
   "stopping the server ends the optimiser, and the next server starts with the draft",
   { ...LIMIT, ...LONG },
   async (t) => {
-    const { save, compiler, printed, start, stop } = await checkout(t);
+    const { save, compiler, finishEdit, printed, start, stop } = await checkout(t);
     await start("draft one");
     (await compiler("quick one")).end();
     await printed("The optimised build is ready");
     save("two");
-    (await compiler("draft two")).end();
+    await finishEdit("two");
     const optimiser = await compiler("quick two");
     await start("draft two");
     await optimiser.gone;
@@ -111,16 +132,17 @@ test(
 );
 
 test("a file that is saved during a compilation is compiled again", LIMIT, async (t) => {
-  const { root, save, compiler, lines, printed, launch } = await checkout(t);
-  const { first } = await launch("first one");
+  const { root, save, compiler, finish, lines, printed, launch } = await checkout(t);
+  const { first } = await launch("raft one");
   const port = readFileSync(join(root, "target/serve/port"), "utf8");
   assert.match(await (await fetch(`http://127.0.0.1:${port}/`)).text(), /Synod is being built/);
   save("two");
   first.end();
-  const second = await compiler("draft two");
+  await finish("two", ["text"]);
+  const second = await compiler("raft two");
   save("three");
   second.end();
-  const third = await compiler("draft three");
+  const third = await compiler("raft three");
   assert.doesNotMatch(lines.values.join("\n"), /Rust: built/);
   third.end();
   await printed("Rust: built in");
@@ -129,7 +151,7 @@ test("a file that is saved during a compilation is compiled again", LIMIT, async
 });
 
 test("a first compilation that fails ends the server", LIMIT, async (t) => {
-  const { ended, first } = await (await checkout(t)).launch("first one");
+  const { ended, first } = await (await checkout(t)).launch("raft one");
   first.end(false);
   assert.deepEqual(await ended, [1, null]);
 });
