@@ -1,7 +1,13 @@
-// The slow tests in Node and in a browser that CI runs, beside all tests in Rust. They are as many as fit into its time, those of
-// safety and stored data first. `./build.sh test all` runs the others too.
+// Which tests in Node and in a browser the default suite runs, and which CI adds. CI also runs all tests in Rust.
+// The patterns match paths below `tests`, without `slow/`.
 
-/** By their paths below `tests`, without `slow/`. */
+/** The parts that the default suite tests: the six systems and their playground. It builds nothing that only the others need. */
+export const CORE_PARTS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "editor", "playground"];
+
+/** The files of those parts that take long, or need a side tool, although they are not below a folder `slow`. */
+const LEFT_TO_CI = [/^editor\/laws\./, /^playground\/(laws|views)\./];
+
+/** The slow files that CI runs: as many as fit into its time, those of safety and stored data first. */
 const IN_CI = [
   // Stored data
   /^(released|work)\//,
@@ -25,5 +31,14 @@ const IN_CI = [
   /^runtime\/python-(asyncio|classes|files)\./,
 ];
 
-/** @param {string} file */
-export const isInCi = (file) => IN_CI.some((path) => path.test(file.replaceAll(/^tests\/|slow\//g, "")));
+/**
+ * @param {string} file
+ * @param {RegExp[]} paths
+ */
+const isAmong = (file, paths) => paths.some((path) => path.test(file.replaceAll(/^tests\/|slow\//g, "")));
+
+/** Returns the smallest suite that runs a file. @param {string} file */
+export function suiteOf(file) {
+  if (file.includes("/slow/")) return isAmong(file, IN_CI) ? "ci" : "rest";
+  return CORE_PARTS.includes(file.split("/")[1]) && !isAmong(file, LEFT_TO_CI) ? "default" : "ci";
+}

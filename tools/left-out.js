@@ -4,20 +4,20 @@
 // counted in the source. A file of JavaScript makes its tests when it is loaded, so there the files are counted.
 import { existsSync, readFileSync } from "node:fs";
 import { skipReasons } from "./test-output.js";
-import { PARTS, filesIn, planFor } from "./test-plan.js";
+import { filesIn, planFor } from "./test-plan.js";
 
 /** @typedef {import("./test-plan.js").Plan} Plan */
 /** @typedef {{ count: number, what: string, command: string }} Omission */
 
 const [ALL, LONG] = ["./build.sh test all", "./build.sh test long"];
-const SLOW_RUST = "slow tests in Rust";
+const OTHER_RUST = "other tests in Rust";
 
 /** The reason of a test with the tag `@long`, and of one with `LONG` from tests/common/sample.js. */
 export const LONG_REASON = "a long test";
 
 /** The usual reasons of skipped tests. Any other names something that this machine lacks. */
 const REASONS = [
-  { pattern: /^slow$/, what: SLOW_RUST, command: ALL },
+  { pattern: /^slow$/, what: OTHER_RUST, command: ALL },
   { pattern: /long test|test long/, what: "long tests", command: LONG },
   {
     pattern: /needs the public/,
@@ -38,13 +38,12 @@ const rustTestsIn = (folders) =>
  * @param {Plan} plan
  * @returns {Omission[]}
  */
-function neverLoaded({ kinds, unitRuns, nodeFiles, pageFiles }) {
+function neverLoaded(plan) {
+  const { kinds, isDefault } = plan;
   const [usual, all, long] = [[], ["all"], ["long"]].map(planFor);
-  const slowPrograms = Object.keys(PARTS)
-    .map((part) => `tests/${part}/slow`)
-    .filter((folder) => existsSync(`${folder}/main.rs`));
-  const slowFiles = (/** @type {"nodeFiles" | "pageFiles"} */ field, /** @type {string[]} */ run) =>
-    all[field].filter((file) => !usual[field].includes(file) && !run.includes(file)).length;
+  const otherPrograms = all.rustPrograms.filter((name) => !usual.rustPrograms.includes(name));
+  const otherFiles = (/** @type {"nodeFiles" | "pageFiles"} */ field) =>
+    all[field].filter((file) => !usual[field].includes(file) && !plan[field].includes(file)).length;
   const otherKinds = (/** @type {string[]} */ offered, /** @type {string} */ command) => {
     const missing = offered.filter((kind) => !kinds.includes(kind) && !usual.kinds.includes(kind));
     return {
@@ -53,14 +52,11 @@ function neverLoaded({ kinds, unitRuns, nodeFiles, pageFiles }) {
       command,
     };
   };
-  const rust = () => [
-    { count: rustTestsIn(slowPrograms), what: SLOW_RUST, command: ALL },
-    { count: rustTestsIn(["src", "crates"]), what: "unit tests, and tests in crates", command: ALL },
-  ];
+  const otherRust = ["src", "crates", ...otherPrograms.map((name) => `tests/${name}`)];
   return [
-    ...(unitRuns.length === 0 ? rust() : []),
-    { count: slowFiles("nodeFiles", nodeFiles), what: "files of slow tests in Node", command: ALL },
-    { count: slowFiles("pageFiles", pageFiles), what: "files of slow tests of the page", command: ALL },
+    { count: isDefault ? rustTestsIn(otherRust) : 0, what: OTHER_RUST, command: ALL },
+    { count: otherFiles("nodeFiles"), what: "files of other tests in Node", command: ALL },
+    { count: otherFiles("pageFiles"), what: "files of other tests of the page", command: ALL },
     otherKinds(all.kinds, ALL),
     otherKinds(long.kinds, LONG),
   ];

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { Failure } from "../www/system/script.js";
 
-/** With these arguments cargo reuses the build of the default suite. */
+/** With these arguments cargo reuses the build of `cargo test`. */
 export const FOR_TESTS = ["test", "--test", "cli", "--no-run"];
 
 /**

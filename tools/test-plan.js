@@ -1,8 +1,8 @@
-// Which tests each suite of `./build.sh test` runs. Folders decide: each part has one in `tests`, and the default suite
-// leaves out what is below a folder `slow`. It also leaves out the Rust tests that are marked `#[ignore]`, as `cargo test` does.
+// Which tests each suite of `./build.sh test` runs. Each part has a folder in `tests`. The default suite runs the core's parts
+// (tools/ci-tests.js), without what is below a folder `slow` and without the Rust tests that are marked `#[ignore]`.
 import { existsSync, readdirSync } from "node:fs";
 import { filesBelow } from "../www/system/files.js";
-import { isInCi } from "./ci-tests.js";
+import { CORE_PARTS, suiteOf } from "./ci-tests.js";
 import { HANG_MS } from "./time-limit.js";
 
 /**
@@ -46,6 +46,9 @@ export const PARTS = {
 /** The crates with native tests: all but the wasm modules and the build's own tool. */
 const CRATES = ["--workspace", "--exclude=synod-wasm-*", "--exclude=synod-bindgen"];
 
+/** The library without the CLI, whose servers and libraries take as long to compile as the six systems. */
+const CORE_FEATURES = ["--no-default-features", "--features=paxos,raft,pbft,kv,locks,sequence,text"];
+
 /**
  * Unit tests need their own compilation of each library. Optimising it takes longer than they run without.
  * The oracles have none, and would turn on features of shared crates, which Cargo would then compile again.
@@ -64,16 +67,15 @@ export const SUITES = ["all", "rest", "ci"];
 /** The kinds of tests that the parts' folders hold. */
 const OF_PARTS = ["native", "js", "page"];
 
-/** Cargo's test programs, and the arguments that choose among their tests. @typedef {{ names: string[], filter: string[] }} RustRun */
-
 /**
  * @typedef {object} Plan
  * @property {string[]} kinds the kinds of tests to run
+ * @property {boolean} isDefault whether it is the default suite
  * @property {boolean} isWhole whether it is a suite that the user has not narrowed to some parts or kinds
  * @property {number} [limitMs] after this time a file of tests counts as hanging. Slow files have no limit
  * @property {Record<string, string | undefined>} env for the native tests and those in Node
  * @property {string[]} rustBuild cargo's arguments that choose the build of the test programs and of the program
- * @property {RustRun[]} rustRuns
+ * @property {string[]} rustPrograms the names of Cargo's test programs
  * @property {string[][]} unitRuns cargo's arguments for each run of unit tests, doc tests or examples
  * @property {string[]} nodeFiles the files of the kind `js`
  * @property {string[]} pageFiles the files of the kind `page`
@@ -92,9 +94,6 @@ export const filesIn = (folder, ending) =>
     file.endsWith(ending) ? [`${folder}/${file}`] : [],
   );
 
-/** @param {string} file */
-const isSlow = (file) => file.includes("/slow/");
-
 /** @param {string[]} parts */
 const cratesOf = (parts) => [...new Set(parts.flatMap((part) => PARTS[part].crates ?? []))];
 
@@ -106,28 +105,8 @@ function programsOf(crate) {
     .map((name) => name.replace(/\.rs$/, ""));
 }
 
-/**
- * The runs of some parts' test programs.
- * @param {string[]} parts
- * @param {"quick" | "slow" | "both"} share
- * @returns {RustRun[]}
- */
-function rustRunsOf(parts, share) {
-  const mixed = parts.filter((part) => existsSync(`tests/${part}/main.rs`));
-  const slow = [
-    ...parts.filter((part) => existsSync(`tests/${part}/slow/main.rs`)),
-    ...cratesOf(parts).flatMap(programsOf),
-  ];
-  const runs = {
-    quick: [{ names: mixed, filter: [] }],
-    slow: [
-      { names: mixed, filter: ["--ignored"] },
-      { names: slow, filter: ["--include-ignored"] },
-    ],
-    both: [{ names: [...mixed, ...slow], filter: ["--include-ignored"] }],
-  };
-  return runs[share].filter(({ names }) => names.length > 0);
-}
+/** @param {string} part */
+const hasRust = (part) => ["main.rs", "slow/main.rs"].some((file) => existsSync(`tests/${part}/${file}`));
 
 /** @param {string[]} parts @returns {Plan["unitRuns"]} */
 function unitRunsOf(parts) {
@@ -148,7 +127,7 @@ const ALL_UNIT_RUNS = [["--lib", "--examples", "--", "--include-ignored"], ["--d
 
 /**
  * Returns what to run for the words that the user has given. No word means the default suite, and `rest` means what `all` adds
- * to it. `ci` is a part of `rest`. The names of parts and of kinds narrow `all`.
+ * to it, and all tests in Rust. `ci` is a part of `rest`. The names of parts and of kinds narrow `all`.
  * @param {string[]} words
  * @returns {Plan}
  */
@@ -157,18 +136,16 @@ export function planFor(words) {
   const namedParts = words.filter((word) => Object.hasOwn(PARTS, word));
   const namedKinds = words.filter((word) => !SUITES.includes(word) && !namedParts.includes(word));
   const isWhole = namedParts.length === 0;
-  const parts = isWhole ? Object.keys(PARTS) : namedParts;
+  const isDefault = words.length === 0;
+  const parts = isDefault ? CORE_PARTS : isWhole ? Object.keys(PARTS) : namedParts;
   const isRest = (has("rest") || has("ci")) && !has("all") && !has("long");
   const isCi = isRest && !has("rest");
-  const share = words.length === 0 ? "quick" : isRest ? "slow" : "both";
+  const suites = isDefault ? ["default"] : isCi ? ["ci"] : ["ci", "rest", ...(isRest ? [] : ["default"])];
   const filesOf = (/** @type {string} */ ending) =>
-    parts
-      .flatMap((part) => filesIn(`tests/${part}`, ending))
-      .filter((file) => share === "both" || isSlow(file) === (share === "slow"))
-      .filter((file) => !isCi || isInCi(file));
+    parts.flatMap((part) => filesIn(`tests/${part}`, ending)).filter((it) => suites.includes(suiteOf(it)));
   const [nodeFiles, pageFiles] = [".test.js", ".spec.js"].map(filesOf);
-  const rustRuns = rustRunsOf(parts, share);
-  const unitRuns = share === "quick" ? [] : isWhole ? ALL_UNIT_RUNS : unitRunsOf(parts);
+  const rustPrograms = [...parts.filter(hasRust), ...cratesOf(parts).flatMap(programsOf)];
+  const unitRuns = isDefault ? [] : isWhole ? ALL_UNIT_RUNS : unitRunsOf(parts);
   const isSuite = SUITES.some(has);
   const kinds = new Set([
     ...namedKinds,
@@ -178,22 +155,23 @@ export function planFor(words) {
   ]);
   if (nodeFiles.length === 0) kinds.delete("js");
   if (pageFiles.length === 0) kinds.delete("page");
-  if (rustRuns.length + unitRuns.length === 0) kinds.delete("native");
+  if (rustPrograms.length + unitRuns.length === 0) kinds.delete("native");
   const longPages = has("all") || has("page") ? [] : ["--grep", String.raw`@long|^(?!.*\bslow[\\/])`];
   return {
     kinds: [...kinds],
+    isDefault,
     isWhole: isWhole && (isSuite || has("long") || namedKinds.length === 0),
-    limitMs: share === "quick" ? HANG_MS : undefined,
+    limitMs: isDefault ? HANG_MS : undefined,
     // SYNOD_RUNS is meant for the optimised random runs only.
     env: has("long") ? { SYNOD_LONG: "1", SYNOD_RUNS: undefined } : {},
-    rustBuild: share === "quick" ? [] : ["--profile=slow", ...CRATES],
-    rustRuns,
+    rustBuild: isDefault ? CORE_FEATURES : ["--profile=slow", ...CRATES],
+    rustPrograms,
     unitRuns,
     nodeFiles,
     pageFiles,
     pageFilter: has("long") ? longPages : ["--grep-invert", "@long"],
     hasOtherBrowsers: pageFiles.some((file) => /firefox|webkit/.test(file)),
-    hasProgram: parts.some((part) => PARTS[part].hasProgram),
-    profile: share === "quick" ? "draft" : has("long") ? "published" : isWhole && !isCi ? "release" : "quick",
+    hasProgram: !isDefault && parts.some((part) => PARTS[part].hasProgram),
+    profile: isDefault ? "draft" : has("long") ? "published" : isWhole && !isCi ? "release" : "quick",
   };
 }

@@ -116,7 +116,7 @@ export function usesPublicData(missing, isCi) {
 const programsNamed = (names) => names.map((name) => `--test=${name}`);
 
 /** @type {Kind["run"]} */
-async function runNative(step, { env, rustBuild, rustRuns, unitRuns, limitMs }, onCompiled) {
+async function runNative(step, { env, isDefault, rustBuild, rustPrograms, unitRuns, limitMs }, onCompiled) {
   const limit = limitMs ? cargoLimit(limitMs) : [];
   /** @param {string[][]} runs cargo's arguments for each */
   const testEach = async (runs) => {
@@ -125,23 +125,20 @@ async function runNative(step, { env, rustBuild, rustRuns, unitRuns, limitMs }, 
       ended.push(await step.output("cargo", ["test", "--no-fail-fast", ...limit, ...args], { env }));
     return ended;
   };
-  const all = rustRuns.flatMap(({ names }) => names);
+  const programs = rustPrograms.length > 0 ? [[...rustBuild, ...programsNamed(rustPrograms)]] : [];
+  const testPrograms = (/** @type {string[]} */ ...more) => testEach(programs.map((it) => [...it, ...more]));
   // The default suite runs no ignored test.
-  const conditional = rustRuns.some(({ filter }) => filter.length > 0) ? CONDITIONAL : [];
+  const conditional = isDefault ? [] : CONDITIONAL;
   const skipped = conditional.flatMap(({ names }) => names).flatMap((name) => ["--skip", name]);
   // An error here shows again in the next command.
-  if (all.length > 0) await testEach([[...rustBuild, ...programsNamed(all), "--no-run"]]);
+  await testPrograms("--no-run");
   // Many tests use one core only, so the unit tests and the other kinds compile while they run.
-  const programs = testEach(
-    rustRuns.map(({ names, filter }) => [...rustBuild, ...programsNamed(names), "--", ...skipped, ...filter]),
-  );
+  const running = testPrograms("--", ...skipped, ...(isDefault ? [] : ["--include-ignored"]));
   const others = await testEach(unitRuns);
   onCompiled();
-  for (const { names, holds } of conditional) {
-    const filter = [...names, ...(holds(env) ? ["--include-ignored"] : [])];
-    others.push(...(await testEach([[...rustBuild, ...programsNamed(all), "--", ...filter]])));
-  }
-  const ended = [...(await programs), ...others];
+  for (const { names, holds } of conditional)
+    others.push(...(await testPrograms("--", ...names, ...(holds(env) ? ["--include-ignored"] : []))));
+  const ended = [...(await running), ...others];
   const failed = ended.some(({ code }) => code !== 0);
   return { code: Number(failed), output: ended.map(({ output }) => output).join("") };
 }
@@ -158,12 +155,13 @@ async function runNative(step, { env, rustBuild, rustRuns, unitRuns, limitMs }, 
 export const KINDS = {
   native: {
     what: "Native tests",
-    prepare: (step, { kinds }) => needNodeLanguages(step, { long: kinds.includes("long") }),
+    prepare: async (step, { isDefault, kinds }) =>
+      isDefault || needNodeLanguages(step, { long: kinds.includes("long") }),
     run: runNative,
   },
   js: {
     what: "Tests in Node",
-    prepare: (step, { kinds }) => needPython(step, { long: kinds.includes("long") }),
+    prepare: async (step, plan) => plan.isDefault || needPython(step, { long: plan.kinds.includes("long") }),
     run: (step, plan) => inNode(step, plan.nodeFiles, plan),
   },
   page: {
@@ -207,8 +205,8 @@ export const KINDS = {
   },
   long: {
     what: `Random runs, ${process.env.SYNOD_RUNS ?? LONG_RUNS} for each protocol`,
-    run: async (step, { rustRuns }) => {
-      const names = rustRuns.flatMap((each) => each.names).filter((name) => RANDOM_PARTS.includes(name));
+    run: async (step, { rustPrograms }) => {
+      const names = rustPrograms.filter((name) => RANDOM_PARTS.includes(name));
       if (names.length === 0) return { code: 0, output: "" };
       const tests = programsNamed(names);
       const env = { SYNOD_RUNS: process.env.SYNOD_RUNS ?? LONG_RUNS, SYNOD_PAGE: "none" };
@@ -246,7 +244,7 @@ export async function test(words) {
   await new Steps(1).take("Looking for the programs that the tests need", async (step) => {
     for (const kind of plan.kinds) await KINDS[kind].prepare?.(step, plan);
   });
-  const built = needsBuild ? build(plan.profile) : Promise.resolve();
+  const built = needsBuild ? build(plan.profile, { isCore: plan.isDefault && !lints }) : Promise.resolve();
   const linted = lints ? lint(built) : Promise.resolve([]);
   const total = summarise(plan, await runKinds(plan, built, linted));
   const failedLints = await linted;

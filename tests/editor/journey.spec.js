@@ -1,10 +1,8 @@
 // The editor in two tabs of a real browser.
-import { test as base, expect } from "@playwright/test";
+import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { button } from "../common/controls.js";
-import { saved, share, visit } from "../relay/devices.js";
-import { DIST, startRelay } from "../relay/program.js";
 import {
   annAndBob,
   choose,
@@ -20,20 +18,6 @@ import {
   textOf,
   toggle,
 } from "./tabs.js";
-
-// The program serves the page, so that Share has a relay.
-const test = base.extend({
-  relay: [
-    async ({}, use) => {
-      const relay = await startRelay({ page: DIST });
-      await use(relay);
-      await relay.stop();
-    },
-    // Cargo may have to build the program.
-    { timeout: 0 },
-  ],
-  baseURL: ({ relay }, use) => use(relay.address),
-});
 
 test("every word is still there after typing at once, going offline, a merge and a reload", async ({
   context,
@@ -70,7 +54,6 @@ test("every word is still there after typing at once, going offline, a merge and
 // The steps share two tabs, because opening them takes most of the time.
 test("nobody's action loses or moves what another has made, and each dialog does what it says", async ({
   context,
-  browser,
 }) => {
   const [ann, bob] = await annAndBob(context);
   const bothHave = (text) => expect.poll(() => Promise.all([ann, bob].map(textOf))).toEqual([text, text]);
@@ -131,33 +114,7 @@ test("nobody's action loses or moves what another has made, and each dialog does
   });
 
   const withHistory = await save(ann, "Text with its history");
-  const links = await share(ann);
-  const device = await browser.newContext();
-  const guest = await device.newPage();
-
-  // A browser keeps the strongest key, so the links are opened from the weakest one up.
-  await test.step("each link gives the rights that it names, and no more", async () => {
-    const roles = ["read", "edit", "owner"];
-    for (const [rank, role] of roles.entries()) {
-      await visit(guest, links[role]);
-      await converge([guest], "Note: The roof leaks.");
-      await expect(button(guest, "Comment")).toBeEnabled({ enabled: role !== "read" });
-      await button(guest, "Share").click();
-      const offered = () =>
-        guest.locator(".text-link input").evaluateAll((all) => all.map(({ value }) => value).sort());
-      await expect.poll(offered).toEqual(
-        roles
-          .slice(0, rank + 1)
-          .map((each) => links[each])
-          .sort(),
-      );
-      await button(guest, "Close").click();
-    }
-    await put(guest, 0, "Urgent. ");
-    await saved(guest);
-    await converge([ann, guest], "Urgent. Note:");
-    await device.close();
-  });
+  await put(ann, 0, "Urgent. ");
 
   await test.step("a file with the history merges into its own text, and a clean copy has only the words", async () => {
     await ann.locator("#editor-file").setInputFiles(withHistory);

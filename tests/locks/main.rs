@@ -9,6 +9,7 @@ mod common;
 mod designs;
 mod detector;
 mod fixture;
+#[cfg(feature = "cli")]
 mod host;
 mod robust;
 mod rules;

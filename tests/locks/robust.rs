@@ -1,8 +1,7 @@
 //! The lock manager's options: what makes no sense is refused in plain words.
 
 use serde_json::{Value, json};
-use synod::base::{Chance, Draws, Pace};
-use synod::scenario::{BUDGET, Registry, Scenario, build, describe};
+use synod::scenario::{BUDGET, Scenario, build, describe};
 
 #[test]
 fn options_that_make_no_sense_are_refused_where_they_stand() {
@@ -37,7 +36,11 @@ fn options_that_make_no_sense_are_refused_where_they_stand() {
 }
 
 #[test]
+#[cfg(feature = "hunt")]
 fn a_hunt_changes_the_members_unless_it_tests_a_mutant() {
+    use synod::Registry;
+    use synod::base::{Chance, Draws, Pace};
+
     let changes_members = |mutant| {
         let mut rng = Draws::new(Chance::from_seed(1));
         let mut setup = || {

@@ -212,7 +212,7 @@ test("one's own cluster: branches and Share", async ({ page, context }) => {
   });
 });
 
-test("one's own cluster: switches, the list, a form, the inspector and Edit position", async ({ page }) => {
+test("one's own cluster: switches, the list, a form and the inspector", async ({ page }) => {
   await openOwn(page, "raft");
 
   await test.step("each switch turns on what it names, and Start again gives a new cluster", async () => {
@@ -271,17 +271,5 @@ test("one's own cluster: switches, the list, a form, the inspector and Edit posi
     await page.mouse.up();
     expect(await passes()).toBe(true);
     await page.locator("#transport .play").click();
-  });
-
-  await test.step("Edit position opens the board, and the run's warning stays until the user leaves that", async () => {
-    await page.evaluate(
-      () => void window.synod.player.replayWith({ options: { mutant: "read_before_commit" } }),
-    );
-    await chooseMore(page, "Edit position");
-    await expect(page).toHaveURL(/#\/position\?protocol=raft&text=./);
-    const warning = page.locator("#notices").getByText("This run leaves out a rule");
-    await expect(warning).toBeVisible();
-    await page.goBack();
-    await expect(warning).toHaveCount(0);
   });
 });

@@ -9,6 +9,7 @@ mod common;
 mod catch_up;
 mod desk;
 mod leadership;
+#[cfg(feature = "hunt")]
 mod lost_disks;
 mod members;
 mod progress;

@@ -72,7 +72,7 @@ test("CI runs the default suite and then its further tests, and fails if either 
   const { run } = machine(t);
   for (const failing of ["test", "test ci lint"]) {
     const result = run("first", { "build.sh": `echo "$@"; [ "$*" != "${failing}" ] || exit 3` });
-    assert.deepEqual(result, { status: 3, lines: ["test", "test ci lint"] });
+    assert.deepEqual(result, { status: 1, lines: ["test", "test ci lint", `Failed: ./build.sh ${failing}`] });
   }
   assert.deepEqual(run("first", {}, "all").lines, ["test", "test rest lint"]);
   assert.match(readFileSync(".github/workflows/ci.yml", "utf8"), /run: bash \.ci\/run all$/m);

@@ -8,7 +8,7 @@ import { countTests, fileTimes } from "../../tools/test-output.js";
 import { PARTS, filesIn, planFor } from "../../tools/test-plan.js";
 import { RANDOM_PARTS } from "../../tools/tests.js";
 
-const programsOf = ({ rustRuns }) => rustRuns.flatMap(({ names }) => names);
+const programsOf = ({ rustPrograms }) => rustPrograms;
 
 test("the default suite and the rest together run everything of `all`", () => {
   const [usual, rest, all] = [[], ["rest"], ["all"]].map(planFor);
@@ -16,19 +16,35 @@ test("the default suite and the rest together run everything of `all`", () => {
   for (const field of ["nodeFiles", "pageFiles", "unitRuns"])
     assert.deepEqual([...usual[field], ...rest[field]].sort(), all[field].toSorted(), field);
   assert.deepEqual(programsOf(rest), programsOf(all));
-  assert.deepEqual(rest.rustRuns[0], { names: programsOf(usual), filter: ["--ignored"] });
-  assert.deepEqual([usual.rustBuild, usual.rustRuns[0].filter], [[], []], "as plain `cargo test`");
   assert.deepEqual([usual.hasOtherBrowsers, rest.hasOtherBrowsers], [false, true]);
   assert.equal(usual.profile, "draft", "it reuses the modules of `serve`");
 });
 
 test("CI runs all of Rust, wasm-pack, the released samples, and a part of the other slow tests", () => {
   const [ci, rest] = [["ci"], ["rest"]].map(planFor);
-  for (const field of ["kinds", "rustRuns", "unitRuns"]) assert.deepEqual(ci[field], rest[field], field);
+  for (const field of ["kinds", "rustPrograms", "unitRuns"]) assert.deepEqual(ci[field], rest[field], field);
   const files = [...ci.nodeFiles, ...ci.pageFiles];
   for (const file of filesIn("tests/released/slow", ".js")) assert.ok(files.includes(file), file);
   assert.ok(ci.pageFiles.length < rest.pageFiles.length);
   assert.deepEqual(planFor(["ci", "all"]), planFor(["all"]));
+});
+
+test("CI runs every file that is not slow", () => {
+  const filesOf = ({ nodeFiles, pageFiles }) => [...nodeFiles, ...pageFiles];
+  const quick = (...suites) =>
+    suites
+      .map(planFor)
+      .flatMap(filesOf)
+      .filter((file) => !file.includes("/slow/"));
+  assert.deepEqual(quick([], ["ci"]).sort(), quick(["all"]).sort());
+});
+
+test("the default suite builds no CLI", () => {
+  const { hasProgram, rustBuild } = planFor([]);
+  assert.equal(hasProgram, false);
+  const { stdout } = spawnSync("cargo", ["tree", "--edges=normal", ...rustBuild], { encoding: "utf8" });
+  assert.match(stdout, /synod-check/);
+  assert.doesNotMatch(stdout, /tokio|clap|synod-relay|synod-harness/);
 });
 
 test("each Rust test in a module `slow` is ignored, so that the default suite leaves it out", () => {
@@ -75,7 +91,7 @@ test("the default suite checks each system in Rust, in Node and in a browser", (
 test("a part runs its own tests in full, and needs only the kinds that it has", () => {
   const editor = planFor(["editor"]);
   assert.deepEqual(editor.pageFiles, filesIn("tests/editor", ".spec.js"));
-  assert.deepEqual(editor.rustRuns, [{ names: ["editor"], filter: ["--include-ignored"] }]);
+  assert.deepEqual(editor.rustPrograms, ["editor"]);
   assert.deepEqual(planFor(["exercises"]).kinds, ["js"]);
   assert.deepEqual(planFor(["raft", "native"]).kinds, ["native"]);
   assert.deepEqual(programsOf(planFor(["harness"])), ["harness", "supervisor"]);

@@ -1,3 +1,5 @@
 //! The default suite skips these tests.
 
+#[cfg(feature = "hunt")]
+mod hunted;
 mod seeds;
