@@ -3,7 +3,7 @@
 // The draft comes in parts. The user waits only for the open page's module, whose library has only its own features.
 import { createHash } from "node:crypto";
 import { EventEmitter, once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import * as modules from "./modules.js";
 import { target } from "./needs.js";
@@ -35,6 +35,8 @@ export class LiveModules extends EventEmitter {
   isOptimised = false;
   /** The hash of the sources that were compiled last, with or without an error. A new object outdates the background's work. */
   #latest = { sources: "" };
+  /** The hash of the sources that last compiled without an error. */
+  #served = "";
   /** For each module that has a draft, whether no later change is served. @type {Map<string, boolean>} */
   #isFresh = new Map();
   /** The modules that pages wait for. @type {Set<string>} */
@@ -54,9 +56,13 @@ export class LiveModules extends EventEmitter {
     return { error: this.error, isAwaited: this.#awaited.size > 0, progress: this.#completing?.progress };
   }
 
+  /** Whether each module that a page can get was compiled from the files as they are now. */
+  matchesSources = () => !this.error && hashSources() === this.#served;
+
   /** Compiles for the first time. Uses the optimised modules of an earlier server if they have the same sources. @param {import("./run.js").Step} step */
   async compileFirst(step) {
-    this.#latest = { sources: hashSources() };
+    this.#served = hashSources();
+    this.#latest = { sources: this.#served };
     this.isOptimised = existsSync(OPTIMISED) && readFileSync(OPTIMISED, "utf8") === this.#latest.sources;
     if (this.isOptimised) return modules.compileModules(step, "quick");
     await modules.compileDrafts(step, modules.FIRST_MODULES);
@@ -125,6 +131,7 @@ export class LiveModules extends EventEmitter {
     this.#isFresh.set(name, true);
     this.isOptimised = false;
     this.error = "";
+    this.#served = sources;
     this.emit("status");
     this.emit("compiled");
     say(`Rust: built in ${seconds(performance.now() - started)}`);
@@ -189,17 +196,10 @@ export class LiveModules extends EventEmitter {
 /** Returns a hash of the Rust sources and manifests. */
 function hashSources() {
   const hash = createHash("sha256");
-  for (const path of [...MANIFESTS, ...RUST_FOLDERS.flatMap(sourcesIn)].sort())
+  for (const path of [...MANIFESTS, ...globSync(`{${RUST_FOLDERS}}/**/*.rs`).filter(isRustSource)].sort())
     hash.update(`${path}\0`).update(contentOf(path)).update("\0");
   return hash.digest("hex");
 }
-
-/** @param {string} folder @returns {string[]} */
-const sourcesIn = (folder) =>
-  readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? sourcesIn(path) : [path].filter(isRustSource);
-  });
 
 /** While an editor saves a file, it can be missing. The watcher then reports it again. @param {string} path */
 function contentOf(path) {

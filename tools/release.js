@@ -1,5 +1,5 @@
 // `./build.sh release`: writes everything that is published into the folder `release`.
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import {
   cpSync,
   existsSync,
@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, join, resolve } from "node:path";
+import { rustPaths } from "../www/system/rust-files.js";
 import { Failure } from "../www/system/script.js";
 import { build } from "./build.js";
 import { CRATES, PACKAGES } from "./crates.js";
@@ -60,10 +61,7 @@ export async function release({ isNpmOnly = false } = {}) {
   await steps.take("Packing the npm package", packForNpm);
   if (!isNpmOnly) await packOthers(steps, version);
   const files = readdirSync(OUT).sort();
-  const sum = (/** @type {string} */ file) =>
-    createHash("sha256")
-      .update(readFileSync(join(OUT, file)))
-      .digest("hex");
+  const sum = (/** @type {string} */ file) => hash("sha256", readFileSync(join(OUT, file)));
   writeFileSync(join(OUT, "SHA256SUMS"), files.map((file) => `${sum(file)}  ${file}\n`).join(""));
   for (const file of files)
     say(`${join(OUT, file)}  ${(statSync(join(OUT, file)).size / 1e6).toFixed(2)} MB`);
@@ -119,6 +117,8 @@ async function packCrates(step, version) {
   for (const path of [...WORKSPACE, ...LICENCES].filter(existsSync))
     cpSync(path, join(workspace, path), { recursive: true, verbatimSymlinks: true, filter });
   copyPage(join(workspace, "page"));
+  // The crate has these files already, and src/cli/embed_page.rs fills them in.
+  for (const path of rustPaths()) writeFileSync(join(workspace, "page", path), "");
   const python = join(workspace, "crates/python");
   mkdirSync(join(python, "page/pkg"), { recursive: true });
   for (const path of IN_SECOND_CRATE) renameSync(join(workspace, "page", path), join(python, "page", path));

@@ -13,6 +13,7 @@ import { reportPlayer } from "../tools/vite/report-player.js";
 import { OFFLINE_COPY, serviceWorker } from "../tools/vite/service-worker.js";
 import { syntax } from "../tools/vite/syntax.js";
 import { moduleImports, wasmModules } from "../tools/vite/wasm.js";
+import { rustFiles } from "./system/rust-files.js";
 
 /**
  * Without www/extras or www/exercises, the core is built alone. The address is computed, because Vite bundles this file with
@@ -54,7 +55,7 @@ export function pageConfig(mode, folderOf) {
     logLevel: mode === "development" ? "info" : "warn",
     cacheDir,
     plugins: [
-      content(() => sideFiles?.exerciseFiles(folderOf, notices.collector()) ?? []),
+      content(() => [...rustFiles(), ...(sideFiles?.exerciseFiles(folderOf, notices.collector()) ?? [])]),
       syntax(),
       moduleImports(),
       wasmModules(folderOf, mode === "core" ? CORE_MODULES : undefined),

@@ -21,6 +21,11 @@ pub fn write(out: &Path) {
             collect(&python, &python, &mut files);
         }
     }
+    for (name, path) in &mut files {
+        if name.starts_with("src/") && fs::metadata(&path).is_ok_and(|it| it.len() == 0) {
+            *path = copy_source(name, out);
+        }
+    }
     files.sort();
     let files: String = files
         .iter()
@@ -32,6 +37,20 @@ pub fn write(out: &Path) {
         fs::read_to_string(page.join("NOTICES.txt")).expect("a finished page has NOTICES.txt")
     });
     fs::write(out.join("NOTICES.txt"), notices).expect("OUT_DIR can be written");
+}
+
+/// Copies one of this crate's files into `out`, without its tests, and returns the copy's path.
+///
+/// The page shows the protocols' source. To save space, those files are empty in the published crate's page.
+/// The copy must equal what `readRust` in `www/system/rust-files.js` returns, because the service worker checks its hash.
+fn copy_source(name: &str, out: &Path) -> PathBuf {
+    // Cargo runs a build script in the folder of its crate.
+    let text = fs::read_to_string(name).expect("the crate has each source of its page");
+    let code = text.split_once("\n#[cfg(test)]").map_or(text.as_str(), |(code, _)| code);
+    let copy = out.join(name);
+    fs::create_dir_all(copy.parent().unwrap_or(out)).expect("OUT_DIR can be written");
+    fs::write(&copy, code).expect("OUT_DIR can be written");
+    copy
 }
 
 /// Returns the folder of the page to embed, if any. `SYNOD_PAGE` can name a folder, or be `none`.

@@ -19,6 +19,7 @@ import config from "../playwright.config.js";
 import { cache, needChromium } from "../../tools/needs.js";
 import { hostTarget } from "../../tools/notices.js";
 import { Steps } from "../../tools/run.js";
+import { readRust, rustPaths } from "../../www/system/rust-files.js";
 import { serveFolder } from "../../www/system/serve.js";
 
 const root = process.cwd();
@@ -62,7 +63,7 @@ const inEmptyFolder = (work) => async () => {
   await work(folder);
 };
 
-/** Starts a server, and checks that it serves the page with Python. @param {string} command @param {string[]} args @param {string} cwd */
+/** Starts a server, and checks that it serves the page with Python and the Rust source. @param {string} command @param {string[]} args @param {string} cwd */
 async function serves(command, args, cwd, PATH = process.env.PATH) {
   // In a group of its own: npx starts the server as another process.
   const server = spawn(command, args, { cwd, env: { ...env, PATH, PORT: "0" }, detached: true });
@@ -80,6 +81,8 @@ async function serves(command, args, cwd, PATH = process.env.PATH) {
     assert.ok(sizes["pyodide.asm.wasm"] > 0);
     for (const [name, size] of Object.entries(sizes))
       assert.equal((await (await fetch(new URL(`python/${name}`, address))).blob()).size, size, name);
+    for (const path of rustPaths())
+      assert.equal(await (await fetch(new URL(path, address))).text(), readRust(path), path);
   } finally {
     if (server.pid && server.exitCode === null) process.kill(-server.pid);
   }
@@ -207,14 +210,9 @@ test(
       "--config",
       `patch.crates-io.${name}.path=${JSON.stringify(unpacked(`${name}-${version}.crate`, folder))}`,
     ]);
-    const args = [
-      "install",
-      "--root",
-      folder,
-      "--path",
-      unpacked(`synod-${version}.crate`, folder),
-      ...patches,
-    ];
+    const crate = unpacked(`synod-${version}.crate`, folder);
+    for (const path of rustPaths()) assert.equal(readFileSync(join(crate, "page", path), "utf8"), "", path);
+    const args = ["install", "--root", folder, "--path", crate, ...patches];
     run("cargo", args, folder, pathWith(folder, NO_NODE));
     await isWhole(join(folder, "bin", "synod"), folder);
   }),

@@ -22,7 +22,7 @@ const LAYERS = {
   "exercises/grader/": ["system/", "exercises/", "wasm/", "lib/", "pkg/"],
   "exercises/workspace/": ["exercises/grader/", "system/", "exercises/", "run/", "wasm/", "lib/"],
   "package/": ["exercises/workspace/", "exercises/grader/", "system/", "wasm/", "lib/", "pkg/"],
-  "vite.config.js": ["../tools/"],
+  "vite.config.js": ["../tools/", "system/"],
   // Every file sees these types, so no page may be among them.
   "globals.d.ts": ["run/", "wasm/", "lib/"],
   "pkg/": [],
@@ -32,7 +32,7 @@ const LAYERS = {
 
 /** The parts of a folder, lowest first. Each may use those before it. */
 const ORDERS = {
-  "run/": `clients.js frame.js groups.js stale-read.js catalog/ words/ player/ picture/ controls/ ring/ story/ links/ play/
+  "run/": `clients.js frame.js groups.js stale-read.js source/ catalog/ words/ player/ picture/ controls/ ring/ story/ links/ play/
     session/ spacetime/ stage/ slides/ panels/ scene`,
   "features/editor/": `model/ restore/ storage/ tabs/ shared-text.js relay/ codemirror/ open-text.js panels/ panels/status/
     panels/preview/ panels/files/ panels/texts/ panels/share/ panels/comments/ panels/conflicts/ panels/history/

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 
 const COPIED =
-  "tools www crates/wasm examples Cargo.toml Cargo.lock LICENSE-MIT package.json package-lock.json";
+  "tools www src/protocol src/text crates/wasm examples Cargo.toml Cargo.lock LICENSE-MIT package.json package-lock.json";
 
 /** Returns the folder of the copy, which the caller removes. */
 export function copyCheckout() {

@@ -18,7 +18,7 @@ const FETCHED = /^(www|exercises)[\\/](?!.*[\\/]\.).*\.(js|json|py|svg|html)$/;
 
 /** Returns the content of a file, or throws if it has a mistake. @typedef {() => string | Buffer | Promise<string | Buffer>} Reader */
 
-/** @param {() => [string, Reader][]} more the files of the exercises, by address @returns {import("vite").Plugin} */
+/** @param {() => [string, Reader][]} more other files, by address @returns {import("vite").Plugin} */
 export function content(more) {
   const allFiles = (/** @type {(mistake: Error) => void} */ warn) =>
     new Map([...staticFiles(warn), ...more()]);
@@ -37,9 +37,9 @@ export function content(more) {
       serveFiles(server, async (path) => (served ??= allFiles(warn)).get(path)?.());
     },
     hotUpdate({ file, modules }) {
+      served = undefined;
       if (this.environment.name !== "client" || modules.length > 0 || !FETCHED.test(relative(".", file)))
         return;
-      served = undefined;
       this.environment.hot.send({ type: "full-reload" });
       this.environment.logger.info(`page reload ${relative(".", file)}`, { timestamp: true });
     },

@@ -6,10 +6,15 @@ import { moduleNames } from "../modules.js";
 /** @param {import("../live-modules.js").LiveModules} modules @returns {import("vite").Plugin} */
 export const rust = (modules) => ({
   name: "synod:rust",
+  enforce: "pre",
   transformIndexHtml: () => [
     { tag: "script", attrs: { type: "module", src: "/app/dev.js" }, injectTo: "head" },
   ],
-  configureServer({ watcher, ws }) {
+  configureServer({ middlewares, watcher, ws }) {
+    // The page must not show newer source beside an older module (www/run/source/source.js).
+    middlewares.use("/src", (_, reply, next) =>
+      modules.matchesSources() ? next() : reply.writeHead(409).end(),
+    );
     watcher.add(RUST_SOURCES.map((path) => resolve(path)));
     watcher.on("all", (_, file) => isRustSource(relative(".", file)) && modules.update());
     // Files that were saved during the first compilation, or before the watcher was ready.

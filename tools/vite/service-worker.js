@@ -32,7 +32,7 @@ export function offlineCopy(modules) {
       if (!modules.isOptimised) return false;
       if (!isOutdated) return wasBuilt;
       isOutdated = false;
-      return buildCopy();
+      return buildCopy().then((isGood) => isGood && modules.matchesSources());
     }));
   return {
     name: "synod:offline-copy",
@@ -59,16 +59,12 @@ export function offlineCopy(modules) {
 /** Runs in a process of its own, at the lowest priority, so that the next edit does not wait for it. @returns {Promise<boolean>} */
 function buildCopy() {
   const args = ["node_modules/vite/bin/vite.js", "build", "www", "--mode", OFFLINE_COPY.mode];
-  return new Promise((done) => {
-    const { pid } = execFile(
-      process.execPath,
-      args,
-      { env: { ...process.env, NODE_ENV: "production" } },
-      (error, _, output) => {
-        if (error) say(`The copy for offline use could not be built.\n${output}`);
-        done(!error);
-      },
-    );
-    if (pid) lowerPriority(pid);
+  const env = { ...process.env, NODE_ENV: "production" };
+  const { promise, resolve } = Promise.withResolvers();
+  const { pid } = execFile(process.execPath, args, { env }, (error, _, output) => {
+    if (error) say(`The copy for offline use could not be built.\n${output}`);
+    resolve(!error);
   });
+  if (pid) lowerPriority(pid);
+  return promise;
 }

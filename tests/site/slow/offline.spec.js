@@ -20,6 +20,7 @@ import { listen } from "../../../www/system/listen.js";
 import { writeServiceWorker } from "../../../tools/offline.js";
 import { serveFolder } from "../../../www/system/serve.js";
 import { expectFonts } from "../../common/fonts.js";
+import { expectRustSource } from "../../common/rust-source.js";
 import { controlled, installed } from "../../common/service-worker.js";
 import { errors, openIn, put, reload, stored, textOf, watchErrors } from "../../editor/tabs.js";
 import { searchTo } from "../../workbench/workbench.js";
@@ -53,6 +54,7 @@ for (const isSample of [true, false])
         );
         await expect(page.locator(".missing")).toHaveCount(0);
         await expectFonts(page);
+        if (name === "kv") await expectRustSource(page);
         if (name === "glossary") {
           await page.keyboard.type("/2PC");
           await expect(page.locator(".hits b").first()).toHaveText("two-phase commit");

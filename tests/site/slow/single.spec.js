@@ -8,6 +8,7 @@ import { makeSingle } from "../../../tools/single.js";
 import { textOf as textOfExercise } from "../../../www/exercises/judge/format.js";
 import { serveFolder } from "../../../www/system/serve.js";
 import { expectFonts } from "../../common/fonts.js";
+import { expectRustSource } from "../../common/rust-source.js";
 import { converge, errors, opened, put, reload, stored, textOf, watchErrors } from "../../editor/tabs.js";
 
 watchErrors();
@@ -36,6 +37,7 @@ test("one file holds every page, asks for nothing, and says what it cannot do", 
     await expect(page.getByRole("slider", { name: "Steps" })).toBeVisible();
   }
   await expectFonts(page);
+  await expectRustSource(page);
   await page.keyboard.press("x");
   const [slide] = await Promise.all([
     page.waitForEvent("download"),

@@ -1,7 +1,7 @@
 // Which wasm modules `./build.sh serve` serves after a change of Rust. tests/tools/slow/builds.spec.js tests the open page.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { constants, getPriority } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
@@ -67,6 +67,24 @@ test(
     assert.equal(await waiting, "draft two");
   },
 );
+
+test("the Rust source is served only while the modules are compiled from it", LIMIT, async (t) => {
+  const { root, save, compiler, finish, printed, start } = await checkout(t);
+  const address = await start("first one");
+  const path = "src/protocol/raft/commit.rs";
+  const source = () => fetch(address + path);
+  assert.match(await (await source()).text(), /fn advance_commit/);
+  save("two");
+  const compiling = await compiler("raft two");
+  assert.equal((await source()).status, 409);
+  compiling.end(false);
+  await printed("The server keeps serving the last good modules");
+  assert.equal((await source()).status, 409);
+  writeFileSync(join(root, path), "fn edited() {}");
+  await finish("two", ["raft"]);
+  await printed("Rust: built in");
+  assert.equal(await (await source()).text(), "fn edited() {}");
+});
 
 test("the optimiser ends when tests begin, and starts again even if they are killed", LIMIT, async (t) => {
   const { root, compiler, printed, start, module } = await checkout(t);

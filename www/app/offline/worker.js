@@ -34,7 +34,7 @@ const BUILDS = `synod-builds ${worker.registration.scope}`;
 /** How many files are fetched in parallel. */
 const LANES = 6;
 /** On a first visit these can wait: all pages' code and the editor are on the device within a second or so, and work from then on. */
-const CAN_WAIT = /^pkg\/(?!text)|^nodes-worker\.js$|\.json$/;
+const CAN_WAIT = /^pkg\/(?!text)|^src\/|^nodes-worker\.js$|\.json$/;
 /** Python is large, so it is stored only when a page has used it (www/exercises/runtime/python-files.js). */
 const isPython = (/** @type {string} */ path) => path.startsWith("python/");
 const PYTHON_PATHS = Object.keys(files).filter(isPython);

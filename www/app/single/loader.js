@@ -17,9 +17,9 @@
     return new Blob([await new Response(whole).arrayBuffer()], { type });
   };
 
-  /** Each file, by its address. Python is large, so it is unpacked only when it is fetched. @type {Record<string, Blob>} */
+  /** Each file, by its address. Python and the Rust source are unpacked only when they are fetched. @type {Record<string, Blob>} */
   const blobs = {};
-  const early = Object.keys(files).filter((path) => !path.startsWith("python/"));
+  const early = Object.keys(files).filter((path) => !/^(python|src)\//.test(path));
   await Promise.all(early.map(async (path) => (blobs[PLACE + path] = await unpack(path))));
 
   // Modules name each other by their addresses.

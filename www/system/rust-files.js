@@ -1,0 +1,39 @@
+// The Rust source that the page shows. Each file has the same address in the page as in the checkout, so a path from the
+// compiler is an address too.
+import { readFileSync } from "node:fs";
+import { filesBelow } from "./files.js";
+
+/** Returns the paths of the protocols' files, and of the text's file that orders the letters. */
+export const rustPaths = () => [
+  ...filesBelow("src/protocol")
+    // The folder `custom` only runs other people's nodes. An editor's hidden files are not sources.
+    .filter((path) => /^(?!custom\/)[\w/]+\.rs$/.test(path))
+    .map((path) => `src/protocol/${path}`),
+  "src/text/order.rs",
+];
+
+/**
+ * Reads a file without its tests. They come last, so all other lines keep their numbers.
+ * src/cli/embed_page.rs must cut at the same place, because the service worker checks each file's hash.
+ * @param {string} path
+ */
+export const readRust = (path) => readFileSync(path, "utf8").split("\n#[cfg(test)]")[0];
+
+/** Returns the files that name each variant of `Mutant`, so that the page need not load them all to find out. */
+function filesByMutant() {
+  /** @type {Record<string, string[]>} */
+  const files = {};
+  for (const path of rustPaths())
+    for (const variant of new Set(readRust(path).match(/(?<=\bMutant::)[A-Z][a-z]\w*/g)))
+      (files[variant] ??= []).push(path);
+  return files;
+}
+
+/**
+ * Returns a function that reads each file of the page, by its address.
+ * @returns {Map<string, () => string>}
+ */
+export const rustFiles = () =>
+  new Map(rustPaths().map((path) => [path, () => readRust(path)])).set("src/mutants.json", () =>
+    JSON.stringify(filesByMutant()),
+  );
