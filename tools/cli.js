@@ -3,7 +3,7 @@ import { existsSync, rmSync } from "node:fs";
 import { needNode } from "../www/system/node-version.js";
 import { Failure } from "../www/system/script.js";
 import { needChromium, needPackages, needRust } from "./needs.js";
-import { Steps, endCommands, follow, say } from "./run.js";
+import { Steps, endCommands, must, say } from "./run.js";
 
 const BENCHES = [
   "raft",
@@ -55,7 +55,7 @@ const verbs = {
     run: async ([npm]) => (await import("./release.js")).release({ isNpmOnly: Boolean(npm) }),
   },
   test: {
-    help: "the default suite; or: a part in full (a folder of tests, such as raft or editor), all (every part in full), rest (only what all adds), ci (what CI adds), long (every case, which takes hours), lint, or the kinds native js page wasm packages library postgres nginx (docs/internals/testing.md)",
+    help: "the default suite; with a folder of tests, such as raft or editor, that part in full; with all, every part (docs/internals/testing.md has more)",
     run: async (kinds) => (await import("./tests.js")).test(kinds),
   },
   bench: {
@@ -92,11 +92,6 @@ const usage = () =>
     "Each verb first installs what is missing, in the locked version: tools into $SYNOD_CACHE (by default ~/.cache/synod),",
     "and npm packages into node_modules. On Debian, the tests name each missing system package, and install it with apt.",
   ].join("\n");
-
-/** @param {string} command @param {string[]} args @param {Record<string, string>} [env] */
-async function must(command, args, env) {
-  if ((await follow(command, args, { env })) !== 0) throw new Failure(`${command} ${args[0] ?? ""} failed`);
-}
 
 /** @param {string[]} kinds */
 async function bench(kinds) {

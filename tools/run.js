@@ -1,6 +1,6 @@
 // Runs commands and prints progress. Each step has a number, and a long step reports every few seconds.
 import { spawn, spawnSync } from "node:child_process";
-import { createWriteStream } from "node:fs";
+import { once } from "node:events";
 import { constants, setPriority } from "node:os";
 import { normalize } from "node:path";
 import { Failure } from "../www/system/script.js";
@@ -187,33 +187,16 @@ export function progressIn(latest, all) {
 const CARGO_BAR = /[^\n]*Building \[[^\n\r]*\r?/g;
 
 /**
- * Runs a command whose output goes to the terminal as it comes, and to a file. Returns its exit status.
+ * Runs a command whose output goes to the terminal as it comes, and fails if the command does.
  * @param {string} command
  * @param {string[]} args
- * @param {Options & { log?: string }} [options]
- * @returns {Promise<number>}
+ * @param {Options["env"]} [env]
  */
-export function follow(command, args, { env = {}, log } = {}) {
-  const child = spawn(command, args, {
-    env: { ...process.env, ...env },
-    stdio: ["ignore", log ? "pipe" : "inherit", log ? "pipe" : "inherit"],
-  });
+export async function must(command, args, env) {
+  const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ["ignore", 1, 2] });
   watch(child);
-  if (log) {
-    const file = createWriteStream(log);
-    for (const stream of [child.stdout, child.stderr])
-      stream?.on("data", (chunk) => {
-        process.stdout.write(chunk);
-        file.write(chunk);
-      });
-  }
-  return new Promise((resolve) => {
-    child.on("error", (error) => {
-      say(error.message);
-      resolve(127);
-    });
-    child.on("close", (code) => resolve(code ?? 1));
-  });
+  const [code] = await once(child, "close").catch((error) => [error.message]);
+  if (code !== 0) throw new Failure(`${command} ${args[0] ?? ""} failed (${code})`);
 }
 
 /**
