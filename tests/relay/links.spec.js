@@ -1,30 +1,14 @@
 // The three links of a shared text, with a real relay.
-import { test as base, expect } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { button } from "../common/controls.js";
-import { converge, openTab, put } from "../editor/tabs.js";
-import { saved, share, visit } from "./devices.js";
-import { DIST, startRelay } from "./program.js";
+import { converge, put } from "../editor/tabs.js";
+import { saved, share, test, visit } from "./devices.js";
 
-// The program serves the page, so that Share has a relay.
-const test = base.extend({
-  relay: [
-    async ({}, use) => {
-      const relay = await startRelay({ page: DIST });
-      await use(relay);
-      await relay.stop();
-    },
-    // Cargo may have to build the program.
-    { timeout: 0 },
-  ],
-  baseURL: ({ relay }, use) => use(relay.address),
-});
-
-test("each link gives the rights that it names, and no more", async ({ context, browser }) => {
-  const ann = await openTab(context);
+test("each link gives the rights that it names, and no more", async ({ device }) => {
+  const ann = await device("./#/editor?doc=roof");
   await put(ann, 0, "Note: The roof leaks.");
   const links = await share(ann);
-  const device = await browser.newContext();
-  const guest = await device.newPage();
+  const guest = await device();
 
   // A browser keeps the strongest key, so the links are opened from the weakest one up.
   const roles = ["read", "edit", "owner"];
@@ -46,5 +30,4 @@ test("each link gives the rights that it names, and no more", async ({ context, 
   await put(guest, 0, "Urgent. ");
   await saved(guest);
   await converge([ann, guest], "Urgent. Note:");
-  await device.close();
 });

@@ -22,7 +22,7 @@ test("skipped tests are counted by reason, across the runners", () => {
     ),
   ];
   assert.deepEqual(linesOf(["raft"], output.join("")), [
-    "2 other tests in Rust | ./build.sh test all",
+    "2 slow tests in Rust | ./build.sh test all",
     "1 skipped: there is no Firefox here | ./build.sh test all, on a machine that has it",
     "2 long tests | ./build.sh test long",
     "1 tests with public data | node tools/public-data.js && ./build.sh test all",
@@ -33,7 +33,7 @@ test("skipped tests are counted by reason, across the runners", () => {
 test("each suite names what it neither compiles nor loads", () => {
   const [usual, all] = [[], ["all"]].map(planFor);
   const lines = linesOf([]).join("\n");
-  assert.match(lines, /^\d{3,} other tests in Rust.* all$/m);
+  assert.match(lines, /^\d{2} other test programs in Rust.* all$/m);
   assert.ok(lines.includes(`${all.nodeFiles.length - usual.nodeFiles.length} files of other tests in Node`));
   assert.ok(lines.includes("1 kind of tests: wasm | ./build.sh test all"));
   assert.deepEqual(linesOf(["all"]), [
