@@ -243,9 +243,9 @@ function triesAgain({ moment, id, fact, message, body, context }) {
 
 /** @param {Step} step @returns {Telling} */
 const backsOff = ({ moment, id, from, body }) => ({
-  name: `Node ${id} gives way`,
-  headline: `Node ${id} hears of a higher ballot, and waits`,
-  why: `Node ${from} has promised ${ballotName(body.promised, moment.options)}. Node ${id} waits for a random time, so that its rival can finish. Then it tries a higher ballot.`,
+  name: `Node ${id} is refused`,
+  headline: `Node ${id} hears of a higher ballot`,
+  why: `Node ${from} has promised ${ballotName(body.promised, moment.options)}. Node ${id} still counts replies to its own ballot. It tries a higher one only after a random wait, so that its rival can finish.`,
   mark: proposerMark(moment, id),
 });
 
