@@ -2,11 +2,12 @@
 // variants, the stored counterexamples, and the pages that answer what no single run shows.
 import { join } from "node:path";
 import { MEANINGS, meaningIn, systemOf } from "../www/common/search/glossary.js";
-import { passagesOf } from "../www/common/search/passages.js";
+import { quotesOf, showsBug } from "../www/common/search/passages.js";
 import { TABLE } from "../www/common/systems/situations.js";
 import { fields, listOf, object, text } from "../www/lib/data/shapes.js";
 import { PROTOCOLS, SYSTEMS, TITLES } from "../www/run/catalog/titles.js";
 import { routeHash } from "../www/run/links/route.js";
+import { RECAP } from "../www/run/story/step-id.js";
 import { dataFileAt, readData } from "../www/system/data-file.js";
 import { filesBelow } from "../www/system/files.js";
 import { protocolsWithLessons, readLessons } from "./lessons.js";
@@ -16,6 +17,7 @@ import { protocolsWithLessons, readLessons } from "./lessons.js";
 
 const COUNTEREXAMPLES = "www/content/counterexamples";
 const CHAPTERS = "www/content/course/chapters";
+const PUZZLES = "www/content/puzzles";
 const PAGE = fields(
   { page: text, fields: object, title: text, answer: text, keywords: listOf(text) },
   { protocol: text },
@@ -67,7 +69,7 @@ function termEntries(chapters, entries) {
         taught = taughtIn.find((each) => each.meaning === meaning)?.place,
       } = meaning;
       const [chapter, step] = taught?.split("/") ?? [];
-      const section = entries.find(({ href }) => href === stepHash(chapter, step));
+      const section = entries.find(({ href }) => href === routeHash("learn", { chapter, step }));
       const passage =
         section?.passages.findIndex((each) => each.toLowerCase().includes(word.toLowerCase())) ?? 0;
       return {
@@ -90,12 +92,6 @@ function termEntries(chapters, entries) {
   });
 }
 
-/**
- * @param {string} chapter
- * @param {string} step
- */
-const stepHash = (chapter, step) => routeHash("learn", { chapter, step });
-
 /** One entry for each step, with the title of its section. @param {{ name: string, chapter: Article }} listed @returns {Entry[]} */
 function stepEntries({ name, chapter }) {
   const { steps, terms = [] } = chapter;
@@ -110,21 +106,20 @@ function stepEntries({ name, chapter }) {
   return steps.flatMap((step, k) => {
     if (isTask(step)) return [];
     const before = steps[k - 1];
-    const puzzle =
-      typeof step.puzzle === "string" ? dataFileAt(`www/content/puzzles/${step.puzzle}.json`).value : {};
-    const { text: setting, task, then } = /** @type {Record<string, string>} */ (puzzle);
+    const puzzle = typeof step.puzzle === "string" ? dataFileAt(`${PUZZLES}/${step.puzzle}.json`).value : {};
+    const { text: setting, task, then, run } = /** @type {Record<string, any>} */ (puzzle);
     return {
       kind: "section",
-      href: stepHash(name, step.name),
+      href: routeHash("learn", { chapter: name, step: step.name }),
       place: `Course: ${chapter.title}`,
       systems: [systemOf(chapter)],
       title: steps.findLast(({ title }, n) => title && n <= k)?.title ?? chapter.title,
-      passages: passagesOf(step).map((passage) => passage.replaceAll(/[*`]/g, "")),
+      passages: quotesOf(step, showsBug(step, chapter.runs, run)),
       keywords: [step.title, ...termsAt(step)].join(". "),
       text: [step.predict?.question, step.attack?.task, step.history?.say, setting, task, then]
         .filter(Boolean)
         .join(" "),
-      context: before && isTask(before) ? passagesOf(before).join(" ") : "",
+      context: before && isTask(before) ? quotesOf(before).join(" ") : "",
     };
   });
 }
@@ -213,12 +208,14 @@ const pageEntry = ({ page, protocol, fields, title, answer, keywords }) => ({
 const stepsText = (steps = []) => steps.map(({ headline, why }) => `${headline}. ${why}`).join(" ");
 
 /** @param {string} protocol @param {Lesson} lesson @returns {Entry} */
-function lessonEntry(protocol, { name, scenario, answer, keywords = [], guide }) {
+function lessonEntry(protocol, { name, scenario, answer, rules, keywords = [], guide }) {
   const { title, about, watch } = scenario;
   return {
     ...runOf(protocol, { lesson: name }),
     title: title ?? name,
+    change: rules.flatMap(({ rule, missing }) => (missing ? `Without the rule: ${rule}` : []))[0],
     passages: [answer || (about ?? "")],
+    step: answer && guide ? RECAP : undefined,
     keywords: keywords.join(". "),
     text: about ?? "",
     context: [guide?.idea, watch, stepsText(guide?.steps)].join(". "),
@@ -233,6 +230,7 @@ function variantEntry(protocol, { name, scenario, rules }, k) {
     title: scenario.title ?? name,
     change: `${missing ? "With" : "Without"} the rule: ${rule}`,
     passages: [then],
+    step: RECAP,
     context: stepsText(steps),
   };
 }

@@ -177,6 +177,33 @@ test("each wording of a question finds its step of the course among the first th
   assert.deepEqual(missed, []);
 });
 
+/** Each question, and a statement that answers all of it. */
+const ANSWERS = {
+  "Why can no later proposal undo a chosen value in Paxos?":
+    /Once a value is chosen, every higher ballot proposes it/,
+  "Must a leader step down when it grants a vote?": /a leader steps down before it grants a vote/,
+  "Does R + W > N give strong consistency?": /does not make (a|the) store linearizable/,
+  "What do lastApplied and matchIndex mean in Raft?": /has applied to its state.*match index.*follower’s log/,
+  "How does serializability differ from sequential consistency?":
+    /orders single operations.*own order.*orders whole transactions/,
+  "Can a node join without raising the quorum?": /has no vote.*join as a learner/,
+  "Can Raft have two leaders?": /each term at most one leader|never in the same term/,
+};
+
+test("one of the first three hits quotes the whole answer, and none quotes a bug", () => {
+  for (const [question, answer] of Object.entries(ANSWERS)) {
+    const quotes = finder
+      .find(question)
+      .found.slice(0, 3)
+      .map(({ passage }) => passage);
+    assert.ok(
+      quotes.some((quote) => answer.test(quote)),
+      `${question} ${quotes.join(" | ")}`,
+    );
+    assert.ok(!quotes.some((quote) => quote.startsWith("With a deliberate bug")), question);
+  }
+});
+
 test("each term, and each of its other names, finds its definition first", () => {
   for (const { term, also = [], means } of MEANINGS)
     for (const question of [term, ...also].flatMap((name) => [name, `What is ${name}?`])) {
@@ -272,7 +299,7 @@ test("each title finds its scenario, and each result names a run that exists", (
     const {
       systems: [protocol],
       title,
-      change,
+      kind,
     } = entry;
     const fields = fieldsOf(entry);
     if (fields.situation) continue;
@@ -280,7 +307,7 @@ test("each title finds its scenario, and each result names a run that exists", (
     const lesson = lessons.get(protocol).find(({ name }) => name === fields.lesson);
     const stored = `www/content/counterexamples/${protocol}/mutant-${fields.counterexample?.replaceAll("_", "-")}.json`;
     assert.ok(lesson ? !fields.rule || lesson.rules[fields.rule - 1] : existsSync(stored), nameOf(entry));
-    if (!change)
+    if (kind === "run")
       assert.ok(
         finder.find(title, protocol).found.some((hit) => hit.entry === entry),
         title,

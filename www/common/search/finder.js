@@ -12,7 +12,7 @@ import { Language, wordsOf } from "./words.js";
 /** @import { Entry, Index } from "./index.js" */
 
 /** The tokens that can stand for one idea of a question, with their weights. @typedef {[token: string, weight: number][]} Idea */
-/** `passage` is the one that fits best, and `href` opens a section there. @typedef {{ entry: Entry, href: string, passage: string }} Hit */
+/** `passage` is the one that fits best, and `href` opens the entry there. @typedef {{ entry: Entry, href: string, passage: string }} Hit */
 
 const RESULTS_MAX = 8;
 /** A result needs this share of the best result's score. */
@@ -205,7 +205,7 @@ export class Finder {
 
   /** Chooses the passage. A rare idea counts more, and of equal passages the first wins. @param {Entry} entry @param {Idea[]} ideas */
   hitOf(entry, ideas) {
-    const { kind, href, passages } = entry;
+    const { kind, href, passages, step } = entry;
     const scores = passages.map((passage) => {
       const tokens = new Set(this.language.tokensOf(passage));
       const worth = (/** @type {Idea[number]} */ [token, weight]) =>
@@ -213,13 +213,15 @@ export class Finder {
       return sum(ideas.map((idea) => Math.max(...idea.map(worth)))) * (isAside(passage) ? WEIGHT.aside : 1);
     });
     const best = scores.indexOf(Math.max(...scores));
-    return { entry, href: kind === "section" ? `${href}&answer=${best}` : href, passage: passages[best] };
+    const place = kind === "section" ? `&answer=${best}` : step ? `&step=${step}` : "";
+    return { entry, href: href + place, passage: passages[best] };
   }
 }
 
 /**
  * Repeated words count more, but many matches of one word still level off, as they would not in a field of their own.
  * The other steps of a section are a step's context. Only its first step has the title among its keywords.
+ * What a figure with a bug tells is context too: “Term 2 has two leaders” must not be the best answer about Raft.
  * @param {Entry} entry
  * @param {number} id
  * @param {Entry[]} entries
@@ -228,10 +230,16 @@ function documentOf(entry, id, entries) {
   const { kind, title, place, keywords, change, passages, text, context } = entry;
   const section =
     kind === "section" ? entries.filter((each) => each.place === place && each.title === title) : [];
+  const { broken = [], sound = [] } = Object.groupBy(passages, (each) =>
+    each.startsWith("With a deliberate bug:") ? "broken" : "sound",
+  );
+  const rule = kind === "variant" ? change : "";
   return {
     id,
-    text: [title, kind === "section" ? "" : title, keywords, keywords, change, ...passages, text].join(". "),
-    context: [context, ...section.flatMap((each) => (each === entry ? [] : each.passages))].join(". "),
+    text: [title, kind === "section" ? "" : title, keywords, keywords, rule, ...sound, text].join(". "),
+    context: [context, ...broken, ...section.flatMap((each) => (each === entry ? [] : each.passages))].join(
+      ". ",
+    ),
   };
 }
 

@@ -12,7 +12,8 @@ import { parseRoute } from "../../run/links/route.js";
  * @property {string[]} systems those that it is about; none if it is about all
  * @property {string} title
  * @property {string[]} passages a hit shows one of them
- * @property {string} [change] the rule that a variant leaves out or puts back, as a sentence
+ * @property {string} [step] the step of a run that has its passage
+ * @property {string} [change] the rule that a run leaves out or puts back, as a sentence
  * @property {string} [keywords] they count more than `text`
  * @property {string} [text] the rest of what it says
  * @property {string} [context] it counts less than `text`
