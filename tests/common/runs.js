@@ -51,6 +51,12 @@ export async function chooseMore(page, label) {
   await page.getByRole("menu", { name: "More" }).getByText(label, { exact: true }).click();
 }
 
+/** Opens the side column, which must be closed, at its pseudocode. */
+export async function openPseudocode(page) {
+  await page.locator("#side-button button").click();
+  await page.getByRole("tab", { name: "Pseudocode" }).click();
+}
+
 /** Chooses a scenario in the gallery. */
 export async function chooseLesson(page, name) {
   await page.locator("#scenarios").click();

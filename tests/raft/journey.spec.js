@@ -1,7 +1,14 @@
 // Raft in a real browser: one's own cluster, from the first write to a reload.
 import { expect, test } from "@playwright/test";
 import { button } from "../common/controls.js";
-import { chooseMore, chooseOnNode, failOnErrors, openDetails, openRun } from "../common/runs.js";
+import {
+  chooseMore,
+  chooseOnNode,
+  failOnErrors,
+  openDetails,
+  openRun,
+  openPseudocode,
+} from "../common/runs.js";
 import { LAPTOP, node, reload, state, you } from "./page.js";
 
 failOnErrors();
@@ -17,13 +24,14 @@ test("write a value in one's own cluster, follow it, undo a crash, reload and st
   await page.locator("#stage").getByLabel("Value").fill("77");
   await button(page, "Write").click();
   await expect(page.locator("#headline")).toContainText("x = 77");
+  await openPseudocode(page);
   const lit = new Set();
   for (let presses = 0; !/77: ok/.test(await you(page).getAttribute("aria-label")); presses++) {
     expect(presses).toBeLessThan(10);
     const before = await page.locator("#headline").textContent();
     await page.locator("#transport .next").click();
     await expect(page.locator("#headline")).not.toHaveText(before);
-    for (const line of await page.locator("#lit-above").allTextContents()) lit.add(line);
+    for (const line of await page.locator("#side .lit").allTextContents()) lit.add(line);
   }
   expect(lit.size).toBeGreaterThan(1);
 

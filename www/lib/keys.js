@@ -98,6 +98,21 @@ export function listenForKeys(commands) {
 }
 
 /**
+ * The tab to which a key leads in a row of tabs, if it is one of their keys. The browser then leaves the key alone.
+ * @template T
+ * @param {KeyboardEvent} event
+ * @param {T[]} tabs
+ * @param {T} current
+ */
+export function tabAfterKey(event, tabs, current) {
+  const at = tabs.indexOf(current);
+  const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % tabs.length, Home: 0, End: -1 }[event.key];
+  if (to === undefined || event.altKey || event.metaKey) return undefined;
+  event.preventDefault();
+  return tabs.at(to);
+}
+
+/**
  * Whether the focused element needs a key for itself. After a click, the keys of playback go to the run.
  * @param {Element} target
  * @param {string} name of the key

@@ -2,6 +2,7 @@
 // comparisons, the hunt, the exercises and embedded runs use it.
 
 import { Pause, Play, RotateCcw } from "lucide";
+import { openDialog } from "../lib/dialog.js";
 import { html, nothing, render } from "../lib/dom.js";
 import { drawSoon } from "../lib/frames.js";
 import { inMs } from "../lib/format.js";
@@ -62,6 +63,9 @@ export class Scene {
       html`<div class="scene-story" aria-live="polite">
           <p class="scene-headline"></p>
           <p class="scene-watch"></p>
+          <button class="link scene-steps" aria-haspopup="dialog" @click=${() => this.openSteps()}>
+            Steps
+          </button>
         </div>
         <div class="stage scene-stage"></div>
         <div class="scene-bar"></div>`,
@@ -255,12 +259,27 @@ export class Scene {
     const isPast = past && !caption.broken && !caption.isStep && guide.index < 0;
     const watch = isPast
       ? `✕ Earlier, at ${inMs(past.at_ms)}, this run violated the property “${past.invariant}”.`
-      : caption.watch;
-    this.list.update(isPast ? { ...caption, watch, isUrgent: true } : caption);
+      : (caption.reason ?? caption.watch);
+    this.list.update(caption);
+    this.watch.classList.toggle("is-reason", watch === caption.reason);
     setWords(this.headline, caption.headline, []);
     setWords(this.watch, watch, caption.isStep ? [] : view.terms);
     this.headline.classList.toggle("broken", caption.broken === true);
     this.watch.classList.toggle("broken", Boolean(isPast || caption.broken));
+  }
+
+  /** A scene has no room for a side column, so a dialog has the whole list. */
+  async openSteps() {
+    const session = /** @type {Session} */ (this.session);
+    const { drawAllSteps } = await import("./panels/all-steps.js");
+    openDialog("Steps", (close, redraw) => {
+      const list = drawAllSteps(session, redraw, (stop) => {
+        close();
+        this.list.goTo(stop);
+      });
+      return html`<h1>Steps</h1>
+        ${list}`;
+    });
   }
 
   /** @param {Session} session */

@@ -28,13 +28,10 @@ export function futureIn({ player: { scenario, now } }) {
 
 /** The headline, its sentence, the list of steps and the verdict. */
 export function wordsIn(tab) {
-  const { headline, watch } = tab.story;
+  const { headline, watch, reason } = tab.story;
   const { actions, rows, explained } = new StepLogs().after(tab.director.listedStops);
-  const list = [
-    ...[...actions, ...rows].map(({ stop, count }) => `${stop.headline} ×${count}`),
-    explained?.why,
-  ];
-  return { headline, watch, list, isBroken: tab.player.violationNow !== null };
+  const list = [...[...actions, ...rows].map(({ stop }) => stop.headline), explained?.why];
+  return { headline, watch, reason, list, isBroken: tab.player.violationNow !== null };
 }
 
 export const seenIn = (tab) => ({ moment: momentIn(tab), future: futureIn(tab), words: wordsIn(tab) });

@@ -1,6 +1,13 @@
 // In a run without named steps, playback passes the stops, and keys go from one to the next.
 import { expect, test } from "@playwright/test";
-import { openLesson, openOwn, openWithoutSteps, seek, stopSwitch } from "../../common/runs.js";
+import {
+  openLesson,
+  openOwn,
+  openWithoutSteps,
+  seek,
+  stopSwitch,
+  openPseudocode,
+} from "../../common/runs.js";
 import { drawn } from "../../editor/tabs.js";
 
 /** Plays a ready scenario without its steps. */
@@ -81,7 +88,8 @@ test("Next goes to the next stop, which the time bar marks and the pseudocode ex
   await page.getByRole("button", { name: "Write", exact: true }).click();
   await expect(page.locator("#headline")).toHaveText("You asked to write x = 42");
   await page.locator("#transport .next").click();
-  await expect(page.locator("#lit-above")).toContainText("Leader:");
+  await openPseudocode(page);
+  await expect(page.locator(".pseudocode:has(.lit)").last()).toContainText("Leader");
   expect(await page.evaluate(() => window.synod.player.playing)).toBe(false);
   const x = await page.evaluate(() => window.synod.page.timeBar.timeline.dots.at(-2).x);
   await page.locator("#timeline canvas").click({ position: { x, y: 22 } });

@@ -62,7 +62,9 @@ for (const [way, use] of [
       const choose = async (node, ms) =>
         figure.getByRole("application")[way]({ position: await placeOf(figure, node, ms) });
       await choose(0, 10);
-      await expect(verdictIn(figure)).toHaveText("A vector has a counter for each line, from top to bottom.");
+      await expect(verdictIn(figure)).toHaveText(
+        "A vector has a counter for each node and client, from top to bottom.",
+      );
       await figure.getByRole("button", { name: "They are concurrent" }).click();
       await expect(verdictIn(figure)).toContainText("ahead for node 2 (2 > 0), and B’s for node 0 (3 > 0)");
       await choose(1, 30);

@@ -1,6 +1,14 @@
 // One's own cluster runs by itself, and stands still while the user chooses or aims.
 import { expect, test } from "@playwright/test";
-import { chooseMore, chooseOnNode, failOnErrors, openOwn, openRun, stopSwitch } from "../../common/runs.js";
+import {
+  chooseMore,
+  chooseOnNode,
+  failOnErrors,
+  openOwn,
+  openRun,
+  stopSwitch,
+  openPseudocode,
+} from "../../common/runs.js";
 import { drawn } from "../../editor/tabs.js";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "no-preference" });
@@ -91,10 +99,8 @@ test("of the stored paces, only “Wait for a key” stops at each step", async 
   await button(page, "Write").click();
   await expect(button(page, "Play")).toBeVisible();
   await expect(page.locator("#headline")).toHaveText("Node 0 has added your x = 42 to its log");
-  // The pseudocode is folded to its lit line.
-  await expect(page.locator("#code")).toBeHidden();
-  await page.locator("#lit-above button").click();
-  await expect(page.locator("#code .lit").first()).toBeVisible();
+  await openPseudocode(page);
+  await expect(page.locator("#side .lit").first()).toBeVisible();
 });
 
 test("the layers that were updated in place hold what the frame has painted", async ({ page }) => {

@@ -1,4 +1,4 @@
-// The list beside the headline, and the keys of Present.
+// The list beside the headline, the side column, and the keys of Present.
 import { expect, test } from "@playwright/test";
 import { button } from "../../common/controls.js";
 import { chooseMore, chooseOnNode, openOwn, openRun } from "../../common/runs.js";
@@ -13,12 +13,12 @@ async function replaceLeader(page, width, height) {
   await chooseOnNode(page, 0, "Crash");
   await page.evaluate(() => window.synod.player.seek(window.synod.player.now + 300));
   await expect(page.locator("#headline")).toHaveText(/leads term 2$/);
-  await expect(page.locator(".step-reason")).toContainText("2 of 3 votes");
-  await expect(page.locator(".step-reason")).toBeInViewport({ ratio: 0.95 });
+  await expect(page.locator("#watch")).toContainText("2 of 3 votes");
+  await expect(page.locator("#watch")).toBeInViewport({ ratio: 0.95 });
   expect(await page.locator("#stage").boundingBox()).toEqual(before);
 }
 
-test("a line shows its reason and leads back, and “All steps” has the rest", async ({ page }) => {
+test("a line shows its reason and leads back, and “Steps” has the rest", async ({ page }) => {
   await replaceLeader(page, 1280, 720);
   await expect(lines(page)).toHaveText([/You crashed/, /times out/, /is elected/]);
   await lines(page).nth(1).hover();
@@ -27,18 +27,42 @@ test("a line shows its reason and leads back, and “All steps” has the rest",
   await expect(page.locator("#definition")).toContainText("2 of 3 votes");
   await page.keyboard.press("Enter");
   await expect(page.locator("#headline")).toContainText("is elected");
-  await button(page, "All steps").click();
+  await button(page, "Steps").click();
+  await expect(lines(page)).toHaveCount(0);
+  await expect(page.getByText(/2 of 3 votes/).locator("visible=true")).toHaveCount(1);
   await page.getByRole("button", { name: /votes for node \d in term 2/ }).click();
   await expect(page.locator("#headline")).toContainText("votes for node");
-  await expect(lines(page)).toHaveCount(2);
+  await expect(page.locator("#side [aria-current]")).toContainText("votes for node");
+  await page.getByRole("button", { name: /is elected/ }).click();
+  await expect(page.locator("#headline")).toContainText("is elected");
 });
 
-test("a phone shows the fault, and the deciding step with its reason", async ({ page }) => {
+test("the arrow keys choose a tab, and a reload and a link keep it", async ({ page, context }) => {
+  const selected = (tab) => tab.getByRole("tab", { selected: true });
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await openOwn(page, "raft");
+  await expect(selected(page)).toHaveText("Steps");
+  await selected(page).press("ArrowRight");
+  await expect(page.getByRole("tab", { name: "Pseudocode" })).toBeFocused();
+  await expect(page).toHaveURL(/cluster=own&side=pseudocode$/);
+  await page.reload();
+  await expect(page.getByRole("tabpanel", { name: "Pseudocode" })).toContainText("Leader");
+  const other = await context.newPage();
+  await other.goto(await page.evaluate(() => window.synod.link()));
+  await expect(selected(other)).toHaveText("Pseudocode");
+  await button(page, "Steps").click();
+  await page.reload();
+  await expect(button(page, "Steps")).toHaveAttribute("aria-expanded", "false");
+});
+
+test("a phone shows the deciding step with its reason", async ({ page }) => {
   await replaceLeader(page, 390, 844);
-  await expect(lines(page)).toHaveText([/You crashed/, /is elected/]);
+  await expect(page.locator("#watch")).toContainText("is elected");
 });
 
-test("a phone shows four actions, the outcome and “All steps”", async ({ page }) => {
+test("on a phone, the steps lie below the picture, and the line about safety stays in sight", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openOwn(page, "raft");
   await page.evaluate(() => {
@@ -49,10 +73,16 @@ test("a phone shows four actions, the outcome and “All steps”", async ({ pag
       player.seek(player.now + 150);
     }
   });
-  await expect(lines(page)).toHaveText([/x = 42/, /cut off/, /x = 43/, /healed/, /x = 43 is lost/]);
-  await expect(page.locator(".step-reason")).toBeInViewport({ ratio: 0.95 });
-  await button(page, "All steps").click();
-  await expect(page.getByRole("dialog")).toContainText("is elected leader of term 2");
+  await expect(page.locator("#watch")).toContainText("x = 43 is lost");
+  await expect(page.locator("#watch")).toBeInViewport({ ratio: 0.95 });
+  await button(page, "Steps").click();
+  await expect(page.getByRole("tabpanel")).toContainText("is elected leader of term 2");
+  await page.locator(".run-page").evaluate((run) => run.scrollTo(0, 0));
+  const [picture, side] = await Promise.all(["#stage", "#side"].map((id) => page.locator(id).boundingBox()));
+  expect(side.y).toBeGreaterThanOrEqual(picture.y + picture.height);
+  await page.locator("#verdict").click({ trial: true });
+  await expect(page.locator("#verdict")).toBeInViewport({ ratio: 1 });
+  expect(await page.locator(".run-page").evaluate((run) => run.scrollTop)).toBe(0);
 });
 
 test("the focus stays in the picture when a partition is healed", async ({ page }) => {
@@ -91,7 +121,7 @@ test("two branches of one's own cluster have readable names, and a slider of the
   await expect(page.locator(".comparison input[type=range]")).toHaveAttribute("max", /^\d{3}$/);
 });
 
-test("one line keeps the actions, and a click on a link offers to cut it", async ({ page }) => {
+test("the list keeps the actions, and a click on a link offers to cut it", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openOwn(page, "raft");
   const [a, b] = await Promise.all(
@@ -100,7 +130,7 @@ test("one line keeps the actions, and a click on a link offers to cut it", async
   await page.mouse.click((a.x + b.x + a.width) / 2, (a.y + b.y + a.height) / 2);
   await page.getByRole("menuitem", { name: "Cut it only from node 1 to node 2" }).click();
   await button(page, "Write").click();
-  await expect(page.locator(".step-actions")).toHaveText(/You cut the link.*→.*write x = 42/s);
+  await expect(page.locator(".step-list .is-action")).toHaveText([/You cut the link/, /write x = 42/]);
   expect(await page.evaluate(() => window.synod.player.frame().everyCut())).toEqual([[1, 2]]);
 });
 

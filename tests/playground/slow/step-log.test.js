@@ -93,7 +93,7 @@ for (const [protocol, actions, state, lines, reason] of [
       assert.ok(seconds >= sentence.split(" ").length / 5, `${seconds} s for “${sentence}”`);
     }
     assert.match(linesOf(run).join(" | "), lines);
-    assert.match(run.director.free.log.explained.why, reason);
+    assert.match(stories.at(-1).reason, reason);
     const idle = new Set(watch(run, 100).map(({ headline, watch }) => watch && headline));
     assert.deepEqual([...idle], [stories.at(-1).headline], "heartbeats change nothing");
   });
@@ -110,7 +110,7 @@ for (const [protocol, actions, state, lines, reason] of [
   });
 }
 
-test("a short list keeps the explained step, then the newest line, and marks the gap", async () => {
+test("a short list keeps the explained step, then the newest line", async () => {
   const run = await played("raft", [write(0), 60]);
   const [asked, added, commits, confirmed] = linesOf(run);
   const logs = [1, 2, 3].map((count) => logsFor(count).after(run.director.free.news));
@@ -119,10 +119,6 @@ test("a short list keeps the explained step, then the newest line, and marks the
     [asked, commits, confirmed],
     [asked, added, commits, confirmed],
   ]);
-  assert.deepEqual(
-    logs.map(({ rows }) => rows.map(({ gap }) => gap >= 0)),
-    [[true], [true, false], [false, false, false]],
-  );
 });
 
 test("the list keeps the last four actions, and Undo brings an older one back", async () => {
@@ -134,10 +130,7 @@ test("the list keeps the last four actions, and Undo brings an older one back", 
     "You crashed node 0",
     "You restarted node 0",
   ]);
-  const gaps = () => run.director.free.log.actions.map(({ gap }) => gap >= 0);
-  assert.deepEqual(gaps(), [false, false, false, false]);
   run.act({ do: "resume", node: 0 });
-  assert.deepEqual(gaps(), [true, false, false, false]);
   assert.doesNotMatch(linesOf(run).join(), /x = 42/);
   assert.equal(linesOf(run)[0], "You crashed node 0");
   run.player.undo();
@@ -173,11 +166,22 @@ test("three replicas that keep the same siblings share a line, whose reason comp
   const put = (value, node, client) => ({ ...request({ put: ["drink", value] }, node), client });
   const { log } = (await played("kv", [put("tea", 0, 0), put("coffee", 2, 1), 100])).director.free;
   const shared = log.rows.filter(({ stop }) => /as siblings/.test(stop.headline));
-  assert.deepEqual(
-    shared.map(({ stop, count }) => [stop, count]),
-    [[log.explained, 3]],
-  );
+  assert.deepEqual(stopsIn(shared), [log.explained]);
   assert.match(log.explained.why, /“tea” has seen node 0’s first write, and “coffee” has not/);
+});
+
+test("the reason below the headline is never one of an earlier action, or of another request", async () => {
+  const run = await played("raft", [crash, 300]);
+  assert.match(run.story().reason, /^Node \d is elected leader of term 2\. .*2 of 3 votes/);
+  run.act({ do: "restart", node: 0 });
+  run.player.seek(run.player.now + 1);
+  assert.doesNotMatch(run.story().reason ?? "", /elected/);
+  const other = { ...request({ put: ["x", 43] }, 0), client: 1 };
+  const two = await played("raft", [write(0), 15, other, 22]);
+  assert.match(two.director.free.log.explained.headline, /commits.*x = 42/);
+  two.player.seek(two.player.now + 5);
+  assert.match(two.director.free.log.explained.headline, /x = 42/);
+  assert.doesNotMatch(two.story().reason ?? "", /x = 42/);
 });
 
 test("a lost write no longer waits, in the list or below the headline", async () => {

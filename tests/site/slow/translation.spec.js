@@ -41,7 +41,7 @@ for (const browser of ["Chrome", "Firefox"]) {
     await page.evaluate(translate, browser);
     await press(page, /^write$/i);
     await expect(page.locator(".step-task")).toHaveText("One copy is not enough.");
-    await expect(page.locator(".step-text")).toHaveText(/^Only the leader has your value in its log, so/);
+    await expect(page.locator(".step-text")).toHaveText(/^While only one node has your value in its log,/);
   });
 }
 

@@ -1,6 +1,7 @@
 // The panes beside the editor, and the tabs that choose among them. Where there is room, the run has a place of its own.
 
 import { html, nothing } from "../../lib/dom.js";
+import { tabAfterKey } from "../../lib/keys.js";
 import { drawSoon } from "../../lib/frames.js";
 import { Divider } from "./divider.js";
 
@@ -89,12 +90,9 @@ export class Panes {
 
   /** @param {KeyboardEvent} event */
   press(event) {
-    const { tabs } = this;
-    const at = tabs.indexOf(this.current);
-    const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % tabs.length, Home: 0, End: -1 }[event.key];
-    if (to === undefined || event.altKey || event.metaKey) return;
-    event.preventDefault();
-    this.open(tabs.at(to) ?? "checks");
+    const pane = tabAfterKey(event, this.tabs, this.current);
+    if (!pane) return;
+    this.open(pane);
     this.focusTab();
   }
 

@@ -1,4 +1,4 @@
-// What the playground shows beside the picture: the open panels, which the browser remembers, the pseudocode, and whether the
+// What the playground shows beside the picture: the open panels, which the browser remembers, and whether the
 // presentation view is on.
 
 import { X } from "lucide";
@@ -29,13 +29,13 @@ export const isPlaygroundShown = () => document.body.dataset.page === "run";
 /** @param {string} selector */
 const elements = (selector) => /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector));
 
-/** @typedef {{ panels: string, code: boolean, presents: boolean }} LayoutState */
+/** @typedef {{ panels: string, presents: boolean }} LayoutState */
 
 /** `panels` has the names of the open panels, separated by spaces. @extends {Store<LayoutState>} */
 export class Layout extends Store {
   /** @param {() => void} refresh draws the panels in the next frame */
   constructor(refresh) {
-    super({ panels: preference("panels"), code: false, presents: false }, () => {
+    super({ panels: preference("panels"), presents: false }, () => {
       this.#apply();
       refresh();
     });
@@ -87,10 +87,6 @@ export class Layout extends Store {
   showDetails(only) {
     if (only) this.toggle(only, true);
     for (const name of DETAILS) this.toggle(name, name === only);
-  }
-
-  toggleCode() {
-    this.set({ code: !this.now.code });
   }
 
   /** @param {boolean} presents */

@@ -29,9 +29,8 @@ import { notice, noticeError } from "../../lib/notices.js";
 import { setWords } from "../../lib/terms.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { currentEntry, currentVisit, hasReturnedTo, writeRoute } from "../../run/links/address-bar.js";
-import { pageAddress, routeHash } from "../../run/links/route.js";
+import { pageAddress, routeHash, withFields } from "../../run/links/route.js";
 import { drawBranchName, fullWords, showBranch } from "../../run/panels/branches.js";
-import { drawCode, hasCode } from "../../run/panels/code.js";
 import { DefaultOffer } from "../../run/panels/earlier-default.js";
 import { progressNotice, simulateVisibly } from "../../run/panels/progress.js";
 import { StepList } from "../../run/panels/step-list.js";
@@ -49,7 +48,7 @@ import { afterOpen, openOwnScenario, openRoute, writeStep } from "./opening.js";
 import { LimitWarning } from "./own.js";
 import { drawAbout } from "./panels/about.js";
 import { EventList } from "./panels/events.js";
-import { drawLitLine, drawMoves, drawNamedSteps, drawOpeners } from "./panels/foot.js";
+import { drawMoves, drawNamedSteps, drawOpeners } from "./panels/foot.js";
 import { drawPace, drawReturn, drawSlideNote } from "./panels/foot.js";
 import { openGallery } from "./panels/gallery.js";
 import { drawCrumbs, drawPictures, drawTools } from "./panels/head.js";
@@ -58,6 +57,7 @@ import { drawInspector } from "./panels/inspector.js";
 import { drawRecap } from "./panels/recap.js";
 import { openSaving } from "./panels/saving.js";
 import { openSharing } from "./panels/sharing.js";
+import { SideColumn } from "./panels/side.js";
 import { drawSituation } from "./panels/situation.js";
 import { SpacetimePanel } from "./panels/spacetime.js";
 import { drawSwitches } from "./panels/switches.js";
@@ -96,6 +96,7 @@ export class Playground {
     this.session.adoptBranches(branches);
     this.#changesOf = keepOverReload(current);
     this.layout = new Layout(refresh);
+    this.side = new SideColumn(current, this.layout);
     this.input = new PlaygroundInput(current, { redraw, inspector: this.layout.panel("inspect") });
     this.stepList = new StepList(
       byId("story"),
@@ -140,7 +141,7 @@ export class Playground {
   }
 
   async link() {
-    return pageAddress() + (await this.session.link());
+    return withFields(pageAddress() + (await this.session.link()), this.side.fields);
   }
 
   // The commands that need more than the session.
@@ -156,6 +157,7 @@ export class Playground {
   share = () =>
     void openSharing(this.session, {
       save: this.save,
+      fields: this.side.fields,
       open: (scenario) => openOwnScenario(scenario, this.sessionFor, true),
     });
 
@@ -179,6 +181,7 @@ export class Playground {
     const isReturn = hasReturnedTo(this.#entries.get(route.page));
     this.#entries.delete(route.page);
     if (Object.hasOwn(TITLES, route.page)) this.#switchTo(route.page);
+    this.side.follow(route);
     // The page drew nothing while another page was shown.
     this.redraw();
     const { session, sessionFor } = this;
@@ -304,19 +307,17 @@ export class Playground {
     byId("story").classList.toggle("is-tall", director.steps.length === 0);
     const hasNewSteps = this.stepList.update(caption);
     setWords(byId("headline"), caption.headline, []);
-    setWords(byId("watch"), caption.watch, caption.isStep ? [] : view.terms);
+    setWords(byId("watch"), caption.reason ?? caption.watch, caption.isStep ? [] : view.terms);
     for (const id of ["headline", "watch"]) byId(id).classList.toggle("broken", caption.broken === true);
-    return hasNewSteps || caption.headline !== before?.headline || caption.watch !== before.watch;
+    const isSame = caption.headline === before?.headline && caption.watch === before.watch;
+    return hasNewSteps || !isSame || caption.reason !== before.reason;
   }
 
   drawPanels() {
     const { session, layout, input, openEvent, share, help } = this;
     const { nodeActions, messageActions, networkItems } = input;
-    const showsCode = layout.now.code && hasCode(session);
-    const litLine = drawLitLine(session, layout);
     /** By the ids of their elements. */
     const panels = {
-      code: showsCode ? drawCode(session) : nothing,
       crumbs: drawCrumbs(session, layout.panel("about")),
       faces: drawPictures(session),
       tools: drawTools({ present: () => layout.present(true), share, help }),
@@ -324,14 +325,12 @@ export class Playground {
       tabs: drawTabs(layout),
       recap: drawRecap(session),
       verdict: drawVerdict(session, openEvent),
-      "lit-above": litLine,
-      "lit-below": litLine,
       switches: drawSwitches(session),
       return: drawReturn(session),
       pace: drawPace(session),
       "branch-name": drawBranchName(session),
       transport: drawMoves(session),
-      "slide-note": layout.now.presents ? drawSlideNote(session, litLine) : nothing,
+      "slide-note": layout.now.presents ? drawSlideNote(session) : nothing,
       steps: drawNamedSteps(session),
       openers: drawOpeners(session, layout, { shortcuts: this.shortcuts, networkItems }),
       ...(layout.shows("about") && { about: drawAbout(session) }),
@@ -339,7 +338,7 @@ export class Playground {
         inspector: drawInspector(session, { openEvent, nodeActions, messageActions }),
       }),
     };
-    byId("code").hidden = !showsCode;
+    this.side.draw();
     for (const [id, template] of Object.entries(panels)) render(template, byId(id));
     if (layout.shows("events")) this.events.draw();
     if (layout.shows("tables")) this.tables.draw();

@@ -55,6 +55,6 @@ export const play = {
     stuck,
     waitsFor,
     promise: () => "No lock has had conflicting holders",
-    invitation: "Acquire a lock from your card, or click a lock.",
+    invitation: "Acquire a lock, or click a lock.",
   },
 };

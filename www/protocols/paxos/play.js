@@ -74,7 +74,7 @@ export const play = {
     // The story follows the proposers, which go on whatever becomes of their clients.
     isSilent: (op) => op.propose !== undefined,
     invitation:
-      "Each node is both a proposer and an acceptor. Give one of them a value, or let two compete. Click a node to crash it or to cut it off.",
+      "Each node is both a proposer and an acceptor. Give one a value, or let two compete. Click a node to crash it or cut it off.",
     promise: ({ mode }) =>
       mode === "single" ? "At most one value is chosen" : "No slot has two chosen commands",
   },

@@ -81,6 +81,6 @@ export const play = {
     stuck,
     waitsFor,
     promise: () => "Honest replicas agree on the order of requests",
-    invitation: "Send a request from your card, or click a replica to make it lie.",
+    invitation: "Send a request, or click a replica to make it lie.",
   },
 };

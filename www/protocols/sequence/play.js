@@ -52,7 +52,7 @@ export const play = {
     gestureWords,
     // An edit's story is its way to the other replicas, not its response.
     isSilent: (op) => op !== "read",
-    invitation: "Type into any replica, and watch your letters travel. Or take one offline first.",
+    invitation: "Type, and watch your letters travel. Or take a replica offline.",
     promise: () => "The same edits give the same text",
   },
 };

@@ -23,7 +23,7 @@ const CODES = [
 const NAMES = [
   ...["lesson", "cluster", "counterexample", "protocol", "mutant", "without", "example", "chapter", "puzzle"],
   ...["question", "step", "part", "rule", "at", "view", "show", "seed", "level", "sheet", "sheets", "mine"],
-  ...["situation", "system", "nodes"],
+  ...["situation", "system", "nodes", "side"],
 ];
 
 /** A tracking parameter. A program may append it with "?" or "#", although the address has both already. */

@@ -122,7 +122,8 @@ export class LogicalTime {
     const { order, refusal, chosen, kind, compares } = this;
     if (refusal) return ["", refusal];
     if (order) return [order.verdict, order.proof];
-    const columns = kind === "vector" ? "A vector has a counter for each line, from top to bottom." : "";
+    const columns =
+      kind === "vector" ? "A vector has a counter for each node and client, from top to bottom." : "";
     if (!compares) return ["", columns];
     if (chosen.length === 1) return ["", "A is chosen. Choose a second event."];
     return ["", `Choose two events to see whether one happened before the other. ${columns}`];

@@ -123,14 +123,14 @@ export class Director {
     return this.guide.found?.passed ?? [];
   }
 
-  /** Those that have a line in the list. */
-  get listedStops() {
-    return this.guide.found?.news.filter(({ listed }) => listed) ?? [];
+  /** The same without those that have set a cluster up. */
+  get newStops() {
+    return this.guide.found?.news ?? [];
   }
 
-  /** The line whose reason the list shows. */
-  get explainedStop() {
-    return this.guide.found?.log.explained;
+  /** Those that have a line in the short list. */
+  get listedStops() {
+    return this.newStops.filter(({ listed }) => listed);
   }
 
   /** Whether the search for stops has begun in the middle of the run. */

@@ -6,7 +6,7 @@
 // - The headline says how things stand (headline.js). It is computed from the moment, so it cannot fall behind. Only at
 //   a paused stop does it tell that stop. `FlickerGuard` leaves out a sentence that would pass too fast to be read.
 // - The list tells the experiment (step-log.js): the user's last actions, and the stops since. A line is true of its own
-//   moment. One of them also shows its reason.
+//   moment. The reason of one of them stands below the headline.
 //
 // For example, the user crashes Raft's leader:
 //

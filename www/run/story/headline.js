@@ -1,5 +1,6 @@
 // The headline of a free run and the sentence below it. At a paused stop they tell that stop. At any other moment they
-// say how things stand, why a request still waits and for which timer, and which faults stay in force.
+// say how things stand, why a request still waits and for which timer, and which faults stay in force. Once a main
+// step has followed the last action, its reason replaces the view's sentence, and stays until the next one.
 
 import { PROTOCOLS } from "../catalog/titles.js";
 import { lastingFaults } from "../picture/lasting.js";
@@ -7,7 +8,7 @@ import { momentOf } from "../picture/moment.js";
 import { headlineOf } from "./view-state.js";
 import { partsAtFault } from "../words/broken.js";
 import { timerWords } from "./actions.js";
-import { whose } from "./requests.js";
+import { followedRequests, isSameRequest, whose } from "./requests.js";
 import { focusOf } from "./stop-writer.js";
 import { whyRequestsWait } from "./waiting.js";
 
@@ -17,7 +18,7 @@ import { whyRequestsWait } from "./waiting.js";
 const LEAD_IN = { min_ms: 10, max_ms: 500 };
 /** The sentence names at most so many faults that stay in force. */
 const LASTING_MAX = 2;
-const INVITATION = "Send a request from your card, click a node, or draw a line between nodes.";
+const INVITATION = "Send a request, click a node, or draw a line between nodes.";
 
 /** Where a scenario opens, in virtual milliseconds. @param {Scenario} scenario */
 export const openingOf = (scenario) => scenario.open_ms ?? 0;
@@ -45,7 +46,7 @@ export function freeStory(free, hasStops) {
         .trim(),
       isUrgent: true,
     };
-  // The picture keeps the subject of the reason in the list, such as a quorum, unless the headline has its own.
+  // The picture keeps the subject of the reason, such as a quorum, unless the headline has its own.
   const focus = { ...usual, ...latest?.mark.focus, ...(latest && free.log.deciding?.mark.focus) };
   const story = standing(player, view, focus);
   if (story.broken) return story;
@@ -55,10 +56,29 @@ export function freeStory(free, hasStops) {
   const timer = awaited && isRunning(moment, awaited) && awaited;
   const faults = lastingFaults(moment).flatMap(({ sentence }) => sentence || []);
   const lasting = [...faults.slice(0, LASTING_MAX), story.lasting].filter(Boolean).join(" ");
-  const watch = [waits || story.watch, timer && timerSentence(moment, timer), lasting]
-    .filter(Boolean)
-    .join(" ");
-  return withLeadIn(player, { ...story, watch, lasting, isUrgent: Boolean(waits || timer) }, latest);
+  const sentenceWith = (/** @type {string} */ first) =>
+    [first, timer && timerSentence(moment, timer), lasting].filter(Boolean).join(" ");
+  const main = latest && !waits && mainStep(free, moment);
+  // A reason refers to its title, as in "It has promised ballot 1.2".
+  const reason = main
+    ? sentenceWith(main.headline === story.headline ? main.why : `${main.headline}. ${main.why}`)
+    : undefined;
+  const watch = sentenceWith(waits || story.watch);
+  return withLeadIn(player, { ...story, watch, reason, lasting, isUrgent: Boolean(waits || timer) }, latest);
+}
+
+/**
+ * The step whose reason stands below the headline. It must not tell of an earlier action, or of another request than the
+ * open one, because the headline and the picture have moved on.
+ * @param {import("./free-stepper.js").FreeStepper} free
+ * @param {Moment} moment
+ */
+function mainStep({ log: { explained, deciding, acted }, view, player }, moment) {
+  const open = followedRequests(view, moment, player.isCluster);
+  const isCurrent = (/** @type {FreeStop} */ { from, request }) =>
+    from >= (acted?.from ?? 0) &&
+    (!request || open.length === 0 || open.some((each) => isSameRequest(each, request)));
+  return [explained, deciding].find((stop) => stop?.why && isCurrent(stop));
 }
 
 /**
@@ -99,5 +119,7 @@ function withLeadIn({ scenario, now, touched, violationNow }, story, latest) {
   if (touched || violationNow || !scenario.watch || now < opens || (latest && latest.place.now > opens))
     return story;
   const lasts_ms = story.calm ? LEAD_IN.max_ms : LEAD_IN.min_ms;
-  return now - opens < lasts_ms ? { ...story, watch: scenario.watch, isUrgent: true } : story;
+  return now - opens < lasts_ms
+    ? { ...story, watch: scenario.watch, reason: undefined, isUrgent: true }
+    : story;
 }

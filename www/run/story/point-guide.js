@@ -76,6 +76,8 @@ export class PointGuide extends Stepper {
     if (this.isAtPoint)
       return { headline, watch, broken, mark: { focus: story.mark.focus, ...mark }, isStep: false };
     const isIdle = story.isStanding && !story.isUrgent;
-    return isIdle && this.compare(0) > 0 ? { ...story, watch: this.setting, isUrgent: true } : story;
+    return isIdle && this.compare(0) > 0
+      ? { ...story, watch: this.setting, reason: undefined, isUrgent: true }
+      : story;
   }
 }

@@ -1,19 +1,19 @@
-// Chooses what the list of a free run shows. The list tells the experiment, so one line has the user's last actions, and
-// the others have the steps since the oldest of those:
+// Chooses what the short list of a free run shows. The list tells the experiment, so it has the user's last actions, and
+// the steps since the oldest of those:
 //
-//     You crashed node 0 → write x = 42 → restarted node 0
+//     You crashed node 0
+//     You asked to write x = 42
 //     Nodes 1, 2 and 3 time out and ask for view 1
 //     Node 1 becomes the primary of view 1
-//         Your x = 42 had waited too long in view 0, whose primary, node 0, has crashed.
-//     … You accept the result “ok” for your x = 42
+//     You accept the result “ok” for your x = 42
 //
 // Few lines fit, so each stop has a rank. A step that a healthy run lacks outranks a routine one: here the commit has
-// given way to the timeouts, and "…" marks its place. Only the kind of a stop counts, and never its timing or its words.
+// given way to the timeouts. Only the kind of a stop counts, and never its timing or its words.
 // The newest line stays whatever its rank, so that the list shows how far the run has come.
 //
 // A request ends with its outcome, such as "is confirmed" or "is lost". That line replaces those that left the outcome
 // open, such as "cannot finish yet", and the reason in sight is then the one for this outcome. Its cause is often a fault.
-// So the first line also has the faults of a script, and keeps each fault while it is in force or its repair is recent.
+// So the actions include the faults of a script, and keep each fault while it is in force or its repair is recent.
 //
 // The list after a stop is made from the list before it, by adding that stop and removing what no longer fits. So a line
 // that has left cannot return, and a jump or a link gives the same list as playback. Only after a jump to a distant moment
@@ -89,11 +89,8 @@ const isOutdated = ({ stop: old }, stop) =>
     ? outcomeOf(old) === "open" || old.event.kind === "give_up"
     : old.kind === "stuck" && rankOf(stop) === RANK.cause);
 
-/** Removes a stop's row, and notes the gap at the next one. @param {Row[]} rows @param {FreeStop} gone */
-const without = (rows, gone) =>
-  rows.flatMap((row, k) =>
-    row.stop === gone ? [] : rows[k - 1]?.stop === gone ? { ...row, gap: Math.max(row.gap, gone.from) } : row,
-  );
+/** @param {Row[]} rows @param {FreeStop} gone */
+const without = (rows, gone) => rows.filter(({ stop }) => stop !== gone);
 
 /** The row of the lowest rank, and of those the oldest. @param {Row[]} rows */
 const weakest = (rows) => rows.toSorted((a, b) => a.rank - b.rank)[0];
@@ -173,12 +170,11 @@ export class StepLogs {
     const isLate = stop.listed === "reason" && own.some((row) => row.stop.event.kind === "give_up");
     const rank = isEffect ? RANK.trouble : Math.max(rankOf(stop), isLate ? RANK.cause : 0);
     let rows = before.rows.filter((row) => row.stop.from >= (log.last[0]?.from ?? 0));
-    rows.push({ stop, rank, count: 1, gap: -1 });
+    rows.push({ stop, rank });
     for (const old of own) if (isOutdated(old, stop)) rows = without(rows, old.stop);
     const end = rows.at(-2);
     const isAlike = end && end.stop.sort === stop.sort && end.rank === rank && isAfterAction(end);
-    if (isAlike && stop.kind !== "action" && !stop.broken)
-      rows.splice(-2, 2, { ...end, stop, count: end.count + 1 });
+    if (isAlike && stop.kind !== "action" && !stop.broken) rows.splice(-2, 1);
     else if (log.acted === stop && !stop.broken) rows.pop();
     const ended = outcomeOf(stop) === "final" ? stop : log.ended;
     const next = { ...log, rows, ended, deciding: decidingAfter(before.deciding, stop) };
@@ -186,7 +182,7 @@ export class StepLogs {
   }
 
   /**
-   * Adds a stop to the first line, if it is an action of the user, or if it begins or ends a fault.
+   * Adds a stop to the actions, if it is an action of the user, or if it begins or ends a fault.
    * @param {StepLog} before
    * @param {FreeStop} stop
    * @returns {StepLog}
@@ -203,7 +199,7 @@ export class StepLogs {
       stop.event.name === "partition" &&
       event.at_ms === stop.event.at_ms;
     /** @type {Row} */
-    const row = { stop, rank: rankOf(stop), count: 1, gap: -1, faults: stop.isUnusual ? begun : [] };
+    const row = { stop, rank: rankOf(stop), faults: stop.isUnusual ? begun : [] };
     /** @type {Row[]} */
     let actions = [...before.actions.filter((each) => !isSameWall(each)), row].map((each) => {
       const wasInForce = each.faults?.some((fault) => before.faults.includes(fault));

@@ -65,6 +65,8 @@ export interface Caption extends Omit<Headline, "mark"> {
   isStanding?: boolean;
   /** Whether the sentence gives way to nothing, because it explains a wait or a violation, or says what to do. */
   isUrgent?: boolean;
+  /** The reason of the last main step. A page shows it in place of `watch`. It is true of that step's moment. */
+  reason?: string;
 }
 
 /** The part of `view.play` that tells the story. */
@@ -185,7 +187,7 @@ export interface FreeStop extends Telling {
   reason?: string;
   /** Whether its step is an action of the user. */
   isByUser?: boolean;
-  /** Whether that action belongs to the experiment, and so into the list's first line. */
+  /** Whether that action belongs to the experiment, and so among the list's actions. */
   isDeed?: boolean;
   /** The faults that are in force after it, if it is an action. */
   faults?: string[];
@@ -195,14 +197,10 @@ export interface FreeStop extends Telling {
   sort?: string;
 }
 
-/** A line of the list, or one action in its first line. */
+/** A line of the list. */
 export interface Row {
   stop: FreeStop;
   rank: number;
-  /** How many consecutive stops of one kind share it. `stop` is the last of them. */
-  count: number;
-  /** The `from` of the last stop before it that had no room, or -1. */
-  gap: number;
   /** Of an action: its faults that are still in force, and the `from` of the last action that has met one of them. */
   faults?: string[];
   until?: number;
@@ -214,14 +212,14 @@ export interface StepLog {
   last: FreeStop[];
   /** The faults that are in force. */
   faults: string[];
-  /** The actions and faults that fit into the first line, and the newest one, whether it fits or not. */
+  /** The actions and faults that fit into the list, and the newest one, whether it fits or not. */
   actions: Row[];
   acted?: FreeStop;
   /** The newest outcome of a request since then. */
   ended?: FreeStop;
   /** The steps since the first of the last actions. */
   rows: Row[];
-  /** The line whose reason is in sight. */
+  /** The line that best explains how things stand. headline.js shows its reason. */
   explained?: FreeStop;
   /** The step that the picture and the pseudocode follow. It is never older than the last action. */
   deciding?: FreeStop;

@@ -13,7 +13,7 @@ import { startAgain } from "../own.js";
 import { playFromHere } from "../position.js";
 import { breakableRules, openBreakRule } from "./break-rule.js";
 import { clockWords, factorWords } from "../../../run/player/pace.js";
-import { hasCode, litLine } from "../../../run/panels/code.js";
+import { litLine } from "../../../run/panels/code.js";
 import { leftOutRule, ruleItems } from "./rules.js";
 import { switchesOf } from "./switches.js";
 import { openHistory } from "./verdict.js";
@@ -46,35 +46,26 @@ export const drawPace = ({ director: { guide }, player }) =>
     ? `${clockWords(player.now)} · ${factorWords(player)}`
     : nothing;
 
-/** The pseudocode, folded to the line that has decided at a paused step. A click unfolds it. @param {Session} session @param {Layout} layout */
-export function drawLitLine(session, layout) {
-  const { director } = session;
-  const { presents, code } = layout.now;
-  const line =
-    session.player.playing || (director.guide.steps.length > 0 && !director.lesson?.play)
-      ? null
-      : litLine(session);
-  const words = line && html`<b>${line.title}:</b> ${line.code}`;
-  if (presents) return words ? html`<span>${words}</span>` : nothing;
-  // The button stays between two decisions, because it may have the focus.
-  if (!hasCode(session) || !(words || code || session.player.touched)) return nothing;
-  return html`<button title="Pseudocode" aria-expanded=${code} @click=${() => layout.toggleCode()}>
-    ${words || "Pseudocode"}
-  </button>`;
+/** The line of pseudocode that has decided at a paused step. @param {Session} session */
+function drawLitLine(session) {
+  const { director, player } = session;
+  const isAtDecision = !player.playing && (director.guide.steps.length === 0 || director.lesson?.play);
+  const line = isAtDecision && litLine(session);
+  return line ? html`<span><b>${line.title}:</b> ${line.code}</span>` : nothing;
 }
 
 /** @param {Session} session */
 export const drawNamedSteps = (session) => drawSteps(session.guide, (index) => session.goToStep(index));
 
-/** The line below a presented picture. @param {Session} session @param {unknown} usual stands there if the protocol has all its rules */
-export function drawSlideNote(session, usual) {
+/** The line below a presented picture. @param {Session} session */
+export function drawSlideNote(session) {
   const [{ director }, leftOut] = [session, leftOutRule(session)];
   // A slide of a broken protocol must not pass for the real one.
   const rule = director.lesson?.rules.find(({ missing = false }, k) => missing !== (k === director.rule));
   const bug = rule
     ? html`<b>Rule left out:</b> ${rule.rule}`
     : leftOut && html`<b>Deliberate bug:</b> ${leftOut}`;
-  return bug ? html`<span class="rule-left-out">${bug}</span>` : usual;
+  return bug ? html`<span class="rule-left-out">${bug}</span>` : drawLitLine(session);
 }
 
 /** Returns what leads from a changed scenario back to its steps, or from a built run to its position. @param {Session} session */
@@ -168,9 +159,6 @@ function moreItems(session, layout, { shortcuts, networkItems }) {
     ...commands("redo"),
     ...(session.player.isOwn ? [{ label: "Start again", run: () => startAgain(session) }] : []),
     ...commands("options", "branches", "save"),
-    ...(hasCode(session)
-      ? [{ label: "Pseudocode", checked: layout.now.code, run: () => layout.toggleCode() }]
-      : []),
     {
       label: "Details",
       checked: layout.hasDetails,

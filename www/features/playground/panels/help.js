@@ -30,9 +30,9 @@ function drawHelp({ view, info }, commands) {
         Point at a message to hold time. Red means lost, crashed or violated.
       </p>
       <p>
-        The headline says how things stand. The list beside it keeps your last actions and the main steps
-        since. Point at a line for its reason, or click it to go back there. In Present, all arrow keys go
-        from step to step.
+        The headline says how things stand, and the reason for the last main step stands below it. “Steps”
+        opens every step with its reason, and the pseudocode. Click a step to go back there. In Present, all
+        arrow keys go from step to step.
       </p>
     </section>
     <section>

@@ -5,7 +5,7 @@ import { fileName } from "../../../lib/format.js";
 import { Store } from "../../../lib/store.js";
 import { drawLessonButton } from "../../../common/lesson/button.js";
 import { lessonLink } from "../../../run/links/address.js";
-import { pageAddress } from "../../../run/links/route.js";
+import { pageAddress, withFields } from "../../../run/links/route.js";
 import { linkSharing } from "../../../run/panels/link-sharing.js";
 import { parseScenario } from "../opening.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
@@ -20,8 +20,11 @@ import { errorWords, notice } from "../../../lib/notices.js";
 
 /** Plays a scenario, or throws. @typedef {(scenario: Scenario) => Promise<void>} Open */
 
-/** @param {Session} session @param {{ save: () => void, open: Open }} commands `save` opens the dialog "Save" */
-export async function openSharing(session, { save: savePicture, open }) {
+/**
+ * @param {Session} session
+ * @param {{ save: () => void, open: Open, fields: Record<string, string> }} page `save` opens the dialog "Save", and the link gets `fields`
+ */
+export async function openSharing(session, { save: savePicture, open, fields }) {
   if (!session.player.sim) return notice("The run is still loading. Try again in a moment.");
   const scenario = session.player.simulation.scenario();
   const bare =
@@ -37,7 +40,7 @@ export async function openSharing(session, { save: savePicture, open }) {
   const state = new Store({ showsJson: false, pasted: "", error: "" }, redrawDialog);
   const load = (/** @type {() => void} */ close) =>
     openText(state.now.pasted, open).then(close, (error) => state.set({ error: errorWords(error) }));
-  const drawLink = linkSharing(bare, scenario.title ?? "");
+  const drawLink = linkSharing(withFields(bare, fields), scenario.title ?? "");
   openDialog("Share this run", (close) => {
     const { showsJson, pasted, error } = state.now;
     return html`<h1>Share this run</h1>
