@@ -29,7 +29,9 @@ test("a line shows its reason and leads back, and “Steps” has the rest", asy
   await expect(page.locator("#headline")).toContainText("is elected");
   await button(page, "Steps").click();
   await expect(lines(page)).toHaveCount(0);
-  await expect(page.getByText(/2 of 3 votes/).locator("visible=true")).toHaveCount(1);
+  await expect(page.locator("#side li", { hasText: "is elected" })).toHaveText(
+    /is elected leader of term 2\s+\d+ ms\s*$/,
+  );
   await page.getByRole("button", { name: /votes for node \d in term 2/ }).click();
   await expect(page.locator("#headline")).toContainText("votes for node");
   await expect(page.locator("#side [aria-current]")).toContainText("votes for node");
@@ -80,9 +82,10 @@ test("on a phone, the steps lie below the picture, and the line about safety sta
   await page.locator(".run-page").evaluate((run) => run.scrollTo(0, 0));
   const [picture, side] = await Promise.all(["#stage", "#side"].map((id) => page.locator(id).boundingBox()));
   expect(side.y).toBeGreaterThanOrEqual(picture.y + picture.height);
-  await page.locator("#verdict").click({ trial: true });
-  await expect(page.locator("#verdict")).toBeInViewport({ ratio: 1 });
-  expect(await page.locator(".run-page").evaluate((run) => run.scrollTop)).toBe(0);
+  const [verdict, bar] = await Promise.all(
+    ["#verdict", ".run-foot"].map((id) => page.locator(id).boundingBox()),
+  );
+  expect(verdict.y + verdict.height).toBeLessThanOrEqual(bar.y);
 });
 
 test("the focus stays in the picture when a partition is healed", async ({ page }) => {

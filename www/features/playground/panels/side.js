@@ -11,7 +11,11 @@ import { drawAllSteps } from "../../../run/panels/all-steps.js";
 import { drawCode, hasCode } from "../../../run/panels/code.js";
 import { clamp } from "../../../run/picture/geometry.js";
 
-/** @typedef {import("../../../run/session/playground.js").PlaygroundSession} Session */
+/**
+ * @typedef {import("../../../run/session/playground.js").Part<
+ *   "caption" | "director" | "goToFoundStep" | "goToStep" | "guide" | "player" | "pseudocode" | "view"
+ * >} Session
+ */
 
 /**
  * @typedef {object} Tab
