@@ -13,6 +13,7 @@ import { reportPlayer } from "../tools/vite/report-player.js";
 import { OFFLINE_COPY, serviceWorker } from "../tools/vite/service-worker.js";
 import { syntax } from "../tools/vite/syntax.js";
 import { moduleImports, wasmModules } from "../tools/vite/wasm.js";
+import { readRequirements } from "./system/requirements.js";
 import { rustFiles } from "./system/rust-files.js";
 
 /**
@@ -55,7 +56,11 @@ export function pageConfig(mode, folderOf) {
     logLevel: mode === "development" ? "info" : "warn",
     cacheDir,
     plugins: [
-      content(() => [...rustFiles(), ...(sideFiles?.exerciseFiles(folderOf, notices.collector()) ?? [])]),
+      content(() => [
+        ...rustFiles(),
+        ["requirements.json", () => JSON.stringify(readRequirements())],
+        ...(sideFiles?.exerciseFiles(folderOf, notices.collector()) ?? []),
+      ]),
       syntax(),
       moduleImports(),
       wasmModules(folderOf, mode === "core" ? CORE_MODULES : undefined),

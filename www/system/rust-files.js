@@ -3,13 +3,14 @@
 import { readFileSync } from "node:fs";
 import { filesBelow } from "./files.js";
 
-/** Returns the paths of the protocols' files, and of the text's file that orders the letters. */
+/** Returns the paths of the protocols' files, and of the text's files that apply edits and order the letters. */
 export const rustPaths = () => [
   ...filesBelow("src/protocol")
     // The folder `custom` only runs other people's nodes. An editor's hidden files are not sources.
     .filter((path) => /^(?!custom\/)[\w/]+\.rs$/.test(path))
     .map((path) => `src/protocol/${path}`),
   "src/text/order.rs",
+  "src/text/remote.rs",
 ];
 
 /**

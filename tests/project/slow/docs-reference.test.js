@@ -1,10 +1,11 @@
-// The manual's tables are made from the programs' help and from `describe`.
+// The manual's tables are made from the programs' help, from `describe`, and from the exercises' requirements.
 // `UPDATE=1 node --test tests/project/slow/docs-reference.test.js` writes them again.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { TITLES } from "../../../www/run/catalog/titles.js";
+import { readRequirements } from "../../../www/system/requirements.js";
 import { PAGES, read } from "../manual.js";
 import { started } from "../../common/modules.js";
 import { findProgram } from "../../relay/program.js";
@@ -135,9 +136,26 @@ function about(protocol, { paper }) {
   return `The paper is [${paper.title}](${paper.href}). The code starts in [${code(core)}](../../${core}).`;
 }
 
+/** Each system's requirements, with their runs and their functions. */
+function requirementTables() {
+  const linkTo = (path, name) =>
+    `${code(name)} in [${path.replace(/^src\/(protocol\/)?/, "")}](../../${path})`;
+  const cellsOf = ({ text, note, run, code: place }) => [
+    plain(text) + (note ? ` *${plain(note)}*` : ""),
+    code(run),
+    place ? linkTo(...place.split(/(?<=\.rs):/)) : "",
+  ];
+  const sections = Object.entries(readRequirements()).flatMap(([system, list]) => [
+    `## ${TITLES[system]}`,
+    table(["requirement", "run", "function"], list.map(cellsOf)),
+  ]);
+  return paragraphs(...sections);
+}
+
 /** How each generated part is made, by its name. */
 const PARTS = new Map([
   ["synod locks", optionOfAllLocks],
+  ["requirements", requirementTables],
   ...commands
     .flatMap(([name]) =>
       name === "locks" ? entriesOf(nativeHelp(name)).map(([it]) => [name, it]) : [[name]],

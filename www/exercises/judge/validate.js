@@ -54,7 +54,7 @@ const exerciseFields = fields(
     hunt,
     hints: listOf(text),
     tasks: listOf(task),
-    requirements: listOf(fields({ text, checks: listOf(text, 1) })),
+    requirements: listOf(fields({ text, checks: listOf(text, 1) }, { run: text, code: text, note: text })),
     target,
     class: oneOf(...Object.keys(CLASSES)),
   },

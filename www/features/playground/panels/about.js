@@ -9,6 +9,7 @@ import { startAgain } from "../own.js";
 import { canEditPosition, editPosition } from "../position.js";
 import { PROTOCOLS } from "../../../run/catalog/titles.js";
 import { openGallery } from "./gallery.js";
+import { drawRequirements } from "./requirements.js";
 import { drawRules } from "./rules.js";
 import { switchesOf } from "./switches.js";
 
@@ -26,7 +27,8 @@ export function drawAbout(session) {
   if (session.player.isOwn) return drawOwn(session);
   return html`<h2>About this run</h2>
     <p>${withTerms(player.scenario.about || "This run has no description.", view.terms)}</p>
-    ${drawRules(session, director.lesson?.rules ?? [])} ${drawHome(session)}`;
+    ${drawRules(session, director.lesson?.rules ?? [])} ${drawHome(session)}
+    ${drawRequirements(session.info.name)}`;
 }
 
 /**
@@ -80,5 +82,6 @@ function drawOwn(session) {
         tick(html`<span>${label} <small class="soft">${help}</small></span>`, isOn, set),
       )}
     </section>
-    <div class="actions"><button @click=${() => startAgain(session)}>Start again</button></div>`;
+    <div class="actions"><button @click=${() => startAgain(session)}>Start again</button></div>
+    ${drawRequirements(info.name)}`;
 }

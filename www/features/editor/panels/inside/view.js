@@ -72,6 +72,9 @@ export function drawInside(editors, text, anchor, isPinned) {
     ${writers.length > 0 ? drawCopies(copies, writers, drawWriter) : nothing}
     <div class="inside-foot">
       <div>${drawWaiting(editors[0], waiting, names)}</div>
+      <a href=${routeHash("sequence", { side: "rust", code: "src/text/order.rs:integrate" })}
+        >The order in Rust</a
+      >
       <a href=${routeHash("lab")}>Other CRDTs in the lab</a>
     </div>`;
 }
