@@ -21,8 +21,8 @@ export class HomePage {
         <div class="door-words">
           <h1>See how machines agree</h1>
           <p class="door-about">
-            Machines that agree on the order of all writes can act as one. That is <b>consensus</b>. Run the
-            real protocols, and break them.
+            With <b>consensus</b>, machines agree on the order of writes, and act as one. Run and break real
+            protocols: Rust, compiled to WebAssembly.
           </p>
           <div class="door-step"></div>
           <nav class="door-ways" aria-label="Ways into Synod">
