@@ -10,6 +10,7 @@ import { routeHash } from "../www/run/links/route.js";
 import { RECAP } from "../www/run/story/step-id.js";
 import { dataFileAt, readData } from "../www/system/data-file.js";
 import { filesBelow } from "../www/system/files.js";
+import { functionNames } from "../www/system/rust-files.js";
 import { protocolsWithLessons, readLessons } from "./lessons.js";
 
 /** @import { Article } from "../www/extras/course/article/types" */
@@ -41,7 +42,7 @@ export function searchIndex(warn) {
     ...runEntries(warn),
     ...pages.map(pageEntry),
   ];
-  return { entries: [...termEntries(chapters, entries), ...entries], vocabulary };
+  return { entries: [...termEntries(chapters, entries), ...entries], vocabulary, functions: functionNames() };
 }
 
 /**

@@ -38,3 +38,16 @@ export const rustFiles = () =>
   new Map(rustPaths().map((path) => [path, () => readRust(path)])).set("src/mutants.json", () =>
     JSON.stringify(filesByMutant()),
   );
+
+/** The system that shows the functions of a folder, if it is not the folder's name. The other protocols are not among the six. */
+const SYSTEM_OF = { text: "sequence", machine: "raft", protocol: "raft", commit: "", crdt: "" };
+
+/** Returns the names of each file's functions, for the search. The parser would add a second to each build of the page. */
+export const functionNames = () =>
+  rustPaths().flatMap((path) => {
+    const [, folder = ""] = /^src\/(?:protocol\/)?(\w+)\//.exec(path) ?? [];
+    const system = /** @type {Record<string, string>} */ (SYSTEM_OF)[folder] ?? folder;
+    const withoutMacros = readRust(path).replaceAll(/^\w+! \{.*?^\}/gms, "");
+    const names = new Set(withoutMacros.match(/(?<=^ *(pub\S* )?(const )?fn )\w+/gm));
+    return system ? [{ system, path, names: [...names] }] : [];
+  });

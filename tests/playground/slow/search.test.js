@@ -315,6 +315,25 @@ test("each title finds its scenario, and each result names a run that exists", (
   }
 });
 
+test("a question about the source leads to the tab of Rust", () => {
+  for (const question of ["Rust", "Rust source code", "source code", "WebAssembly", "wasm"])
+    assert.equal(fieldsOf(finder.find(question).found[0]).side, "rust", question);
+});
+
+test("a function is found by its name, and comes first only if that is spelled as in Rust", () => {
+  const codes = (question, open) => finder.find(question, open).found.map((hit) => fieldsOf(hit).code);
+  const commitRule = "src/protocol/raft/commit.rs:advance_commit";
+  for (const question of ["advance_commit", "What does Raft::advance_commit() do?"])
+    assert.equal(codes(question)[0], commitRule, question);
+  for (const question of ["advance commit", "advance_com"]) assert.equal(codes(question).at(-1), commitRule);
+  assert.match(codes("on_message", "pbft")[0], /pbft/);
+  assert.match(finder.find("integrate").found.at(-1).href, /^#\/sequence\?side=rust&code=src%2Ftext/);
+  for (const question of ["prepare", "quorum", "crash", ...Object.keys(QUESTIONS)]) {
+    const { found } = finder.findInText(question, "");
+    assert.deepEqual(finder.find(question).found.slice(0, found.length), found, question);
+  }
+});
+
 test("the entries are indexed in many tasks", async (t) => {
   assert.ok((await breaksIn(t, () => Finder.of(index))) > index.entries.length / 5);
 });

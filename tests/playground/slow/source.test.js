@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { functionAt, functionNamed, parseRust, textOfLine } from "../../../www/run/source/parse.js";
 import { filesNaming, sourceOf } from "../../../www/run/source/source.js";
-import { readRust, rustFiles, rustPaths } from "../../../www/system/rust-files.js";
+import { functionNames, readRust, rustFiles, rustPaths } from "../../../www/system/rust-files.js";
 
 const SOURCES = rustPaths().map((path) => ({ path, ...parseRust(readRust(path)) }));
 
@@ -33,6 +33,13 @@ test("each function ends where rustfmt's indentation says", () => {
       expected,
       path,
     );
+  }
+});
+
+test("the search lists the functions that the parser finds", () => {
+  for (const { path, names } of functionNames()) {
+    const { functions } = SOURCES.find((it) => it.path === path);
+    assert.deepEqual(new Set(names), new Set(functions.map(({ name }) => name)), path);
   }
 });
 

@@ -6,6 +6,7 @@
 
 import MiniSearch from "minisearch";
 import { inSlices, nextTask } from "../../lib/tasks.js";
+import { findFunctions } from "./functions.js";
 import { isAside } from "./passages.js";
 import { Language, wordsOf } from "./words.js";
 
@@ -42,8 +43,9 @@ export class Finder {
   }
 
   /** @param {Index} index @param {string} all the text of all entries */
-  constructor({ entries, vocabulary: { filler, comparing, synonyms, systems } }, all) {
+  constructor({ entries, functions, vocabulary: { filler, comparing, synonyms, systems } }, all) {
     this.entries = entries;
+    this.functions = functions;
     this.comparing = new Set(comparing.split(" "));
     this.terms = entries.flatMap((entry) =>
       entry.meanings
@@ -71,6 +73,20 @@ export class Finder {
    * @returns {{ found: Hit[], unknown: string[], typos?: [typed: string, read: string][] }}
    */
   find(question, open = "") {
+    const inText = this.findInText(question, open);
+    const { asked, alike } = findFunctions(this.functions, question.slice(0, QUESTION_MAX), open);
+    if (asked.length + alike.length === 0) return inText;
+    // A name's parts need not be words of the text, so none of them is unknown.
+    const { found, typos } = inText;
+    return { found: [...asked, ...found, ...alike], unknown: [], typos };
+  }
+
+  /**
+   * @param {string} question
+   * @param {string} open
+   * @returns {ReturnType<Finder["find"]>}
+   */
+  findInText(question, open) {
     const typed = wordsOf(question.slice(0, QUESTION_MAX));
     const unfinished = /\w$/.test(question) ? typed.length - 1 : -1;
     const known = typed.map((word, k) => this.language.corrected(word, k === unfinished));
