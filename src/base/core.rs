@@ -8,6 +8,7 @@ use super::cluster::Cluster;
 use super::conduct::Conduct;
 use super::context::Context;
 use super::describe::{Details, mutants_of};
+use super::explain::{self, LineKind};
 use super::milestone::Milestone;
 use super::monitor::Monitor;
 use super::recovery::Recovery;
@@ -518,33 +519,49 @@ impl<C: Core> Default for Effects<C> {
 impl<C: Core> Effects<C> {
     /// Sends `message` to `to`.
     #[inline]
+    #[track_caller]
     pub fn send(&mut self, to: NodeId, message: C::Message) {
+        explain::line(LineKind::Message, || C::Message::KINDS[message.kind()]);
         self.list.push(Effect::Send { to, message });
     }
 
     /// Sets `timer` to fire after `after`. This replaces its earlier deadline.
+    #[inline]
+    #[track_caller]
     pub fn set_timer(&mut self, timer: C::Timer, after: Micros) {
+        explain::line(LineKind::Timer, || "set");
         self.list.push(Effect::SetTimer { timer, after });
     }
 
     /// Stops `timer` if it is set.
+    #[inline]
+    #[track_caller]
     pub fn cancel_timer(&mut self, timer: C::Timer) {
+        explain::line(LineKind::Timer, || "cancel");
         self.list.push(Effect::CancelTimer(timer));
     }
 
     /// Answers the request `id`.
+    #[inline]
+    #[track_caller]
     pub fn reply(&mut self, id: RequestId, reply: C::Reply) {
+        explain::line(LineKind::Reply, || "");
         self.list.push(Effect::Reply { id, reply });
     }
 
     /// Reports a fact.
     #[inline]
+    #[track_caller]
     pub fn milestone(&mut self, milestone: C::Milestone) {
+        explain::line(LineKind::Milestone, || milestone.kind());
         self.list.push(Effect::Milestone(milestone));
     }
 
     /// Records why the input is ignored.
+    #[inline]
+    #[track_caller]
     pub fn ignore(&mut self, reason: &'static str) {
+        explain::line(LineKind::Ignore, || reason);
         self.list.push(Effect::Ignore(reason));
     }
 }

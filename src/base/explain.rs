@@ -4,12 +4,18 @@
 //! These functions work like a logger. A core, a state machine, a client or a monitor can call them anywhere.
 //! So they cannot change a run, and its trace hash does not cover them. They do nothing unless the
 //! run records explanations: see [`Simulation::explain`](crate::sim::Simulation::explain). A hunt records none.
+//!
+//! A run that explains itself also knows which lines of the source each step has run. The compiler supplies them:
+//! [`rule`] and the methods of [`Effects`](super::Effects) have `#[track_caller]`, and note the line that calls them. A helper
+//! that only passes an effect on needs that attribute too, or the page would show the helper in place of the decision.
+//! A closure does not pass the caller on.
 
 use super::describe::Kinds;
 use super::monitor::Violation;
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::cell::{Cell, RefCell};
+use std::panic::Location;
 use synod_types::ClientId;
 
 thread_local! {
@@ -24,6 +30,78 @@ pub(crate) struct Pending {
     pub rules: Vec<&'static str>,
     pub notes: Vec<(&'static str, Value)>,
     pub subjects: Vec<(Violation, Subject)>,
+    pub calls: Vec<Call>,
+}
+
+/// What a line of a protocol has done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+#[doc(hidden)]
+pub enum LineKind {
+    Rule,
+    Milestone,
+    Message,
+    Reply,
+    Timer,
+    Ignore,
+    Reached,
+    Mutant,
+}
+
+/// A line that has run, with the name of its rule, milestone or message, or its reason to ignore the input.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Call {
+    pub at: &'static Location<'static>,
+    pub kind: LineKind,
+    pub name: &'static str,
+}
+
+/// Notes the caller's line.
+#[inline]
+#[track_caller]
+pub(crate) fn line(kind: LineKind, name: impl FnOnce() -> &'static str) {
+    if is_on() {
+        add_line(kind, name());
+    }
+}
+
+#[cold]
+#[inline(never)]
+#[track_caller]
+fn add_line(kind: LineKind, name: &'static str) {
+    let call = Call { at: Location::caller(), kind, name };
+    with_pending(|pending| {
+        if !pending.calls.contains(&call) {
+            pending.calls.push(call);
+        }
+    });
+}
+
+/// Notes a line that may be all that a step has to show: a handler that has no effect, or a quorum that is not complete.
+#[inline]
+#[track_caller]
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) fn reached() {
+    line(LineKind::Reached, || "");
+}
+
+/// Notes the line that decides a milestone, where another function reports it.
+#[inline]
+#[track_caller]
+#[cfg_attr(not(feature = "hunt"), allow(unused))]
+pub(crate) fn decided(milestone: &'static str) {
+    line(LineKind::Milestone, || milestone);
+}
+
+/// Notes that the mutant has just acted, if `differs`: the correct protocol would have done something else.
+#[inline]
+#[track_caller]
+#[doc(hidden)]
+pub fn left_out(differs: impl FnOnce() -> bool) {
+    if is_on() && differs() {
+        add_line(LineKind::Mutant, "");
+    }
 }
 
 /// Whether explanations are recorded. Use it only to skip the work of preparing one.
@@ -36,6 +114,7 @@ pub(crate) fn is_on() -> bool {
 /// Says that the node or client has just applied a rule. Call it in the branch that decides. `name` is in snake case,
 /// and stays the same between releases, because authors' files select events by it.
 #[inline]
+#[track_caller]
 pub fn rule(name: &'static str) {
     if is_on() {
         add_rule(name);
@@ -45,12 +124,15 @@ pub fn rule(name: &'static str) {
 /// Like [`rule`], for a built-in protocol. The page's types and the manual list the variants of its enum.
 #[inline]
 #[cfg_attr(not(feature = "hunt"), allow(unused))]
+#[track_caller]
 pub(crate) fn applied<R: Kinds>(name: R) {
     rule(R::NAMES[name.place()]);
 }
 
 #[cold]
+#[track_caller]
 fn add_rule(name: &'static str) {
+    add_line(LineKind::Rule, name);
     with_pending(|pending| {
         if !pending.rules.contains(&name) {
             pending.rules.push(name);

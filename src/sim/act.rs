@@ -248,6 +248,7 @@ impl<C: Core> World<C> {
             let nothing = Life::Down(C::Disk::default());
             if let Life::Up(core) = std::mem::replace(&mut slot.life, nothing) {
                 slot.life = Life::Down(core.into_disk());
+                trace.explain(event);
             }
         }
         if disk_lost {

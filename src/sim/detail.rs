@@ -5,6 +5,7 @@ use super::client::{ClientSummary, RequestRecord};
 use super::forger::conducts;
 use super::in_flight::InFlight;
 use super::json::{exact, to_value};
+use super::lines::SourceLine;
 use super::logical_time::{Causality, Process};
 use super::meaning::{EventExplanation, MessageRequest};
 use super::network::Loss;
@@ -94,6 +95,12 @@ impl<C: Core> Simulation for Run<C> {
     }
     fn explanation(&self, event: u32) -> Option<EventExplanation> {
         self.trace.explanation(event)
+    }
+    fn lines(&self, from: u32, to: u32) -> Vec<SourceLine> {
+        self.trace.explanations.as_ref().map_or_default(|it| it.lines.of(from..to))
+    }
+    fn events_at_line(&self, file: &str, line: u32) -> Vec<u32> {
+        self.trace.explanations.as_ref().map_or_default(|it| it.lines.events_at(file, line))
     }
     fn request_of(&self, flight: u32) -> Option<MessageRequest> {
         self.trace.request_of(flight)

@@ -1,6 +1,7 @@
 //! Keeps what protocols say through [`crate::base::explain`], beside the trace and outside its hash.
 
 use super::json::exact;
+use super::lines::Lines;
 use crate::base::Subject;
 use crate::base::explain::with_pending;
 use serde_json::{Map, Value};
@@ -18,14 +19,16 @@ pub(super) struct Explanations {
     rules: Vec<(u32, &'static str)>,
     notes: BTreeMap<(u32, &'static str), Value>,
     subjects: BTreeMap<u32, Subject>,
+    pub lines: Lines,
 }
 
 impl Explanations {
-    /// Attaches all pending rules and notes to `event`.
+    /// Attaches all pending rules, notes and lines to `event`.
     pub fn attach_all(&mut self, event: u32) {
         with_pending(|pending| {
             self.rules.extend(pending.rules.drain(..).map(|rule| (event, rule)));
             self.notes.extend(pending.notes.drain(..).map(|(name, data)| ((event, name), data)));
+            pending.calls.drain(..).for_each(|call| self.lines.add(event, call));
         });
     }
 
@@ -53,12 +56,14 @@ impl Explanations {
         self.rules.truncate(self.rules.partition_point(|(event, _)| *event < events));
         self.notes.split_off(&(events, ""));
         self.subjects.retain(|event, _| *event < events);
+        self.lines.cut(events);
     }
 
     /// The approximate size in bytes.
     pub fn weight(&self) -> usize {
         self.rules.capacity() * size_of::<(u32, &str)>()
             + (self.notes.len() + self.subjects.len()) * NOTE_WEIGHT
+            + self.lines.weight()
     }
 
     pub fn rules_of(&self, event: u32) -> Vec<&'static str> {

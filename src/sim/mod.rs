@@ -14,6 +14,7 @@ mod idle;
 mod in_flight;
 mod json;
 mod keyframes;
+mod lines;
 #[doc(hidden)]
 pub mod logical_time;
 mod marks;
@@ -61,6 +62,7 @@ pub(crate) use walk::{Choice, Walk};
 pub use {
     act::NODES_MAX,
     client::CLIENTS_MAX,
+    lines::SourceLine,
     run::Run,
     simulation::MarkCode,
     trace::{Body, Event, NONE, Peer, Reply, Request, Trace},

@@ -2,6 +2,7 @@
 
 use super::action::{Action, Entry};
 use super::client::{ClientSummary, RequestRecord};
+use super::lines::SourceLine;
 use super::logical_time::{Causality, Process};
 use super::meaning::{EventExplanation, MessageRequest};
 use super::run::OverBudget;
@@ -147,6 +148,12 @@ pub trait Simulation {
     fn explain(&mut self);
     /// What a recorded event means. `None` if there is nothing to say, or before [`Simulation::explain`].
     fn explanation(&self, event: u32) -> Option<EventExplanation>;
+    /// The lines of the protocol that the recorded events `from..to` have run, after [`Simulation::explain`].
+    #[doc(hidden)]
+    fn lines(&self, from: u32, to: u32) -> Vec<SourceLine>;
+    /// The recorded events that have run a line.
+    #[doc(hidden)]
+    fn events_at_line(&self, file: &str, line: u32) -> Vec<u32>;
     /// The request that a message belongs to. `None` between nodes, or before [`Simulation::explain`].
     fn request_of(&self, flight: u32) -> Option<MessageRequest>;
     /// What is true of the whole cluster at this moment: see [`Core::cluster_facts`].

@@ -234,6 +234,21 @@ impl WebSimulation {
         self.run.explain();
     }
 
+    /// The lines of Rust that the recorded events `from..to` have run, in order, and how often. They belong to the event
+    /// of the input, not to the milestones that follow from it. Only a run that explains itself has them.
+    ///
+    /// # Errors
+    /// Never: all of it are texts and numbers.
+    #[wasm_bindgen(unchecked_return_type = "SourceLine[]")]
+    pub fn lines(&self, from: u32, to: u32) -> Result<JsValue, JsValue> {
+        to_js(&self.run.lines(from, to))
+    }
+
+    /// The recorded events that have run a line, in order.
+    pub fn events_at_line(&self, file: &str, line: u32) -> Vec<u32> {
+        self.run.events_at_line(file, line)
+    }
+
     /// What is true of the whole cluster now, such as the values that are chosen; null if the protocol does not say.
     /// The protocol defines the answer, and the `query` that narrows it.
     ///

@@ -14,7 +14,7 @@ use synod::protocol::pbft;
 use synod::protocol::raft::{self, Message, Op, Options, View};
 use synod::protocol::sequence;
 use synod::scenario::{ProtocolInfo, Report, Scenario, ScenarioError};
-use synod::sim::{MessageDetail, NodeDetail, TraceEvent, ViolationRecord};
+use synod::sim::{MessageDetail, NodeDetail, SourceLine, TraceEvent, ViolationRecord};
 
 #[test]
 fn the_checked_in_schemas_are_those_of_the_types() {
@@ -49,6 +49,7 @@ fn face() -> Value {
     written.subschema_for::<NodeDetail>();
     written.subschema_for::<MessageDetail>();
     written.subschema_for::<TraceEvent>();
+    written.subschema_for::<SourceLine>();
     written.subschema_for::<ViolationRecord>();
     written.subschema_for::<ScenarioError>();
     written.subschema_for::<View<KvMachine>>();

@@ -263,7 +263,7 @@ fn options(input: &DeriveInput) -> Result<Tokens> {
     Ok(quote!(#inner #table #default))
 }
 
-/// The function `is`, if the field is `mutant: Option<Mutant>`.
+/// The functions `is` and `acts`, if the field is `mutant: Option<Mutant>`.
 fn is_mutant(field: &Field) -> Option<Tokens> {
     field.ident.as_ref().filter(|name| *name == "mutant")?;
     let Type::Path(option) = &field.ty else { return None };
@@ -276,6 +276,16 @@ fn is_mutant(field: &Field) -> Option<Tokens> {
         #[inline]
         pub fn is(&self, mutant: #mutant) -> bool {
             self.mutant.as_ref().map(::core::mem::discriminant) == Some(::core::mem::discriminant(&mutant))
+        }
+
+        /// Like `is`, where the answer `true` changes what the node does. The page can then lead to that step.
+        #[inline]
+        #[track_caller]
+        #[allow(dead_code)]
+        pub(crate) fn acts(&self, mutant: #mutant) -> bool {
+            let acts = self.is(mutant);
+            ::synod::base::explain::left_out(|| acts);
+            acts
         }
     })
 }

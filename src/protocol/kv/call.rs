@@ -70,7 +70,7 @@ impl Kv {
         let call = &self.calls[place];
         // Section 4.5: W *nodes* have stored it, R *nodes* have responded. A duplicate does not count.
         let is_duplicate =
-            call.responded.contains(&from) && !self.options.is(Mutant::AcksNotAckers);
+            call.responded.contains(&from) && !self.options.acts(Mutant::AcksNotAckers);
         let was_asked = call.asked.iter().any(|(node, _)| *node == from);
         if is_duplicate || !was_asked {
             explain::applied(Rule::IgnoreExtraResponse);
@@ -128,6 +128,7 @@ impl Kv {
     }
 
     /// Sets the timer for the first call that is due.
+    #[track_caller]
     fn set_call_timer(&mut self, out: &mut Out) {
         let first = self.calls.iter().map(|call| call.due).min();
         if let Some(due) = first.filter(|due| self.call_timer.is_none_or(|set| *due < set)) {
@@ -137,6 +138,7 @@ impl Kv {
     }
 
     pub(super) fn on_call_timeout(&mut self, out: &mut Out) {
+        explain::reached();
         self.call_timer = None;
         let now = self.now;
         let calls = std::mem::take(&mut self.calls).into_iter();

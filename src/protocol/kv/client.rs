@@ -3,7 +3,7 @@
 use super::{
     Basis, Context, Delete, Found, FoundVersion, Item, Op, Put, Reply, Resolver, Value, position_of,
 };
-use crate::base::{ClientId, Draws, Judgement};
+use crate::base::{ClientId, Draws, Judgement, explain};
 use crate::protocol::machine::registers::fresh_value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -47,6 +47,7 @@ impl Memory {
     /// The context that the client sends along with an operation: that of its last read, unless the
     /// operation says otherwise.
     pub(super) fn stamp(&self, op: &Op) -> Option<Arc<Context>> {
+        explain::reached();
         match (op.key(), op.basis()) {
             (Some(key), Some(Basis::LastRead)) => self.context(key).map(Arc::clone),
             _ => None,
@@ -55,6 +56,7 @@ impl Memory {
 
     /// What the client concludes from a response.
     pub(super) fn judge(&mut self, reply: Option<&Reply>) -> Judgement {
+        explain::reached();
         match reply {
             None => return Judgement::Wait,
             Some(Reply::AskAnother) => return Judgement::Redirect(None),

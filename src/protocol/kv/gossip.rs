@@ -4,7 +4,7 @@
 use super::member::{Beat, MEMBERS_MAX, Table};
 use super::state::{Kv, Out, Timer};
 use super::{Message, Milestone};
-use crate::base::{Context, Micros, NodeId};
+use crate::base::{Context, Micros, NodeId, explain};
 use std::sync::Arc;
 
 impl Kv {
@@ -34,6 +34,7 @@ impl Kv {
     }
 
     pub(super) fn on_gossip(&mut self, from: NodeId, table: &Table, is_reply: bool, out: &mut Out) {
+        explain::reached();
         let known = Arc::make_mut(&mut self.disk.table);
         let news = known.merge(table, self.id);
         if news.members {

@@ -4,7 +4,7 @@
 use super::message::{Bits, LIST_MAX, Message, Parcel};
 use super::state::{Kv, Out, Owed};
 use super::{Item, Key, Milestone, Mutant, ReceiveReason};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 use std::sync::Arc;
 
 /// After how many heartbeats a key is sent again if its arrival was not confirmed.
@@ -49,7 +49,7 @@ impl Kv {
                 owed.sent = beat;
             }
             // Section 4.6: the local copy stays until "the transfer succeeds". See `on_handed_off`.
-            if self.options.is(Mutant::EarlyHintDrop) && !self.keeps(item.position()) {
+            if !self.keeps(item.position()) && self.options.acts(Mutant::EarlyHintDrop) {
                 self.release(&item, out);
             }
         }
@@ -79,6 +79,7 @@ impl Kv {
     }
 
     pub(super) fn on_handed_off(&mut self, from: NodeId, key: &Key, digest: Bits, out: &mut Out) {
+        explain::reached();
         // If the item has changed since it was sent, it has to be sent again.
         let item = self.item(key).filter(|item| Bits(item.digest()) == digest).map(Arc::clone);
         let is_owed = self.disk.owed.get(key).is_some_and(|owed| owed.to.contains(&from));

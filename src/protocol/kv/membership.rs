@@ -115,7 +115,7 @@ impl Kv {
             // Section 4.9: keys are transferred "upon the confirmation". Until then this node has them.
             let owed = Owed { to, sent: 0 };
             Arc::make_mut(&mut self.disk.owed).insert(Arc::clone(item.key()), owed);
-            if self.options.is(Mutant::NoHandover) && !self.keeps(item.position()) {
+            if !self.keeps(item.position()) && self.options.acts(Mutant::NoHandover) {
                 self.release(&item, out);
             }
         }

@@ -33,6 +33,7 @@ impl Kv {
         item: Option<Arc<Item>>,
         out: &mut Out,
     ) {
+        explain::reached();
         let Some(mut call) = self.take_call(from, number) else { return };
         let has_key = item.as_ref().is_none_or(|item| *item.key() == call.key);
         if let (CallKind::Read { digests, merged }, true) = (&mut call.kind, has_key) {

@@ -24,7 +24,7 @@ impl Kv {
         let old = ages.filter(|(_, age)| *age > grace).take(LIST_MAX);
         let old: Vec<(Key, u64)> = old.map(|(key, age)| (Arc::clone(key), age)).collect();
         for (key, age) in old {
-            if !self.options.is(Mutant::EarlyReap) {
+            if !self.options.acts(Mutant::EarlyReap) {
                 self.start_vote_in_turn(&key, age, out);
             } else {
                 self.remove_tombstone(&key, out);
@@ -118,6 +118,7 @@ impl Kv {
     }
 
     pub(super) fn on_reap_answer(&mut self, from: NodeId, grave: &Grave, yes: bool, out: &mut Out) {
+        explain::reached();
         let key = &grave.key;
         let is_current = self.votes.get(key).is_some_and(|vote| self.grave(key, vote) == *grave);
         let Some(mut vote) = is_current.then(|| self.votes.remove(key)).flatten() else { return };
@@ -136,6 +137,7 @@ impl Kv {
     }
 
     pub(super) fn on_reap(&mut self, grave: &Grave, out: &mut Out) {
+        explain::reached();
         let Grave { key, digest, .. } = grave;
         let has_tombstone =
             self.item(key).is_some_and(|item| Bits(item.digest()) == *digest && item.is_deleted());

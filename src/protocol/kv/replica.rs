@@ -20,6 +20,7 @@ pub(super) fn missing_in(item: Option<&Item>, other: Option<&Item>) -> Vec<Write
 }
 
 /// Says whether a node has dropped versions of a key, and whether it keeps several.
+#[track_caller]
 pub(super) fn explain_change(before: Option<&Item>, after: &Item) {
     if explain::is_on() && !missing_in(Some(after), before).is_empty() {
         explain::applied(Rule::DropVersions);
@@ -38,7 +39,7 @@ impl Kv {
         let age = beat.count.saturating_sub(known.count);
         let is_barred = self.disk.bars.get(key).is_some_and(|bar| known.count <= *bar);
         let is_old = known.born != beat.born || age > self.options.grace_beats() || is_barred;
-        is_old && !self.options.is(Mutant::TakeOldMessages)
+        is_old && !self.options.acts(Mutant::TakeOldMessages)
     }
 
     /// Whether this node may store versions from this message. If not, it reports the reason.
@@ -64,6 +65,7 @@ impl Kv {
     }
 
     pub(super) fn on_too_old(&mut self, from: NodeId, call: u64, beat: Beat, out: &mut Out) {
+        explain::reached();
         // If the beat is known, this is a duplicate, and the write was already sent again.
         if beat > self.beat_of(from) {
             self.note_beat(from, beat);
@@ -100,7 +102,8 @@ impl Kv {
         let own = self.item(sent.key()).map(Arc::clone);
         let item = match &own {
             Some(own)
-                if own.digest() != sent.digest() && !self.options.is(Mutant::OverwriteOnMerge) =>
+                if own.digest() != sent.digest()
+                    && !self.options.acts(Mutant::OverwriteOnMerge) =>
             {
                 self.merge(own, sent, out)
             }
@@ -218,7 +221,7 @@ impl Kv {
 
     /// From now on, the node numbers its writes under a name that it has never had.
     pub(super) fn take_new_name(&mut self) {
-        if !self.options.is(Mutant::ReusedReplicaId) {
+        if !self.options.acts(Mutant::ReusedReplicaId) {
             self.disk.named = self.now.max(self.disk.named + Micros(1));
         }
     }

@@ -4,7 +4,7 @@ use super::{
     Actor, Beat, Bits, Context, Item, Key, Member, Milestone, Mutant, Options, Ring, Table, Tree,
     WriteId, position_of,
 };
-use crate::base::{Context as NodeContext, Effects, Micros, NodeId, RequestId, Timers};
+use crate::base::{Context as NodeContext, Effects, Micros, NodeId, RequestId, Timers, explain};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
@@ -146,6 +146,7 @@ impl Kv {
             if !options.is(Mutant::ReusedReplicaId) {
                 disk.named = ctx.now;
             }
+            explain::left_out(|| disk.named != ctx.now);
             disk.table = Arc::new(Table::of(ctx.members));
         }
         let born = disk.born.unwrap_or_default();

@@ -91,6 +91,7 @@ impl Kv {
     }
 
     pub(super) fn on_branches(&self, from: NodeId, branches: &Branches, out: &mut Out) {
+        explain::reached();
         let Some(ranges) = self.shared(from, branches.ring, out) else { return };
         let mut differ = Vec::new();
         for Branch { part, sums } in &branches.list {
@@ -102,6 +103,7 @@ impl Kv {
     }
 
     pub(super) fn on_leaves(&self, from: NodeId, leaves: &Leaves, out: &mut Out) {
+        explain::reached();
         let Some(ranges) = self.shared(from, leaves.ring, out) else { return };
         let (mut items, mut want): (Vec<Arc<Item>>, Vec<Bits>) = (Vec::new(), Vec::new());
         for Leaf { part, held } in &leaves.list {
@@ -135,6 +137,7 @@ impl Kv {
     }
 
     pub(super) fn on_entries(&mut self, from: NodeId, entries: &Entries, out: &mut Out) {
+        explain::reached();
         let Entries { heard, items, want } = entries;
         let mut keys = 0;
         for item in items {

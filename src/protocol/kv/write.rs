@@ -204,10 +204,12 @@ impl Kv {
             Some(Mutant::DropConcurrent) if !by_time => replaced = siblings.clock(),
             _ => {}
         }
+        explain::left_out(|| !by_time && replaced != *read);
         siblings.update(&replaced, count, Arc::clone(version)).filter(|_| !by_time)
     }
 
     pub(super) fn on_stored(&mut self, from: NodeId, number: u64, out: &mut Out) {
+        explain::reached();
         if let Some(mut call) = self.take_call(from, number) {
             call.responded.push(from);
             self.continue_call(call, out);

@@ -2,7 +2,7 @@
 
 use super::table::{LockTable, Step};
 use super::{Error, Hold, LockOp, LockOutput};
-use crate::base::{ClientId, RequestId};
+use crate::base::{ClientId, RequestId, explain};
 use crate::protocol::machine::Answer;
 
 impl LockTable {
@@ -34,6 +34,7 @@ impl LockTable {
         let due = holders.filter(|(client, it)| self.mutant.of(*client) + it.ttl < step.now);
         let mut due: Vec<ClientId> = due.map(|(client, _)| client).collect();
         due.sort_unstable();
+        explain::left_out(|| !due.is_empty());
         due.into_iter().for_each(|client| self.expire(step, client));
         let answer = self.execute(step, id, op);
         for (client, _) in self.sessions.iter().filter(|(_, it)| it.renewed == step.index) {

@@ -80,7 +80,7 @@ impl Memory {
     ) {
         self.now = now;
         // A lease counts from the request, not from the response (Gray and Cheriton, section 2).
-        if asks || options.is(Mutant::LeaseFromAnswer) {
+        if asks || options.acts(Mutant::LeaseFromAnswer) {
             self.lease_start = now;
         }
         if let (Some((_, sent)), true) = (&mut self.renewal, options.is(Mutant::LeaseFromAnswer)) {

@@ -117,6 +117,7 @@ impl Clocks {
         // A new leader does not know how old a session is, so it must wait for the full time.
         let mut is_over = self.checked.since(timer.since) >= session.ttl;
         if options.is(Mutant::ExpiresAtOnce) {
+            explain::left_out(|| !is_over && is_new && self.mutant.inherited(cause));
             is_over |= is_new && self.mutant.inherited(cause);
         }
         is_over && timer.expire()
@@ -127,6 +128,7 @@ impl Clocks {
         // A wait is replicated, but its timer is not. So a new leader must start the timer again.
         let timer = Timer { cause, since, proposed: false }.start(&mut self.waits, client);
         if options.is(Mutant::ForgetsWaits) {
+            explain::left_out(|| !timer.proposed && self.mutant.inherited(wait.place.index));
             timer.proposed |= self.mutant.inherited(wait.place.index);
         }
         let waited = self.checked.since(timer.since);

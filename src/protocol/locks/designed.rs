@@ -10,8 +10,9 @@ use super::storage::{NO_ENTRY, Storage};
 use super::wrapper::{InnerMonitor, Wrapper, inner_input, with_inner_effects};
 use super::{Fact, LockOp, LockOutput, LockTable, LockWatch, Locks, Memory, Stamp};
 use crate::base::{
-    ClientId, ClientState, Cluster, Context, Core, Details, Draws, Effects, Input, InvalidValue,
-    Judgement, Membership, Micros, Named, NodeId, NodeState, Pace, Recovery, RequestId, TestSetup,
+    ClientId, ClientState, Cluster, Context, Core, Details, Draws, Effect, Effects, Input,
+    InvalidValue, Judgement, Membership, Micros, Named, NodeId, NodeState, Pace, Recovery,
+    RequestId, TestSetup, explain,
 };
 use crate::protocol::raft::{self, Invariants, Message, Timer, View};
 use serde_json::Value;
@@ -84,7 +85,11 @@ impl Designed {
             return out.ignore("a request older than the client's latest");
         };
         for fact in facts {
-            out.milestone(Milestone::Machine { index: NO_ENTRY, fact, told: true });
+            out.list.push(Effect::Milestone(Milestone::Machine {
+                index: NO_ENTRY,
+                fact,
+                told: true,
+            }));
         }
         out.reply(*id, Reply::Done(output));
     }
@@ -148,7 +153,9 @@ impl Core for Designed {
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         let input = match input {
             // A client sends a renewal only once, so it has no use for a redirection.
-            Input::Request { id, .. } if id.is_background() && !self.raft.is_leader() => return,
+            Input::Request { id, .. } if id.is_background() && !self.raft.is_leader() => {
+                return explain::reached();
+            }
             Input::Request { id, op, stamp } => match self.admit(id, op, stamp) {
                 Ok(input) => input,
                 Err(reply) => return out.reply(id, reply),

@@ -85,7 +85,7 @@ pub use table::{Lock, LockTable};
 
 use super::machine::{Answer, StateMachine, Step};
 use super::raft::Raft;
-use crate::base::{ClientId, Draws, Micros, Pace, RequestId, TestSetup};
+use crate::base::{ClientId, Draws, Micros, Pace, RequestId, TestSetup, explain};
 
 /// The lock manager: Raft over a lock table.
 pub type Locks = Raft<LockTable>;
@@ -129,6 +129,7 @@ impl StateMachine for LockTable {
 
     fn restored(&mut self, options: &Options) {
         if options.is(Mutant::ForgetsTokens) {
+            explain::left_out(|| self.token > 0);
             self.token = 0;
         }
     }

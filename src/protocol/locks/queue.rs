@@ -40,7 +40,7 @@ impl LockTable {
             self.resolve_deadlocks(step, client);
         }
         // Raft, section 8: a retry of a request that waits is the same request.
-        Answer::Later { noted: !step.options.is(Mutant::QueuedTwice) }
+        Answer::Later { noted: !step.options.acts(Mutant::QueuedTwice) }
     }
 
     /// Breaks the cycles that a new wait has closed. All of them contain the requester.
@@ -59,11 +59,13 @@ impl LockTable {
 
     /// The deadlock that the service finds: any cycle through the requester, unless a mutant searches.
     fn deadlock_of(&self, requester: ClientId, options: &Options) -> Option<Vec<ClientId>> {
-        match options.mutant {
+        let found = match options.mutant {
             Some(Mutant::PairsOnly) => self.pair_from(requester),
             Some(Mutant::StaleEdges) => self.phantom_from(requester),
             _ => self.cycle_from(requester),
-        }
+        };
+        explain::left_out(|| options.mutant.is_some() && found != self.cycle_from(requester));
+        found
     }
 
     pub(super) fn victim(&self, options: &Options, cycle: &[ClientId]) -> ClientId {
@@ -93,7 +95,7 @@ impl LockTable {
         let Some(wait) = session.wait.clone() else { return };
         // A wait that has ended must leave the wait-for graph. Otherwise the search finds phantom
         // deadlocks (Gray and Reuter, 1993, section 7.11.3).
-        if !step.options.is(Mutant::StaleEdges) {
+        if !step.options.acts(Mutant::StaleEdges) {
             session.wait = None;
         }
         let lock = self.locks.get_mut(&wait.lock);

@@ -18,6 +18,7 @@ impl LockTable {
         let mut hold = self.own_hold(client, name, token);
         if step.options.is(Mutant::ReleaseUnchecked) {
             hold = self.any_hold(client, name);
+            explain::left_out(|| hold.is_ok() && self.own_hold(client, name, token).is_err());
         }
         let hold = hold.inspect_err(|_| explain::applied(Rule::RefuseRelease))?;
         // A client without a session has none to renew.
@@ -69,7 +70,7 @@ impl LockTable {
     /// leader may not have applied a renewal that comes earlier in the log.
     pub(super) fn on_expire(&mut self, step: &mut Step, client: ClientId, renewed: u64) {
         let timed_out = |session: &&Session| {
-            session.renewed == renewed || step.options.is(Mutant::ExpiresDespiteRenewal)
+            session.renewed == renewed || step.options.acts(Mutant::ExpiresDespiteRenewal)
         };
         let session = self.session(client).filter(|session| !session.expired);
         if session.filter(timed_out).is_some() {
@@ -83,6 +84,7 @@ impl LockTable {
         if !step.options.is(Mutant::ExpiredKeepsWaiting) {
             self.end_wait(step, client, WaitEnd::Expired, Some(Error::Expired));
         }
+        explain::left_out(|| self.wait_of(client).is_some());
         step.state(Fact::Expired { client });
         let Some(session) = self.sessions.get_mut(&client) else { return };
         session.expired = true;

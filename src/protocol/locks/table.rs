@@ -215,6 +215,7 @@ impl LockTable {
             next |= terms.mode == Mode::Shared;
         }
         if next && lock.admits(client, terms.mode) {
+            explain::left_out(|| !upgrade && !lock.queue.is_empty());
             let (token, count) = self.grant(step, id, name, terms.mode);
             return granted(token, count, terms.mode);
         }
@@ -302,8 +303,9 @@ impl LockTable {
     ) -> Result<LockOutput, Error> {
         let fenced = step.options.is_fenced();
         let resource = Arc::clone(name);
-        let written = self.resources.entry(name, Resource::default).write(token, value, fenced);
-        if let Err(newest) = written {
+        let stored = self.resources.entry(name, Resource::default);
+        explain::left_out(|| token < stored.token && step.options.fencing && !fenced);
+        if let Err(newest) = stored.write(token, value, fenced) {
             step.state(Fact::WriteRefused { resource, client, token, newest });
             return Err(Error::OldToken { newest });
         }

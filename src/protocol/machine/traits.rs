@@ -2,7 +2,7 @@
 
 use crate::base::{
     Class, ClientId, ClientState, Draws, FactInfo, InvalidValue, Micros, NodeId, OptionInfo, Pace,
-    RequestId, Schema, TestSetup, Violation, mutants_of,
+    RequestId, Schema, TestSetup, Violation, explain, mutants_of,
 };
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
@@ -311,12 +311,16 @@ impl<'a, M: StateMachine> Step<'a, M> {
     }
 
     /// Answers a request that has waited.
+    #[track_caller]
     pub fn answer(&mut self, id: RequestId, output: M::Output) {
+        explain::line(explain::LineKind::Reply, || "");
         self.answers.push((id, output));
     }
 
     /// Reports a fact.
+    #[track_caller]
     pub fn state(&mut self, fact: M::Fact) {
+        explain::decided(fact.kind());
         self.facts.push(fact);
     }
 }

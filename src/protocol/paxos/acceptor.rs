@@ -62,12 +62,14 @@ impl Acceptor {
         let again = options.repromise && ballot == self.promised;
         if ballot <= self.promised && !again {
             explain::applied(Rule::RefusePrepare);
+            explain::decided("refused");
             return Err(self.refuse(ballot, options));
         }
         if ballot == self.promised {
             explain::applied(Rule::PromiseAgain);
         }
         if self.design.promises() {
+            explain::decided("promised");
             self.promised = ballot;
             if options.is_single() {
                 self.record.of(ballot).promised = true;
@@ -100,7 +102,7 @@ impl Acceptor {
     /// P1a (Simple, 2.2): "an acceptor can accept a proposal numbered n iff it has not responded to
     /// a prepare request having a number greater than n".
     pub(super) fn may_accept(&self, ballot: Ballot, options: &Options) -> bool {
-        ballot >= self.promised || options.is(Mutant::AcceptBelowPromise)
+        ballot >= self.promised || options.acts(Mutant::AcceptBelowPromise)
     }
 
     /// Phase 2 (b) (Simple, 2.2): "if an acceptor receives an accept request for a proposal
@@ -116,6 +118,7 @@ impl Acceptor {
         let Accept { ballot, slot, ref values, .. } = *request;
         if !self.may_accept(ballot, options) {
             explain::applied(Rule::RefuseAccept);
+            explain::decided("refused");
             return Err(self.refuse(ballot, options));
         }
         // Accepting is promising: nothing of an earlier ballot may follow.
@@ -138,6 +141,7 @@ impl Acceptor {
                 let is_repeated = vote.is_some_and(|it| it.ballot == ballot && it.value == *value);
                 explain::applied(if is_repeated { Rule::AcceptAgain } else { Rule::AcceptValue });
             }
+            explain::decided("accepted");
             put(&mut self.accepted, slot, Proposal { ballot, value: value.clone() });
             if options.is_single() {
                 self.record.of(ballot).accepted = Some(value.clone());

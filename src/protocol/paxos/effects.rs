@@ -160,6 +160,7 @@ impl Handler<'_, '_> {
         }
         let [needed, _] = self.node.own_quorums();
         if let Some(reported) = self.node.proposer.finish_phase_1(needed) {
+            explain::left_out(|| needed < self.node.quorums()[0]);
             if self.node.is_single() {
                 self.propose_one(reported);
             } else {
@@ -170,6 +171,7 @@ impl Handler<'_, '_> {
 
     /// An acceptor has promised a later ballot to another proposer.
     fn on_refuse(&mut self, from: NodeId, ballot: Ballot, promised: Ballot) {
+        explain::reached();
         match self.node.proposer.add_refusal(from, ballot, promised) {
             Ok(()) => self.on_later_ballot(promised),
             Err(reason) => self.out.ignore(reason),
@@ -207,6 +209,7 @@ impl Handler<'_, '_> {
 
     /// Single-decree: a ballot gets more time after each one that has failed, since the network may
     /// be slow. A part of the time is random, so that two proposers do not keep in step.
+    #[track_caller]
     fn set_ballot_timer(&mut self) {
         let Paxos { proposer, options, .. } = &*self.node;
         let mut timeout = options.ballot_timeout;
@@ -219,6 +222,7 @@ impl Handler<'_, '_> {
 
     /// Single-decree: the ballot has failed, or the wait after a refusal is over.
     fn on_ballot_timeout(&mut self) {
+        explain::reached();
         if self.node.proposer.time_out() {
             self.prepare();
         }
@@ -274,6 +278,7 @@ impl Handler<'_, '_> {
 impl Handler<'_, '_> {
     /// An acceptor has voted.
     fn on_accepted(&mut self, from: NodeId, ballot: Ballot, slot: u64, values: &Values) {
+        explain::reached();
         let single = self.node.is_single();
         if !single && self.node.proposer.attempt.is_some() {
             self.step_down(ballot);
@@ -288,6 +293,7 @@ impl Handler<'_, '_> {
             if let Some(voters) =
                 learner.count(from, (slot, ballot, value), quorum, options, mutant)
             {
+                explain::left_out(|| quorum < self.node.quorums()[1]);
                 if single {
                     let value = value.clone();
                     self.out.milestone(Milestone::ValueChosen { ballot, value, voters });
@@ -337,7 +343,7 @@ impl Handler<'_, '_> {
         let alone = self.node.is_single();
         self.out.milestone(Milestone::Learned { slot, value: value.clone(), alone });
         // This mutant does not wait until the value is the next one, as `Learner::advance` does.
-        if self.node.options.is(Mutant::SkipsHoles) && slot > self.node.learner.next() {
+        if slot > self.node.learner.next() && self.node.options.acts(Mutant::SkipsHoles) {
             self.apply(slot, value);
         }
     }
@@ -389,6 +395,7 @@ impl Handler<'_, '_> {
 
     /// Another node says what is chosen.
     fn on_chosen(&mut self, from: NodeId, slot: u64, values: &Values) {
+        explain::reached();
         let before = self.node.executed();
         for (slot, value) in values.slots_from(slot) {
             self.learn(slot, value);
@@ -400,6 +407,7 @@ impl Handler<'_, '_> {
 
     /// Another node sends its snapshot.
     fn on_install(&mut self, from: NodeId, snapshot: &Arc<Snapshot>) {
+        explain::reached();
         let before = self.node.executed();
         self.install(snapshot);
         self.node.take_answer(0..=snapshot.slot);
@@ -439,12 +447,14 @@ impl Handler<'_, '_> {
     }
 
     fn on_ask_timeout(&mut self) {
+        explain::reached();
         if let Some(next) = self.node.next_to_ask() {
             self.out.send(next, Message::Ask { from: 1 });
             self.set_ask_timer();
         }
     }
 
+    #[track_caller]
     fn set_ask_timer(&mut self) {
         let interval = self.node.options.ask;
         if interval > Micros::ZERO && self.node.learner.next() == 1 {
@@ -456,6 +466,7 @@ impl Handler<'_, '_> {
 /// Multi-Paxos: a proposer that has finished phase 1 for all slots leads. It needs only phase 2 for
 /// each command (Simple, section 3).
 impl Handler<'_, '_> {
+    #[track_caller]
     fn set_election_timer(&mut self) {
         let [low, high] = self.node.options.election_timeout;
         let answered_by = self.node.question.map(|(_, at)| at + self.node.snapshot_wait());
@@ -465,6 +476,7 @@ impl Handler<'_, '_> {
 
     /// No message came from a leader, or phase 1 found no quorum.
     fn on_election_timeout(&mut self) {
+        explain::reached();
         if self.node.proposer.leading().is_none() {
             self.node.leader = None;
             self.prepare();
@@ -605,6 +617,7 @@ impl Handler<'_, '_> {
 
     /// An acceptor has granted the lease.
     fn on_heartbeat_reply(&mut self, from: NodeId, ballot: Ballot, lease: u64) {
+        explain::reached();
         if self.node.proposer.phase_2() == Some(ballot) && from.0 < self.node.acceptors {
             self.node.count_grant(from, lease);
         } else {

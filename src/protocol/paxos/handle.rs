@@ -5,7 +5,7 @@ use super::{Disk, Invariants, Message, Milestone, Op, Options, Paxos, Reply, Rol
 use crate::base::wiring::{own_types, set_up_by, shown_by};
 use crate::base::{
     ClientId, Cluster, Context, Core, Details, Draws, Effects, Input, Judgement, NodeId, Recovery,
-    RequestId,
+    RequestId, explain,
 };
 use crate::protocol::machine::{KvMachine, StateMachine};
 use std::sync::Arc;
@@ -19,6 +19,7 @@ pub(super) struct Handler<'a, 'c> {
 
 /// Messages. Those that a node sends to itself arrive at once, after the others are sent.
 impl Handler<'_, '_> {
+    #[track_caller]
     pub(super) fn send(&mut self, to: NodeId, message: Message) {
         if to == self.node.id {
             self.on_message(to, message);
@@ -27,6 +28,7 @@ impl Handler<'_, '_> {
         }
     }
 
+    #[track_caller]
     pub(super) fn send_to_first(&mut self, count: u16, message: Message) {
         self.send_to_others(count, &message);
         if self.node.id.0 < count {
@@ -34,6 +36,7 @@ impl Handler<'_, '_> {
         }
     }
 
+    #[track_caller]
     pub(super) fn send_to_others(&mut self, count: u16, message: &Message) {
         for node in NodeId::first(usize::from(count)).filter(|node| *node != self.node.id) {
             self.out.send(node, message.clone());
@@ -113,6 +116,7 @@ impl Core for Paxos {
         replies: &[(NodeId, Reply)],
         _nodes: usize,
     ) -> Judgement {
+        explain::reached();
         match replies.last() {
             None => Judgement::Wait,
             Some((_, Reply::Chosen(_) | Reply::Done(_))) => Judgement::Done,

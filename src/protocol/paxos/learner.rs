@@ -118,6 +118,7 @@ impl Learner {
         let mut adds_up = tally.ballot == ballot;
         if options.is(Mutant::CountsValues) {
             adds_up = tally.value.as_ref() == Some(value);
+            explain::left_out(|| adds_up && tally.ballot != ballot);
         }
         if !adds_up {
             if ballot < tally.ballot {
@@ -133,14 +134,21 @@ impl Learner {
         let mut votes = tally.voters.len();
         if options.is(Mutant::VotesNotVoters) {
             votes = mutant.count(slot, earlier, next);
+            explain::left_out(|| votes > tally.voters.len());
         }
-        (votes >= quorum).then_some(tally.voters)
+        if votes < quorum {
+            explain::reached();
+            return None;
+        }
+        explain::decided("chosen");
+        Some(tally.voters)
     }
 
     /// Writes into the ledger that a value is chosen; returns whether that is new.
     pub(super) fn learn(&mut self, slot: u64, value: &Value) -> bool {
         let is_new = self.chosen(slot).is_none() && slot >= self.next() && !self.is_too_far(slot);
         if is_new {
+            explain::decided("learned");
             self.ledger.write(slot, value.clone());
         }
         is_new

@@ -48,7 +48,7 @@ impl Lease {
             // An acceptor grants the lease after it was requested, and keeps it for the same time by
             // its own clock. So the lease must not count from when the response arrives.
             let mut since = self.requested_at;
-            if options.is(Mutant::LeaseFromAnswer) {
+            if options.acts(Mutant::LeaseFromAnswer) {
                 since = now;
             }
             self.until = Some(since + options.lease());
@@ -68,7 +68,7 @@ pub(super) struct Grant {
 impl Grant {
     /// Whether the acceptor has to refuse `proposer`.
     pub fn excludes(self, proposer: NodeId, now: Micros, options: &Options) -> bool {
-        self.leader != Some(proposer) && now < self.until && !options.is(Mutant::LeaseNotHonoured)
+        self.leader != Some(proposer) && now < self.until && !options.acts(Mutant::LeaseNotHonoured)
     }
 }
 

@@ -102,11 +102,13 @@ impl Reported {
 
     /// The vote whose value the proposer adopts: the binding one, unless a mutant picks another.
     pub(super) fn adopted(&self, slot: u64, options: &Options) -> Option<&ReportedVote> {
-        match options.mutant {
+        let adopted = match options.mutant {
             Some(Mutant::LowestAccepted) => self.lowest(slot),
             Some(Mutant::MostFrequent) => self.most_frequent(slot),
             _ => self.binding(slot),
-        }
+        };
+        explain::left_out(|| adopted.map(|it| &it.value) != self.binding(slot).map(|it| &it.value));
+        adopted
     }
 }
 
@@ -170,7 +172,9 @@ impl Proposer {
         let mut ballot = Ballot { round, node };
         if options.is(Mutant::SharedBallots) {
             ballot.node = NodeId(0);
+            explain::left_out(|| ballot.node != node);
         }
+        explain::decided("prepared");
         self.round = round;
         self.heard = self.heard.max(ballot);
         self.backs_off = false;
@@ -217,6 +221,7 @@ impl Proposer {
         explain::applied(Rule::CountPromise);
         if promise.ballot != *ballot {
             explain::applied(Rule::CountOldPromise);
+            explain::left_out(|| true);
         }
         let accepted = promise.reports.as_slice().iter().filter(|report| !report.ballot.is_none());
         for Report { slot, ballot, value, .. } in accepted {
@@ -250,6 +255,7 @@ impl Proposer {
         let attempt = self.attempt.as_mut()?;
         match &mut attempt.phase {
             Phase::Preparing(reported) if attempt.promised.len() >= needed => {
+                explain::decided("elected");
                 Some(std::mem::take(reported))
             }
             _ => None,
@@ -265,12 +271,16 @@ impl Proposer {
         let mut choice = bound.map(|vote| (vote.value.clone(), Some(vote.clone()))).or_else(own);
         if options.is(Mutant::KeepsOwnValue) {
             choice = own().or(choice);
+            explain::left_out(|| {
+                bound.zip(self.own_value.as_ref()).is_some_and(|(it, own)| it.value != *own)
+            });
         }
         explain::applied(match (choice.as_ref()?, bound) {
             ((_, Some(_)), _) => Rule::AdoptReportedValue,
             (_, Some(_)) => Rule::IgnoreReportedValue,
             (_, None) => Rule::ProposeOwnValue,
         });
+        explain::decided("proposed");
         choice
     }
 

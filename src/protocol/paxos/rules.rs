@@ -140,7 +140,9 @@ impl Paxos {
     ) -> Option<&'a Value> {
         let mut bound = of.adopted(slot, &self.options).map(|vote| &vote.value);
         if self.options.is(Mutant::GapsUnasked) && slot < last {
-            bound = self.accepted(slot).map(|proposal| &proposal.value);
+            let own = self.accepted(slot).map(|proposal| &proposal.value);
+            explain::left_out(|| own != bound && self.chosen(slot).is_none());
+            bound = own;
         }
         self.chosen(slot).or(bound)
     }

@@ -7,7 +7,7 @@ use super::ledger::Ledger;
 use super::mutant::Arrivals;
 use super::proposer::{Phase, Proposer};
 use super::{Ballot, Mutant, Options, Value};
-use crate::base::{Context, DescribeChoices, Micros, NodeId, Timers};
+use crate::base::{Context, DescribeChoices, Micros, NodeId, Timers, explain};
 use crate::protocol::machine::KvMachine;
 use std::sync::Arc;
 
@@ -137,12 +137,14 @@ impl Paxos {
     pub(super) fn crash(self) -> Disk {
         let Paxos { acceptor, proposer, learner, options, .. } = self;
         let mut disk = Disk { round: proposer.round, acceptor, ledger: learner.ledger };
+        let stored = (disk.round, disk.acceptor.promised);
         match options.mutant {
             Some(Mutant::PromiseNotPersisted) => disk.acceptor.promised = Ballot::NONE,
             Some(Mutant::AcceptorForgets) => disk.acceptor = Acceptor::default(),
             Some(Mutant::RoundNotPersisted) => disk.round = 0,
             _ => {}
         }
+        explain::left_out(|| stored != (disk.round, disk.acceptor.promised));
         disk
     }
 

@@ -4,7 +4,7 @@
 
 use super::outbox::Outbox;
 use super::{Authentication, Digest, Note, Pbft, Sealed, ViewChange};
-use crate::base::NodeId;
+use crate::base::{NodeId, explain};
 
 /// One replica can acknowledge at most this many view changes of another at a time.
 const ACKS_KEPT: usize = 8;
@@ -33,6 +33,7 @@ impl Pbft {
 
     /// VIEW-CHANGE-ACK.
     pub(super) fn on_ack(&mut self, from: NodeId, (view, of, digest): ChangeId, out: &mut Outbox) {
+        explain::reached();
         if view < self.disk.view || from == of || self.options.auth != Authentication::Macs {
             return out.ignore("an acknowledgement that is not needed");
         }

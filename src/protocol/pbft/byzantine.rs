@@ -124,6 +124,7 @@ impl Faulty<'_> {
     // Messages that the replica sends.
 
     /// Sends a message that is for all others.
+    #[track_caller]
     pub fn broadcast(&mut self, message: &Message) {
         let changed = self.changed(message);
         self.remember(message);
@@ -151,11 +152,14 @@ impl Faulty<'_> {
         if self.does(Misbehaviour::Replay)
             && let Some(old) = self.liar.replays.pop_front()
         {
-            self.replica.others.iter().for_each(|node| self.emit(*node, old.clone()));
+            for node in self.replica.others.iter() {
+                self.emit(*node, old.clone());
+            }
         }
     }
 
     /// Sends a message that is for one node.
+    #[track_caller]
     pub fn send(&mut self, node: NodeId, message: &Message) {
         if !self.lies_to(node) {
             return self.out.send(node, message.clone());
@@ -164,6 +168,7 @@ impl Faulty<'_> {
         self.send_versions(node, &changed, &[]);
     }
 
+    #[track_caller]
     fn send_versions(&mut self, node: NodeId, message: &Message, swapped: &[Message]) {
         let versions = self.versions(node, message, swapped);
         if versions.is_empty() && matches!(message, Message::PrePrepare(_)) {
@@ -255,6 +260,7 @@ impl Faulty<'_> {
 
     /// Sends a message to one node, unless the replica is silent towards that node. A slow replica
     /// sends it late. A node outside the audience gets nothing this way.
+    #[track_caller]
     pub fn emit(&mut self, node: NodeId, message: Message) {
         let is_commit =
             matches!(&message, Message::Vote(vote) if vote.body().phase == Phase::Commit);
@@ -288,6 +294,7 @@ impl Faulty<'_> {
         (other + all - self.replica.me.index()) % all <= all / 2
     }
 
+    #[track_caller]
     fn send_or_hold(&mut self, held: Held) {
         if !self.does(Misbehaviour::Slow) {
             return send_now(held, self.out);
@@ -346,6 +353,7 @@ impl Faulty<'_> {
 
     /// Another faulty replica looks for allies.
     fn on_whisper(&mut self, from: NodeId, back: bool) {
+        explain::reached();
         self.liar.allies.add(from);
         if !back {
             let note = Note::Whisper { back: true };
@@ -480,6 +488,7 @@ impl Faulty<'_> {
     }
 }
 
+#[track_caller]
 fn send_now(held: Held, out: &mut Effects<Pbft>) {
     match held {
         Held::Message(node, message) => out.send(node, message),

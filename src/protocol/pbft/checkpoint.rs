@@ -24,6 +24,7 @@ impl Pbft {
 
     /// CHECKPOINT.
     pub(super) fn on_checkpoint(&mut self, sealed: Announcement, out: &mut Outbox) {
+        explain::reached();
         let (seq, sender) = (sealed.body().seq, sealed.sender());
         if !seq.is_multiple_of(u64::from(self.options.checkpoint_interval)) {
             return out.ignore("a checkpoint at a number where none is due");
@@ -71,11 +72,13 @@ impl Pbft {
     /// The announcements of `needed` or more replicas that agree on a checkpoint, if there are any.
     pub(super) fn agreed(&self, seq: u64, needed: usize) -> Option<Vec<Announcement>> {
         let all = self.announced.get(&seq)?;
-        all.iter().find_map(|one| {
+        let agreed = all.iter().find_map(|one| {
             let same = all.iter().filter(|other| other.body() == one.body());
             let same: Vec<_> = same.map(Arc::clone).collect();
             (same.len() >= self.options.checkpoint_quorum(needed)).then_some(same)
-        })
+        })?;
+        explain::left_out(|| agreed.len() < needed);
+        Some(agreed)
     }
 
     /// Section 4.3: "a replica collects checkpoint messages until it has 2f + 1 of them for

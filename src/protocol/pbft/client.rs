@@ -52,6 +52,7 @@ struct Received {
 /// Where a client sends a request first: "the client sends a request to the primary" (section 4).
 /// With fast reads, it sends a read to all.
 pub(super) fn asks(options: &Options, memory: &Memory, op: &KvOp, nodes: usize) -> Target {
+    explain::reached();
     if options.read_only && KvMachine::is_read(op) {
         return Target::All;
     }
@@ -74,8 +75,9 @@ pub(super) fn judge(
     let replicas = options.replicas(nodes);
     let answer = last.body();
     let is_authentic = last.holds(&options.keys(nodes), Party::Client(id.client))
-        || options.is(Mutant::NoAuthentication);
+        || options.acts(Mutant::NoAuthentication);
     if last.sender().index() >= replicas || answer.id != id || !is_authentic {
+        explain::reached();
         return Judgement::Wait;
     }
     if memory.id != id {
@@ -99,6 +101,8 @@ pub(super) fn judge(
         explain::note("reply", || json!({ "request": id, "from": last.sender() }));
         return Judgement::Wait;
     }
+    explain::reached();
+    explain::left_out(|| options.is(Mutant::FirstReply));
     explain::note("responders", || received.by.iter().collect::<Vec<_>>());
     // At least one of these replicas is correct and has reached this view.
     memory.view = memory.view.max(received.view);

@@ -28,6 +28,7 @@ impl Pbft {
             Authentication::Macs => changes.plan_with_macs(u64::from(self.options.window))?,
         };
         if self.options.is(Mutant::DropsPrepared) {
+            explain::left_out(|| !plan.chosen.is_empty());
             plan.chosen.clear();
         }
         Some(plan)
@@ -94,13 +95,14 @@ impl Pbft {
             let why = "a new view whose view changes do not settle what to keep";
             return self.refuse(view, why, out);
         };
-        if !self.follows(&plan, sealed.body()) && !self.options.is(Mutant::NewViewUnchecked) {
+        if !self.follows(&plan, sealed.body()) && !self.options.acts(Mutant::NewViewUnchecked) {
             return self.refuse(view, refusals::WRONG_CHOICE, out);
         }
         explain::applied(Rule::AcceptNewView);
         self.enter_view(sealed, plan.start, out);
     }
 
+    #[track_caller]
     fn refuse(&self, view: u64, why: &'static str, out: &mut Outbox) {
         out.milestone(Milestone::NewViewRefused { view, by: self.primary_of(view) });
         out.ignore(why);
@@ -232,6 +234,7 @@ impl Pbft {
 
     /// Keeps a message of a view that has not begun here, since others may have begun it.
     pub(super) fn keep_early(&mut self, message: Message, out: &mut Outbox) {
+        explain::reached();
         if self.has_room(&self.early, &message) {
             self.early.push(message);
             self.start_status_timer(out);

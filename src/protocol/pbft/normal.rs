@@ -76,7 +76,7 @@ impl Pbft {
             return self.accept(sealed, out);
         }
         self.report_conflict(seq, sealed.sender(), out);
-        if !self.options.is(Mutant::SecondPrePrepare) {
+        if !self.options.acts(Mutant::SecondPrePrepare) {
             out.ignore(refusals::SECOND_REQUEST);
         } else {
             self.replace_request(sealed, out);
@@ -158,6 +158,7 @@ impl Pbft {
 
     /// PREPARE or COMMIT (section 4.2).
     pub(super) fn on_vote(&mut self, sealed: Arc<Sealed<Vote>>, out: &mut Outbox) {
+        explain::reached();
         let Vote { phase, view, seq, digest } = *sealed.body();
         let sender = sealed.sender();
         if phase == Phase::Prepare && sender == self.primary_of(view) {
@@ -181,7 +182,7 @@ impl Pbft {
 
     /// Whether a vote counts for a request. Section 4.2: it has to name the same digest.
     pub(super) fn counts(&self, vote: &Vote, digest: Digest) -> bool {
-        vote.digest == digest || self.options.is(Mutant::DigestUnchecked)
+        vote.digest == digest || self.options.acts(Mutant::DigestUnchecked)
     }
 
     /// The votes that count for the request of a number.
@@ -215,8 +216,9 @@ impl Pbft {
         let prepares: Vec<_> =
             self.matching(slot, Phase::Prepare).take(needed).map(Arc::clone).collect();
         if prepares.len() < needed {
-            return;
+            return explain::reached();
         }
+        explain::left_out(|| self.voters(seq, Phase::Prepare).len() < self.quorum());
         let &PrePrepare { view, digest, .. } = pre_prepare.body();
         if let Some(slot) = self.slot_mut(seq) {
             slot.prepared = true;
@@ -224,7 +226,7 @@ impl Pbft {
         }
         out.milestone(Milestone::Prepared { view, seq, digest });
         explain::note("prepared", || json!({ "voters": self.voters(seq, Phase::Prepare) }));
-        if !self.options.is(Mutant::NoCommitPhase) {
+        if !self.options.acts(Mutant::NoCommitPhase) {
             self.vote(Phase::Commit, seq, out);
             self.check_committed(seq, out);
         } else {
@@ -239,8 +241,9 @@ impl Pbft {
             return;
         };
         if self.matching(slot, Phase::Commit).count() < self.commit_quorum() {
-            return;
+            return explain::reached();
         }
+        explain::left_out(|| self.matching(slot, Phase::Commit).count() < self.quorum());
         let digest = slot.digest().unwrap_or_default();
         if let Some(slot) = self.slot_mut(seq) {
             slot.committed = true;
@@ -288,6 +291,7 @@ impl Pbft {
         // Section 4.1: timestamps ensure that a request is executed once.
         let once = !self.options.is(Mutant::ExecutesTwice);
         let id = request.id();
+        explain::left_out(|| !once && self.disk.has_executed(id));
         let mut step = Step::new(&(), seq, self.now);
         let outcome = self.disk.state.apply(&mut step, id, request.op(), once);
         if let Outcome::New(result) = outcome {

@@ -20,19 +20,23 @@ pub(super) struct Outbox<'a> {
 }
 
 impl Outbox<'_> {
+    #[track_caller]
     pub fn milestone(&mut self, milestone: Milestone) {
         self.effects.milestone(milestone);
     }
 
+    #[track_caller]
     pub fn ignore(&mut self, reason: &'static str) {
         refusals::name_rule(reason);
         self.effects.ignore(reason);
     }
 
+    #[track_caller]
     pub fn set_timer(&mut self, timer: Timer, after: Micros) {
         self.effects.set_timer(timer, after);
     }
 
+    #[track_caller]
     pub fn cancel_timer(&mut self, timer: Timer) {
         self.effects.cancel_timer(timer);
     }
@@ -40,14 +44,20 @@ impl Outbox<'_> {
 
 impl Pbft {
     /// Sends a message to all other replicas.
+    #[track_caller]
     pub(super) fn broadcast(&self, message: Message, out: &mut Outbox) {
         match out.faulty(self) {
             Some(mut faulty) => faulty.broadcast(&message),
-            None => self.others.iter().for_each(|to| out.effects.send(*to, message.clone())),
+            None => {
+                for to in self.others.iter() {
+                    out.effects.send(*to, message.clone());
+                }
+            }
         }
     }
 
     /// Sends a message to one replica and its twins.
+    #[track_caller]
     pub(super) fn send(&self, to: NodeId, message: Message, out: &mut Outbox) {
         for node in self.nodes_of(to) {
             match out.faulty(self) {
@@ -58,6 +68,7 @@ impl Pbft {
     }
 
     /// REPLY.
+    #[track_caller]
     pub(super) fn reply(&self, id: RequestId, result: KvOutput, read_only: bool, out: &mut Outbox) {
         let answer = Answer { view: self.disk.view, id, result, read_only };
         match out.faulty(self) {
@@ -70,6 +81,7 @@ impl Pbft {
     }
 
     /// Seals `body` and sends it to all other replicas. Returns it for this replica's own log.
+    #[track_caller]
     pub(super) fn announce<T: Body>(
         &self,
         kind: fn(Arc<Sealed<T>>) -> Message,
@@ -91,6 +103,7 @@ impl Pbft {
     }
 
     /// Sends VIEW-CHANGE. Returns what was sent.
+    #[track_caller]
     pub(super) fn announce_view_change(
         &self,
         mut change: ViewChange,
@@ -103,6 +116,7 @@ impl Pbft {
     }
 
     /// Sends NEW-VIEW, with a pre-prepare for each number of the plan. Returns what was sent.
+    #[track_caller]
     pub(super) fn announce_new_view(
         &self,
         changes: Vec<Arc<Sealed<ViewChange>>>,
@@ -122,6 +136,7 @@ impl Pbft {
     }
 
     /// Sends a short message to one replica.
+    #[track_caller]
     pub(super) fn note(&self, to: NodeId, note: Note, out: &mut Outbox) {
         let sealed = self.seal_for(Party::Replica(to), note);
         self.send(to, Message::Note(Arc::new(sealed)), out);

@@ -2,6 +2,7 @@
 //! backup can check the primary.
 
 use super::{Checkpoint, Claim, Digest, Mutant, Request, Sealed, ViewChange};
+use crate::base::explain;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -33,7 +34,9 @@ impl ViewChanges<'_> {
         let chosen = (start.seq + 1..=self.max_s()).map(|seq| {
             let mut certificate = self.prepared(seq).min_by_key(|claim| Reverse(claim.view));
             if self.mutant == Some(Mutant::LowestViewWins) {
-                certificate = self.prepared(seq).min_by_key(|claim| claim.view);
+                let lowest = self.prepared(seq).min_by_key(|claim| claim.view);
+                explain::left_out(|| lowest.map(|it| it.digest) != certificate.map(|it| it.digest));
+                certificate = lowest;
             }
             choice(certificate)
         });
@@ -66,12 +69,13 @@ impl ViewChanges<'_> {
         let mut candidates: Vec<&Claim> = self.prepared(seq).collect();
         // The highest view first. If a lower one also passes, it is the same request.
         candidates.sort_by_key(|claim| Reverse((claim.view, claim.digest)));
-        let mut found = candidates.iter().find(|claim| self.a1(claim) && self.a2(claim));
-        match self.mutant {
-            Some(Mutant::LowestViewWins) => found = candidates.iter().rfind(|claim| self.a2(claim)),
-            Some(Mutant::ProofsUnchecked) => found = candidates.iter().find(|claim| self.a1(claim)),
-            _ => {}
-        }
+        let correct = candidates.iter().find(|claim| self.a1(claim) && self.a2(claim));
+        let found = match self.mutant {
+            Some(Mutant::LowestViewWins) => candidates.iter().rfind(|claim| self.a2(claim)),
+            Some(Mutant::ProofsUnchecked) => candidates.iter().find(|claim| self.a1(claim)),
+            _ => correct,
+        };
+        explain::left_out(|| found.map(|it| it.digest) != correct.map(|it| it.digest));
         (found.is_some() || self.b(seq)).then(|| choice(found.copied()))
     }
 

@@ -78,7 +78,8 @@ impl Pbft {
     fn validate_message(&self, message: &Message) -> Validity {
         message.validate(self.replicas, u64::from(self.options.window))?;
         ensure(message.sender() != Some(self.me), "a message in this node's own name")?;
-        if message.is_authentic(&self.keys, self.me) || self.options.is(Mutant::NoAuthentication) {
+        if message.is_authentic(&self.keys, self.me) || self.options.acts(Mutant::NoAuthentication)
+        {
             return Ok(());
         }
         Err(match (message, self.options.auth) {
@@ -91,12 +92,12 @@ impl Pbft {
     /// Whether a request is from its client.
     pub(super) fn is_from_client(&self, request: &Request) -> bool {
         request.is_authentic(&self.keys, Party::Replica(self.me))
-            || self.options.is(Mutant::NoAuthentication)
+            || self.options.acts(Mutant::NoAuthentication)
     }
 
     /// Whether a sealed message is from the replica that it names.
     pub(super) fn is_from_sender<T: Body>(&self, sealed: &Sealed<T>) -> bool {
         sealed.holds(&self.keys, Party::Replica(self.me))
-            || self.options.is(Mutant::NoAuthentication)
+            || self.options.acts(Mutant::NoAuthentication)
     }
 }

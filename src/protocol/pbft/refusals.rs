@@ -28,6 +28,7 @@ reasons! {
 }
 
 /// Names the rule by which a replica ignores a message, if that is a refusal.
+#[track_caller]
 pub(super) fn name_rule(reason: &str) {
     if let Some(place) = ALL.iter().position(|refusal| *refusal == reason) {
         explain::applied(Rule::RefuseMessage);

@@ -11,6 +11,7 @@ use std::sync::Arc;
 impl Pbft {
     /// REQUEST, from its client.
     pub(super) fn on_request(&mut self, request: Arc<Request>, out: &mut Outbox) {
+        explain::reached();
         if self.reply_again(&request, out) || self.read_at_once(&request, out) {
             return;
         }
@@ -29,6 +30,7 @@ impl Pbft {
 
     /// A request that a backup has relayed to the primary.
     pub(super) fn on_relay(&mut self, request: Arc<Request>, out: &mut Outbox) {
+        explain::reached();
         if !self.is_primary() {
             return out.ignore("a forwarded request, but this node is not the primary");
         }
@@ -120,7 +122,7 @@ impl Pbft {
     fn others_left(&self) -> bool {
         let changes = self.changes.iter().flatten();
         let mut later = changes.filter(|change| change.body().view > self.disk.view);
-        later.any(|change| change.sender() != self.me) && !self.options.is(Mutant::NoJoin)
+        later.any(|change| change.sender() != self.me) && !self.options.acts(Mutant::NoJoin)
     }
 
     /// Stops waiting for requests that are executed.

@@ -8,7 +8,7 @@ use super::{
     ViewChange,
 };
 use crate::base::quorum::{byzantine_faults, byzantine_quorum};
-use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId, Timers};
+use crate::base::{Conduct, DescribeChoices, Micros, NodeId, RequestId, Timers, explain};
 use crate::protocol::machine::{KvMachine, Replicated};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -302,6 +302,7 @@ impl Pbft {
     pub(super) fn view_timeout(&self) -> Micros {
         let mut doublings = self.view_changes_in_a_row.saturating_sub(1).min(16);
         if self.options.is(Mutant::NoDoubling) {
+            explain::left_out(|| doublings > 0);
             doublings = 0;
         }
         Micros(self.options.view_timeout.0.saturating_mul(1 << doublings))

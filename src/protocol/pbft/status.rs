@@ -42,6 +42,7 @@ impl Pbft {
         out.set_timer(Timer::Status, delay);
     }
 
+    #[track_caller]
     pub(super) fn stop_status_timer(&mut self, out: &mut Outbox) {
         (self.status_timer_is_set, self.lag.probes) = (false, 0);
         out.cancel_timer(Timer::Status);
@@ -96,6 +97,7 @@ impl Pbft {
     }
 
     pub(super) fn on_status_timer(&mut self, out: &mut Outbox) {
+        explain::reached();
         self.status_timer_is_set = false;
         if !self.lacks_something() && !self.is_far_behind() {
             for replica in self.may_be_behind().collect::<Replicas>().iter() {
@@ -154,6 +156,7 @@ impl Pbft {
         executed: u64,
         out: &mut Outbox,
     ) {
+        explain::reached();
         self.lag.note(from, (view, executed));
         if stable < self.low() {
             self.send_stable_checkpoint(from, out);

@@ -23,6 +23,7 @@ impl Pbft {
     /// The view-change timer has expired: the awaited request was not executed, or the view has not
     /// begun (section 4.4).
     pub(super) fn on_view_timeout(&mut self, out: &mut Outbox) {
+        explain::reached();
         if (self.disk.changing || self.awaited.is_some()) && !self.extend_timer(out) {
             explain::applied(if self.disk.changing {
                 Rule::SkipView
@@ -105,6 +106,7 @@ impl Pbft {
 
     /// VIEW-CHANGE.
     pub(super) fn on_view_change(&mut self, sealed: Arc<Sealed<ViewChange>>, out: &mut Outbox) {
+        explain::reached();
         let (view, sender) = (sealed.body().view, sealed.sender());
         if self.has_begun(view) {
             return out.ignore("a view change to a view that is over or has already begun");
@@ -131,7 +133,7 @@ impl Pbft {
         let later = views.filter(|view| *view > self.disk.view);
         if later.clone().count() > self.faults()
             && let Some(smallest) = later.min()
-            && !self.options.is(Mutant::NoJoin)
+            && !self.options.acts(Mutant::NoJoin)
         {
             explain::applied(Rule::JoinViewChange);
             self.start_view_change(smallest, out);
@@ -172,7 +174,7 @@ impl Pbft {
         };
         let is_stable = change.stable.seq == 0 || self.proves_checkpoint(change);
         (is_stable && change.prepared.iter().all(is_proven))
-            || self.options.is(Mutant::ProofsUnchecked)
+            || self.options.acts(Mutant::ProofsUnchecked)
     }
 
     fn proves_checkpoint(&self, change: &ViewChange) -> bool {

@@ -2,7 +2,7 @@
 
 use super::log::Slot;
 use super::{Milestone, Payload, Raft, Reply, Snapshot};
-use crate::base::{Effects, RequestId};
+use crate::base::{Effect, Effects, RequestId};
 use crate::protocol::machine::{INTERNAL, Outcome, Replicated, StateMachine, Step};
 use std::sync::Arc;
 
@@ -49,7 +49,8 @@ impl<M: StateMachine> Raft<M> {
         let Step { facts, answers, .. } = step;
         let leads = self.is_leader();
         for fact in facts {
-            out.milestone(Milestone::Machine { index, fact, told: leads });
+            // Not `out.milestone`: the line of a fact is where the machine has stated it.
+            out.list.push(Effect::Milestone(Milestone::Machine { index, fact, told: leads }));
         }
         if !leads {
             return;

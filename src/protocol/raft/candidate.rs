@@ -27,6 +27,7 @@ impl<M: StateMachine> Raft<M> {
     /// The election timer has fired: for an election timeout, the node has neither heard from a leader nor
     /// granted a vote.
     pub(super) fn on_election_timeout(&mut self, out: &mut Outbox<M>) {
+        explain::reached();
         if self.is_leader() {
             return;
         }
@@ -124,6 +125,7 @@ impl<M: StateMachine> Raft<M> {
         let config = self.config();
         match &self.role {
             Role::Candidate(votes) if votes.wins(config, self.options.mutant) => {
+                explain::left_out(|| !votes.wins(config, None));
                 self.become_leader(votes.granted.clone(), out);
             }
             Role::PreCandidate(votes) if votes.wins(config, self.options.mutant) => {

@@ -17,6 +17,7 @@ impl<M: StateMachine> Raft<M> {
         if reached <= self.commit {
             return;
         }
+        explain::left_out(|| reached > leader.reached(last, None, |peer| peer.matched));
         let Some(term) = self.disk.log.term_at(reached) else { return };
         if !self.commits_by_counting(term) {
             return explain::applied(Rule::WaitForOwnTerm);

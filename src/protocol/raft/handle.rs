@@ -109,6 +109,7 @@ impl<M: StateMachine> Core for Raft<M> {
         replies: &[(NodeId, Self::Reply)],
         _nodes: usize,
     ) -> Judgement {
+        explain::reached();
         match replies.last() {
             None => Judgement::Wait,
             Some((_, Reply::Done(output))) => {

@@ -5,7 +5,7 @@ use super::leader_state::Leader;
 use super::peer::Peer;
 use super::replicate::NodeParts;
 use super::state::{Outbox, Raft, Role, Timer};
-use super::{AppendReply, AppendResult, Entry, Milestone, Payload, Reads, Rule, StepDown};
+use super::{AppendReply, AppendResult, Entry, Milestone, Mutant, Payload, Reads, Rule, StepDown};
 use crate::base::{Effects, NodeId, explain};
 use crate::protocol::machine::{INTERNAL, StateMachine};
 use std::sync::Arc;
@@ -139,6 +139,9 @@ impl<M: StateMachine> Raft<M> {
         peer.active = true;
         let is_current = reply.round == leader.rounds.token(self.options.mutant);
         let newly = is_current && !peer.confirmed;
+        explain::left_out(|| {
+            newly && leader.rounds.open && self.options.is(Mutant::ReusedReadToken)
+        });
         peer.confirmed |= newly;
         match reply.result {
             AppendResult::Accepted { matched } => {
@@ -168,6 +171,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     pub(super) fn on_snapshot_reply(&mut self, from: NodeId, matched: u64, out: &mut Outbox<M>) {
+        explain::reached();
         let Role::Leader(leader) = &mut self.role else {
             return out.ignore("this node is no longer the leader");
         };

@@ -178,8 +178,10 @@ impl<O: Switches> Options<O> {
 
 /// Tells the page that the mutant has just made a difference, if `differs`: correct Raft would have decided otherwise.
 #[inline]
+#[track_caller]
 pub(super) fn explain_left_out(differs: bool) {
     if differs {
+        explain::left_out(|| true);
         explain::applied(Rule::LeftOut);
     }
 }

@@ -179,6 +179,7 @@ impl<M: StateMachine> Raft<M> {
     /// The state that survives a crash: term, vote, log and snapshot (figure 2).
     pub(super) fn crash(self) -> Disk<M> {
         let mut disk = self.disk;
+        let stored = (disk.vote, disk.log.last_index());
         match self.options.mutant {
             Some(Mutant::VoteNotPersisted) => disk.vote = None,
             Some(Mutant::AcknowledgeBeforeDurable) => {
@@ -186,6 +187,7 @@ impl<M: StateMachine> Raft<M> {
             }
             _ => {}
         }
+        explain::left_out(|| stored != (disk.vote, disk.log.last_index()));
         disk
     }
 
@@ -294,13 +296,14 @@ impl<M: StateMachine> Raft<M> {
     /// Sets the election timer to a new random timeout (section 5.2). A node that does not stand for
     /// election has no such timer.
     #[inline]
+    #[track_caller]
     pub(super) fn reset_election_timer(&mut self, out: &mut Outbox<M>) {
         if !self.may_campaign() {
             return;
         }
         let [low, high] = self.options.election_timeout;
         let mut timeout = out.ctx.between(low, high);
-        if self.options.is(Mutant::NoRandomTimeout) {
+        if self.options.acts(Mutant::NoRandomTimeout) {
             timeout = low;
         }
         out.set_timer(Timer::Election, timeout);

@@ -1,7 +1,7 @@
 //! The state of a client, and the built-in workloads.
 
 use super::op::{Delete, Insert, Op, Refusal, Reply};
-use crate::base::{ClientId, Draws, Judgement};
+use crate::base::{ClientId, Draws, Judgement, explain};
 
 /// What a client remembers.
 #[derive(Clone, Debug, Default)]
@@ -13,6 +13,7 @@ pub struct Memory {
 impl Memory {
     /// What the client concludes from a response.
     pub(super) fn judge(&mut self, reply: Option<&Reply>) -> Judgement {
+        explain::reached();
         match reply {
             None => return Judgement::Wait,
             Some(Reply::Done { len, .. }) => self.len = *len,

@@ -105,10 +105,11 @@ impl Before {
         let (first, second) = (new.min(old), new.max(old));
         let by = if letters[new].right != letters[old].right {
             explain::applied(Rule::OrderByNeighbours);
+            explain::left_out(|| options.is(Mutant::RightOriginIgnored));
             "neighbours"
         } else {
             explain::applied(Rule::BreakTie);
-            if options.is(Mutant::TiesByArrival) { "arrival" } else { "name" }
+            if options.acts(Mutant::TiesByArrival) { "arrival" } else { "name" }
         };
         let (first, second) = (word(letters, first), word(letters, second));
         Some(json!({ "first": first, "second": second, "by": by }))

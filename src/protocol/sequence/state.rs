@@ -1,7 +1,7 @@
 //! The state of a node: what is on disk, and what a crash erases.
 
 use super::{Milestone, Mutant, Options, Reply, name_of};
-use crate::base::{ClientId, Context, Effects, Micros, NodeId, Timers};
+use crate::base::{ClientId, Context, Effects, Micros, NodeId, Timers, explain};
 use crate::text::{Anchor, Replica, Version};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -71,6 +71,7 @@ impl Sequence {
             let mut born = ctx.now;
             if options.is(Mutant::ReusedName) {
                 born = Micros::ZERO;
+                explain::left_out(|| reborn);
             }
             let mut fresh = Replica::new(name_of(ctx.id, born));
             fresh.leave_out(options.omission());
@@ -124,6 +125,7 @@ impl Sequence {
         // Oster et al. 2006: a deleted letter must stay as a tombstone, because concurrent insertions
         // may refer to it.
         if self.options.is(Mutant::TombstonesDropped) {
+            explain::left_out(|| self.document.id_ranges().any(|(_, is_visible)| !is_visible));
             Arc::make_mut(&mut self.document).forget_deleted();
         }
     }

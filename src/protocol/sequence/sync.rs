@@ -1,7 +1,7 @@
 //! Replication. A node applies edits as they arrive, and finds lost ones by comparing version
 //! vectors (Demers et al. 1987, anti-entropy by push and pull).
 
-use super::broken::renumbered;
+use super::broken::{comes_early, renumbered};
 use super::merge::Before;
 use super::state::{Out, Sequence, Timer};
 use super::{Change, Delivery, Message, Milestone, Mutant, Rule, Summary};
@@ -34,11 +34,13 @@ impl Sequence {
             }
             Message::SummaryReply(summary) => {
                 let Summary { version, edits } = &*summary;
+                explain::reached();
                 if !edits.is_empty() {
                     self.receive_edits(from, Delivery::Repair, edits, out);
                 }
                 if self.options.is(Mutant::VersionOverwritten) && !edits.is_empty() {
                     // Mattern 1988: a merge must keep the greater of each two counters.
+                    explain::left_out(|| !version.covers(&self.known));
                     self.known.clone_from(version);
                 }
                 if self.note_version(from, version) {
@@ -90,6 +92,9 @@ impl Sequence {
         if self.options.is(Mutant::AppliedTwice)
             && self.document.history_len() < REPEATED_HISTORY_MAX
         {
+            explain::left_out(|| {
+                edits.iter().any(|edit| edit.id.seq < self.known.of(edit.id.replica))
+            });
             edits = renumbered(&edits, &self.known).into();
         }
         let is_known = |edit: &Edit| {
@@ -100,6 +105,9 @@ impl Sequence {
             explain::applied(Rule::IgnoreKnownEdits);
             return out.milestone(Milestone::Knew { from });
         }
+        explain::left_out(|| {
+            self.options.is(Mutant::NoCausalDelivery) && comes_early(&edits, &self.known)
+        });
         let before = self.document.history_len();
         let held = self.document.held_back();
         let earlier = Before::of(&self.document);
