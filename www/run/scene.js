@@ -280,6 +280,7 @@ export class Scene {
       return html`<h1>Steps</h1>
         ${list}`;
     });
+    document.querySelector("dialog [aria-current]")?.scrollIntoView({ block: "nearest" });
   }
 
   /** @param {Session} session */

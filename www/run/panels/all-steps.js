@@ -21,8 +21,8 @@ let reach = 100;
  */
 export function drawAllSteps(session, redraw, goTo = (stop) => session.goToFoundStep(stop)) {
   const { director, guide, caption } = session;
-  const isNamed = guide.steps.length > 0;
-  const passed = isNamed ? [] : director.newStops;
+  const isNamed = !guide.found;
+  const passed = director.newStops;
   const ahead = director.playedStops?.slice(director.passedStops.length) ?? [];
   /** @type {readonly Stop[]} */
   const stops = isNamed ? guide.steps : [...passed, ...ahead];
