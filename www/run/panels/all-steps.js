@@ -21,7 +21,7 @@ let reach = 100;
  */
 export function drawAllSteps(session, redraw, goTo = (stop) => session.goToFoundStep(stop)) {
   const { director, guide, caption } = session;
-  const isNamed = !guide.found;
+  const isNamed = !director.findsStops;
   const passed = director.newStops;
   const ahead = director.playedStops?.slice(director.passedStops.length) ?? [];
   /** @type {readonly Stop[]} */

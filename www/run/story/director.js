@@ -100,6 +100,11 @@ export class Director {
     return !player.touched && player.current === tour.loaded.branch ? tour.loaded.scenario : undefined;
   }
 
+  /** Whether the stops are found on the way. Otherwise they are the guide's named steps. */
+  get findsStops() {
+    return Boolean(this.guide.found);
+  }
+
   /** The last stop that free play has passed. Named steps have none. */
   get latestStop() {
     return this.guide.found?.latest;
