@@ -149,6 +149,7 @@ impl Kv {
     /// Notes which versions a write replaces: those that its client has read. If the last writer
     /// wins, a version with a later timestamp stays. It also notes which versions this node has removed,
     /// and whether the context in the response covers the write.
+    #[track_caller]
     fn explain_write(&self, version: &Version, own: Option<&Item>, item: &Item, context: &Context) {
         explain_change(own, item);
         if version.is_tombstone() {

@@ -234,7 +234,9 @@ impl Faulty<'_> {
     }
 
     /// Seals a message, and records for the page what is false about it.
+    #[track_caller]
     pub fn seal_lie<T: Body>(&self, body: T, lie: impl Into<Option<Lie>>) -> Arc<Sealed<T>> {
+        explain::reached();
         Arc::new(self.replica.seal(body).marked(self.replica.id, lie.into()))
     }
 

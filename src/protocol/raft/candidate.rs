@@ -81,6 +81,7 @@ impl<M: StateMachine> Raft<M> {
         self.ask_voters(Milestone::Campaigned { term, transfer }, &Message::RequestVote(ask), out);
     }
 
+    #[track_caller]
     fn ask_voters(&mut self, fact: Milestone<M::Fact>, question: &Message<M>, out: &mut Outbox<M>) {
         self.leader = None;
         self.reset_election_timer(out);

@@ -44,6 +44,7 @@ impl Before {
     }
 
     /// Names the rules that have led to `document`, and adds the note of the milestone `Took`.
+    #[track_caller]
     pub(super) fn explain(&self, document: &Replica, options: &Options) {
         let edits = document.edits_since(&self.version);
         for edit in &edits {
@@ -62,6 +63,9 @@ impl Before {
         let letters = self.letters_to_read(document, &edits, options);
         let edits: Vec<EditView> = edits.iter().take(LISTED_MAX).map(EditView::of).collect();
         let (order, anchored) = (self.order(&letters, options), self.anchored(&letters, document));
+        if anchored.iter().any(|it| it["is_new"] == true) {
+            explain::applied(Rule::PlaceAfterTombstone);
+        }
         explain::note(
             "took",
             || json!({ "edits": edits, "released": released, "order": order, "anchored": anchored }),
@@ -95,6 +99,7 @@ impl Before {
     }
 
     /// A new insertion and an old one that compete for one place, and what has ordered them.
+    #[track_caller]
     fn order(&self, letters: &[Element], options: &Options) -> Option<Value> {
         let is_head = |it: &Element| !self.had(it.id) && it.left.is_none_or(|left| self.had(left));
         let heads = letters.iter().enumerate().filter(|(_, it)| is_head(it));
@@ -140,9 +145,6 @@ impl Before {
             let is_new = !self.had(it.id);
             if is_new != before.contains(&left) {
                 return None;
-            }
-            if is_new {
-                explain::applied(Rule::PlaceAfterTombstone);
             }
             Some(json!({ "word": word(letters, at), "after": shown_id(left), "is_new": is_new }))
         };

@@ -48,7 +48,7 @@ function callsFor(kind) {
 
 /** A wrapper passes its caller on, or makes an effect of what its caller has built. */
 function isWrapper({ passesCaller, signature }, text) {
-  const given = [...signature.matchAll(/(\w+): &?(?:Message|Milestone|Timer|Reply|Held|'static str)[,)]/g)];
+  const given = [...signature.matchAll(/(\w+): &?(?:Message|Milestone|Timer|Reply|Held|'static str)[,)<]/g)];
   return (
     passesCaller ||
     given.some(([, name]) => new RegExp(`[( ]&?${name}(\\.clone\\(\\))?(, out)?\\)`).test(text))
