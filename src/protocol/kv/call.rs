@@ -101,6 +101,8 @@ impl Kv {
         }
     }
 
+    /// Enough replicas have responded: W for a write, or R for a read (section 4.5). The coordinator answers
+    /// the client, with a context for its next write.
     fn respond(&self, call: &Call, out: &mut Out) {
         debug_assert!(
             BTreeSet::from_iter(&call.responded).len() >= self.needed(call)
@@ -137,6 +139,8 @@ impl Kv {
         }
     }
 
+    /// Some replicas have not responded in time. At the first timeout the coordinator may ask stand-ins. At the
+    /// second it gives up.
     pub(super) fn on_call_timeout(&mut self, out: &mut Out) {
         explain::reached();
         self.call_timer = None;

@@ -26,6 +26,8 @@ impl Kv {
         self.coordinate(&Forward { id, op, context, hops: 0 }, out);
     }
 
+    /// A node coordinates a request if it is among the key's first N nodes on the ring (section 4.5). Any other
+    /// node forwards it.
     pub(super) fn coordinate(&mut self, request: &Forward, out: &mut Out) {
         let Forward { id, op, context, hops } = request;
         let Some(key) = op.key() else { return out.ignore("a forwarded membership change") };

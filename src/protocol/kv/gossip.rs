@@ -8,6 +8,8 @@ use crate::base::{Context, Micros, NodeId, explain};
 use std::sync::Arc;
 
 impl Kv {
+    /// The node counts a heartbeat, and sends its table of members to a random node (section 4.8). It also does
+    /// its periodic work: it hands over keys, and votes on old tombstones.
     pub(super) fn on_heartbeat(&mut self, ctx: &mut Context, out: &mut Out) {
         self.disk.beat += 1;
         let own = Arc::make_mut(&mut self.disk.table).entry(self.id);
@@ -33,6 +35,7 @@ impl Kv {
         others.get(place.0 as usize).copied()
     }
 
+    /// Merges another node's table of members into this one's. A new heartbeat in it shows that its node is up.
     pub(super) fn on_gossip(&mut self, from: NodeId, table: &Table, is_reply: bool, out: &mut Out) {
         explain::reached();
         let known = Arc::make_mut(&mut self.disk.table);

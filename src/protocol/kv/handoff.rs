@@ -55,6 +55,8 @@ impl Kv {
         }
     }
 
+    /// Versions of a key arrive, from a read repair or a handoff. The node merges them with its own, and
+    /// confirms a handoff.
     pub(super) fn on_parcel(
         &mut self,
         from: NodeId,
@@ -78,6 +80,8 @@ impl Kv {
         }
     }
 
+    /// A replica confirms a handoff (section 4.6). After the last confirmation, a node that is no replica of
+    /// the key removes its copy.
     pub(super) fn on_handed_off(&mut self, from: NodeId, key: &Key, digest: Bits, out: &mut Out) {
         explain::reached();
         // If the item has changed since it was sent, it has to be sent again.

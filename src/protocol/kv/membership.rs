@@ -16,6 +16,7 @@ use crate::base::{NodeId, RequestId};
 use std::sync::Arc;
 
 impl Kv {
+    /// An administrator adds or removes a node (section 4.9). The others learn of that by gossip.
     pub(super) fn on_membership(&mut self, id: RequestId, op: &Op, out: &mut Out) {
         // A node that can be asked to remove itself is not gone, so another node has to confirm it.
         if self.ring.members().is_empty() || *op == Op::Remove(self.id) {
@@ -55,6 +56,7 @@ impl Kv {
         Ok(())
     }
 
+    /// Records that a node joins or leaves the ring, and tells that node at once.
     fn join_or_leave(&mut self, node: NodeId, out: &mut Out) {
         let member = Arc::make_mut(&mut self.disk.table).entry(node);
         member.turn += 1;

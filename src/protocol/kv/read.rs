@@ -7,6 +7,8 @@ use crate::base::{NodeId, RequestId, explain};
 use std::sync::Arc;
 
 impl Kv {
+    /// A read (section 4.5): the coordinator begins with its own versions, and asks the other replicas for
+    /// theirs.
     pub(super) fn start_read(
         &mut self,
         id: RequestId,
@@ -26,6 +28,8 @@ impl Kv {
         self.start_call(id, key, kind, targets, out);
     }
 
+    /// A replica sends its versions for a read. The coordinator merges them, and notes their digest to see
+    /// later which replicas need a repair.
     pub(super) fn on_fetched(
         &mut self,
         from: NodeId,

@@ -112,11 +112,14 @@ impl Kv {
         true
     }
 
+    /// Another node asks whether a tombstone may be removed.
     pub(super) fn on_ask_reap(&mut self, from: NodeId, grave: Grave, out: &mut Out) {
         let yes = self.agrees(&grave);
         out.send(from, Message::ReapAnswer { grave, yes });
     }
 
+    /// Counts a vote on removing a tombstone. One refusal is enough to keep it, because an old copy could bring
+    /// the deleted value back.
     pub(super) fn on_reap_answer(&mut self, from: NodeId, grave: &Grave, yes: bool, out: &mut Out) {
         explain::reached();
         let key = &grave.key;
@@ -136,6 +139,7 @@ impl Kv {
         self.count_votes(key, vote, out);
     }
 
+    /// The vote has passed. The node removes the tombstone, unless the key has changed since.
     pub(super) fn on_reap(&mut self, grave: &Grave, out: &mut Out) {
         explain::reached();
         let Grave { key, digest, .. } = grave;
@@ -146,6 +150,7 @@ impl Kv {
         }
     }
 
+    /// Forgets a deleted key.
     fn remove_tombstone(&mut self, key: &Key, out: &mut Out) {
         if let Some(item) = self.delete(key) {
             debug_assert!(item.is_deleted(), "a node removes a tombstone, never a value");

@@ -64,6 +64,8 @@ impl Kv {
         true
     }
 
+    /// A replica has refused a write, because the message might be older than a tombstone that it has removed.
+    /// The coordinator sends it again, with that replica's current heartbeat.
     pub(super) fn on_too_old(&mut self, from: NodeId, call: u64, beat: Beat, out: &mut Out) {
         explain::reached();
         // If the beat is known, this is a duplicate, and the write was already sent again.
@@ -73,12 +75,15 @@ impl Kv {
         }
     }
 
+    /// A coordinator asks for this replica's versions of a key.
     pub(super) fn on_fetch(&mut self, from: NodeId, call: u64, key: &Key, out: &mut Out) {
         let item = self.item(key).map(Arc::clone);
         explain::applied(Rule::ReportVersions);
         out.send(from, Message::Fetched { call, item });
     }
 
+    /// A coordinator sends a write. The node merges it with its own versions, and confirms. A stand-in also
+    /// remembers to hand it over later (section 4.6).
     pub(super) fn on_store(&mut self, from: NodeId, store: &Store, out: &mut Out) {
         let Store { call, heard, hint, item } = store;
         if !self.accepts(from, *call, *heard, item.key(), out) {

@@ -129,6 +129,8 @@ pub struct Kv {
 pub(super) type Out = Effects<Kv>;
 
 impl Kv {
+    /// A node starts with what is on its disk. Its timers begin at random, so that the nodes do not act in
+    /// step.
     pub(super) fn start(
         options: &Arc<Options>,
         mut disk: Disk,

@@ -58,6 +58,8 @@ impl Kv {
         Some(self.ring.common(self.id, from))
     }
 
+    /// Anti-entropy (section 4.7): another node sends the root of its Merkle tree. If the roots are equal, so
+    /// are the data. Otherwise the nodes compare the branches.
     pub(super) fn on_compare(&self, from: NodeId, ring: Bits, sum: Bits, out: &mut Out) {
         let Some(ranges) = self.shared(from, ring, out) else { return };
         if self.disk.store.sum(Part::WHOLE, &ranges).0 == sum.0 {
@@ -102,6 +104,8 @@ impl Kv {
         self.descend(from, &differ, &ranges, out);
     }
 
+    /// The comparison has reached the leaves. This node sends the keys that differ, and asks for the other
+    /// node's versions.
     pub(super) fn on_leaves(&self, from: NodeId, leaves: &Leaves, out: &mut Out) {
         explain::reached();
         let Some(ranges) = self.shared(from, leaves.ring, out) else { return };
@@ -136,6 +140,8 @@ impl Kv {
         }
     }
 
+    /// The last step of a comparison: the node merges the keys that it receives, and sends those that were
+    /// asked for.
     pub(super) fn on_entries(&mut self, from: NodeId, entries: &Entries, out: &mut Out) {
         explain::reached();
         let Entries { heard, items, want } = entries;

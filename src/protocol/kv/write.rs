@@ -14,6 +14,8 @@ use serde_json::json;
 use std::sync::Arc;
 
 impl Kv {
+    /// A write (section 4.5): the coordinator makes a new version, stores it, and sends it to the other
+    /// replicas. A repeated request makes no second version if this node still has the first.
     pub(super) fn start_write(
         &mut self,
         request: &Forward,
@@ -93,6 +95,7 @@ impl Kv {
         let write = WriteId { at: self.now, node: self.id, request: request.id };
         let value = request.op.value().cloned();
         let version = Arc::new(Version::new(write, value, context.read.as_slice().into()));
+        // The version replaces those that its client has read. The others stay as its siblings.
         let clock = self.add(&mut siblings, &context.clock, count, &version);
         self.report_overtaken(&context.key, &siblings, out);
         self.resolve(&mut siblings);
@@ -209,6 +212,7 @@ impl Kv {
         siblings.update(&replaced, count, Arc::clone(version)).filter(|_| !by_time)
     }
 
+    /// A replica confirms a write. The coordinator answers the client once W nodes have stored it.
     pub(super) fn on_stored(&mut self, from: NodeId, number: u64, out: &mut Out) {
         explain::reached();
         if let Some(mut call) = self.take_call(from, number) {

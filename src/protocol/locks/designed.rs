@@ -75,6 +75,8 @@ impl Designed {
         Ok(Input::Request { id, op, stamp })
     }
 
+    /// The separate storage executes a request at once, without Raft. It knows no locks, and can only check the
+    /// fencing token.
     fn handle_at_storage(&mut self, input: &Input<Locks>, out: &mut Effects<Self>) {
         let (Some(storage), Input::Request { id, op: Op::Machine(op), .. }) =
             (&mut self.storage, input)
@@ -150,6 +152,7 @@ impl Core for Designed {
         Designed { options: Arc::clone(options), raft, storage }
     }
 
+    /// Passes an input to Raft, or to the storage if this node is the separate storage.
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         let input = match input {
             // A client sends a renewal only once, so it has no use for a redirection.

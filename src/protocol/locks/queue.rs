@@ -19,6 +19,8 @@ impl LockTable {
         }
     }
 
+    /// Puts a request into the lock's queue. Only a new wait can close a cycle, so the table looks for a
+    /// deadlock now.
     pub(super) fn wait(
         &mut self,
         step: &mut Step,

@@ -80,6 +80,7 @@ impl LockTable {
         }
     }
 
+    /// Ends a session. The client stops waiting and loses its locks, which go to the next in their queues.
     pub(super) fn expire(&mut self, step: &mut Step, client: ClientId) {
         if !step.options.is(Mutant::ExpiredKeepsWaiting) {
             self.end_wait(step, client, WaitEnd::Expired, Some(Error::Expired));

@@ -178,6 +178,9 @@ impl LockTable {
         }
     }
 
+    /// A client asks for a lock. A holder gets it again at once, unless it upgrades a shared hold. Anybody else
+    /// gets it if nobody waits and the modes fit. Otherwise the request waits, or is refused if it may not
+    /// wait.
     fn on_acquire(
         &mut self,
         step: &mut Step,
@@ -245,7 +248,8 @@ impl LockTable {
         (session.ttl, session.opened)
     }
 
-    /// Grants the lock to the client. Returns the token and the new hold count.
+    /// Grants the lock to the client, with a fencing token that is greater than all earlier ones. So a resource
+    /// can refuse an earlier holder. Returns the token and the new hold count.
     pub(super) fn grant(
         &mut self,
         step: &mut Step,
@@ -285,6 +289,7 @@ impl LockTable {
         (token, count)
     }
 
+    /// A client renews its session, and with it the lease on all its locks. An expired session stays expired.
     fn on_renew(&mut self, step: &mut Step, client: ClientId) -> Result<LockOutput, Error> {
         let session = self.renew_session(step, client);
         let session = session.inspect_err(|_| explain::applied(Rule::RefuseRenewal))?;

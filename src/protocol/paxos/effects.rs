@@ -119,7 +119,7 @@ impl Handler<'_, '_> {
         self.send_to_first(self.node.acceptors, Message::Prepare { ballot, from });
     }
 
-    /// Phase 1 (b).
+    /// Phase 1 (b): an acceptor answers a prepare request. `Acceptor::prepare` decides whether it promises.
     fn on_prepare(&mut self, from: NodeId, ballot: Ballot, first: u64) {
         if self.node.is_too_far_behind(first) {
             return self.out.ignore("a proposer that lacks a large snapshot");
@@ -141,11 +141,13 @@ impl Handler<'_, '_> {
         }
     }
 
+    /// Tells a proposer that this acceptor has promised a later ballot, so that it need not wait for a timeout.
     fn refuse(&mut self, proposer: NodeId, ballot: Ballot, promised: Ballot) {
         self.out.milestone(Milestone::Refused { ballot, promised });
         self.send(proposer, Message::Refuse { ballot, promised });
     }
 
+    /// A proposer counts a promise. With those of a quorum, phase 1 is finished, and it may propose.
     fn on_promise(&mut self, from: NodeId, promise: &Promise) {
         let Paxos { proposer, options, .. } = &mut *self.node;
         if let Err(reason) = proposer.add_promise(from, promise, options) {
@@ -231,7 +233,7 @@ impl Handler<'_, '_> {
 
 /// Phase 2: the proposer asks the acceptors to accept a value.
 impl Handler<'_, '_> {
-    /// Phase 2 (a) of single-decree Paxos.
+    /// Phase 2 (a) of single-decree Paxos. `Proposer::choose` decides which value the proposer may propose.
     fn propose_one(&mut self, reported: Reported) {
         let Some((ballot, (value, bound))) = self.node.choose(reported) else { return };
         let bound = bound.map(|vote| (vote.ballot, vote.acceptor));
@@ -248,7 +250,8 @@ impl Handler<'_, '_> {
         self.send_to_first(self.node.acceptors, Message::Accept(request));
     }
 
-    /// Phase 2 (b).
+    /// Phase 2 (b): an acceptor votes for a proposal, unless it has promised a later ballot. `Acceptor::accept`
+    /// decides that. The vote goes to the proposer, or to all learners.
     fn on_accept(&mut self, from: NodeId, request: Accept) {
         let node = &mut *self.node;
         let (ballot, single) = (request.ballot, node.is_single());
@@ -276,7 +279,8 @@ impl Handler<'_, '_> {
 
 /// Learning what is chosen (Simple, 2.3), and executing it in order.
 impl Handler<'_, '_> {
-    /// An acceptor has voted.
+    /// A learner counts an acceptor's vote (Simple, 2.3). A value is chosen once a quorum has voted for it in
+    /// one ballot. A message can have votes for several slots.
     fn on_accepted(&mut self, from: NodeId, ballot: Ballot, slot: u64, values: &Values) {
         explain::reached();
         let single = self.node.is_single();
@@ -365,6 +369,7 @@ impl Handler<'_, '_> {
         }
     }
 
+    /// Runs a chosen value on the state machine. A command that is chosen in two slots runs once.
     fn apply(&mut self, slot: u64, value: &Value) {
         let outcome = self.node.learner.apply(slot, value, self.node.now);
         if !self.node.is_single() {
@@ -418,6 +423,7 @@ impl Handler<'_, '_> {
         }
     }
 
+    /// Multi-Paxos: the node replaces its state with a snapshot that is further ahead.
     fn install(&mut self, snapshot: &Arc<Snapshot>) {
         if !self.node.is_single() && self.node.learner.install(snapshot) {
             let Snapshot { slot, chain, .. } = **snapshot;
@@ -438,7 +444,7 @@ impl Handler<'_, '_> {
         }
     }
 
-    /// A learner asks.
+    /// A learner asks what is chosen. The node sends what it knows, or else its own vote.
     fn on_ask(&mut self, from: NodeId, slot: u64) {
         match self.node.answer(slot) {
             Some(answer) => self.out.send(from, answer),
@@ -446,6 +452,8 @@ impl Handler<'_, '_> {
         }
     }
 
+    /// Single-decree: the news of the choice may be lost. So a learner asks the other nodes in turn (Simple,
+    /// 2.3).
     fn on_ask_timeout(&mut self) {
         explain::reached();
         if let Some(next) = self.node.next_to_ask() {
@@ -505,6 +513,8 @@ impl Handler<'_, '_> {
         })
     }
 
+    /// The leader says that it is alive, and how many slots are chosen. With leases, it also asks for a new
+    /// one.
     fn send_heartbeat(&mut self) {
         let (now, leases) = (self.node.now, self.node.options.reads == Reads::Lease);
         let Some((ballot, leading)) = self.node.proposer.leading_mut() else { return };
@@ -518,6 +528,8 @@ impl Handler<'_, '_> {
         }
     }
 
+    /// A leader's heartbeat. Unless the node knows a later ballot, it follows that leader, asks for the chosen
+    /// values that it lacks, and grants the lease.
     fn on_heartbeat(&mut self, from: NodeId, ballot: Ballot, chosen: u64, lease: u64) {
         let promised = self.node.leader_ballot.max(self.node.promised());
         if ballot < promised {

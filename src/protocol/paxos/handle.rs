@@ -109,6 +109,7 @@ impl Core for Paxos {
 
     fn stamp(_: &Options, (): &(), _: RequestId, _: &Op) {}
 
+    /// What a client does with a response: it is done, or asks the leader that the node names.
     fn judge(
         _: &Options,
         (): &mut (),

@@ -31,7 +31,8 @@ impl Pbft {
         }
     }
 
-    /// VIEW-CHANGE-ACK.
+    /// VIEW-CHANGE-ACK: a replica confirms that it has received another's view change. A MAC proves nothing to
+    /// a third party, so these confirmations take the place of a signature.
     pub(super) fn on_ack(&mut self, from: NodeId, (view, of, digest): ChangeId, out: &mut Outbox) {
         explain::reached();
         if view < self.disk.view || from == of || self.options.auth != Authentication::Macs {

@@ -22,7 +22,8 @@ impl Pbft {
         }
     }
 
-    /// CHECKPOINT.
+    /// CHECKPOINT (section 4.3): another replica announces the digest of its state. A quorum of equal digests
+    /// makes the checkpoint stable.
     pub(super) fn on_checkpoint(&mut self, sealed: Announcement, out: &mut Outbox) {
         explain::reached();
         let (seq, sender) = (sealed.body().seq, sealed.sender());

@@ -22,6 +22,25 @@ impl Memory {
         self.view
     }
 
+    /// Counts a replica's reply, and returns its result with all who have sent the same. Only the last reply
+    /// of each replica counts, since it may have caught up.
+    fn count(&mut self, sender: NodeId, answer: &Answer) -> &Received {
+        let &Answer { id, result, read_only, view } = answer;
+        if self.id != id {
+            *self = Memory { view: self.view, id, ..Memory::default() };
+        }
+        self.results.iter_mut().for_each(|known| known.by.remove(sender));
+        let same = |known: &Received| (known.result, known.read_only) == (result, read_only);
+        let place = self.results.iter().position(same).unwrap_or_else(|| {
+            self.results.push(Received { result, read_only, by: Replicas::default(), view });
+            self.results.len() - 1
+        });
+        let received = &mut self.results[place];
+        received.by.add(sender);
+        received.view = received.view.min(view);
+        received
+    }
+
     /// For the page: each result that the client has received for a request, and who sent it.
     pub(super) fn replies_to(&self, id: RequestId) -> Vec<Replies> {
         let results = self.results.iter().filter(|known| self.id == id && !known.by.is_empty());
@@ -80,22 +99,7 @@ pub(super) fn judge(
         explain::reached();
         return Judgement::Wait;
     }
-    if memory.id != id {
-        *memory = Memory { view: memory.view, id, ..Memory::default() };
-    }
-
-    // Only the last reply of each replica counts, since it may have caught up.
-    memory.results.iter_mut().for_each(|known| known.by.remove(last.sender()));
-    let same =
-        |known: &Received| (known.result, known.read_only) == (answer.result, answer.read_only);
-    let place = memory.results.iter().position(same).unwrap_or_else(|| {
-        let (&Answer { result, read_only, view, .. }, by) = (answer, Replicas::default());
-        memory.results.push(Received { result, read_only, by, view });
-        memory.results.len() - 1
-    });
-    let received = &mut memory.results[place];
-    received.by.add(last.sender());
-    received.view = received.view.min(answer.view);
+    let received = memory.count(last.sender(), answer);
     if received.by.len() < options.reply_quorum(replicas) {
         explain::applied(Rule::AwaitReplies);
         explain::note("reply", || json!({ "request": id, "from": last.sender() }));
@@ -105,7 +109,8 @@ pub(super) fn judge(
     explain::left_out(|| options.is(Mutant::FirstReply));
     explain::note("responders", || received.by.iter().collect::<Vec<_>>());
     // At least one of these replicas is correct and has reached this view.
-    memory.view = memory.view.max(received.view);
+    let view = received.view;
+    memory.view = memory.view.max(view);
     memory.results.clear();
     Judgement::Done
 }

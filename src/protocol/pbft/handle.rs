@@ -49,6 +49,8 @@ impl Core for Pbft {
         Pbft::start(options, disk, ctx, &mut Outbox { effects: out, liar: None })
     }
 
+    /// The replica checks who has sent an input before it looks at the content. It ignores what is not
+    /// authentic.
     fn handle(&mut self, input: Input<Self>, ctx: &mut Context, out: &mut Effects<Self>) {
         self.now = ctx.now;
         let (executed, low) = (self.executed(), self.low());

@@ -81,15 +81,7 @@ impl Pbft {
             if self.options.auth == Authentication::Signatures {
                 return self.refuse(view, refusals::BAD_CHANGE, out);
             }
-            // The other replicas are asked once whether they have received these view changes.
-            if self.unproven.as_ref().map(|known| known.content()) != Some(sealed.content()) {
-                for change in doubtful {
-                    let (of, digest) = (change.sender(), change.content());
-                    self.announce(Message::Note, Note::Query { view, of, digest }, out);
-                }
-                self.unproven = Some(sealed);
-            }
-            return;
+            return self.ask_about(&doubtful, &sealed, out);
         }
         let Some(plan) = self.plan(changes) else {
             let why = "a new view whose view changes do not settle what to keep";
@@ -100,6 +92,19 @@ impl Pbft {
         }
         explain::applied(Rule::AcceptNewView);
         self.enter_view(sealed, plan.start, out);
+    }
+
+    /// With MACs, a replica cannot check view changes that it has not received itself. So it asks the others
+    /// once whether they have, and keeps the new view until they answer.
+    fn ask_about(&mut self, doubtful: &[&Change], sealed: &Arc<Sealed<NewView>>, out: &mut Outbox) {
+        if self.unproven.as_ref().map(|known| known.content()) == Some(sealed.content()) {
+            return explain::reached();
+        }
+        for change in doubtful {
+            let (view, of, digest) = (sealed.body().view, change.sender(), change.content());
+            self.announce(Message::Note, Note::Query { view, of, digest }, out);
+        }
+        self.unproven = Some(Arc::clone(sealed));
     }
 
     #[track_caller]

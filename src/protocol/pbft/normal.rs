@@ -156,7 +156,8 @@ impl Pbft {
         }
     }
 
-    /// PREPARE or COMMIT (section 4.2).
+    /// PREPARE or COMMIT (section 4.2). The replica keeps the vote, and checks whether the votes for that
+    /// number are now enough.
     pub(super) fn on_vote(&mut self, sealed: Arc<Sealed<Vote>>, out: &mut Outbox) {
         explain::reached();
         let Vote { phase, view, seq, digest } = *sealed.body();
@@ -277,6 +278,7 @@ impl Pbft {
         self.watch_primary(out);
     }
 
+    /// Runs a committed request on the state machine, and replies to its client.
     fn execute(&mut self, ordered: &PrePrepare, out: &mut Outbox) {
         let seq = ordered.seq;
         // The digest of the request itself. With a mutant, the pre-prepare may name another one.

@@ -9,7 +9,8 @@ use serde_json::json;
 use std::sync::Arc;
 
 impl Pbft {
-    /// REQUEST, from its client.
+    /// REQUEST, from its client (section 4.1). The primary assigns it a number. A backup relays it, and starts
+    /// a timer in case the primary ignores it.
     pub(super) fn on_request(&mut self, request: Arc<Request>, out: &mut Outbox) {
         explain::reached();
         if self.reply_again(&request, out) || self.read_at_once(&request, out) {

@@ -96,6 +96,8 @@ impl Pbft {
         (self.disk.view, self.disk.executed)
     }
 
+    /// Messages can be lost. A replica that lacks something, and has made no progress since it set the timer,
+    /// asks the others. Otherwise it tells its status to those that may be behind.
     pub(super) fn on_status_timer(&mut self, out: &mut Outbox) {
         explain::reached();
         self.status_timer_is_set = false;
@@ -141,6 +143,7 @@ impl Pbft {
         self.announce(Message::Note, self.status(), out);
     }
 
+    /// Tells one replica what this one has.
     fn send_status(&mut self, to: NodeId, out: &mut Outbox) {
         self.lag.addressed.add(to);
         self.note(to, self.status(), out);

@@ -104,7 +104,8 @@ impl Pbft {
         }
     }
 
-    /// VIEW-CHANGE.
+    /// VIEW-CHANGE (section 4.4): another replica gives up its view, and proves what it has prepared. This
+    /// replica joins after f + 1 of these. With a quorum, the next primary begins its view.
     pub(super) fn on_view_change(&mut self, sealed: Arc<Sealed<ViewChange>>, out: &mut Outbox) {
         explain::reached();
         let (view, sender) = (sealed.body().view, sealed.sender());

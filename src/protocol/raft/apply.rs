@@ -35,6 +35,8 @@ impl<M: StateMachine> Raft<M> {
         self.snapshot_if_due(out);
     }
 
+    /// Runs a committed command on the state machine. Every node does that, and only the leader answers the
+    /// client. A command that is in the log twice runs once (section 8).
     fn apply_command(
         &mut self,
         index: u64,

@@ -81,6 +81,8 @@ impl<M: StateMachine> Raft<M> {
         self.ask_voters(Milestone::Campaigned { term, transfer }, &Message::RequestVote(ask), out);
     }
 
+    /// Reports the start of an election, and sends `question` to the other voters. The timer starts again, in
+    /// case nobody wins.
     #[track_caller]
     fn ask_voters(&mut self, fact: Milestone<M::Fact>, question: &Message<M>, out: &mut Outbox<M>) {
         self.leader = None;
@@ -95,6 +97,8 @@ impl<M: StateMachine> Raft<M> {
         self.count_votes(out);
     }
 
+    /// A node answers RequestVote, or PreVote if `pre`. The candidate counts each voter once, and wins with a
+    /// majority (section 5.2).
     pub(super) fn on_vote(&mut self, from: NodeId, vote: Vote, pre: bool, out: &mut Outbox<M>) {
         let is_voter = self.config().votes(from);
         let votes = match &mut self.role {

@@ -76,7 +76,8 @@ impl<M: StateMachine> Raft<M> {
         out.send(from, Message::PreVoteReply(vote));
     }
 
-    /// AppendEntries (figure 2).
+    /// AppendEntries (figure 2). The follower takes entries only if its log has the one before them. So two
+    /// logs that share an entry also share all earlier ones (section 5.3).
     pub(super) fn on_append(&mut self, from: NodeId, append: &Append<M::Op>, out: &mut Outbox<M>) {
         let late = append.term < self.disk.term;
         // 1. "Reply false if term < currentTerm." The response carries the later term.
@@ -148,6 +149,7 @@ impl<M: StateMachine> Raft<M> {
         true
     }
 
+    /// Refuses AppendEntries. The response tells the leader where to try next (section 5.3).
     fn refuse(&self, to: NodeId, append: &Append<M::Op>, conflict: Position, out: &mut Outbox<M>) {
         explain::applied(Rule::RefuseAppend);
         let last = self.disk.log.last_index();
@@ -156,7 +158,7 @@ impl<M: StateMachine> Raft<M> {
         out.send(to, Message::AppendEntriesReply(reply));
     }
 
-    /// Rules 3 and 4 of AppendEntries.
+    /// Rules 3 and 4 of AppendEntries: the leader's entries replace those that conflict with them.
     pub(super) fn append_entries(&mut self, append: &Append<M::Op>, out: &mut Outbox<M>) {
         let base = self.disk.log.base().index;
         let mut index = append.prev.index;
@@ -267,6 +269,7 @@ impl<M: StateMachine> Raft<M> {
         self.answer_snapshot(from, index, out);
     }
 
+    /// Tells the leader that this node's log matches up to `matched`.
     fn answer_snapshot(&self, to: NodeId, matched: u64, out: &mut Effects<Self>) {
         let term = self.disk.term;
         out.send(to, Message::InstallSnapshotReply { term, matched });

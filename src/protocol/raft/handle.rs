@@ -102,6 +102,7 @@ impl<M: StateMachine> Core for Raft<M> {
         M::show_stamp(stamp)
     }
 
+    /// What a client does with a response: it is done, or asks the leader that the node names (section 8).
     fn judge(
         _: &Self::Options,
         memory: &mut M::Memory,
@@ -166,6 +167,8 @@ impl<M: StateMachine> Core for Raft<M> {
 }
 
 impl<M: StateMachine> Raft<M> {
+    /// Each message first passes the rule on terms (section 5.1). A later term makes this node a follower, and
+    /// a response from an older term no longer counts.
     fn on_message(&mut self, from: NodeId, message: Message<M>, out: &mut Outbox<M>) {
         if from == self.id {
             return out.ignore("a message from itself");

@@ -106,6 +106,8 @@ impl<M: StateMachine> Raft<M> {
         self.become_follower(self.disk.term, StepDown::NoQuorum, out);
     }
 
+    /// A follower answers AppendEntries (figure 2). If it has stored the entries, the leader notes how far its
+    /// log matches, and may commit. If not, the leader goes back in its log and tries again.
     pub(super) fn on_append_reply(
         &mut self,
         from: NodeId,
@@ -137,6 +139,7 @@ impl<M: StateMachine> Raft<M> {
         }
         peer.heard = Some(self.now);
         peer.active = true;
+        // Any response in the current round confirms that this node still leads. Reads wait for that.
         let is_current = reply.round == leader.rounds.token(self.options.mutant);
         let newly = is_current && !peer.confirmed;
         explain::left_out(|| {
@@ -146,14 +149,7 @@ impl<M: StateMachine> Raft<M> {
         match reply.result {
             AppendResult::Accepted { matched } => {
                 explain::applied(Rule::CountStored);
-                if is_current {
-                    // Every append of this round carries at least the commit index of its start.
-                    peer.commit = peer.commit.max(leader.rounds.commit.min(matched));
-                }
-                // The response of a distant node comes when later rounds have begun.
-                if let Some((_, commit)) = peer.farewell.take_if(|(from, _)| *from <= reply.round) {
-                    peer.commit = peer.commit.max(commit.min(matched));
-                }
+                peer.note_commit(reply.round, is_current.then_some(leader.rounds.commit), matched);
                 peer.on_accepted(matched, self.now);
                 self.after_match(place, out);
             }
@@ -170,6 +166,7 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
+    /// A follower has installed a snapshot. Its log now matches up to `matched`, so entries can follow.
     pub(super) fn on_snapshot_reply(&mut self, from: NodeId, matched: u64, out: &mut Outbox<M>) {
         explain::reached();
         let Role::Leader(leader) = &mut self.role else {

@@ -96,6 +96,20 @@ impl Peer {
         self.in_flight.clear();
     }
 
+    /// Notes how much the follower knows to be committed, after it has accepted an append of `round`.
+    /// `commit` is the commit index at the start of that round, if the round is the current one.
+    #[inline]
+    pub(super) fn note_commit(&mut self, round: u64, commit: Option<u64>, matched: u64) {
+        if let Some(commit) = commit {
+            // Every append of this round carries at least the commit index of its start.
+            self.commit = self.commit.max(commit.min(matched));
+        }
+        // The response of a distant node comes when later rounds have begun.
+        if let Some((_, commit)) = self.farewell.take_if(|(from, _)| *from <= round) {
+            self.commit = self.commit.max(commit.min(matched));
+        }
+    }
+
     /// The follower has accepted an append, so its log matches up to `matched`.
     pub(super) fn on_accepted(&mut self, matched: u64, now: Micros) {
         self.accepted = now;

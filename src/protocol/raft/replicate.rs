@@ -35,7 +35,9 @@ pub(super) struct NodeParts<'a, M: StateMachine> {
 }
 
 impl<M: StateMachine> Leader<M> {
-    /// Sends a peer all entries that the window allows. With `force` it sends at least a heartbeat.
+    /// Sends a peer the entries that it lacks (section 5.3). While the leader does not know where their logs
+    /// agree, it probes with one message at a time. After that, it sends as many as the window allows. With
+    /// `force` it sends at least a heartbeat.
     pub(super) fn send_entries(
         &mut self,
         place: usize,
@@ -50,16 +52,7 @@ impl<M: StateMachine> Leader<M> {
             let peer = &mut self.peers[place];
             let room = match peer.mode {
                 Mode::Snapshot { .. } if !force => return,
-                // The snapshot is lost if the follower responds to heartbeats an election timeout
-                // later. While the follower is silent, the snapshot may just be slow.
-                Mode::Snapshot { sent, .. } => {
-                    let heard =
-                        peer.heard.filter(|_| parts.adapts_to_slow_links).unwrap_or(parts.now);
-                    if heard.since(sent) >= timeout {
-                        return self.send_snapshot(place, parts, out);
-                    }
-                    return self.send_heartbeat(place, parts, out);
-                }
+                Mode::Snapshot { sent, .. } => return self.await_snapshot(place, sent, parts, out),
                 Mode::Probe { waiting } => force || !waiting,
                 Mode::Replicate => peer.in_flight.len() < window,
             };
@@ -85,6 +78,7 @@ impl<M: StateMachine> Leader<M> {
                 count = count.min(FEW_ENTRIES);
             }
             let to = if new { log.last_index().min(index.saturating_add(count)) } else { index };
+            // After a probe the leader waits for the response. Otherwise it assumes that the entries arrive.
             match &mut peer.mode {
                 Mode::Probe { waiting } => *waiting = true,
                 _ if new => {
@@ -123,6 +117,24 @@ impl<M: StateMachine> Leader<M> {
     fn append(&self, prev: Position, entries: Batch<M::Op>, parts: &NodeParts<M>) -> Message<M> {
         let (term, round) = (parts.disk.term, self.rounds.token(parts.options.mutant));
         Message::AppendEntries(Append { term, round, prev, commit: parts.commit, entries })
+    }
+
+    /// A heartbeat is due for a peer that was `sent` a snapshot. The snapshot is lost if the peer responds to
+    /// heartbeats an election timeout later. While the peer is silent, the snapshot may just be slow.
+    fn await_snapshot(
+        &mut self,
+        place: usize,
+        sent: Micros,
+        parts: &NodeParts<M>,
+        out: &mut Effects<Raft<M>>,
+    ) {
+        let heard =
+            self.peers[place].heard.filter(|_| parts.adapts_to_slow_links).unwrap_or(parts.now);
+        if heard.since(sent) >= parts.options.election_timeout[1] {
+            self.send_snapshot(place, parts, out);
+        } else {
+            self.send_heartbeat(place, parts, out);
+        }
     }
 
     /// Sends a heartbeat that fits every log.

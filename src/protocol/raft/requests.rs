@@ -6,6 +6,8 @@ use crate::base::{RequestId, explain};
 use crate::protocol::machine::{Outcome, StateMachine};
 
 impl<M: StateMachine> Raft<M> {
+    /// A client's request (section 8). The leader appends a write to its log, and answers once the entry is
+    /// committed. Other nodes name the leader. The option `reads` says how a read is answered.
     pub(super) fn on_request(&mut self, id: RequestId, op: Op<M::Op>, out: &mut Outbox<M>) {
         let op = match op {
             Op::Admin(admin) => return self.on_admin(id, admin, out),

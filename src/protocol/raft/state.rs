@@ -138,6 +138,8 @@ impl<M: StateMachine> DerefMut for Outbox<'_, '_, M> {
 }
 
 impl<M: StateMachine> Raft<M> {
+    /// A node starts as a follower, with what is on its disk. The commit index is not stored: the node begins
+    /// at its snapshot, and learns the rest from a leader (figure 2).
     pub(super) fn start(
         options: &Arc<Options<M::Options>>,
         disk: Disk<M>,

@@ -12,6 +12,7 @@ use std::sync::Arc;
 type Edited = (ClientEdit, Vec<Change>);
 
 impl Sequence {
+    /// A client edits or reads this node's copy. The node answers at once, and waits for no other node.
     pub(super) fn on_request(&mut self, id: RequestId, op: &Op, out: &mut Out) {
         // A retry gets the same response, and is not executed again.
         match self.sessions.get(&id.client) {

@@ -56,6 +56,7 @@ pub struct Sequence {
 pub(super) type Out = Effects<Sequence>;
 
 impl Sequence {
+    /// A node starts with the document on its disk, or with an empty one.
     pub(super) fn start(
         options: &Arc<Options>,
         disk: Disk,

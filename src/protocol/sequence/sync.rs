@@ -15,6 +15,7 @@ use std::sync::Arc;
 const REPEATED_HISTORY_MAX: u64 = 5_000;
 
 impl Sequence {
+    /// Another node sends edits, or compares version vectors to find the edits that were lost.
     pub(super) fn on_message(&mut self, from: NodeId, message: Message, out: &mut Out) {
         if !self.others.iter().any(|other| other.node == from) {
             return out.ignore("a message from an unknown node");
@@ -25,33 +26,38 @@ impl Sequence {
         match message {
             Message::Edits(edits) => self.receive_edits(from, Delivery::Push, &edits, out),
             Message::Repair(edits) => self.receive_edits(from, Delivery::Repair, &edits, out),
-            Message::Summary(version) => {
-                self.note_version(from, &version);
-                let edits = self.missing_from(&version);
-                let version = self.known.clone();
-                let summary = Summary { version, edits };
-                out.send(from, Message::SummaryReply(Arc::new(summary)));
-            }
-            Message::SummaryReply(summary) => {
-                let Summary { version, edits } = &*summary;
-                explain::reached();
-                if !edits.is_empty() {
-                    self.receive_edits(from, Delivery::Repair, edits, out);
-                }
-                if self.options.is(Mutant::VersionOverwritten) && !edits.is_empty() {
-                    // Mattern 1988: a merge must keep the greater of each two counters.
-                    explain::left_out(|| !version.covers(&self.known));
-                    self.known.clone_from(version);
-                }
-                if self.note_version(from, version) {
-                    let edits = self.document.history_len();
-                    out.milestone(Milestone::Even { with: from, edits });
-                }
-                let missing = self.missing_from(version);
-                if !missing.is_empty() {
-                    out.send(from, Message::Repair(missing.into()));
-                }
-            }
+            Message::Summary(version) => self.on_summary(from, &version, out),
+            Message::SummaryReply(summary) => self.on_summary_reply(from, &summary, out),
+        }
+    }
+
+    /// Another node sends its version vector. This node answers with its own, and with the edits that the other lacks.
+    fn on_summary(&mut self, from: NodeId, version: &Version, out: &mut Out) {
+        self.note_version(from, version);
+        let edits = self.missing_from(version);
+        let summary = Summary { version: self.known.clone(), edits };
+        out.send(from, Message::SummaryReply(Arc::new(summary)));
+    }
+
+    /// The comparison ends: this node takes the edits that it lacked, and sends those that the other node lacks.
+    fn on_summary_reply(&mut self, from: NodeId, summary: &Summary, out: &mut Out) {
+        let Summary { version, edits } = summary;
+        explain::reached();
+        if !edits.is_empty() {
+            self.receive_edits(from, Delivery::Repair, edits, out);
+        }
+        if self.options.is(Mutant::VersionOverwritten) && !edits.is_empty() {
+            // Mattern 1988: a merge must keep the greater of each two counters.
+            explain::left_out(|| !version.covers(&self.known));
+            self.known.clone_from(version);
+        }
+        if self.note_version(from, version) {
+            let edits = self.document.history_len();
+            out.milestone(Milestone::Even { with: from, edits });
+        }
+        let missing = self.missing_from(version);
+        if !missing.is_empty() {
+            out.send(from, Message::Repair(missing.into()));
         }
     }
 
@@ -85,6 +91,9 @@ impl Sequence {
         in_sync && !std::mem::replace(&mut other.in_sync, in_sync)
     }
 
+    /// Merges another node's edits into the document. An edit waits until the letters that it refers to have
+    /// arrived. `apply_edits` places each letter by its origins (`src/text/order.rs`), so all nodes get the
+    /// same text, in whatever order the edits arrive.
     fn receive_edits(&mut self, from: NodeId, way: Delivery, edits: &[Edit], out: &mut Out) {
         // Shapiro et al. 2011: each operation must take effect exactly once. A node recognises a
         // duplicate by its id.
