@@ -5,6 +5,7 @@ import { cutAlong } from "../../../www/run/picture/drawn-line.js";
 import {
   between,
   centreOf,
+  contains,
   crossingsOf,
   distanceToLine,
   grown,
@@ -120,6 +121,54 @@ for (const [protocol, options] of [
                 assert.ok(wallsBetween(drawing, a, b) > 0, `${a}, ${b}: ${where}`);
         }
     }
+  });
+
+/** The words that a wall, a bridge or a message's disc covers. Those of the layer "notes" lie above the discs. */
+function coveredWords({ texts, markup, discs, parts }) {
+  const linesOf = (style) =>
+    [...markup.lines.matchAll(new RegExp(`<path d="([^"]+)"[^>]*${style}`, "g"))]
+      .flatMap(([, data]) => data.split("M").slice(1))
+      .map((line) => line.split("L").map((point) => point.split(" ").map(Number)))
+      .flatMap((line) => line.slice(1).map((to, k) => [line[k], to].map(([x, y]) => ({ x, y }))));
+  const [walls, rails] = [linesOf('"11 7"'), linesOf('--soft\\)" stroke-width="2"')];
+  const roles = [...parts].flatMap(([name, box]) => (name.endsWith(" role") ? [box] : []));
+  return texts.flatMap(({ text, box }) => {
+    const isHit = (lines, reach) => lines.some(([a, b]) => stretchIn(grown(box, reach), a, b));
+    const isRole = roles.some((role) => contains(role, centreOf(box)));
+    const isBelow = isRole && !markup.notes.includes(`>${text}<`);
+    return [
+      ...(isHit(walls, isRole ? 4 : 1) ? [`the wall touches “${text}”`] : []),
+      ...(isHit(rails, 0) ? [`a bridge covers “${text}”`] : []),
+      ...(isBelow && discs.some(({ at }) => contains(grown(box, 4), at)) ? [`a disc covers “${text}”`] : []),
+    ];
+  });
+}
+
+for (const [protocol, op] of Object.entries({
+  raft: { put: ["x", 1] },
+  paxos: { propose: "A" },
+  pbft: { put: ["x", 1] },
+  kv: { put: ["drink", "tea"] },
+  locks: { acquire: ["a"] },
+  sequence: { insert: { at: 0, text: "Hello" } },
+}))
+  test(`${protocol}: walls, bridges and messages cover no words, and the wall keeps its label`, async () => {
+    const faults = new Set();
+    for (const node of [0, 1]) {
+      const run = await freePlay(protocol);
+      run.act({ do: "isolate", node });
+      for (let k = 0; k < 30; k++) {
+        if (k % 15 === 0) run.act({ do: "request", client: 0, node: k / 15, op });
+        run.player.seek(run.player.now + 7);
+        for (const [name, size] of Object.entries(FREE_SIZES)) {
+          const drawing = run.paint(run.view.play.picture, size);
+          const isNamed = drawing.labels.some(({ text }) => text.startsWith("Partition"));
+          for (const fault of [...coveredWords(drawing), ...(isNamed ? [] : ["no label"])])
+            faults.add(`${name}, node ${node} cut off: ${fault}`);
+        }
+      }
+    }
+    assert.deepEqual([...faults], []);
   });
 
 test("a wall leaves a gap for each button in its way", async () => {

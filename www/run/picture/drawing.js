@@ -107,6 +107,8 @@ export class Drawing {
     this.key = [];
     /** The straight pieces of a partition's walls. @type {Curve[]} */
     this.walls = [];
+    /** Draws words that choose their places once the walls are planned. @type {(() => void)[]} */
+    this.besideWalls = [];
     /** The room of the layouts. A wall stays inside it. @type {Box[]} */
     this.wallRooms = [];
     /** The side of the walls on which each node and client stands; null until they are drawn. @type {Map<string, number> | null} */

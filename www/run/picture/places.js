@@ -5,7 +5,7 @@ import { boxAround, centreOf, clamp, crossingOf, grown, overlap } from "./geomet
 /** @typedef {Pick<Drawing, "width" | "height" | "area" | "taken" | "linePoints" | "walls">} Space */
 
 /** The space that stays free around a placed box, in pixels. */
-const MARGIN = 4;
+export const MARGIN = 4;
 /** The distance between the candidates of a search, in pixels. */
 const STEP = 12;
 /** A line through a box, or a wall between it and its target, counts as this much distance, in pixels. */

@@ -25,11 +25,11 @@ const ROOM = 16;
 /** A fence around more boxes than this has too many corners, so any straight wall is better. */
 const FENCED_MAX = 4;
 /** A fence keeps this distance from its cards, if their neighbours allow it. */
-const PAD = 16;
+export const PAD = 16;
 /** A fence that comes this near to the picture's edge is open there. */
 const EDGE = 30;
-/** The same for the lower edge, above which pictures keep room for legends and the labels of bands. */
-const FOOT = 64;
+/** The same for the lower edge, where pictures keep room for legends, and for the sides, where a phone has the nodes' roles. */
+const [FOOT, SIDE] = [64, 76];
 
 /**
  * Returns the walls between groups of boxes. `isWhole` is false if some group needs several fences.
@@ -151,9 +151,9 @@ function neighboursAmong(own, others) {
 function toEdges(box, others, { width, height }) {
   const [right, bottom] = [box.x + box.width, box.y + box.height];
   const strips = [
-    box.x < EDGE && { ...box, x: -1, width: box.x + 1 },
+    box.x < SIDE && { ...box, x: -1, width: box.x + 1 },
     box.y < EDGE && { ...box, y: -1, height: box.y + 1 },
-    right > width - EDGE && { ...box, x: right, width: width + 1 - right },
+    right > width - SIDE && { ...box, x: right, width: width + 1 - right },
     bottom > height - FOOT && { ...box, y: bottom, height: height + 1 - bottom },
   ].filter((strip) => strip !== false);
   return boundsOf([box, ...strips.filter((strip) => !others.some((other) => overlap(strip, other)))]);

@@ -2,6 +2,10 @@
 //
 // A wall is straight if one fits, and otherwise a fence around the smaller group. A picture that draws its own messages calls
 // `drawWalls` after its cards; `wallOn` says where a message dies. `sidesOf` in sides.js gives the groups of a partition.
+//
+// Words keep `CLEARANCE` from a wall, which leaves room for its bridges and for the messages that die there. The nodes' roles
+// choose their places after the walls are planned, and notes and labels after they are drawn. Where words cannot move, the
+// wall has a gap and no bridge.
 
 import { xy } from "./drawing.js";
 import {
@@ -13,14 +17,16 @@ import {
   distance,
   encloses,
   grown,
+  overlap,
   piecesOutside,
   pointOn,
   pointsAlong,
   straight,
+  stretchIn,
 } from "./geometry.js";
-import { isFree } from "./places.js";
+import { MARGIN, isFree } from "./places.js";
 import { sideOfClient, sidesAlong, sidesOf } from "./sides.js";
-import { wallsBetween } from "./wall-shapes.js";
+import { PAD, wallsBetween } from "./wall-shapes.js";
 
 /** @typedef {import("./geometry.js").Curve} Curve */
 /** @typedef {{ part: string, side: number, boxes: Box[] }} Member */
@@ -28,12 +34,17 @@ import { wallsBetween } from "./wall-shapes.js";
 /** A shorter piece of a wall is left out, in pixels. */
 const PIECE_MIN = 6;
 const TARGET = { width: 26, height: 26 };
-/** About the size of the wall's label. */
+/** About the size of the wall's label, and of one without its advice. */
 const LABEL = { width: 84, height: 38 };
+const BARE_LABEL = { width: 64, height: 19 };
 /** In a larger cluster, the wall has a label only if there is room near it. */
 const NAMED_NODES_MAX = 20;
 /** Half the width of a bridge, in pixels. */
-const BRIDGE = 7;
+const BRIDGE = 5;
+/** How far a bridge reaches from its wall, in pixels. */
+const CLEARANCE = 10;
+/** Words at this distance from a card are clear of a fence around it. */
+export const BEYOND_FENCE = PAD + CLEARANCE;
 const PLANS_KEPT = 8;
 
 /** A cache of the walls of the last arrangements of cards. Most frames have the same one. @type {Map<string, ReturnType<typeof wallsBetween>>} */
@@ -42,9 +53,23 @@ const plans = new Map();
 /** Draws the walls, unless they are drawn already. Call it after the cards. @param {Drawing} drawing @param {Moment} moment */
 export function drawWalls(drawing, moment) {
   if (drawing.sides) return;
+  const lines = planWalls(drawing, moment);
+  const from = drawing.texts.length;
+  for (const draw of drawing.besideWalls) draw();
+  // A screen reader gets the roles with the rows.
+  drawing.rowsAsText.push({ from, to: drawing.texts.length, lines: () => [] });
+  if (lines.length > 0) drawLines(drawing, moment, lines);
+}
+
+/**
+ * Sets the drawing's `sides` and `walls`, and returns the lines of the walls.
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ */
+function planWalls(drawing, moment) {
   drawing.sides = new Map();
   const { groups, newcomers } = sidesOf(moment);
-  if (groups.length === 1 && moment.clientCuts.size === 0) return;
+  if (groups.length === 1 && moment.clientCuts.size === 0) return [];
   const nodes = nodesOf(drawing, moment);
   const clients = clientsOf(drawing, moment);
   const isMixed = drawing.hasCards && areInterleaved(clients);
@@ -55,10 +80,19 @@ export function drawWalls(drawing, moment) {
   const guests = isMixed ? [] : guestsOf(drawing, moment, members, plain.lines);
   const around = planFor(drawing, [...members, ...guests]);
   const { lines } = around.isWhole ? around : plain;
-  if (lines.length === 0) return;
+  if (lines.length === 0) return [];
   for (const { part, side } of members) drawing.sides.set(part, side);
   for (const id of newcomers) drawing.sides.delete(`node ${id}`);
   drawing.walls.push(...lines.map(([from, to]) => straight(from, to)));
+  return lines;
+}
+
+/**
+ * @param {Drawing} drawing
+ * @param {Moment} moment
+ * @param {import("./geometry.js").Segment[]} lines
+ */
+function drawLines(drawing, moment, lines) {
   const controls = drawing.controls
     .flatMap(({ items }) => items)
     .filter((item) => "field" in item || item.button.look !== "area");
@@ -69,16 +103,17 @@ export function drawWalls(drawing, moment) {
   const data = pieces.map(([from, to]) => `M${xy(from)}L${xy(to)}`).join("");
   drawing.on("lines", () => drawing.path(data, { stroke: "bad", width: 3.5, dash: "11 7" }));
   const dot = (/** @type {Point} */ point) => boxAround(point, { width: 2, height: 2 });
+  const take = (/** @type {Box} */ box) => drawing.take(grown(box, CLEARANCE - MARGIN - 1));
   for (const [from, to] of pieces) {
-    if (from.x === to.x || from.y === to.y) drawing.take(boundsOf([dot(from), dot(to)]));
-    else for (const point of pointsAlong(straight(from, to), 16)) drawing.take(dot(point));
+    if (from.x === to.x || from.y === to.y) take(boundsOf([dot(from), dot(to)]));
+    else for (const point of pointsAlong(straight(from, to), 16)) take(dot(point));
   }
   drawing.part("wall", grown(boundsOf(lines.flat().map(dot)), 3));
   nameWall(
     drawing,
     pieces.length > 0 ? pieces : lines,
     moment.isStep || moment.nodes.length > NAMED_NODES_MAX,
-    groups.length > 2 ? "Click to heal all" : "Click to heal",
+    sidesOf(moment).groups.length > 2 ? "Click to heal all" : "Click to heal",
   );
 }
 
@@ -163,25 +198,33 @@ function nameWall(drawing, pieces, isOptional, advice) {
   const ends = pieces.flat().sort((a, b) => Math.round(a.y - b.y) || b.x - a.x);
   const middles = pieces.map(([from, to]) => pointOn(straight(from, to), 0.5));
   const spots = [...ends, ...middles].slice(0, 12).map((point) => boxAround(point, { width: 8, height: 8 }));
-  const hasRoom = (/** @type {Box} */ spot) =>
+  const hasRoom = (/** @type {Box} */ spot, /** @type {Size} */ size) =>
     [-1, 1].some((across) =>
       [1, 0, -1].some((down) => {
         const { x, y } = centreOf(spot);
-        const centre = { x: x + across * (LABEL.width / 2 + 12), y: y + down * (LABEL.height / 2 + 8) };
-        return isFree(drawing, boxAround(centre, LABEL));
+        const centre = { x: x + across * (size.width / 2 + 12), y: y + down * (size.height / 2 + 12) };
+        return isFree(drawing, boxAround(centre, size));
       }),
     );
-  const near = spots.find(hasRoom);
+  const roomy = spots.find((spot) => hasRoom(spot, LABEL));
+  const near = roomy ?? spots.find((spot) => hasRoom(spot, BARE_LABEL));
   /** @type {Drawing["breaks"][number]} */
   const button = { box: boxAround(middles[0], TARGET), label: "Heal the partition", action: { do: "heal" } };
   drawing.breaks.push(button);
-  drawing.note(drawing.canAct ? `Partition\n${advice}` : "Partition", near ?? spots[0], {
+  drawing.note(drawing.canAct && (roomy || !near) ? `Partition\n${advice}` : "Partition", near ?? spots[0], {
     colour: "bad",
     // Between full rows, the label needs a line to the wall.
     optional: Boolean(near) || isOptional || drawing.isNarrow,
     onPlace: (box) => (button.box = grown(box, 3)),
   });
 }
+
+/**
+ * @param {Curve[]} walls
+ * @param {Box} box
+ */
+export const isOffWalls = (walls, box) =>
+  !walls.some(([a, , b]) => stretchIn(grown(box, CLEARANCE - 1), a, b));
 
 /** Whether a wall stands between two nodes or clients. @param {Drawing} drawing @param {string} from @param {string} to */
 export function areApart({ sides }, from, to) {
@@ -207,14 +250,16 @@ export const wallOn = (drawing, curve) => crossingsOn(drawing, curve)[0];
 export function drawBridges(drawing, curve) {
   for (const share of crossingsOn(drawing, curve)) {
     const [at, ahead] = [pointOn(curve, share), pointOn(curve, share + 0.01)];
+    const deck = boxAround(at, { width: 2 * CLEARANCE - 1, height: 2 * CLEARANCE - 1 });
+    if (drawing.texts.some(({ box }) => overlap(box, deck))) continue;
     const unit = BRIDGE / (distance(at, ahead) || 1);
     const [dx, dy] = [(ahead.x - at.x) * unit, (ahead.y - at.y) * unit];
     const corner = (/** @type {number} */ along, /** @type {number} */ aside) =>
       xy({ x: at.x + along * dx - aside * dy, y: at.y + along * dy + aside * dx });
     const rail = (/** @type {number} */ side) =>
-      `M${corner(-2, 1.6 * side)}L${corner(-1.4, side)}L${corner(1.4, side)}L${corner(2, 1.6 * side)}`;
+      `M${corner(-1.4, 1.4 * side)}L${corner(-0.9, side)}L${corner(0.9, side)}L${corner(1.4, 1.4 * side)}`;
     drawing.on("lines", () => {
-      drawing.path(`M${corner(-2, -1)}L${corner(2, -1)}L${corner(2, 1)}L${corner(-2, 1)}Z`, {
+      drawing.path(`M${corner(-1.4, -1)}L${corner(1.4, -1)}L${corner(1.4, 1)}L${corner(-1.4, 1)}Z`, {
         fill: "paper",
       });
       drawing.path(rail(1) + rail(-1), { stroke: "soft", width: 2 });

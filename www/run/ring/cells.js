@@ -57,7 +57,7 @@ export function drawCell(
   for (const name of [part].flat()) drawing.part(name, box);
   if (forms) return drawForm(drawing, box, forms);
   if (text === undefined) return drawing.rect(box, { fill: "grid", opacity: 0.6, radius: 5 });
-  const [texts, subs] = [[text].flat(), [sub].flat()];
+  const [texts, subs] = [[text].flat(), [sub].flat().filter(Boolean)];
   const room = box.width - 2;
   const below = box.height >= TWO_LINES ? fitting([...subs, ""], room, false) : "";
   const joined = below ? [] : texts.flatMap((main) => subs.map((rest) => `${main} · ${rest}`));

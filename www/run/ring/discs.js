@@ -6,6 +6,7 @@ import { boxAround, centreOf, clamp, columnsOf, encloses, grown, overlap } from 
 import { inRing, ringLayout } from "../picture/layout.js";
 import { textWidth, wrapText } from "../picture/measure.js";
 import { drawTimerArc } from "../picture/timers.js";
+import { BEYOND_FENCE, isOffWalls } from "../picture/walls.js";
 import { DISC, FLAT, HALO, LIST, NODES_MAX, ROLE, VOTE, sizesFor } from "./sizes.js";
 
 /** @import { Disc } from "./types" */
@@ -65,7 +66,12 @@ export function drawDiscs(drawing, moment, discs, seats, rooms) {
     const { votes } = discs.get(node.id) ?? {};
     if (votes && node.status !== "crashed")
       drawVotes(drawing, moment, node.id, box, votes, look.colour, rooms.ring);
-    if (look.isStrong || seats.size <= NODES_MAX.roles) drawRole(drawing, node.id, box, look, rooms);
+    if (!look.isStrong && seats.size > NODES_MAX.roles) continue;
+    const write = (walls = drawing.walls) => drawRole(drawing, node.id, box, look, { ...rooms, walls });
+    // Only `paint` draws walls. A role that has no place off them gets a gap in one.
+    if (drawing.later && !drawing.sides && moment.cuts.length > 0)
+      drawing.besideWalls.push(() => write() || write([]));
+    else write();
   }
 }
 
@@ -185,14 +191,15 @@ function drawVotes(drawing, moment, id, disc, { count, needed }, colour, ring) {
 }
 
 /**
- * Writes the longest wording that has a free place on the outer side of its disc.
+ * Writes the longest wording that has a free place on the outer side of its disc, or beyond a fence around it. Messages pass
+ * behind it. Returns whether there is such a place.
  * @param {Drawing} drawing
  * @param {number} id
  * @param {Box} disc
  * @param {ReturnType<typeof lookOf>} look
- * @param {Rooms} rooms
+ * @param {Rooms & Pick<Drawing, "walls">} rooms
  */
-function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, isList }) {
+function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, isList, walls }) {
   const epochs = disc.height < DISC.epoch ? epoch.slice(-1) : [];
   const wordings = [
     ...roles.flatMap((role) => epochs.map((each) => `${role}, ${each}`)),
@@ -203,7 +210,9 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
   const [across, down] = [isList || x >= middle.x - 1 ? 1 : -1, y <= middle.y ? -1 : 1];
   const room = isList ? { ...ring, y: disc.y - 3, height: disc.height + 6 } : grown(ring, 3);
   const isFree = (/** @type {Box} */ box) =>
-    encloses(room, box) && !drawing.taken.some((other) => overlap(other, grown(box, isList ? 0 : 4, 0)));
+    encloses(room, box) &&
+    isOffWalls(walls, box) &&
+    !drawing.taken.some((other) => overlap(other, grown(box, isList ? 0 : 4, 0)));
   const isTop = Math.abs(x - middle.x) < 1 && !isList;
   for (const words of wordings)
     for (const most of isTop ? [ring.width, ROLE.most] : [ring.width / 3, ring.width / 2 - 4, ROLE.beside]) {
@@ -224,6 +233,8 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
       // In a flat ring, the place above a disc belongs to the role of its neighbour.
       const centres =
         ring.height < FLAT.height ? [...beside, outside[0]] : [outside[0], ...beside, outside[1]];
+      const beyond = beside.map((at) => ({ x: at.x + Math.sign(at.x - x) * (BEYOND_FENCE - HALO), y }));
+      if (walls.length > 0) centres.push(...beyond);
       const box = centres.map((centre) => boxAround(centre, size)).find(isFree);
       if (!box) continue;
       drawing.part(`node ${id} role`, box);
@@ -234,8 +245,11 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
         align: /** @type {const} */ ("middle"),
         halo: true,
       };
-      return lines.forEach((line, k) =>
-        drawing.text(line, { x: centreOf(box).x, y: box.y + (k + 0.5) * ROLE.line }, style),
-      );
+      for (const [k, line] of lines.entries())
+        drawing.on("notes", () =>
+          drawing.text(line, { x: centreOf(box).x, y: box.y + (k + 0.5) * ROLE.line }, style),
+        );
+      return true;
     }
+  return false;
 }
