@@ -1,10 +1,11 @@
-// The locks, one below the other: each with its holder and its queue. Arrows show which holder waits for which lock.
+// The locks, one below the other: each is one card with its holder, its queue and the data that it guards.
+// Arrows show which holder waits for which lock.
 
 import { ChevronDown, Lock, LockOpen, Pause } from "lucide";
 import { duration } from "../../lib/format.js";
 import { clientTitle } from "../../run/controls/client-card.js";
 import { colourOf, xy } from "../../run/picture/drawing.js";
-import { boxAround, centreOf, clamp, columnsOf, grown } from "../../run/picture/geometry.js";
+import { boxAround, centreOf, clamp, columnsOf, grown, rowsOf } from "../../run/picture/geometry.js";
 import { drawCells } from "../../run/ring/cells.js";
 import { ordinal } from "./client-cards.js";
 import { leaseLeft, lockNames, lockOf, sceneOf, showsLeases, whyUncounted } from "./scene.js";
@@ -22,6 +23,8 @@ const NAME = 74;
 const [MARGIN, TITLE] = [14, 18];
 /** The greatest size of a waiter. */
 const WAITER = { width: 116, height: 44 };
+/** The least width of a lock's data, and the space around the things on a card. */
+const [DATA, PAD] = [116, 5];
 
 /**
  * A client's name, and a short form.
@@ -33,12 +36,13 @@ const titlesOf = (drawing, { moment, titles }, client) =>
   titles?.[client] ?? [clientTitle(drawing, moment, client), `C${client}`];
 
 /**
- * Draws as many locks as fit, and returns their names.
+ * Draws as many locks as fit.
  * @param {Drawing} drawing
  * @param {Scene} scene
  * @param {Box} room
+ * @param {(name: string, box: Box) => void} [drawData] draws what a lock guards
  */
-export function drawLockRows(drawing, scene, room) {
+export function drawLockRows(drawing, scene, room, drawData) {
   const area = {
     x: room.x + MARGIN,
     y: room.y + TITLE,
@@ -57,23 +61,24 @@ export function drawLockRows(drawing, scene, room) {
   const top = centreOf(area).y - (names.length * (height + gap) - gap) / 2;
   names.forEach((name, k) => {
     const lock = lockOf(scene, name) ?? { name, holders: [], queue: [], waiting: 0 };
-    const row = { ...area, y: top + k * (height + gap), height };
-    const width = Math.min(row.width - 104, Math.max(236, row.width * 0.58));
     // A single lock has its queue below it.
     const isBelow = names.length === 1 && area.height >= 106;
-    const above = area.height - WAITER.height - 8;
-    const box = isBelow
-      ? { ...area, y: area.y + Math.max(0, above - ROW.max) / 2, height: Math.min(ROW.max, above) }
-      : { ...row, width };
-    const queue = isBelow
-      ? { x: area.x + NAME, y: box.y + box.height + 6, width: area.width - NAME, height: WAITER.height }
-      : { ...row, x: row.x + width + 20, width: row.width - width - 20 };
-    drawLock(drawing, scene, lock, box, graph);
+    const card = isBelow
+      ? boxAround(centreOf(area), { ...area, height: Math.min(area.height, ROW.max + WAITER.height + PAD) })
+      : { ...area, y: top + k * (height + gap), height };
+    const { head, queue, data } = (isBelow ? cutAcross : cutDown)(card, Boolean(drawData));
+    const isFree = lock.holders.length === 0;
+    drawing.rect(drawing.take(drawing.part(`lock ${name}`, card)), {
+      ...{ fill: "grid", stroke: isFree ? "mark" : "ink" },
+      ...{ width: isFree ? 1 : 2, radius: 12 },
+    });
+    drawLock(drawing, scene, lock, head, graph);
     drawQueue(drawing, scene, lock, queue, graph);
+    drawData?.(name, data);
+    if (lock.waiting === 0) return;
     const { y } = centreOf(queue);
     if (isBelow) drawing.text("Queue", { x: queue.x - 12, y }, { colour: "soft", align: "end" });
-    else if (lock.waiting > 0)
-      drawing.line({ x: queue.x - 2, y }, { x: queue.x - 18, y }, { stroke: "soft", width: 2, arrow: true });
+    else drawing.line({ x: queue.x, y }, { x: queue.x - 17, y }, { stroke: "soft", width: 2, arrow: true });
   });
   drawWaits(drawing, graph, names);
   const hidden = scene.table.lock_count - names.filter((name) => lockOf(scene, name)).length;
@@ -82,16 +87,36 @@ export function drawLockRows(drawing, scene, room) {
   if (graph.cycle.length > 0)
     drawing.part("verdict", drawing.text(verdict, corner, { ...style, colour: "bad" }));
   else if (hidden > 0) drawing.text(`${hidden} more held`, corner, { ...style, size: 13, colour: "soft" });
-  return names;
+}
+
+/**
+ * Divides a card: the name and the holders at the left, and at the right the queue above the data.
+ * @param {Box} card
+ * @param {boolean} hasData
+ */
+function cutDown(card, hasData) {
+  const width = Math.min(card.width - DATA, Math.max(236, card.width * 0.58));
+  const rest = { ...card, x: card.x + width, width: card.width - width - PAD };
+  const [top, data] = rowsOf(grown(rest, 0, card.height >= 56 ? -7 : -3), hasData ? 2 : 1, 3);
+  return { head: { ...card, width }, queue: { ...top, x: top.x + 14, width: top.width - 14 }, data };
+}
+
+/**
+ * Divides a card: the name and the holders above, and below them the queue beside the data.
+ * @param {Box} card
+ * @param {boolean} hasData
+ */
+function cutAcross(card, hasData) {
+  const head = { ...card, height: card.height - WAITER.height - PAD };
+  const [x, y, end] = [card.x + NAME + 3, head.y + head.height - 1, card.x + card.width - PAD];
+  const width = hasData ? Math.max(DATA, card.width * 0.36) : 0;
+  const data = { x: end - width, y, width, height: WAITER.height };
+  return { head, queue: { ...data, x, width: data.x - x - PAD }, data };
 }
 
 /** @param {Drawing} drawing @param {Scene} scene @param {LockView} lock @param {Box} box @param {Graph} graph */
 function drawLock(drawing, scene, { name, holders }, box, graph) {
   const isFree = holders.length === 0;
-  drawing.rect(drawing.take(drawing.part(`lock ${name}`, box)), {
-    ...{ fill: "grid", stroke: isFree ? "mark" : "ink" },
-    ...{ width: isFree ? 1.5 : 2, radius: 12 },
-  });
   const isTall = box.height >= 56;
   const left = clamp(name.length * 9 + 10, NAME, Math.max(NAME, box.width * 0.4));
   const { x, y } = centreOf({ ...box, width: left });

@@ -1,13 +1,13 @@
-// The picture "Locks": Raft's nodes on the ring, the locks with their queues beside it, and the storage below both.
+// The picture "Locks": Raft's nodes on the ring, the locks with their queues and data beside it, and the storage below both.
 
 import { capital } from "../../lib/format.js";
 import { drawCard } from "../../run/picture/cards.js";
 import { drawLink } from "../../run/picture/cuts.js";
-import { colourOf } from "../../run/picture/drawing.js";
-import { grown } from "../../run/picture/geometry.js";
+import { colourOf, xy } from "../../run/picture/drawing.js";
+import { centreOf } from "../../run/picture/geometry.js";
 import { isMarked } from "../../run/picture/uses.js";
 import { drawWalls } from "../../run/picture/walls.js";
-import { drawCell, drawCells } from "../../run/ring/cells.js";
+import { drawCell } from "../../run/ring/cells.js";
 import { drawRing } from "../../run/ring/ring.js";
 import { discOf } from "../raft/picture-cluster.js";
 import { Scene as RaftScene } from "../raft/scene.js";
@@ -30,9 +30,8 @@ import { opWords } from "./words.js";
 /** @import { Cell, Column, Log } from "../../run/ring/types" */
 /** @import { Scene } from "./scene.js" */
 
-/** The card of the storage, and the least and the greatest width of each of its values. */
+/** The card of the storage. */
 const STORAGE = { width: 124, height: 46 };
-const VALUE = { least: 100, most: 420 };
 
 /** If one step shows each node's copy of the locks, all steps do, so that the locks keep their place. @param {Moment} moment */
 const copiesOf = ({ mark, uses }) => mark.focus?.nodes ?? uses?.focus.nodes;
@@ -54,8 +53,7 @@ export const locksPicture = {
     const raft = new RaftScene(/** @type {Moment} */ (moment));
     const hasCopies = Boolean(copiesOf(moment) || disagree(scene));
     const hasLog = isMarked(moment, /^(node \d+ (log|snapshot)|entry \d+)$/);
-    /** @type {string[]} */
-    let names = [];
+    const hasData = usesStorage(scene);
     drawRing(drawing, momentWith(moment, { clients: scene.clients.length }), {
       ids: service.map(({ id }) => id),
       disc: (node) => discOf(raft, node),
@@ -66,11 +64,10 @@ export const locksPicture = {
       block: {
         height: [64, 230],
         yields: hasCopies || hasLog,
-        draw: (box) => (names = drawLockRows(drawing, scene, box)),
+        draw: (box) =>
+          drawLockRows(drawing, scene, box, hasData ? drawValue.bind(null, drawing, scene) : undefined),
       },
-      foot: usesStorage(scene)
-        ? { height: STORAGE.height, draw: (box) => drawStorage(drawing, scene, names, box) }
-        : undefined,
+      foot: hasData ? { height: STORAGE.height, draw: (box) => drawStorage(drawing, scene, box) } : undefined,
     });
     nameParts(drawing);
     drawWalls(drawing, moment);
@@ -174,13 +171,13 @@ function clientLines(scene, id) {
 }
 
 /**
+ * The storage's values stand on the cards of their locks. A line ties them to it.
  * @param {Drawing} drawing
  * @param {Scene} scene
- * @param {string[]} names of the locks that are drawn
  * @param {Box} box
  */
-function drawStorage(drawing, scene, names, box) {
-  const { storage, isFenced } = scene;
+function drawStorage(drawing, { storage, isFenced, resources }, box) {
+  const isUsed = resources.length > 0;
   const seat = { ...box, ...STORAGE };
   const fencing = isFenced ? "fencing" : "no fencing";
   if (storage)
@@ -189,21 +186,32 @@ function drawStorage(drawing, scene, names, box) {
       role: [`Node ${storage.id} · ${fencing}`, capital(fencing)],
       colour: "soft",
     });
-  else drawCell(drawing, seat, { text: "Storage", look: "empty", colour: "ink" });
-  const rest = box.width - STORAGE.width;
-  const shown = lockNames(scene, Math.min(names.length, Math.floor(rest / VALUE.least)), names);
-  const room = grown(
-    { ...box, x: box.x + STORAGE.width + 3, width: Math.min(rest, shown.length * VALUE.most) },
-    -3,
-    0,
-  );
-  drawing.faded(storage?.status === "crashed" ? 0.55 : 1, () =>
-    drawCells(
-      drawing,
-      room,
-      shown.map((name) => valueOf(scene, name)),
-    ),
-  );
+  else drawCell(drawing, seat, { text: "Storage", look: "empty", colour: isUsed ? "ink" : "soft" });
+  const [, value] = [...drawing.parts].find(([name]) => name.startsWith("storage ")) ?? [];
+  if (!value) return;
+  const way = `M${xy(centreOf(seat))}H${Math.round(centreOf(value).x) - 10}q10 0 10 -10V${Math.round(value.y)}`;
+  drawing.on("bands", () => drawing.path(way, { stroke: "mark", dash: isUsed ? undefined : "2 5" }));
+}
+
+/**
+ * Data that nobody has written is only a pale place.
+ * @param {Drawing} drawing
+ * @param {Scene} scene
+ * @param {string} name of the lock
+ * @param {Box} box
+ */
+function drawValue(drawing, scene, name, box) {
+  const cell = valueOf(scene, name);
+  drawing.faded(scene.storage?.status === "crashed" ? 0.55 : 1, () => {
+    if (cell.colour !== "soft") return drawCell(drawing, box, cell);
+    drawing.rect(drawing.part(`storage ${name}`, box), { fill: "paper", opacity: 0.55 });
+    drawing.text(cell.text ?? "", centreOf(box), {
+      size: 13,
+      colour: "soft",
+      align: "middle",
+      room: box.width,
+    });
+  });
 }
 
 /**
