@@ -5,6 +5,7 @@ import { focusIndex, lettersOf } from "./document.js";
 import { drawExcerpt } from "./lines.js";
 import { presenceVerb } from "./offline.js";
 import { authorColour, waitingWords } from "./replicas.js";
+import { STRIP, drawStrip } from "./tagged.js";
 import { LENGTH_MAX, typingActions, whyBlocked } from "./typing.js";
 
 const FIELD_MIN = { width: 70, height: 28 };
@@ -12,6 +13,8 @@ const [ROW, GAP] = [26, 4];
 const BUTTON_WIDTH = buttonWidth("Go offline");
 /** A card of this width has room for a line beside its button. */
 const WIDE = 240;
+/** A card's body of this size has room for a strip of letters with their IDs. */
+const LARGE = { width: 300, height: 100 };
 /** The largest size comes first. A phone zooms into a field with a size below 16. */
 const FONT_SIZES = [26, 20, 16];
 
@@ -27,28 +30,33 @@ export function drawEditable(drawing, moment, node, body, { isBare = false } = {
   if (!drawing.desk || body.width < FIELD_MIN.width || body.height < FIELD_MIN.height) return false;
   const field = { ...body, y: body.y - 2 };
   /** Takes a row from the foot of the field, if that has room to spare. */
-  const takeRow = () => {
-    if (field.height - ROW - GAP < FIELD_MIN.height) return null;
-    field.height -= ROW + GAP;
-    return { ...field, y: field.y + field.height + GAP, height: ROW };
+  const takeRow = (height = ROW) => {
+    if (field.height - height - GAP < FIELD_MIN.height) return null;
+    field.height -= height + GAP;
+    return { ...field, y: field.y + field.height + GAP, height };
   };
-  const foot = moment.nodes.length > 1 && body.width >= BUTTON_WIDTH ? takeRow() : null;
+  const hasStrip = !isBare && body.width >= LARGE.width && body.height >= LARGE.height;
+  const foot = moment.nodes.length > 1 && body.width >= BUTTON_WIDTH ? takeRow(hasStrip ? STRIP : ROW) : null;
   if (foot)
     drawSwitch(drawing, moment, node.id, {
       ...foot,
+      height: ROW,
       x: foot.x + foot.width - BUTTON_WIDTH,
       width: BUTTON_WIDTH,
     });
   const letters = lettersOf(moment, node.id);
   const isWaiting = moment.detail(node.id).view.waiting > 0;
-  if (!isBare && (isWaiting || letters.some(({ deleted }) => deleted))) {
+  if (!isBare && (isWaiting || hasStrip || letters.some(({ deleted }) => deleted))) {
     const line =
-      foot && foot.width >= WIDE ? { ...foot, width: foot.width - BUTTON_WIDTH - 2 * GAP } : takeRow();
+      foot && foot.width >= WIDE
+        ? { ...foot, width: foot.width - BUTTON_WIDTH - 2 * GAP }
+        : takeRow(hasStrip ? STRIP : ROW);
     if (line && isWaiting)
       drawing.cell(drawing.part(`waiting ${node.id}`, line), waitingWords(moment, node.id), {
         colour: "warn",
         look: "dashed",
       });
+    else if (line && hasStrip) drawStrip(drawing, letters, focusIndex(moment, letters), line);
     else if (line)
       drawExcerpt(drawing, letters, nearestTombstone(letters, focusIndex(moment, letters)), line);
   }

@@ -1,6 +1,8 @@
 // A short text as a row of cells, with the index or the ID of each letter below it. A step asks for this with
-// `"focus": { "tags": "index" }` or `"id"`.
+// `"focus": { "tags": "index" }` or `"id"`. In free play, a large card has such a strip below its field.
 
+import { textWidth } from "../../run/picture/measure.js";
+import { stretchStart } from "./document.js";
 import { authorColour } from "./replicas.js";
 
 /** @typedef {import("./document.js").Letter} Letter */
@@ -8,11 +10,41 @@ import { authorColour } from "./replicas.js";
 const STEP = { min: 28, max: 60 };
 const TAG = 24;
 
+/** The height of a strip. */
+export const STRIP = 40;
+/** The height of its letters, and the width of the dots at its ends. */
+const [LETTER, DOTS] = [23, 14];
+
 /** The width for each letter, the same on all cards. Returns 0 if a text is too long. @param {Map<number, Box>} bodies @param {(id: number) => Letter[]} lettersAt */
 export function taggedStep(bodies, lettersAt) {
   const limits = [...bodies].flatMap(([id, body]) => [body.width / lettersAt(id).length, body.height - TAG]);
   const step = Math.min(STEP.max, ...limits);
   return step >= STEP.min ? step : 0;
+}
+
+/**
+ * Draws the letters around an index in one low row, each above its ID. Dots stand for the others.
+ * @param {Drawing} drawing
+ * @param {Letter[]} letters
+ * @param {number} index
+ * @param {Box} box
+ */
+export function drawStrip(drawing, letters, index, box) {
+  const longest = letters.reduce((most, { id }) => (id && id.length > most.length ? id : most), "0:0");
+  const step = textWidth(longest.replaceAll(/\d/g, "0"), 13) + 3;
+  const count = Math.floor((box.width - 2 * DOTS) / step);
+  const from = stretchStart(letters.length, index, count);
+  const left = box.x + (from > 0 ? DOTS : 0);
+  const style = { size: 13, colour: "soft", align: /** @type {const} */ ("middle") };
+  const y = box.y + LETTER / 2;
+  if (from > 0) drawing.text("…", { x: left - DOTS / 2, y }, style);
+  letters.slice(from, from + count).forEach(({ id, text, node, deleted }, k) => {
+    const cell = { x: left + k * step + 1, y: box.y, width: step - 2, height: LETTER };
+    const colour = deleted ? "soft" : authorColour(node);
+    drawing.cell(cell, text.replace("\n", "⏎"), { colour, look: deleted ? "struck" : "open", size: 15 });
+    drawing.text(id ?? "", { x: left + (k + 0.5) * step, y: y + STRIP / 2 }, style);
+  });
+  if (from + count < letters.length) drawing.text("…", { x: left + count * step + DOTS / 2, y }, style);
 }
 
 /**
