@@ -132,6 +132,14 @@ test("the merge is offered again once an edit is taken back, and a double click 
   await expect(page.locator("#editor-story")).toContainText("Both editors show the same text again");
   for (const editor of [page, secondOf(page)])
     expect(await editor.locator(".cm-scroller").evaluate((scroller) => scroller.scrollTop)).toBe(0);
+
+  // The merged lines stay in sight in a phone's window, and are larger in a large one.
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const editor of [page, secondOf(page)])
+    await expect(editor.locator(".cm-line").last()).toBeInViewport({ ratio: 0.9 });
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  for (const editor of [page, secondOf(page)])
+    await expect(editor.locator(".cm-scroller")).toHaveCSS("font-size", "24px");
 });
 
 test("the cursor keeps its height when the look inside opens, and the lines wrap again", async ({
