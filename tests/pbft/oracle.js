@@ -1,8 +1,9 @@
 // Judges what the page says and draws of PBFT by the replicas' states and the trace.
 
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import { Truth } from "../common/oracle.js";
-import { numbersIn, textsIn } from "../common/reading.js";
+import { numbersIn, textsIn, textsOfNode } from "../common/reading.js";
 
 class Replicas extends Truth {
   /** Whether a node has reported a fact with some fields. */
@@ -347,6 +348,33 @@ function checkPicture({ story, views, moment }, { picture, size, drawing }) {
   }
 }
 
+/** How things stand is told of the request that the card and the table show, and with the table's numbers. */
+function checkTable({ story, moment, views, events }, { picture, size, drawing }) {
+  if (!story.isStanding || picture !== "cluster" || size !== "laptop" || views.length > 7) return;
+  const { headline, watch } = story;
+  const [, key, value] = /^Your (\w+) = (-?\d+) is \w+ as number/.exec(headline) ?? [];
+  const puts = events.filter(({ kind, client }) => kind === "request" && client === moment.you);
+  const isIt = ({ data }) => String(data.op.put) === `${key},${value}`;
+  const isOver = ({ request }) =>
+    events.some(({ kind, request: other }) => kind === "answer" && isDeepStrictEqual(other, request));
+  if (key && !isIt(puts.at(-1)))
+    assert.ok(!puts.filter(isIt).every(isOver), `“${headline}” tells of an earlier request than the card`);
+  const named = / is \w+ as number (\d+)$/.exec(headline)?.[1];
+  const shown = drawing.texts.map(({ text }) => /^(?:number |no\. |#)(\d+)$/.exec(text)?.[1]).find(Boolean);
+  const most = /no honest, active one has more than (\d+)/.exec(watch)?.[1];
+  for (const { id, status, role, glance } of most ? moment.nodes : []) {
+    const row = textsOfNode(drawing, id).join("|");
+    const other = /\|as (?:number|no\.) (\d+)/.exec(row)?.[1];
+    const [votes = 0] = numbersIn(textsIn(drawing, `prepares ${id}`)[0] ?? "");
+    const isExplained = other && `${headline} ${watch}`.includes(`number ${other}`);
+    if (status === "up" && role !== "changing view" && !glance.faulty && !isExplained)
+      assert.ok(votes <= Number(most), `Node ${id} shows ${votes} votes below “${watch}”`);
+  }
+  // A liar's second number stands in the rows of those who have heard it.
+  if (named && !events.some(({ name }) => name === "conduct"))
+    assert.equal(shown, named, `The table shows number ${shown} below “${headline}”`);
+}
+
 /** A request that the replicas are said to be too few for gets no result. */
 function checkStuck({ request, why }, { player }) {
   if (!/PBFT needs|the same reply from/.test(why) || player.nextEntry) return;
@@ -392,6 +420,7 @@ function judge(t) {
   if (t.stop?.kind === "stuck") checkStuck(t.stop, t);
   for (const drawn of t.drawings) {
     checkPicture(t, drawn);
+    checkTable(t, drawn);
     if (drawn.picture === "phases") checkCertificates(t, drawn.drawing);
   }
 }

@@ -253,3 +253,12 @@ test("at rest, the store names the write that a timestamp has dropped", async ()
   play(run, put("milk", 2, 1));
   assert.doesNotMatch(run.story().watch, /has dropped/);
 });
+
+test("a new cluster offers two writes at once, which become siblings", async () => {
+  const run = await freePlay("kv");
+  const offer = () => run.paint(undefined, FREE_SIZES.phone).controls.find(({ name }) => name === "offer");
+  run.act(offer().buttons[0].press());
+  assert.equal(offer(), undefined);
+  run.stops();
+  assert.equal(run.story().headline, "“drink” has conflicting versions: “tea” and “coffee”");
+});

@@ -5,7 +5,9 @@ import { momentOf } from "../../../www/run/picture/moment.js";
 import { waitingWords } from "../../../www/run/story/waiting.js";
 import { FREE_SIZES, FreeRun, freePlay } from "../../common/free-play.js";
 import { guided, lessonsOf } from "../../common/lessons.js";
+import { judgeRun } from "../../common/oracle.js";
 import { textsOfNode } from "../../common/reading.js";
+import { oracle } from "../oracle.js";
 
 const write = (value) => ({ do: "request", client: 0, op: { put: ["x", value] } });
 const headlinesOf = (run) => run.stops().map(({ headline }) => headline);
@@ -48,6 +50,47 @@ test("one request is enough for two stories, and the lying primary is replaced",
     Array(3).fill([1, 2, 42]),
   );
   assert.deepEqual(run.player.simulation.violations(), []);
+});
+
+/** Lets time pass, and has the oracle judge words and table every few milliseconds. Returns the headlines. */
+function judged(run, ms) {
+  return Array.from({ length: ms / 5 }, () => {
+    run.player.seek(run.player.now + 5.01);
+    const story = run.story();
+    const drawing = run.paint("cluster", FREE_SIZES.laptop, story);
+    judgeRun(oracle, run, story, [{ picture: "cluster", size: "laptop", drawing }]);
+    return story.headline;
+  });
+}
+
+test("headline and table follow the open request, although a replica is stuck at an earlier one", async () => {
+  const run = await freePlay("pbft");
+  run.act(write(42));
+  judged(run, 35);
+  run.act({ do: "crash", node: 0 });
+  judged(run, 100);
+  run.act({ ...write(43), node: 1 });
+  judged(run, 300);
+  run.act([
+    { do: "restart", node: 0 },
+    { do: "isolate", node: 0 },
+  ]);
+  run.act({ ...write(44), node: 0 });
+  assert.ok(judged(run, 130).includes("Your x = 44 is prepared as number 3"));
+  for (const size of Object.values(FREE_SIZES)) {
+    const texts = run.paint("cluster", size).texts.map(({ text }) => text);
+    for (const title of ["pre-prepare", "prepare", "commit"]) assert.ok(texts.includes(title), title);
+    assert.ok(texts.some((text) => /^(number |no\. |#)3$/.test(text)));
+  }
+});
+
+test("a new cluster offers a lying primary, and the votes in the words are those in the table", async () => {
+  const run = await freePlay("pbft");
+  const offer = (size) => run.paint("cluster", size).controls.find(({ name }) => name === "offer");
+  assert.ok(offer(FREE_SIZES.phone));
+  run.act(offer(FREE_SIZES.laptop).buttons[0].press());
+  assert.equal(offer(FREE_SIZES.laptop), undefined);
+  assert.equal(judged(run, 400).at(-1), "View 1: node 1 is the primary");
 });
 
 test("a lie reaches only the chosen nodes", async () => {

@@ -1,5 +1,6 @@
 // The card of a client of the store: put, get and delete, for any key.
 
+import { connection } from "../../run/clients.js";
 import { reachedBy } from "../../run/picture/reach.js";
 import { valueWords } from "./events.js";
 import { sceneOf } from "./scene.js";
@@ -68,6 +69,18 @@ export const card = {
       buttons: shown ? buttons : buttons.slice(0, 2),
     };
   },
+  offer: (moment) => ({
+    label: "Let two write at once",
+    intent: [
+      connection(1),
+      ...[0, 1].map((client) => ({
+        do: /** @type {const} */ ("request"),
+        client,
+        node: card.node?.(moment, client),
+        op: { put: [FIRST_KEY, proposal(client)] },
+      })),
+    ],
+  }),
   words,
   result({ result }) {
     const { found } = /** @type {OneOf<import("../../pkg/types.js").KvReply>} */ (Object(result));

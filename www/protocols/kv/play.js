@@ -66,7 +66,7 @@ export const play = {
       const key = keyOf(request.op);
       return key === undefined ? undefined : focusOn(key, request);
     },
-    invitation: "Put a value. For a conflict, add a client and let it put another.",
+    invitation: "Put a value, or let two clients write at once.",
     promise: (options) => (kvOptions(options).resolver === "lww" ? undefined : "No update has been lost"),
   },
 };

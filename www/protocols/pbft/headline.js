@@ -7,6 +7,7 @@ import { recordOf } from "./record.js";
 import { nounOf, nounOfDigest } from "./step.js";
 import { replacementWords, whyNoQuorum } from "./waiting.js";
 import { ENDLESS_MS, actionsOf, replicasOf, toleranceWords, voteNoun } from "./words.js";
+import { requestName } from "../common/operations.js";
 import { joined } from "../common/step.js";
 import { hasOnlyTraffic } from "../common/telling.js";
 import { statusWords, subject } from "../common/words.js";
@@ -22,7 +23,12 @@ export function pbftHeadline(state, details) {
       headline: "No replica is running",
       watch: "The replicas can go on when enough of them run again.",
     };
-  return viewChange(state, up) ?? working(state, up) ?? diverged(state) ?? resting(state, up, details);
+  const told = viewChange(state, up) ?? working(state, up) ?? diverged(state);
+  if (told) return told;
+  // Without a number in its focus, the table shows the newest request.
+  const isAsking = state.moment.clientStates().some(({ is_own, waiting }) => is_own && waiting);
+  const focus = { number: undefined, digest: undefined, view: undefined };
+  return { ...resting(state, up, details), ...(isAsking && { mark: { focus } }) };
 }
 
 /** @param {StageState} state @param {NodeSummary[]} up @returns {Headline | null} */
@@ -85,6 +91,20 @@ function alone({ moment }, up) {
 const executedBy = ({ detail }, { id, status, glance }) =>
   status === "crashed" ? /** @type {PbftView} */ (detail(id)?.view).executed : glance.executed;
 
+/**
+ * Whether the cluster has moved on from a request: it is executed, its client no longer waits, and a later one has come.
+ * A replica that still works on it is only behind.
+ * @param {Moment} moment
+ * @param {string} [id]
+ */
+function isPast(moment, id = "") {
+  const { executed, newest } = recordOf(moment);
+  const isAwaited = moment
+    .clientStates()
+    .some(({ id: client, waiting }) => waiting && requestName({ client, serial: waiting.serial }) === id);
+  return id !== newest && executed.has(id) && !isAwaited;
+}
+
 /** A request on its way through the phases. @param {StageState} state @param {NodeSummary[]} up @returns {Headline | null} */
 function working(state, up) {
   const { moment } = state;
@@ -99,8 +119,9 @@ function working(state, up) {
   });
   // A liar's second number for an executed request leads nowhere.
   const open = voting.filter(({ node, seq, digest }) => {
-    const done = record.executed.get(record.digests.get(digest)?.id ?? "");
-    return !done || done.seq === seq || node.glance.waiting > 0;
+    const { id = "" } = record.digests.get(digest) ?? {};
+    const done = record.executed.get(id);
+    return !done || (!isPast(moment, id) && (done.seq === seq || node.glance.waiting > 0));
   });
   if (open.length === 0) return unordered(state, up, some);
   const number = Math.min(...open.map(({ seq }) => seq));
@@ -113,11 +134,27 @@ function working(state, up) {
       at.map((wait) => wait.node),
     ) + alone(state, up);
   if (!rest && same.length === at.length && hasOnlyTraffic(moment)) return null;
+  // A replica that waits for an earlier number votes on this one too.
+  const late = some
+    .filter((each) => each.glance.executed < number - 1 && !at.some((wait) => wait.node === each))
+    .flatMap(({ id }) => /** @type {PbftView} */ (state.detail(id)?.view).log)
+    .filter((slot) => slot.seq === number && slot.digest === digest)
+    .map(({ prepared, prepares, committed }) => ({
+      for: prepared && cluster.has_commit_phase ? "commits" : "prepares",
+      from: prepares,
+      committed,
+    }));
   const { headline, watch } =
-    same.length < at.length ? disagreement(state, number) : progress(state, number, digest, same);
+    same.length < at.length
+      ? disagreement(state, number)
+      : progress(state, number, digest, [...same, ...late]);
+  const second = record.secondStories.get(`${node.glance.view} ${number}`);
+  const apart = second
+    ? ` The primary has told some backups number ${second.seq}. Their votes do not count for number ${number}.`
+    : "";
   return {
     headline,
-    watch: watch + rest,
+    watch: watch + apart + rest,
     mark: { outline: [], focus: { number, digest, view: node.glance.view, change: undefined } },
   };
 }
@@ -133,7 +170,7 @@ function disagreement({ moment }, number) {
   };
 }
 
-/** How far a request has come. @param {StageState} state @param {number} number @param {string} digest @param {{ for: string, from: number[] }[]} waits of the replicas that work on it */
+/** How far a request has come. @param {StageState} state @param {number} number @param {string} digest @param {{ for: string, from: number[], committed?: boolean }[]} waits of the replicas that work on it */
 function progress(state, number, digest, waits) {
   const { moment, nodes } = state;
   const { needed, prepares_once: preparesOnce, has_commit_phase: hasCommits } = clusterOf(moment);
@@ -146,7 +183,7 @@ function progress(state, number, digest, waits) {
   if (done > 0)
     return {
       headline: `${request} is executed as number ${number}`,
-      watch: `${counted(done, "replica has", "replicas have")} executed it, and ${counted(waits.length, "still waits", "still wait")} for votes. A client needs ${needed.replies === 1 ? "one reply" : `${needed.replies} matching replies`}.`,
+      watch: `${counted(done, "replica has", "replicas have")} executed it, and ${counted(waits.filter((wait) => !wait.committed).length, "still waits", "still wait")} for votes. A client needs ${needed.replies === 1 ? "one reply" : `${needed.replies} matching replies`}.`,
     };
   if (prepared > 0)
     return {
@@ -156,7 +193,7 @@ function progress(state, number, digest, waits) {
   const best = Math.max(...waits.map(({ from }) => from.length));
   return {
     headline: `${request} is proposed as number ${number}`,
-    watch: `The backups compare what the primary sent them. A replica needs ${counted(needed.prepares, voteNoun(moment))} to ${hasCommits ? "prepare" : "execute"} it, and no honest, active one has more than ${best} yet.`,
+    watch: `The backups compare what the primary sent them. A replica needs ${counted(needed.prepares, voteNoun(moment))} to ${hasCommits ? "prepare" : "execute"} it as number ${number}, and no honest, active one has more than ${best} yet.`,
   };
 }
 
@@ -164,9 +201,11 @@ function progress(state, number, digest, waits) {
 function unordered(state, up, some) {
   const { moment } = state;
   const facts = clusterOf(moment).nodes;
+  const { digests } = recordOf(moment);
   const first =
-    some.find(({ id }) => facts[id].wait?.for === "gap") ??
-    some.find(({ id }) => facts[id].wait?.for === "number");
+    some.find(
+      ({ id }) => facts[id].wait?.for === "gap" && !isPast(moment, digests.get(facts[id].wait.digest)?.id),
+    ) ?? some.find(({ id }) => facts[id].wait?.for === "number" && !isPast(moment, facts[id].wait.request));
   const wait = first && facts[first.id].wait;
   if (!first || (wait?.for !== "gap" && wait?.for !== "number")) return null;
   const waits = some.filter(({ id }) => JSON.stringify(facts[id].wait) === JSON.stringify(wait));

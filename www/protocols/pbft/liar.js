@@ -125,6 +125,19 @@ function liarDialog({ id, role, conduct }, moment) {
   };
 }
 
+/**
+ * The first primary tells two stories of the user's write.
+ * @param {Moment} moment
+ * @returns {{ label: string, intent: Action[] }}
+ */
+export const lyingPrimary = (moment) => ({
+  label: "Let the primary lie",
+  intent: [
+    ...actionsOf(moment, 0, "equivocate", usualAudience(moment, 0)),
+    { do: "request", client: moment.you, node: 0, op: { put: ["x", 42] } },
+  ],
+});
+
 /** @param {NodeSummary} node @param {Moment} moment @returns {Verb[]} */
 export function liarVerbs(node, moment) {
   if (node.status !== "up") return [];

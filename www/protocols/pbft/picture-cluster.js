@@ -46,6 +46,7 @@ export const cluster = {
         ...(hasCheckpoints && moment.uses && !moment.uses.focus.change ? [] : [changeColumn(round)]),
         ...(drawing.hasCards || round.record.key ? [valueColumn(round)] : []),
       ],
+      corner: round.seq > 0 ? ["number ", "#", ""].map((noun) => noun + round.seq) : undefined,
       log: logOf(round),
       requests: card,
       quorums: checkpoints || change ? [] : quorumsOf(round),
@@ -96,9 +97,8 @@ export function certificateCell({ request, voters, needed, isFull, isWrong, isGr
           ? [`from ${ids}`, ids]
           : []
         : [
-            ...(ids
-              ? [`view ${view}: ${ids}`, `v${view}: ${ids}`, `v${view}:${ids.replaceAll(" ", "")}`]
-              : []),
+            ...(ids ? [`view ${view}: ${ids}`, `v${view}: ${ids}`] : []),
+            ...(voters.length > 1 ? [`v${view}:${ids.replaceAll(" ", "")}`] : []),
             `view ${view}`,
           ],
     colour: isWrong ? "bad" : isGrey ? "soft" : (request?.colour ?? "ink"),
@@ -119,7 +119,7 @@ function voteColumns(round) {
   const votes = (key, k) => ({
     key,
     title: key,
-    letters: [7.4, 13],
+    letters: [7.2, 13],
     cells(id) {
       const certificate = certificatesAt(round, id)[k];
       if (!certificate) return {};
@@ -141,9 +141,11 @@ function voteColumns(round) {
       return { ...certificateCell(certificate), ...told, part: `${key}s ${id}` };
     },
   });
-  const title = round.seq > 0 ? [`number ${round.seq}`, `no. ${round.seq}`] : "request";
   const phases = round.cluster.has_commit_phase ? ["prepare", "commit"] : ["prepare"];
-  return [{ title, letters: [7.4, 14], cells: (id) => requestCell(round, id) }, ...phases.map(votes)];
+  return [
+    { title: "pre-prepare", letters: [10.3, 14], cells: (id) => requestCell(round, id) },
+    ...phases.map(votes),
+  ];
 }
 
 /**
@@ -209,7 +211,7 @@ function changeColumn({ moment, record }) {
   };
   return {
     title: ["view change", "new view", "view"],
-    letters: [7.4, 13],
+    letters: [6.4, 13],
     cells,
     part: (id) => `report ${id}`,
   };

@@ -3,7 +3,7 @@
 import { registerCard } from "../common/register-card.js";
 import { clientOf, viewTimerOf } from "./cluster.js";
 import { codeOf } from "./code.js";
-import { liarVerbs } from "./liar.js";
+import { liarVerbs, lyingPrimary } from "./liar.js";
 import { changeStops } from "./stops-change.js";
 import { clientStops } from "./stops-client.js";
 import { faultStops, refusalStops } from "./stops-faults.js";
@@ -14,6 +14,7 @@ import { stuck, waitsFor } from "./waiting.js";
 /** @type {import("../../run/controls/types").ClientCard} */
 export const card = {
   ...registerCard,
+  offer: lyingPrimary,
   node: (moment, client) => clientOf(moment, client).asks,
   result: (request) =>
     request.result === false && !request.op.cas

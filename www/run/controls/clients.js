@@ -1,7 +1,7 @@
 // The clients' cards beside a picture: a column, or one row on a phone and where they have no controls.
 
 import { drawLink } from "../picture/cuts.js";
-import { centreOf, grown } from "../picture/geometry.js";
+import { boxAround, centreOf, grown } from "../picture/geometry.js";
 import { cardOf } from "./asks.js";
 import {
   CARD_HEAD,
@@ -155,10 +155,26 @@ class Cards {
       this.drawStatus(id, { ...inner, y, height: LINE });
       y += LINE;
     }
-    drawRequests(drawing, moment, card, id, { ...inner, y, height: lines * LINE });
+    const list = { ...inner, y, height: lines * LINE };
+    if (!this.drawOffer(list)) drawRequests(drawing, moment, card, id, list);
     const place = { x: box.x + box.width - width - 5, y: box.y + 4, width, height: CARD_HEAD - 4 };
     const fields = [...(asks ? [{ ...asks, place }] : []), ...(form.fields ?? [])];
     drawing.control({ ...inner, y: y + lines * LINE + 4, height: ROW }, { ...form, fields });
+  }
+
+  /**
+   * Until something happens in one's own cluster, the place of the requests has a thing to try. Returns whether it has.
+   * @param {Box} room
+   */
+  drawOffer(room) {
+    const { drawing, moment, card } = this;
+    const { you, clients, scenario } = moment;
+    // Such a cluster's script has only the entry that makes the user's client.
+    const isUnused = you === 0 && clients === 1 && scenario.script?.length === 1;
+    const offer = drawing.desk && isUnused && card.offer?.(moment);
+    const size = { width: room.width, height: Math.min(ROW, room.height) };
+    if (offer) this.button(boxAround(centreOf(room), size), "offer", { label: offer.label }, offer.intent);
+    return Boolean(offer);
   }
 
   /** Returns whether the client has a status. @param {number} id @param {Box} line */
@@ -257,7 +273,8 @@ class Cards {
     const head = { x: box.x + CARD_PAD, y: box.y + 4, width: 120, height: LINE };
     const x = drawTitle(drawing, moment, id, head) + CARD_PAD;
     const right = Math.min(seat(0).x - GAP, box.x + box.width - CARD_PAD);
-    this.drawLatest(id, { ...head, x, width: right - x });
+    const line = { ...head, x, width: right - x };
+    if (!this.drawOffer(line)) this.drawLatest(id, line);
     const taken = box.height + (area.height >= ROW_GAP.from ? ROW_GAP.label : ROW_GAP.least);
     drawing.area = { ...area, y: area.y + taken, height: area.height - taken };
   }

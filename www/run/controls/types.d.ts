@@ -37,6 +37,8 @@ export interface ClientCard {
   choosesNode?: boolean;
   /** One more line on the card, longest first: "Holds lock a". */
   status?(moment: Moment, client: number): { text: string | string[]; colour?: Colour } | undefined;
+  /** One thing to try in one's own cluster, if that is still at first. It is a button on the card until the user acts. */
+  offer?(moment: Moment): { label: string; intent: Action[] };
   /** Another name for a request's part, so that a step can mark it as "client N NAME". */
   partName?(op: any): string;
 }

@@ -39,7 +39,8 @@ export function drawRows(drawing, moment, ring, discs, { table, rows, isList }) 
     const [row, place] = [rows.get(id), places.findLast((each) => each.x <= x)];
     return row && place && { box: boxOf(place, row), ...cellWords(drawing, ring, id, place) };
   };
-  drawTitles(drawing, ring, places, { ...table, y: table.y - HEAD, width: indent, height: HEAD });
+  const width = isList ? LIST.role : indent;
+  drawTitles(drawing, ring, places, { x: room.x - width, y: table.y - HEAD, width, height: HEAD });
   for (const [id, row] of rows) {
     const node = moment.nodes[id];
     const head = { ...row, width: indent };
@@ -79,7 +80,7 @@ export function drawRows(drawing, moment, ring, discs, { table, rows, isList }) 
  * @param {Placed[]} places
  * @param {Box} corner above the heads of the rows
  */
-function drawTitles(drawing, { log }, places, corner) {
+function drawTitles(drawing, { log, corner: subject }, places, corner) {
   /**
    * @param {import("./types").Words} words
    * @param {Box} box
@@ -109,6 +110,7 @@ function drawTitles(drawing, { log }, places, corner) {
       );
     }
   });
+  if (subject) write(subject, corner, true);
   if (log?.title) write(log.title, boundsOf(boxes.filter((_, k) => !places[k].column)));
   else if (log && !hasNouns && !places[0].column) write([log.noun, ""], grown(corner, 2, 0));
 }

@@ -12,6 +12,8 @@ export interface Ring {
   disc(node: NodeSummary): Disc;
   columns?: Column[];
   log?: Log;
+  /** What the whole table is about. It stands above the heads of the rows. */
+  corner?: Words;
   /** One cell that replaces a node's cells. */
   instead?(id: number): Cell | undefined;
   /** The nodes that get a row first, if not all rows fit. */
