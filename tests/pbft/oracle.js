@@ -366,7 +366,11 @@ function checkTable({ story, moment, views, events }, { picture, size, drawing }
     const row = textsOfNode(drawing, id).join("|");
     const other = /\|as (?:number|no\.) (\d+)/.exec(row)?.[1];
     const [votes = 0] = numbersIn(textsIn(drawing, `prepares ${id}`)[0] ?? "");
-    const isExplained = other && `${headline} ${watch}`.includes(`number ${other}`);
+    // The votes in a row may be for another number, which the words must name, or for the other request in that row.
+    const slot = views[id].log.find(({ seq }) => seq === Number(named));
+    const isExplained = other
+      ? `${headline} ${watch}`.includes(`number ${other}`)
+      : slot?.digest !== story.mark.focus.digest;
     if (status === "up" && role !== "changing view" && !glance.faulty && !isExplained)
       assert.ok(votes <= Number(most), `Node ${id} shows ${votes} votes below “${watch}”`);
   }

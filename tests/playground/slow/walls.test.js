@@ -157,10 +157,10 @@ for (const [protocol, op] of Object.entries({
     for (const node of [0, 1]) {
       const run = await freePlay(protocol);
       run.act({ do: "isolate", node });
-      for (let k = 0; k < 30; k++) {
-        if (k % 15 === 0) run.act({ do: "request", client: 0, node: k / 15, op });
-        run.player.seek(run.player.now + 7);
-        for (const [name, size] of Object.entries(FREE_SIZES)) {
+      for (let k = 0; k < 20; k++) {
+        if (k % 10 === 0) run.act({ do: "request", client: 0, node: k / 10, op });
+        run.player.seek(run.player.now + 11);
+        for (const [name, size] of Object.entries({ ...FREE_SIZES, high: { width: 1232, height: 545 } })) {
           const drawing = run.paint(run.view.play.picture, size);
           const isNamed = drawing.labels.some(({ text }) => text.startsWith("Partition"));
           for (const fault of [...coveredWords(drawing), ...(isNamed ? [] : ["no label"])])

@@ -90,14 +90,15 @@ export function drawLockRows(drawing, scene, room, drawData) {
 }
 
 /**
- * Divides a card: the name and the holders at the left, and at the right the queue above the data.
+ * Divides a card: the name and the holders at the left, and at the right the queue above the data, or beside it in a low card.
  * @param {Box} card
  * @param {boolean} hasData
  */
 function cutDown(card, hasData) {
   const width = Math.min(card.width - DATA, Math.max(236, card.width * 0.58));
   const rest = { ...card, x: card.x + width, width: card.width - width - PAD };
-  const [top, data] = rowsOf(grown(rest, 0, card.height >= 56 ? -7 : -3), hasData ? 2 : 1, 3);
+  const cut = card.height < ROW.min ? columnsOf : rowsOf;
+  const [top, data] = cut(grown(rest, 0, card.height >= 56 ? -7 : -3), hasData ? 2 : 1, 3);
   return { head: { ...card, width }, queue: { ...top, x: top.x + 14, width: top.width - 14 }, data };
 }
 

@@ -233,8 +233,10 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
       // In a flat ring, the place above a disc belongs to the role of its neighbour.
       const centres =
         ring.height < FLAT.height ? [...beside, outside[0]] : [outside[0], ...beside, outside[1]];
-      const beyond = beside.map((at) => ({ x: at.x + Math.sign(at.x - x) * (BEYOND_FENCE - HALO), y }));
-      if (walls.length > 0) centres.push(...beyond);
+      const away = (/** @type {number} */ offset) =>
+        offset + Math.sign(Math.round(offset)) * (BEYOND_FENCE - HALO);
+      if (walls.length > 0)
+        centres.push(...centres.map((at) => ({ x: x + away(at.x - x), y: y + away(at.y - y) })));
       const box = centres.map((centre) => boxAround(centre, size)).find(isFree);
       if (!box) continue;
       drawing.part(`node ${id} role`, box);

@@ -34,13 +34,13 @@ export function drawRows(drawing, moment, ring, discs, { table, rows, isList }) 
   const places = (drawing.columns = placeColumns(ring, room));
   const numbered = places.filter(({ column }) => !column);
   const end = Math.max(room.x, ...places.map(({ x, width }) => x + width));
-  const taken = drawing.taken.length;
   drawing.cellAt = (id, x) => {
     const [row, place] = [rows.get(id), places.findLast((each) => each.x <= x)];
     return row && place && { box: boxOf(place, row), ...cellWords(drawing, ring, id, place) };
   };
   const width = isList ? LIST.role : indent;
   drawTitles(drawing, ring, places, { x: room.x - width, y: table.y - HEAD, width, height: HEAD });
+  const taken = drawing.taken.length;
   for (const [id, row] of rows) {
     const node = moment.nodes[id];
     const head = { ...row, width: indent };
