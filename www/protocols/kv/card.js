@@ -1,6 +1,5 @@
 // The card of a client of the store: put, get and delete, for any key.
 
-import { connection } from "../../run/clients.js";
 import { reachedBy } from "../../run/picture/reach.js";
 import { valueWords } from "./events.js";
 import { sceneOf } from "./scene.js";
@@ -72,7 +71,8 @@ export const card = {
   offer: (moment) => ({
     label: "Let two write at once",
     intent: [
-      connection(1),
+      // A cut of no links makes the second client one of the user's.
+      { do: "cut_client", client: 1, nodes: [] },
       ...[0, 1].map((client) => ({
         do: /** @type {const} */ ("request"),
         client,
