@@ -137,7 +137,7 @@ function working(state, up) {
   // A replica that waits for an earlier number votes on this one too.
   const late = some
     .filter((each) => each.glance.executed < number - 1 && !at.some((wait) => wait.node === each))
-    .flatMap(({ id }) => /** @type {PbftView} */ (state.detail(id)?.view).log)
+    .flatMap(({ id }) => /** @type {PbftView} */ (moment.detail(id).view).log)
     .filter((slot) => slot.seq === number && slot.digest === digest)
     .map(({ prepared, prepares, committed }) => ({
       for: prepared && cluster.has_commit_phase ? "commits" : "prepares",
