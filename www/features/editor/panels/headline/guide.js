@@ -93,7 +93,8 @@ export class SampleGuide {
 
   play() {
     const editors = this.editors().flatMap(({ text, view }) => (view ? [{ text, view }] : []));
-    if (editors.length < 2) return;
+    // The second half of a double click may come before the button is gone.
+    if (editors.length < 2 || this.playing) return;
     this.inside.wasOpen = this.wasOffline = false;
     // The button goes away, and the next key belongs to the text. A phone would cover the second editor with its keyboard.
     if (!matchMedia("(pointer: coarse)").matches) editors[0].view.focus();
