@@ -82,6 +82,6 @@ export const play = {
     stuck,
     waitsFor,
     promise: () => "Honest replicas agree on the order of requests",
-    invitation: "Send a request, or click a replica to make it lie.",
+    invitation: "Write, or click a replica to make it lie.",
   },
 };
