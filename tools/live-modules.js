@@ -22,10 +22,12 @@ const SETTLE_MS = 60;
 export const isRustSource = (path) =>
   RUST_SOURCES.includes(path.split(sep)[0]) && /(^|[\\/])(\w[^\\/]*\.rs|Cargo\.(toml|lock))$/.test(path);
 
+/** @typedef {{ compiled: [], optimised: [], status: [] }} ModuleEvents */
+
 /**
  * Events: `compiled` when the open page's module has changed, `optimised` when the optimised modules replace the draft, and
  * `status` when `status` or the served modules have changed.
- * @extends {EventEmitter<{ compiled: [], optimised: [], status: [] }>}
+ * @extends {EventEmitter<ModuleEvents>}
  */
 export class LiveModules extends EventEmitter {
   /** Why the latest sources do not compile, or empty. */
