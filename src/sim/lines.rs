@@ -8,7 +8,7 @@ use std::ops::Range;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(schemars::JsonSchema))]
 pub struct SourceLine {
-    /// Its file, such as `src/protocol/raft/commit.rs`.
+    /// Its file, as a path that starts with `src/`.
     pub file: String,
     /// Its number, from 1. For a call of several lines, that of the function's name.
     pub line: u32,
