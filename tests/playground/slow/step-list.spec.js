@@ -43,6 +43,9 @@ test("the arrow keys choose a tab, and a reload and a link keep it", async ({ pa
   const selected = (tab) => tab.getByRole("tab", { selected: true });
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openOwn(page, "raft");
+  // The column opens by itself only where the picture keeps its size.
+  await expect(button(page, "Steps")).toHaveAttribute("aria-expanded", "false");
+  await page.setViewportSize({ width: 2560, height: 1000 });
   await expect(selected(page)).toHaveText("Steps");
   await selected(page).press("ArrowRight");
   await expect(page.getByRole("tab", { name: "Pseudocode" })).toBeFocused();

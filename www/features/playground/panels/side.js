@@ -31,8 +31,8 @@ const TABS = [
   { name: "steps", label: "Steps", draw: drawAllSteps },
   { name: "pseudocode", label: "Pseudocode", draw: drawCode, isOffered: hasCode },
 ];
-/** From this width on, every picture keeps its wide layout beside the column. */
-const ROOMY = "(min-width: 1600px)";
+/** In such a window the height limits the picture, so the column makes it no smaller. At 1920×1080 it would, by a fifth. */
+const ROOMY = "(min-width: 1700px) and (min-aspect-ratio: 5/2)";
 const KEPT = "synod-side";
 
 export class SideColumn {
