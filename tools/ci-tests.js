@@ -12,7 +12,7 @@ const IN_CI = [
   // Stored data
   /^(released|work)\//,
   /^editor\/(files|kept|offline|persistence)\./,
-  /^playground\/(stored|older-runs|journey)\./,
+  /^playground\/(stored|older-runs|journey|rust-tab)\./,
   // Safety: the systems and their sentences, merges, verdicts, and shared texts
   /^(paxos|raft|pbft|kv|locks|sequence|commit|simulator)\//,
   /^editor\/merges\./,

@@ -158,6 +158,7 @@ export const STATES = {
     press("Present"),
     (page) => page.keyboard.press("Escape").then(() => press("Break a rule")(page)),
   ],
+  "the Rust of a step": [at("raft?lesson=leader-crash&step=6&side=rust", ".rust-code [aria-current]")],
   "a lesson from free play": [
     async (page) => {
       await openOwn(page, "raft");

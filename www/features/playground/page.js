@@ -202,6 +202,7 @@ export class Playground {
     if (!error && visit === currentVisit()) this.#entries.set(route.page, entry);
     if (route.list === "scenarios" && session.player.isOwn && writeRoute(session.hash, { visit }))
       openGallery(session);
+    if (!error && visit === currentVisit() && route.side === "rust") this.side.showCode(route.code ?? "");
     return error;
   }
 
@@ -248,7 +249,10 @@ export class Playground {
       onNotice: notice,
       onProgress: progressNotice(),
       onOpen: (scenario, how, isExact) => afterOpen(session, scenario, how, isExact, this.#defaultOffer),
-      onStep: () => writeStep(session),
+      onStep: () => {
+        writeStep(session);
+        this.side.showCode("");
+      },
       onAct(isBranch) {
         if (isBranch && !session.player.isOwn)
           notice("You changed the past. The old run is kept as a branch.");
@@ -324,7 +328,7 @@ export class Playground {
       situation: drawSituation(session),
       tabs: drawTabs(layout),
       recap: drawRecap(session),
-      verdict: drawVerdict(session, openEvent),
+      verdict: drawVerdict(session, openEvent, this.side.showBug),
       switches: drawSwitches(session),
       return: drawReturn(session),
       pace: drawPace(session),

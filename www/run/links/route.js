@@ -39,6 +39,7 @@ export function parseRoute(hash) {
     part: fields.get("part"), // the number of an exercise's part, or "target"
     view: fields.get("view"), // the name of a picture
     side: fields.get("side"), // the tab of the side column
+    code: fields.get("code"), // the file and the function in the tab "Rust"
     title: fields.get("title"), // a title for the link's receiver
     note: fields.get("note"), // a note from the link's sender
     query, // all fields, for pages with settings of their own

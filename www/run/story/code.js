@@ -32,7 +32,7 @@ export function usersOf({ when = [], on = {}, sends }, events, player) {
   return [...new Set(used.map(({ node }) => node))];
 }
 
-/** The events of the simulator's last step. @param {Player} player */
+/** The events of the simulator's last step. @param {Pick<Player, "simulation" | "position">} player */
 export function lastStepOf({ simulation, position }) {
   const events = [];
   for (let id = position - 1; id >= 0 && (events.length === 0 || isEffect(events[0])); id--)

@@ -110,6 +110,12 @@ export class Director {
     return this.guide.found?.latest;
   }
 
+  /** The last main step, or the action since. Playback may be too fast for them. */
+  get mainStop() {
+    const log = this.guide.found?.log;
+    return log?.deciding ?? log?.acted;
+  }
+
   /** The stops that have been found on the way so far, also those ahead. */
   get foundStops() {
     return this.guide.found?.stops ?? [];

@@ -3,6 +3,7 @@
 import { byId, html, nothing, render } from "../../../lib/dom.js";
 import { drawNow } from "../../../lib/frames.js";
 import { tabAfterKey } from "../../../lib/keys.js";
+import { loadAdvice } from "../../../lib/single-file.js";
 import { recall, remember } from "../../../lib/session.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { isInPlaylist } from "../../../run/links/kept-playlists.js";
@@ -13,7 +14,7 @@ import { clamp } from "../../../run/picture/geometry.js";
 
 /**
  * @typedef {import("../../../run/session/playground.js").Part<
- *   "caption" | "director" | "goToFoundStep" | "goToStep" | "guide" | "player" | "pseudocode" | "view"
+ *   "caption" | "director" | "goToFoundStep" | "goToStep" | "guide" | "info" | "player" | "pseudocode" | "seekEvent" | "stepEvent" | "view"
  * >} Session
  */
 
@@ -21,15 +22,22 @@ import { clamp } from "../../../run/picture/geometry.js";
  * @typedef {object} Tab
  * @property {string} name the value of the field `side` in a link
  * @property {string} label
- * @property {(session: Session, redraw: () => void) => unknown} draw
+ * @property {(session: Session, side: SideColumn) => unknown} draw
  * @property {(session: Session) => boolean} [isOffered]
  * @property {string} [width] in CSS, if the tab needs more than the usual width
  */
 
 /** @type {Tab[]} */
 const TABS = [
-  { name: "steps", label: "Steps", draw: drawAllSteps },
+  { name: "steps", label: "Steps", draw: (session, side) => drawAllSteps(session, side.layout.changed) },
   { name: "pseudocode", label: "Pseudocode", draw: drawCode, isOffered: hasCode },
+  {
+    name: "rust",
+    label: "Rust",
+    draw: (_, side) => side.drawRust(),
+    isOffered: ({ info }) => info.name !== "custom",
+    width: "min(49vw, 900px)",
+  },
 ];
 /** In such a window the height limits the picture, so the column makes it no smaller. At 1920×1080 it would, by a fifth. */
 const ROOMY = "(min-width: 1700px) and (min-aspect-ratio: 5/2)";
@@ -43,6 +51,13 @@ export class SideColumn {
   /** The current step or the lit line, when it was last brought into sight. @type {Element | null} */
   #followed = null;
   #roomy = matchMedia(ROOMY);
+  /** The Rust that the user or a link has chosen, as in the field `code`. With "", the tab follows the run. */
+  code = "";
+  /** @type {import("./rust/tab.js").RustTab | undefined} */
+  #rust;
+  /** The tab "Rust" has a parser, so it loads when it is first shown. @type {Promise<void> | undefined} */
+  #loading;
+  #hasFailed = false;
 
   /** @param {() => Session} current @param {import("../layout.js").Layout} layout */
   constructor(current, layout) {
@@ -53,12 +68,45 @@ export class SideColumn {
 
   /** The fields that a link needs. A column that has opened by itself may not fit on the receiver's screen. */
   get fields() {
-    return { side: String(this.#chosen ?? "") };
+    return { side: String(this.#chosen ?? ""), code: this.#chosen === "rust" ? this.code : "" };
   }
 
   /** Opens the tab that an address names. @param {Route} route */
   follow({ side }) {
+    this.code = "";
     if (TABS.some(({ name }) => name === side)) this.#keep(side);
+  }
+
+  /** @param {string} code */
+  showCode(code) {
+    this.code = code;
+    this.#rust?.reset();
+    if (this.#chosen !== "rust") return;
+    this.#writeAddress();
+    this.layout.changed();
+  }
+
+  /** Opens the tab "Rust" at the run's mutant. */
+  showBug = async () => {
+    this.#choose("rust");
+    await this.#loading;
+    await this.#rust?.showBug();
+  };
+
+  drawRust() {
+    this.#loading ??= import("./rust/tab.js")
+      .then(({ RustTab }) => void (this.#rust = new RustTab(this)))
+      .catch(() => void (this.#hasFailed = true))
+      .finally(this.layout.changed);
+    if (!this.#hasFailed) return this.#rust?.draw();
+    return html`<p role="alert">This tab could not be loaded. ${loadAdvice("reload the page")}</p>`;
+  }
+
+  #writeAddress() {
+    const { page, query } = parseRoute(location.hash);
+    const { side: _, code: __, ...others } = Object.fromEntries(new URLSearchParams(query));
+    // A playlist recognises its moments by their addresses.
+    if (!isInPlaylist()) writeRoute(withFields(routeHash(page, others), this.fields));
   }
 
   /** @param {string | null} name */
@@ -70,11 +118,8 @@ export class SideColumn {
 
   /** Opens a tab, or closes the column with "". @param {string} name */
   #choose(name) {
-    const { page, query } = parseRoute(location.hash);
-    const { side: _, ...others } = Object.fromEntries(new URLSearchParams(query));
-    // A playlist recognises its moments by their addresses.
-    if (!isInPlaylist()) writeRoute(withFields(routeHash(page, others), { side: name }));
     this.#keep(name);
+    this.#writeAddress();
     drawNow();
     const selected = byId("side").querySelector("[aria-selected=true]");
     if (selected instanceof HTMLElement) selected.focus({ preventScroll: true });
@@ -98,7 +143,7 @@ export class SideColumn {
       html`<button aria-expanded=${isOpen} aria-controls="side" @click=${toggle}>Steps</button>`,
       byId("side-button"),
     );
-    this.#keepInSight(host.querySelector("[aria-current], .lit"));
+    this.#keepInSight(host.querySelector(".every-step [aria-current], .lit"));
   }
 
   /** Scrolls only the panel, and not while the user points at it. @param {Element | null} line */
@@ -132,7 +177,7 @@ export class SideColumn {
         ${tabs.map(drawTab)}
       </div>
       <div id="side-panel" role="tabpanel" aria-labelledby="side-${shown.name}" tabindex="0">
-        ${shown.draw(this.current(), this.layout.changed)}
+        ${shown.draw(this.current(), this)}
       </div>`;
   }
 }

@@ -26,16 +26,21 @@ export async function openHistory(session) {
   location.hash = address;
 }
 
-/** @param {Session} session @param {(id: number) => void} openEvent */
-export function drawVerdict(session, openEvent) {
+/**
+ * @param {Session} session
+ * @param {(id: number) => void} openEvent
+ * @param {() => unknown} showBug
+ */
+export function drawVerdict(session, openEvent, showBug) {
   const { player, view, info } = session;
   const left = leftOutRule(session);
   const { position, violations, longestWait: waits, scenario } = player;
   const history = html`<button class="link expert" @click=${() => void openHistory(session)}>
     History as intervals
   </button>`;
-  const broken = html`${left ? html`<span class="left-out">Deliberate bug: ${left}.</span>` : nothing}
-  ${compareButton(session)}`;
+  const bug = html`<span class="left-out">Deliberate bug: ${left}.</span>
+    <button class="link" @click=${showBug}>${violations.length > 0 ? "Where it acted" : "Its code"}</button>`;
+  const broken = html`${left ? bug : nothing} ${compareButton(session)}`;
   const now = violations.filter((violation) => violation.event < position);
   const [first] = now.length ? now : violations;
   if (first) {

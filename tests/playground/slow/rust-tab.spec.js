@@ -1,0 +1,50 @@
+// The tab "Rust" of the side column.
+import { expect, test } from "@playwright/test";
+import { failOnErrors, openRun } from "../../common/runs.js";
+
+failOnErrors();
+
+const lit = (page) => page.locator(".rust-code [aria-current]");
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+
+test("the tab follows the steps, a count leads to its step, and a link keeps the code", async ({ page }) => {
+  await openRun(page, "raft?lesson=leader-crash&step=3");
+  await page.locator("#side-button button").click();
+  await page.getByRole("tab", { name: "Rust" }).click();
+  await expect(lit(page)).toContainText("Campaigned");
+  await page.locator("#transport .primary").click();
+  await expect(lit(page)).toContainText("Elected");
+
+  const leader = page.locator(".rust > p").first();
+  for (const node of [3, 2]) {
+    await lit(page).getByRole("button").click();
+    await expect(leader).toContainText(`Node ${node} ran`);
+  }
+
+  await page.goto(
+    "./#/raft?lesson=leader-crash&step=6&side=rust&code=src/protocol/raft/commit.rs:advance_commit",
+  );
+  await expect(lit(page)).toContainText("Committed");
+  await page.locator(".rust-code").press("ControlOrMeta+a");
+  expect(await page.evaluate(() => String(getSelection()))).toMatch(
+    /^\/\/\/.*\n[^]*fn advance_commit.*\n {4}let /,
+  );
+  await press(page, "on_append_reply");
+  await page.reload();
+  await expect(page.locator(".rust-code")).toContainText("fn on_append_reply");
+  expect(await page.evaluate(() => window.synod.page.link())).toMatch(/side=rust&code=.*on_append_reply$/);
+});
+
+test("a violation leads to the step in which the mutant acted, and a failed fetch says so", async ({
+  page,
+}) => {
+  await openRun(page, "raft?counterexample=no_log_check");
+  await page.route("**/follower.rs", (route) => route.abort());
+  await press(page, "Where it acted");
+  await expect(page.locator(".rust [role=alert]")).toContainText("could not be loaded");
+  await page.unroute("**/follower.rs");
+  await press(page, "Where it acted");
+  await expect(lit(page)).toContainText("left_out");
+  await page.locator(".rust-bug + button").click();
+  await expect(page.locator(".rust-code .is-bug")).toContainText("Mutant::NoLogCheck");
+});

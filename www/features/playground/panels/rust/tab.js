@@ -1,0 +1,217 @@
+// The tab "Rust". It shows the function of the current step, until the user or a link chooses other code. That choice is
+// `side.code`: a file, or a file and a function. It lasts until the run moves to another step, or starts or stops playing.
+
+import { html, nothing } from "../../../../lib/dom.js";
+import { capital } from "../../../../lib/format.js";
+import { memoizeLast } from "../../../../lib/memo.js";
+import { functionAt, functionNamed, textOfLine } from "../../../../run/source/parse.js";
+import { filesNaming, sourceOf } from "../../../../run/source/source.js";
+import { causeOfViolation, eventsByLine, rustOfStep } from "../../../../run/story/rust-lines.js";
+import { drawListing } from "./listing.js";
+import styles from "./rust.css?inline";
+
+/** @typedef {{ file: string, line: number }} Spot */
+/** @typedef {import("../../../../run/source/parse.js").Source} Source */
+
+// An imported sheet would be part of every page's download.
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+document.adoptedStyleSheets.push(sheet);
+
+export class RustTab {
+  /** The files that have arrived. The others are on their way (null), or have failed. @type {Map<string, Source | Error | null>} */
+  #files = new Map();
+  /** @type {ReturnType<typeof rustOfStep> | undefined} */
+  #step;
+  /** The moment of `side.code`, and the line that the user has chosen in it. @type {{ moment: string, line?: number } | undefined} */
+  #choice;
+  /** @type {{ mutant?: string | null, spots: Spot[] }} */
+  #bug = { spots: [] };
+  /** @type {ReturnType<typeof memoizeLast<Map<number, Uint32Array>>>} */
+  #events = memoizeLast();
+  #scrolled = memoizeLast();
+  /** It stays until the next step's files have arrived. @type {unknown} */
+  #drawn = html`<p class="soft">Loading the source…</p>`;
+
+  /** @param {import("../side.js").SideColumn} side */
+  constructor(side) {
+    this.side = side;
+  }
+
+  get #moment() {
+    const { player } = this.side.current();
+    return player.playing ? "playing" : `${player.histories} ${player.position}`;
+  }
+
+  /** @param {string} path */
+  #source(path) {
+    if (!this.#files.has(path)) {
+      this.#files.set(path, null);
+      const arrival = sourceOf(path).catch((/** @type {Error} */ error) => error);
+      void arrival.then((file) => this.#files.set(path, file)).then(this.side.layout.changed);
+    }
+    const file = this.#files.get(path);
+    return file instanceof Error ? null : file;
+  }
+
+  /** The address of the function around a line. @param {Spot} spot */
+  #codeOf({ file, line }) {
+    const source = this.#source(file);
+    const around = source && functionAt(source, line);
+    if (!around) return file;
+    return `${file}:${functionNamed(source, around.name) === around ? "" : `${around.owner}::`}${around.name}`;
+  }
+
+  /** @param {string} code @param {number} [line] */
+  #choose(code, line) {
+    this.side.showCode(code);
+    this.#choice = { moment: this.#moment, line };
+  }
+
+  /** Forgets a choice of the user, because a link or a step has replaced it. */
+  reset() {
+    this.#choice = undefined;
+  }
+
+  /** Goes to the step in which the mutant has led to the violation. Without one, it shows the mutant's lines. */
+  async showBug() {
+    const session = this.side.current();
+    const cause = causeOfViolation(session.player);
+    if (cause) session.seekEvent(cause.event);
+    const spot = cause ?? (await this.#findBug())[0];
+    if (!spot) return;
+    this.#files.set(spot.file, await sourceOf(spot.file).catch((error) => error));
+    this.#choose(this.#codeOf(spot), spot.line);
+  }
+
+  async #findBug() {
+    const { info, player } = this.side.current();
+    const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
+    const bug = (this.#bug = { mutant, spots: /** @type {Spot[]} */ ([]) });
+    // The listing tells of a failed fetch.
+    if (mutant) bug.spots = await mutantLines(info.name, mutant).catch(() => []);
+    this.side.layout.changed();
+    return bug.spots;
+  }
+
+  draw() {
+    const { side } = this;
+    const { director, player, guide, info } = side.current();
+    const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
+    if (mutant !== this.#bug.mutant) void this.#findBug();
+    if (side.code && (this.#choice ??= { moment: this.#moment }).moment !== this.#moment) side.showCode("");
+    const step = (this.#step = (guide.isGliding && this.#step) || rustOfStep(director));
+    const { lines, ranked, inputs, isEarlier } = step;
+    const code = side.code || (ranked[0] ? this.#codeOf(ranked[0]) : `src/protocol/${info.name}/mod.rs`);
+    const [path, name] = code.split(/:(.*)/);
+    const passed = this.#drawFunctions(lines, code);
+    const source = this.#source(path);
+    if ([path, ...lines.map(({ file }) => file)].some((file) => this.#files.get(file) === null))
+      return this.#drawn;
+
+    const part = source && name ? functionNamed(source, name) : undefined;
+    const shown = source?.lines.slice(part && part.first - 1, part?.last) ?? [];
+    const numbersIn = (/** @type {Spot[]} */ spots) =>
+      spots
+        .filter(({ file, line }) => file === path && shown[line - shown[0]?.number])
+        .map(({ line }) => line);
+    const [ran, changed, chosen] = [numbersIn(ranked), numbersIn(this.#bug.spots), this.#choice?.line];
+    const lit = ran.find((line) => line === chosen) ?? ran.at(0);
+    const line = chosen ?? lit ?? part?.head ?? 1;
+    const reach = player.playing ? step.position : player.length;
+    const events = this.#events(`${player.histories} ${reach} ${path}`, () => eventsByLine(director, path));
+    const goToNext = (/** @type {number} */ line) => {
+      const ids = events.get(line) ?? [0];
+      const next = ids.find((id) => id >= player.position) ?? ids[0];
+      while (player.length <= next && side.current().stepEvent(1));
+      side.current().seekEvent(next);
+      this.#choose(code, line);
+    };
+    const who = inputs.map(({ node, client }) => (node === null ? `client ${client}` : `node ${node}`));
+    const lead = capital(`${isEarlier ? "before this step, " : ""}${who.join(" and ")} ran`);
+    const other = part ? path : this.#codeOf({ file: path, line });
+    queueMicrotask(() => this.#scrolled([code, line, lit].join(), () => scrollTo(line)));
+    return (this.#drawn = html`<div class="rust">
+      <p>
+        ${lines.length > 0 ? html`${lead} ${passed}` : "This step has no code to show. Go to the next one."}
+      </p>
+      ${this.#drawBug(code)} ${this.#drawFailure(path)}
+      ${name && source && !part ? html`<p>This file has no function ${name}.</p>` : nothing}
+      ${drawListing(shown, { lit, changed, events }, goToNext)}
+      <p>
+        <span translate="no">${path}</span>
+        <button class="link" ?hidden=${other === code} @click=${() => this.#choose(other, line)}>
+          ${part ? "Whole file" : "Only the function"}
+        </button>
+      </p>
+    </div>`);
+  }
+
+  /** @param {Spot[]} spots @param {string} shown */
+  #drawFunctions(spots, shown) {
+    return [...new Set(spots.map((spot) => this.#codeOf(spot)))].map(
+      (code) =>
+        html`<button
+          class="rust-fn"
+          translate="no"
+          aria-pressed=${code === shown}
+          @click=${() => this.#choose(code)}
+        >
+          ${code.split(/[:/]/).at(-1)}
+        </button>`,
+    );
+  }
+
+  /** @param {string} shown */
+  #drawBug(shown) {
+    if (this.#bug.spots.length === 0) return nothing;
+    return html`<p>
+      <span class="rust-bug">The bug changes</span> ${this.#drawFunctions(this.#bug.spots, shown)}
+    </p>`;
+  }
+
+  /** @param {string} path */
+  #drawFailure(path) {
+    const error = this.#files.get(path);
+    const retry = () => {
+      this.#files.clear();
+      void this.#findBug();
+    };
+    if (!(error instanceof Error)) return nothing;
+    return html`<p role="alert">${error.message} <button @click=${retry}>Try again</button></p>`;
+  }
+}
+
+/** Scrolls only the code, and only if the line is out of sight. @param {number} line */
+function scrollTo(line) {
+  const [area, row] = [".rust-code", `.rust-code [data-line="${line}"]`].map((it) =>
+    document.querySelector(it),
+  );
+  if (!area || !(row instanceof HTMLElement)) return;
+  if (row.matches(":hover, :focus-within")) return;
+  area.scrollTop = row.offsetTop + row.offsetHeight - 0.8 * area.clientHeight;
+}
+
+/**
+ * The lines that name a mutant. The text does not know the simulator's mutants, and has an `Omission` for each.
+ * @param {string} protocol
+ * @param {string} mutant
+ */
+async function mutantLines(protocol, mutant) {
+  const linesOf = async (/** @type {string[]} */ files) => {
+    const sources = await Promise.all(files.map(sourceOf));
+    return sources.flatMap(({ lines }, k) =>
+      lines.map((it) => ({ file: files[k], line: it.number, text: textOfLine(it), mutants: it.mutants })),
+    );
+  };
+  // Two files name mutants only for the fuzzer and for the page.
+  const isCore = (/** @type {string} */ file) =>
+    file.includes(`/${protocol}/`) && !/(setup|facts)\.rs/.test(file);
+  const all = await linesOf((await filesNaming(mutant)).filter(isCore));
+  const named = all.filter(({ mutants }) => mutants.includes(mutant));
+  const [omission] = named.flatMap(({ text }) => /Omission::\w+/.exec(text) ?? []);
+  if (!omission) return named;
+  return (await linesOf(["src/text/order.rs", "src/text/remote.rs"])).filter(({ text }) =>
+    text.includes(omission),
+  );
+}

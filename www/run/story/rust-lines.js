@@ -1,0 +1,137 @@
+// Finds the lines of Rust that a run has passed: those of the step that the page tells of, and the events of each line.
+
+import { withSimulation } from "../../wasm/simulator.js";
+import { isEvent } from "../player/selector.js";
+import { lastStepOf } from "./code.js";
+
+/** @import { EventSelector } from "../player/selector.js" */
+
+/** If a step has run no code, so many earlier ones are searched for one that has. */
+const LOOK_BACK = 200;
+/** So many events of a step are read, if its end is not known. */
+const EFFECTS_MAX = 32;
+/** A name and a word match if they begin with so many equal letters. */
+const STEM = 5;
+/** Which line is lit, if the headline names none. Most steps also set a timer, so that says the least. */
+const KINDS = ["ignore", "rule", "milestone", "message", "reply", "mutant", "reached", "timer"];
+
+/**
+ * The step that the headline tells of, and the selectors that may have found it. Playback has only the main steps.
+ * @param {Director} director
+ * @returns {{ position: number, from?: number, event?: TraceEvent, headline?: string, selectors: EventSelector[] }}
+ */
+function toldStep(director) {
+  const { player, view, guide, steps } = director;
+  const { position, playing } = player;
+  const named = !director.findsStops && (playing || guide.index >= 0) && steps[guide.reached];
+  if (named) {
+    const selectors = typeof named.when === "object" ? [named.when].flat().slice(-1) : [];
+    return { position: named.place.position, headline: named.headline, selectors };
+  }
+  const stop = playing ? director.mainStop : director.latestStop;
+  if (!stop || (!playing && stop.place.position !== position))
+    return { position: playing ? 0 : position, selectors: [] };
+  const selectors = view.play?.story?.decisions.flatMap(({ when }) => when) ?? [];
+  return { position: stop.place.position, from: stop.from, event: stop.event, selectors };
+}
+
+/** @param {Player["simulation"]} simulation @param {TraceEvent[]} events */
+const linesOf = (simulation, [first, ...rest]) =>
+  first ? simulation.lines(first.id, first.id + 1 + rest.length) : [];
+
+/**
+ * The events of the last step before a position that has run code.
+ * @param {Player["simulation"]} simulation
+ * @param {number} position
+ * @param {number} [node] counts only the steps of this node
+ */
+function lastWithCode(simulation, position, node) {
+  for (let left = LOOK_BACK; left > 0 && position > 0; left--) {
+    const events = lastStepOf({ simulation, position });
+    if (linesOf(simulation, events).length > 0 && (node ?? events[0].node) === events[0].node) return events;
+    position = events[0].id;
+  }
+  return undefined;
+}
+
+/**
+ * The events whose code explains the current step. A crash, for example, runs none, so it gets the last step that has.
+ * An author's "Node 0 proposes" may wait until the proposal arrives, and gets the last step of node 0.
+ * @param {Player} player
+ * @param {ReturnType<typeof toldStep>} told
+ */
+function eventsOf({ simulation, info }, { position, from = position, headline = "" }) {
+  const own = simulation.trace(from, position);
+  const last = linesOf(simulation, own).length > 0 ? own : (lastWithCode(simulation, position) ?? []);
+  const subject = last.some(({ kind }) => kind === "milestone") ? null : /^Node (\d+)/.exec(headline);
+  const events = (subject && lastWithCode(simulation, position, Number(subject[1]))) || last;
+  // A node has decided what a response says. Only in PBFT does the client decide, by counting.
+  const arrival = info.name === "pbft" ? null : events.find(({ kind }) => kind === "answer")?.cause;
+  const sent = arrival && simulation.trace(arrival, arrival + 1)[0].cause;
+  const later = sent ? simulation.trace(sent, sent + EFFECTS_MAX) : [];
+  return [
+    later.filter(({ id, cause, kind }) => id === sent || (cause === sent && kind === "milestone")),
+    events,
+  ];
+}
+
+/**
+ * The lines of the current step in the order in which they ran, and `ranked` with the one to light first.
+ * @param {Director} director
+ */
+export function rustOfStep(director) {
+  const { simulation, info } = director.player;
+  const told = toldStep(director);
+  const { position, event, selectors, headline = "" } = told;
+  const steps = eventsOf(director.player, told).filter((events) => events.length > 0);
+  const [events, lines] = [steps.flat(), steps.flatMap((step) => linesOf(simulation, step))];
+  const selected = (event ? [event] : events).flatMap((each) =>
+    selectors.filter((it) => isEvent(it, each, simulation)).map(({ rule }) => rule ?? each.name),
+  );
+  const milestones = lines.filter((line) =>
+    events.some(({ name }) => line.kind === "milestone" && name === line.name),
+  );
+  // A lock's own milestones come before those of its Raft.
+  const own = milestones.filter(({ file }) => file.includes(`/${info.name}/`));
+  const all = [...selected, ...[...own, ...milestones].map(({ name }) => name)];
+  // An author selects a step by any of its events, but the headline "Node 0 prepares…" means the milestone "prepared".
+  const names = [...all.filter((name) => headline.includes(name.slice(0, STEM))), ...all];
+  const rankOf = (/** @type {SourceLine} */ { kind, name }) =>
+    ["rule", "milestone"].includes(kind) && names.includes(name)
+      ? names.indexOf(name) - names.length
+      : KINDS.indexOf(kind);
+  // Of the places that a step has only reached, the last one says why it went no further.
+  const reached = lines.filter(({ kind }) => kind === "reached").reverse();
+  const ranked = [...new Set([...reached, ...lines])].sort((a, b) => rankOf(a) - rankOf(b));
+  const since = simulation.trace(events.at(-1)?.id ?? position, position).slice(1);
+  const isEarlier = since.some(({ kind, at_ms }) => kind !== "lose" || at_ms !== events.at(-1)?.at_ms);
+  return { position, lines, ranked, inputs: steps.map(([input]) => input), isEarlier };
+}
+
+/**
+ * The events of each line of a file that has acted. Those of a ready scenario reach to its end, also before it is played.
+ * @param {Director} director
+ * @param {string} path
+ */
+export function eventsByLine({ player, lesson }, path) {
+  const read = (/** @type {Player["simulation"]} */ sim) => {
+    const lines = sim.lines(0, sim.length).filter(({ file }) => file === path);
+    return new Map(lines.map(({ line }) => [line, sim.events_at_line(path, line)]));
+  };
+  if (!lesson || player.until === Infinity || player.end >= player.until) return read(player.simulation);
+  return withSimulation(player.info.name, player.scenario, (sim) => {
+    sim.seek_ms(player.until);
+    return read(sim);
+  });
+}
+
+/** The last event up to the first violation in which the mutant has made a difference, with its line. @param {Player} player */
+export function causeOfViolation({ simulation, violations: [violation] }) {
+  const to = violation ? violation.event + 1 : 0;
+  const lines = simulation.lines(0, to).filter(({ kind }) => kind === "mutant");
+  const acts = lines.map(({ file, line }) => {
+    const event = simulation.events_at_line(file, line).findLast((id) => id < to) ?? 0;
+    return { file, line, event };
+  });
+  return acts.sort((a, b) => a.event - b.event).at(-1);
+}
