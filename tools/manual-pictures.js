@@ -225,7 +225,7 @@ const PICTURES = {
   "six-ways.png": still("six-ways", "table", { size: { width: 1280, height: 800 } }),
   "paxos.png": still("paxos?lesson=shared-acceptor&step=4", NODE),
   "figure-8.png": still("raft?lesson=figure-8&step=3", NODE),
-  "rust.png": still("raft?lesson=leader-crash&step=6&side=rust", ".rust-code [aria-current]"),
+  "rust.png": still("raft?lesson=leader-crash&step=4&side=rust", ".rust-code [aria-current]"),
   "frame.png": still("embed?protocol=raft&lesson=leader-crash&step=4", NODE, {
     size: { width: 900, height: 560 },
   }),

@@ -13,7 +13,7 @@ const LIT = [
   ["paxos", "one-proposer", { 1: "prepared", 2: "promised", 3: "proposed" }],
   ["pbft", "three-phases", { 2: "ordered", 3: "prepared" }],
   ["kv", "two-themes", { 2: "wrote", 4: "took" }],
-  ["locks", "handover", { 2: "queued", 4: "granted" }],
+  ["locks", "handover", { 2: "queued", 1: "granted" }],
   ["sequence", "one-place", { 2: "wrote", 5: "took" }],
 ];
 

@@ -75,6 +75,14 @@ function eventsOf({ simulation, info }, { position, from = position, headline = 
   ];
 }
 
+/** A step may begin with an action, such as the delivery of a held message. @param {TraceEvent[]} events */
+function actorOf(events) {
+  const node = events.find(({ node }) => node !== null)?.node ?? events[0].data?.node;
+  return node === undefined
+    ? `client ${events.findLast(({ client }) => client !== null)?.client}`
+    : `node ${node}`;
+}
+
 /**
  * The lines of the current step in the order in which they ran, and `ranked` with the one to light first.
  * @param {Director} director
@@ -96,7 +104,7 @@ export function rustOfStep(director) {
   const all = [...selected, ...[...own, ...milestones].map(({ name }) => name)];
   // An author selects a step by any of its events, but the headline "Node 0 prepares…" means the milestone "prepared".
   const names = [...all.filter((name) => headline.includes(name.slice(0, STEM))), ...all];
-  const rankOf = (/** @type {SourceLine} */ { kind, name }) =>
+  const rankOf = (/** @type {(typeof lines)[number]} */ { kind, name }) =>
     ["rule", "milestone"].includes(kind) && names.includes(name)
       ? names.indexOf(name) - names.length
       : KINDS.indexOf(kind);
@@ -105,7 +113,7 @@ export function rustOfStep(director) {
   const ranked = [...new Set([...reached, ...lines])].sort((a, b) => rankOf(a) - rankOf(b));
   const since = simulation.trace(events.at(-1)?.id ?? position, position).slice(1);
   const isEarlier = since.some(({ kind, at_ms }) => kind !== "lose" || at_ms !== events.at(-1)?.at_ms);
-  return { position, lines, ranked, inputs: steps.map(([input]) => input), isEarlier };
+  return { position, lines, ranked, actors: steps.map(actorOf), isEarlier };
 }
 
 /**

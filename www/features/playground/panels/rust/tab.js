@@ -11,6 +11,7 @@ import { drawListing } from "./listing.js";
 import styles from "./rust.css?inline";
 
 /** @typedef {{ file: string, line: number }} Spot */
+/** @typedef {{ protocol?: string, mutant?: string | null, spots: Spot[], error?: Error }} Bug */
 /** @typedef {import("../../../../run/source/parse.js").Source} Source */
 
 // An imported sheet would be part of every page's download.
@@ -25,11 +26,10 @@ export class RustTab {
   #step;
   /** The moment of `side.code`, and the line that the user has chosen in it. @type {{ moment: string, line?: number } | undefined} */
   #choice;
-  /** @type {{ mutant?: string | null, spots: Spot[] }} */
+  /** @type {Bug} */
   #bug = { spots: [] };
   /** @type {ReturnType<typeof memoizeLast<Map<number, Uint32Array>>>} */
   #events = memoizeLast();
-  #scrolled = memoizeLast();
   /** It stays until the next step's files have arrived. @type {unknown} */
   #drawn = html`<p class="soft">Loading the source…</p>`;
 
@@ -78,30 +78,38 @@ export class RustTab {
     const session = this.side.current();
     const cause = causeOfViolation(session.player);
     if (cause) session.seekEvent(cause.event);
-    const spot = cause ?? (await this.#findBug())[0];
+    const first = await this.#findBug();
+    await this.#showSpot(cause ?? first);
+  }
+
+  /** @param {Spot} [spot] */
+  async #showSpot(spot) {
     if (!spot) return;
     this.#files.set(spot.file, await sourceOf(spot.file).catch((error) => error));
     this.#choose(this.#codeOf(spot), spot.line);
   }
 
+  /** Returns the first line that the mutant changes. */
   async #findBug() {
     const { info, player } = this.side.current();
-    const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
-    const bug = (this.#bug = { mutant, spots: /** @type {Spot[]} */ ([]) });
-    // The listing tells of a failed fetch.
-    if (mutant) bug.spots = await mutantLines(info.name, mutant).catch(() => []);
+    const mutant = mutantOf(player);
+    /** @type {Bug} */
+    const bug = (this.#bug = { protocol: info.name, mutant, spots: [] });
+    if (mutant) bug.spots = await mutantLines(info.name, mutant).catch((error) => ((bug.error = error), []));
     this.side.layout.changed();
-    return bug.spots;
+    return bug.spots.at(0);
   }
 
   draw() {
     const { side } = this;
     const { director, player, guide, info } = side.current();
-    const { mutant } = /** @type {ProtocolOptions} */ (player.scenario.options ?? {});
-    if (mutant !== this.#bug.mutant) void this.#findBug();
+    if (info.name !== this.#bug.protocol) void this.#findBug();
+    // The user has chosen a bug in "Break a rule".
+    else if (mutantOf(player) !== this.#bug.mutant)
+      void this.#findBug().then((first) => this.#showSpot(player.isOwn ? first : undefined));
     if (side.code && (this.#choice ??= { moment: this.#moment }).moment !== this.#moment) side.showCode("");
     const step = (this.#step = (guide.isGliding && this.#step) || rustOfStep(director));
-    const { lines, ranked, inputs, isEarlier } = step;
+    const { lines, ranked, actors, isEarlier } = step;
     const code = side.code || (ranked[0] ? this.#codeOf(ranked[0]) : `src/protocol/${info.name}/mod.rs`);
     const [path, name] = code.split(/:(.*)/);
     const passed = this.#drawFunctions(lines, code);
@@ -127,10 +135,9 @@ export class RustTab {
       side.current().seekEvent(next);
       this.#choose(code, line);
     };
-    const who = inputs.map(({ node, client }) => (node === null ? `client ${client}` : `node ${node}`));
-    const lead = capital(`${isEarlier ? "before this step, " : ""}${who.join(" and ")} ran`);
+    const lead = capital(`${isEarlier ? "before this step, " : ""}${actors.join(" and ")} ran`);
     const other = part ? path : this.#codeOf({ file: path, line });
-    queueMicrotask(() => this.#scrolled([code, line, lit].join(), () => scrollTo(line)));
+    queueMicrotask(() => scrollTo(code, line));
     return (this.#drawn = html`<div class="rust">
       <p>
         ${lines.length > 0 ? html`${lead} ${passed}` : "This step has no code to show. Go to the next one."}
@@ -172,24 +179,28 @@ export class RustTab {
 
   /** @param {string} path */
   #drawFailure(path) {
-    const error = this.#files.get(path);
+    const error = [this.#files.get(path), this.#bug.error].find((it) => it instanceof Error);
     const retry = () => {
       this.#files.clear();
       void this.#findBug();
     };
-    if (!(error instanceof Error)) return nothing;
+    if (!error) return nothing;
     return html`<p role="alert">${error.message} <button @click=${retry}>Try again</button></p>`;
   }
 }
 
-/** Scrolls only the code, and only if the line is out of sight. @param {number} line */
-function scrollTo(line) {
-  const [area, row] = [".rust-code", `.rust-code [data-line="${line}"]`].map((it) =>
-    document.querySelector(it),
-  );
-  if (!area || !(row instanceof HTMLElement)) return;
-  if (row.matches(":hover, :focus-within")) return;
-  area.scrollTop = row.offsetTop + row.offsetHeight - 0.8 * area.clientHeight;
+/** @param {Player} player */
+const mutantOf = ({ scenario }) => /** @type {ProtocolOptions} */ (scenario.options ?? {}).mutant;
+
+/** Scrolls once to a line, unless the user is at it. The function's head stays in sight if both fit. @param {string} code @param {number} line */
+function scrollTo(code, line) {
+  const area = document.querySelector(".rust-code");
+  const row = area?.querySelector(`[data-line="${line}"]`);
+  if (!(area instanceof HTMLElement && row instanceof HTMLElement) || area.dataset.at === code + line) return;
+  const isInUse = area.dataset.at?.startsWith(code) && row.matches(":focus-within");
+  area.dataset.at = code + line;
+  const below = row.offsetTop + row.offsetHeight - area.clientHeight;
+  if (!isInUse) area.scrollTop = below > 0 ? below + area.clientHeight / 3 : 0;
 }
 
 /**
