@@ -15,6 +15,10 @@ test("the tab follows the steps, a count leads to its step, and a link keeps the
   await page.locator("#transport .primary").click();
   await expect(lit(page)).toContainText("Elected");
 
+  await page.locator(".rust-code").press("Tab");
+  await page.keyboard.press("ArrowDown");
+  await expect(lit(page).locator("+ li button")).toBeFocused();
+
   const leader = page.locator(".rust > p").first();
   for (const node of [3, 2]) {
     await lit(page).getByRole("button").click();

@@ -5,6 +5,7 @@ import { drawNow } from "../../../lib/frames.js";
 import { tabAfterKey } from "../../../lib/keys.js";
 import { loadAdvice } from "../../../lib/single-file.js";
 import { recall, remember } from "../../../lib/session.js";
+import { SYSTEMS } from "../../../run/catalog/titles.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { isInPlaylist } from "../../../run/links/kept-playlists.js";
 import { parseRoute, routeHash, withFields } from "../../../run/links/route.js";
@@ -35,7 +36,7 @@ const TABS = [
     name: "rust",
     label: "Rust",
     draw: (_, side) => side.drawRust(),
-    isOffered: ({ info }) => info.name !== "custom",
+    isOffered: ({ info }) => SYSTEMS.includes(info.name),
     width: "min(49vw, 900px)",
   },
 ];

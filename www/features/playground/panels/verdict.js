@@ -4,6 +4,7 @@ import { brokenWords } from "../../../run/words/broken.js";
 import { LONG_WAIT_MS } from "../../../run/clients.js";
 import { html, nothing } from "../../../lib/dom.js";
 import { capital, counted, inMs, lowerFirst } from "../../../lib/format.js";
+import { SYSTEMS } from "../../../run/catalog/titles.js";
 import { momentAddress } from "../../../run/links/address.js";
 import { writeRoute } from "../../../run/links/address-bar.js";
 import { clientDoes } from "../../../run/story/requests.js";
@@ -39,7 +40,9 @@ export function drawVerdict(session, openEvent, showBug) {
     History as intervals
   </button>`;
   const bug = html`<span class="left-out">Deliberate bug: ${left}.</span>
-    <button class="link" @click=${showBug}>${violations.length > 0 ? "Where it acted" : "Its code"}</button>`;
+    <button class="link" ?hidden=${!SYSTEMS.includes(info.name)} @click=${showBug}>
+      ${violations.length > 0 ? "Where it acted" : "Its code"}
+    </button>`;
   const broken = html`${left ? bug : nothing} ${compareButton(session)}`;
   const now = violations.filter((violation) => violation.event < position);
   const [first] = now.length ? now : violations;

@@ -139,15 +139,13 @@ export class RustTab {
     const other = part ? path : this.#codeOf({ file: path, line });
     queueMicrotask(() => scrollTo(code, line));
     return (this.#drawn = html`<div class="rust">
-      <p>
-        ${lines.length > 0 ? html`${lead} ${passed}` : "This step has no code to show. Go to the next one."}
-      </p>
+      <p>${lines.length > 0 ? html`${lead} ${passed}` : "The code of the next steps shows here."}</p>
       ${this.#drawBug(code)} ${this.#drawFailure(path)}
       ${name && source && !part ? html`<p>This file has no function ${name}.</p>` : nothing}
       ${drawListing(shown, { lit, changed, events }, goToNext)}
       <p>
         <span translate="no">${path}</span>
-        <button class="link" ?hidden=${other === code} @click=${() => this.#choose(other, line)}>
+        <button class="link" ?hidden=${!source || other === code} @click=${() => this.#choose(other, line)}>
           ${part ? "Whole file" : "Only the function"}
         </button>
       </p>
