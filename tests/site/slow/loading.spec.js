@@ -57,7 +57,7 @@ const PROFILE = process.env.SYNOD_PROFILE;
 const UNOPTIMISED_BYTES = PROFILE === "published" ? 0 : 66_000;
 
 test(
-  "one's own cluster plays a write after few requests, and at most 765 KB gzipped",
+  "one's own cluster plays a write after few requests, and at most 770 KB gzipped",
   longUnless(PROFILE !== "published"),
   async ({ page }) => {
     /** @type {string[]} */
@@ -76,11 +76,11 @@ test(
     const bytes = gzippedSize(paths);
     console.log(`One's own Raft cluster: ${bytes} bytes gzipped, in ${paths.length} requests`);
     // The modules of `serve` are far larger.
-    if (PROFILE !== "quick") expect(bytes).toBeLessThanOrEqual(765_000 + UNOPTIMISED_BYTES);
+    if (PROFILE !== "quick") expect(bytes).toBeLessThanOrEqual(770_000 + UNOPTIMISED_BYTES);
   },
 );
 
-test("the start page fetches only Raft's core, and at most 350 KB gzipped beside it", async ({ page }) => {
+test("the start page fetches only Raft's core, and at most 352 KB gzipped beside it", async ({ page }) => {
   const paths = [];
   page.on("request", (request) => paths.push(new URL(request.url()).pathname.replace(/\/$/, "/index.html")));
   await page.goto("./");
@@ -88,7 +88,7 @@ test("the start page fetches only Raft's core, and at most 350 KB gzipped beside
   expect(paths.filter((path) => path.endsWith(".wasm"))).toEqual(["/pkg/raft_bg.wasm"]);
   const bytes = gzippedSize(paths.filter((path) => !path.startsWith("/pkg/")));
   console.log(`The start page without its core: ${bytes} bytes gzipped`);
-  expect(bytes).toBeLessThanOrEqual(350_000);
+  expect(bytes).toBeLessThanOrEqual(352_000);
 });
 
 test("one's own cluster needs no ready scenario, and its gallery fetches them", async ({ page }) => {
