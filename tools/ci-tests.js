@@ -5,7 +5,10 @@
 export const CORE_PARTS = ["paxos", "raft", "pbft", "kv", "locks", "sequence", "editor", "playground"];
 
 /** The files of those parts that take long, or need a side tool, although they are not below a folder `slow`. */
-const LEFT_TO_CI = [/^editor\/(laws|undo-skips)\./, /^playground\/(laws|views)\./];
+const LEFT_TO_CI = [
+  /^editor\/(laws|line-marks|restore|text-preview|text-rescue|undo-\w+)\./,
+  /^playground\/(laws|long-work|pages|views)\./,
+];
 
 /** The slow files that CI runs: as many as fit into its time, those of safety and stored data first. */
 const IN_CI = [

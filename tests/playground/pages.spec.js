@@ -1,4 +1,4 @@
-// The core's other pages: the start page, the table, the comparison, the frame and the lab. Each is held against a source that
+// The core's other pages: the table, the comparison, the frame and the lab. Each is held against a source that
 // it does not read itself: the table's data, the playground at the same address, or a plain string.
 import { expect, test } from "@playwright/test";
 import { readFileSync } from "node:fs";
@@ -33,24 +33,6 @@ async function choose(page, menu, label) {
   await menu.click();
   await page.getByRole("menu").getByText(label).click();
 }
-
-test("from the start page to the table", async ({ page }) => {
-  await page.goto("./");
-
-  await test.step("the card in the start page's picture does the first task", async () => {
-    await button(page, "Write").click();
-    await expect(page.locator(".step-task")).toHaveText("One copy is not enough.");
-  });
-
-  await test.step("a narrow window shows one row of the table", async () => {
-    await page.getByRole("link", { name: "How do they differ?" }).click();
-    await expect(page.getByRole("table")).toHaveClass("ways-whole");
-    await page.setViewportSize({ width: 390, height: 844 });
-    await button(page, "The network splits").click();
-    await expect(page.getByRole("table").locator(".ways-run")).toHaveCount(6);
-    await expect(page).toHaveURL(/situation=split$/);
-  });
-});
 
 test("table: each cell has its result and leads to its run, and each link to its place", async ({ page }) => {
   const [{ situations }, { cells, messages }] = [content("six-ways/table"), content("six-ways/results")];

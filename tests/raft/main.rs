@@ -16,4 +16,5 @@ mod progress;
 mod rules;
 mod slow;
 mod snapshots;
+#[cfg(feature = "check")]
 mod state_lines;

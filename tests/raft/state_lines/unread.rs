@@ -157,7 +157,6 @@ fn a_finding_that_the_unread_line_may_explain_is_dropped() {
 }
 
 #[test]
-#[cfg(feature = "check")] // only that feature reads gzip
 fn a_file_that_is_not_read_prevents_a_pass_and_keeps_the_findings_of_the_others() {
     let (good, bad) = (lines(START), lines(&format!("{START}; {RIVAL}")));
     for other in [&b"PASS\n"[..], b"", b"\x1f\x8b\x08 damaged"] {
