@@ -2,6 +2,7 @@
 // compiler is an address too.
 import { readFileSync } from "node:fs";
 import { filesBelow } from "./files.js";
+import { readRequirements } from "./requirements.js";
 
 /** Returns the paths of the protocols' files, and of the text's files that apply edits and order the letters. */
 export const rustPaths = () => [
@@ -42,6 +43,25 @@ export const rustFiles = () =>
 /** The system that shows the functions of a folder, if it is not the folder's name. The other protocols are not among the six. */
 const SYSTEM_OF = { text: "sequence", machine: "raft", protocol: "raft", commit: "", crdt: "" };
 
+/**
+ * Returns what the functions that decide are for: their comments and requirements. All comments would double the search's index.
+ * @param {string} path
+ * @param {string} source
+ */
+function descriptions(path, source) {
+  const requirements = Object.values(readRequirements()).flat();
+  const functions = source.matchAll(
+    /((?:^ *\/\/\/.*\n)*)(?: *#\[.*\n)*^( *)(?:pub\S* )?fn (\w+)([^]*?)^\2\}/gm,
+  );
+  const described = [...functions].flatMap(([, comment, , name, body]) => {
+    const met = requirements.filter(({ code }) => code === `${path}:${name}`);
+    const texts = met.map(({ text, run }) => `${text} ${/lesson=([\w-]+)/.exec(run)?.[1]}`);
+    const decides = met.length > 0 || /explain::applied|\.milestone\(|\.state\(/.test(body);
+    return decides ? [[name, [comment, ...texts].join(" ").replaceAll(/[\s/]+/g, " ")]] : [];
+  });
+  return Object.fromEntries(described);
+}
+
 /** Returns the names of each file's functions, for the search. The parser would add a second to each build of the page. */
 export const functionNames = () =>
   rustPaths().flatMap((path) => {
@@ -49,5 +69,5 @@ export const functionNames = () =>
     const system = /** @type {Record<string, string>} */ (SYSTEM_OF)[folder] ?? folder;
     const withoutMacros = readRust(path).replaceAll(/^\w+! \{.*?^\}/gms, "");
     const names = new Set(withoutMacros.match(/(?<=^ *(pub\S* )?(const )?fn )\w+/gm));
-    return system ? [{ system, path, names: [...names] }] : [];
+    return system ? [{ system, path, names: [...names], about: descriptions(path, withoutMacros) }] : [];
   });

@@ -320,17 +320,39 @@ test("a question about the source leads to the tab of Rust", () => {
     assert.equal(fieldsOf(finder.find(question).found[0]).side, "rust", question);
 });
 
-test("a function is found by its name, and comes first only if that is spelled as in Rust", () => {
+test("a function is found by its name, and leaves the best hits in the text first", () => {
   const codes = (question, open) => finder.find(question, open).found.map((hit) => fieldsOf(hit).code);
   const commitRule = "src/protocol/raft/commit.rs:advance_commit";
   for (const question of ["advance_commit", "What does Raft::advance_commit() do?"])
     assert.equal(codes(question)[0], commitRule, question);
-  for (const question of ["advance commit", "advance_com"]) assert.equal(codes(question).at(-1), commitRule);
+  assert.equal(codes("advance_com").at(-1), commitRule);
   assert.match(codes("on_message", "pbft")[0], /pbft/);
   assert.match(finder.find("integrate").found.at(-1).href, /^#\/sequence\?side=rust&code=src%2Ftext/);
   for (const question of ["prepare", "quorum", "crash", ...Object.keys(QUESTIONS)]) {
-    const { found } = finder.findInText(question, "");
-    assert.deepEqual(finder.find(question).found.slice(0, found.length), found, question);
+    const [{ found }, all] = [finder.findInText(question, ""), finder.find(question).found];
+    assert.deepEqual(all.slice(0, 3), found.slice(0, 3), question);
+    assert.deepEqual(
+      all.filter((hit) => !fieldsOf(hit).code),
+      found.filter((hit) => !fieldsOf(hit).code),
+      question,
+    );
+  }
+});
+
+test("a question's words find a function, and before the pages of other systems", () => {
+  for (const [question, name] of Object.entries({
+    "advance commit": "advance_commit",
+    "commit entry older term": "advance_commit",
+    "deadlock victim": "victim",
+    truncate: "truncate_from",
+  })) {
+    const entries = finder.find(question).found.map(({ entry }) => entry);
+    const at = entries.findIndex(({ title }) => title === name);
+    assert.ok(at >= 0, question);
+    assert.ok(
+      entries.slice(0, at).every(({ systems }) => systems.includes(entries[at].systems[0])),
+      question,
+    );
   }
 });
 

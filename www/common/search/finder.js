@@ -6,7 +6,7 @@
 
 import MiniSearch from "minisearch";
 import { inSlices, nextTask } from "../../lib/tasks.js";
-import { findFunctions } from "./functions.js";
+import { withFunctions } from "./functions.js";
 import { isAside } from "./passages.js";
 import { Language, wordsOf } from "./words.js";
 
@@ -74,11 +74,9 @@ export class Finder {
    */
   find(question, open = "") {
     const inText = this.findInText(question, open);
-    const { asked, alike } = findFunctions(this.functions, question.slice(0, QUESTION_MAX), open);
-    if (asked.length + alike.length === 0) return inText;
+    const found = withFunctions(inText.found, this, question.slice(0, QUESTION_MAX), open);
     // A name's parts need not be words of the text, so none of them is unknown.
-    const { found, typos } = inText;
-    return { found: [...asked, ...found, ...alike], unknown: [], typos };
+    return found.length > inText.found.length ? { ...inText, found, unknown: [] } : inText;
   }
 
   /**

@@ -24,7 +24,7 @@ import { parseRoute } from "../../run/links/route.js";
  * `vocabulary` is www/content/search.json.
  * @typedef {object} Index
  * @property {Entry[]} entries
- * @property {{ system: string, path: string, names: string[] }[]} functions those of each Rust file
+ * @property {{ system: string, path: string, names: string[], about: Record<string, string> }[]} functions those of each Rust file, and what some are for
  * @property {{ filler: string, comparing: string, synonyms: string[][], systems: Record<string, string[]> }} vocabulary
  */
 
