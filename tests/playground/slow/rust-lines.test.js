@@ -3,6 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { causeOfViolation, eventsByLine, rustOfStep } from "../../../www/run/story/rust-lines.js";
+import { functionNamed, parseRust } from "../../../www/run/source/parse.js";
+import { SYSTEMS } from "../../../www/run/catalog/titles.js";
+import { readRust, rustPaths } from "../../../www/system/rust-files.js";
 import { directorOf, guided, lessonsOf } from "../../common/lessons.js";
 
 const lessonOf = (protocol, name) => lessonsOf(protocol).find((lesson) => lesson.name === name);
@@ -46,6 +49,46 @@ for (const [protocol, name, steps] of LIT) {
     }
   });
 }
+
+/** By the ids of the steps: the name of the lit line, the function that is shown instead, or neither. */
+const SHOWN = {
+  "locks deadlock": { "a-cycle": "queued", "the-victim": "deadlock" },
+  "locks sleeper": { "client-0-pauses": undefined, "client-0-resumes": undefined },
+  "raft log-repair": { "four-different-logs": undefined, "check-fails": "refuse_append_mismatch" },
+  "raft figure-8": { "c-majority": "wait_for_own_term", "node-4-loses": "refuse_vote" },
+  "raft lease-and-clock": { "slow-clock": undefined, "x-becomes-2": "committed" },
+  "sequence one-place": { "a-tie": "src/text/order.rs:goes_first", converged: undefined },
+};
+
+test("a named step shows its own code or none, and never what has run by chance", async () => {
+  for (const [lesson, steps] of Object.entries(SHOWN)) {
+    const director = await guided(lessonOf(...lesson.split(" ")));
+    for (const [id, wanted] of Object.entries(steps)) {
+      director.goTo(director.steps.findIndex((step) => step.id === id));
+      const { code, ranked } = rustOfStep(director);
+      assert.equal(code || ranked[0]?.name, wanted, `${lesson} ${id}`);
+    }
+  }
+});
+
+for (const system of SYSTEMS)
+  test(`${system}: the function that a step names exists, and the line that it names has run`, async () => {
+    for (const lesson of lessonsOf(system))
+      for (const [k, { steps }] of [lesson.guide, ...lesson.rules].entries()) {
+        if (!steps.some(({ rust }) => rust)) continue;
+        const director = await guided(lesson, k - 1);
+        for (const [index, { id, rust }] of steps.entries()) {
+          if (!rust) continue;
+          const [[path, name], place] = [rust.split(/:(.*)/), `${lesson.name} ${id}: ${rust}`];
+          director.goTo(index);
+          if (!name) assert.equal(rustOfStep(director).ranked[0]?.name, rust, place);
+          else {
+            assert.ok(rustPaths().includes(path), place);
+            assert.ok(functionNamed(parseRust(readRust(path)), name), place);
+          }
+        }
+      }
+  });
 
 test("a ready scenario counts a line's steps before they are played", async () => {
   const director = await guided(lessonOf("raft", "leader-crash"));

@@ -52,3 +52,24 @@ test("a violation leads to the step in which the mutant acted, and a failed fetc
   await page.locator(".rust-bug + button").click();
   await expect(page.locator(".rust-code .is-bug")).toContainText("Mutant::NoLogCheck");
 });
+
+test("on a phone, a link shows its function, apart from those that ran", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openRun(
+    page,
+    "paxos?lesson=two-proposers&step=both-get-b&side=rust&code=src/protocol/paxos/proposer.rs:binding",
+  );
+  const rows = page.locator(".rust > p");
+  await expect(rows.nth(0)).toContainText(/learner\.rs:learn\s+effects\.rs:learn/);
+  await expect(rows.nth(1).getByRole("button", { pressed: true })).toHaveText("binding");
+  await expect(page.locator(".rust-code")).toBeInViewport({ ratio: 1 });
+  expect((await page.locator(".rust-code").boundingBox()).height).toBeGreaterThan(400);
+});
+
+test("another system's code does not stay while the files load", async ({ page }) => {
+  await openRun(page, "raft?lesson=leader-crash&step=6&side=rust");
+  await expect(lit(page)).toContainText("Committed");
+  await page.route("**/paxos/*.rs", () => {});
+  await page.goto("./#/paxos?lesson=one-proposer&side=rust");
+  await expect(page.locator("#side-panel")).toHaveText("Loading the source…");
+});

@@ -163,6 +163,8 @@ export interface Step {
   headline: string;
   why: string;
   mark?: Mark;
+  /** What the tab "Rust" shows, if not the event of `when`: a rule, milestone or message, a function's address, or no line. */
+  rust?: string | false;
   /** The picture for this step. The default is the one of the whole scenario. */
   picture?: string;
   /** Replaces the scenario's script from this step on, to show another future. The search begins at the start again. */

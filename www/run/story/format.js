@@ -19,7 +19,8 @@ export const stepId = shape(
   isStepId,
 );
 export const WORDS = { name: text, headline: text, why: text };
-export const STEP = { when: whenShape, mark: markShape, picture: text, script: listOf(object) };
+const rust = shape("a name, a function’s address, or false", (it) => it === false || typeof it === "string");
+export const STEP = { rust, when: whenShape, mark: markShape, picture: text, script: listOf(object) };
 export const GALLERY = { first: positiveWhole, replaced_by: text, picture: text };
 
 /** @type {Shape} */

@@ -10,15 +10,14 @@ import { lastStepOf } from "./code.js";
 const LOOK_BACK = 200;
 /** So many events of a step are read, if its end is not known. */
 const EFFECTS_MAX = 32;
-/** A name and a word match if they begin with so many equal letters. */
-const STEM = 5;
-/** Which line is lit, if the headline names none. Most steps also set a timer, so that says the least. */
+/** Which line is lit, if the step names none. Most steps also set a timer, so that says the least. */
 const KINDS = ["ignore", "rule", "milestone", "message", "reply", "mutant", "reached", "timer"];
 
 /**
  * The step that the headline tells of, and the selectors that may have found it. Playback has only the main steps.
+ * `rust` is that of a named step. It is false too if the step is at a mere time, or before an event: what has run last is then chance.
  * @param {Director} director
- * @returns {{ position: number, from?: number, event?: TraceEvent, headline?: string, selectors: EventSelector[] }}
+ * @returns {{ position: number, from?: number, event?: TraceEvent, rust?: string | boolean, selectors: EventSelector[] }}
  */
 function toldStep(director) {
   const { player, view, guide, steps } = director;
@@ -26,7 +25,8 @@ function toldStep(director) {
   const named = !director.findsStops && (playing || guide.index >= 0) && steps[guide.reached];
   if (named) {
     const selectors = typeof named.when === "object" ? [named.when].flat().slice(-1) : [];
-    return { position: named.place.position, headline: named.headline, selectors };
+    const rust = named.rust ?? selectors.some(({ before }) => !before);
+    return { position: named.place.position, rust, selectors };
   }
   const stop = playing ? director.mainStop : director.latestStop;
   if (!stop || (!playing && stop.place.position !== position))
@@ -35,44 +35,53 @@ function toldStep(director) {
   return { position: stop.place.position, from: stop.from, event: stop.event, selectors };
 }
 
+/** Whether a step's `rust` is the address of a function. @param {unknown} rust */
+const isFunction = (rust) => String(rust).includes(".rs:");
+
 /** @param {Player["simulation"]} simulation @param {TraceEvent[]} events */
 const linesOf = (simulation, [first, ...rest]) =>
   first ? simulation.lines(first.id, first.id + 1 + rest.length) : [];
+
+/** @param {Player["simulation"]} simulation @param {TraceEvent[]} events @param {string} [name] */
+const hasRun = (simulation, events, name) =>
+  linesOf(simulation, events).some((line) => line.name === (name ?? line.name));
 
 /**
  * The events of the last step before a position that has run code.
  * @param {Player["simulation"]} simulation
  * @param {number} position
- * @param {number} [node] counts only the steps of this node
+ * @param {string} [name] counts only a line of this name
  */
-function lastWithCode(simulation, position, node) {
+function lastWithCode(simulation, position, name) {
   for (let left = LOOK_BACK; left > 0 && position > 0; left--) {
     const events = lastStepOf({ simulation, position });
-    if (linesOf(simulation, events).length > 0 && (node ?? events[0].node) === events[0].node) return events;
+    if (hasRun(simulation, events, name)) return events;
     position = events[0].id;
   }
-  return undefined;
+  return [];
 }
 
 /**
- * The events whose code explains the current step. A crash, for example, runs none, so it gets the last step that has.
- * An author's "Node 0 proposes" may wait until the proposal arrives, and gets the last step of node 0.
+ * The steps whose code explains the current one. In free play, a step that runs none, such as a crash, gets the last that has.
+ * A named step looks back only for the line that it names: "Node 0 proposes" may wait until the proposal arrives.
  * @param {Player} player
  * @param {ReturnType<typeof toldStep>} told
  */
-function eventsOf({ simulation, info }, { position, from = position, headline = "" }) {
-  const own = simulation.trace(from, position);
-  const last = linesOf(simulation, own).length > 0 ? own : (lastWithCode(simulation, position) ?? []);
-  const subject = last.some(({ kind }) => kind === "milestone") ? null : /^Node (\d+)/.exec(headline);
-  const events = (subject && lastWithCode(simulation, position, Number(subject[1]))) || last;
+function eventsOf({ simulation, info }, { position, from = position, rust }) {
+  if (rust === false) return [];
+  const own = rust ? lastStepOf({ simulation, position }) : simulation.trace(from, position);
+  const events = rust || hasRun(simulation, own) ? own : lastWithCode(simulation, position);
   // A node has decided what a response says. Only in PBFT does the client decide, by counting.
   const arrival = info.name === "pbft" ? null : events.find(({ kind }) => kind === "answer")?.cause;
   const sent = arrival && simulation.trace(arrival, arrival + 1)[0].cause;
   const later = sent ? simulation.trace(sent, sent + EFFECTS_MAX) : [];
-  return [
-    later.filter(({ id, cause, kind }) => id === sent || (cause === sent && kind === "milestone")),
-    events,
-  ];
+  const sending = later.filter(
+    ({ id, cause, kind }) => id === sent || (cause === sent && kind === "milestone"),
+  );
+  const name = typeof rust === "string" && !isFunction(rust) ? rust : undefined;
+  const steps = [sending, events].filter((step) => hasRun(simulation, step));
+  const isFound = !name || steps.some((step) => hasRun(simulation, step, name));
+  return isFound ? steps : [lastWithCode(simulation, position, name)];
 }
 
 /** A step may begin with an action, such as the delivery of a held message. @param {TraceEvent[]} events */
@@ -85,12 +94,13 @@ function actorOf(events) {
 
 /**
  * The lines of the current step in the order in which they ran, and `ranked` with the one to light first.
+ * `code` is the function that the step names, if it does.
  * @param {Director} director
  */
 export function rustOfStep(director) {
   const { simulation, info } = director.player;
   const told = toldStep(director);
-  const { position, event, selectors, headline = "" } = told;
+  const { position, event, selectors, rust } = told;
   const steps = eventsOf(director.player, told).filter((events) => events.length > 0);
   const [events, lines] = [steps.flat(), steps.flatMap((step) => linesOf(simulation, step))];
   const selected = (event ? [event] : events).flatMap((each) =>
@@ -101,19 +111,27 @@ export function rustOfStep(director) {
   );
   // A lock's own milestones come before those of its Raft.
   const own = milestones.filter(({ file }) => file.includes(`/${info.name}/`));
-  const all = [...selected, ...[...own, ...milestones].map(({ name }) => name)];
-  // An author selects a step by any of its events, but the headline "Node 0 prepares…" means the milestone "prepared".
-  const names = [...all.filter((name) => headline.includes(name.slice(0, STEM))), ...all];
+  const names = [...selected, ...[...own, ...milestones].map(({ name }) => name)];
   const rankOf = (/** @type {(typeof lines)[number]} */ { kind, name }) =>
     ["rule", "milestone"].includes(kind) && names.includes(name)
       ? names.indexOf(name) - names.length
       : KINDS.indexOf(kind);
   // Of the places that a step has only reached, the last one says why it went no further.
   const reached = lines.filter(({ kind }) => kind === "reached").reverse();
-  const ranked = [...new Set([...reached, ...lines])].sort((a, b) => rankOf(a) - rankOf(b));
+  const byKind = [...new Set([...reached, ...lines])].sort((a, b) => rankOf(a) - rankOf(b));
+  const ranked = [...new Set([...lines.filter(({ name }) => name === rust), ...byKind])];
   const since = simulation.trace(events.at(-1)?.id ?? position, position).slice(1);
   const isEarlier = since.some(({ kind, at_ms }) => kind !== "lose" || at_ms !== events.at(-1)?.at_ms);
-  return { position, lines, ranked, actors: steps.map(actorOf), isEarlier };
+  const code = isFunction(rust) ? String(rust) : "";
+  return {
+    position,
+    lines,
+    ranked,
+    code,
+    actors: steps.map(actorOf),
+    isEarlier,
+    isNamed: rust !== undefined,
+  };
 }
 
 /**

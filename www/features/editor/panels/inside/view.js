@@ -15,6 +15,8 @@ import { CONFLICT_OF_MEANING, editWords, isSameId, namesFor, orderWords } from "
 /** @typedef {import("./words.js").Names} Names */
 /** @typedef {import("./copies.js").Copy} Copy */
 
+const TIE = { lesson: "one-place", step: "a-tie", side: "rust", code: "src/text/order.rs:goes_first" };
+
 /** The picture's box, and the margins beside it on a phone. */
 const BOX = { width: 468, height: 76, margins: 62 };
 const STEP_MIN = 26;
@@ -72,9 +74,7 @@ export function drawInside(editors, text, anchor, isPinned) {
     ${writers.length > 0 ? drawCopies(copies, writers, drawWriter) : nothing}
     <div class="inside-foot">
       <div>${drawWaiting(editors[0], waiting, names)}</div>
-      <a href=${routeHash("sequence", { side: "rust", code: "src/text/order.rs:integrate" })}
-        >The order in Rust</a
-      >
+      <a href=${routeHash("sequence", TIE)}>The order in Rust</a>
       <a href=${routeHash("lab")}>Other CRDTs in the lab</a>
     </div>`;
 }

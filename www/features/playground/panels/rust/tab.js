@@ -1,7 +1,7 @@
 // The tab "Rust". It shows the function of the current step, until the user or a link chooses other code. That choice is
 // `side.code`: a file, or a file and a function. It lasts until the run moves to another step, or starts or stops playing.
 
-import { html, nothing } from "../../../../lib/dom.js";
+import { byId, html, nothing } from "../../../../lib/dom.js";
 import { capital } from "../../../../lib/format.js";
 import { memoizeLast } from "../../../../lib/memo.js";
 import { functionAt, functionNamed, textOfLine } from "../../../../run/source/parse.js";
@@ -19,6 +19,8 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);
 document.adoptedStyleSheets.push(sheet);
 
+const LOADING = html`<p class="soft">Loading the source…</p>`;
+
 export class RustTab {
   /** The files that have arrived. The others are on their way (null), or have failed. @type {Map<string, Source | Error | null>} */
   #files = new Map();
@@ -26,12 +28,14 @@ export class RustTab {
   #step;
   /** The moment of `side.code`, and the line that the user has chosen in it. @type {{ moment: string, line?: number } | undefined} */
   #choice;
+  /** Whether the page must still scroll to the tab, which a narrow window has below the picture. */
+  #isSought = false;
   /** @type {Bug} */
   #bug = { spots: [] };
   /** @type {ReturnType<typeof memoizeLast<Map<number, Uint32Array>>>} */
   #events = memoizeLast();
-  /** It stays until the next step's files have arrived. @type {unknown} */
-  #drawn = html`<p class="soft">Loading the source…</p>`;
+  /** It stays until the next step's files have arrived, but not in another system. @type {unknown} */
+  #drawn = LOADING;
 
   /** @param {import("../side.js").SideColumn} side */
   constructor(side) {
@@ -103,16 +107,21 @@ export class RustTab {
   draw() {
     const { side } = this;
     const { director, player, guide, info } = side.current();
-    if (info.name !== this.#bug.protocol) void this.#findBug();
-    // The user has chosen a bug in "Break a rule".
-    else if (mutantOf(player) !== this.#bug.mutant)
+    if (info.name !== this.#bug.protocol) {
+      [this.#drawn, this.#step] = [LOADING, undefined];
+      void this.#findBug();
+    } else if (mutantOf(player) !== this.#bug.mutant)
+      // The user has chosen a bug in "Break a rule".
       void this.#findBug().then((first) => this.#showSpot(player.isOwn ? first : undefined));
+    // The user's own choice is known already, so this one is a link's.
+    if (side.code && !this.#choice) this.#isSought = true;
     if (side.code && (this.#choice ??= { moment: this.#moment }).moment !== this.#moment) side.showCode("");
     const step = (this.#step = (guide.isGliding && this.#step) || rustOfStep(director));
     const { lines, ranked, actors, isEarlier } = step;
-    const code = side.code || (ranked[0] ? this.#codeOf(ranked[0]) : `src/protocol/${info.name}/mod.rs`);
+    const [passed, bugs] = [lines, this.#bug.spots].map((spots) => spots.map((spot) => this.#codeOf(spot)));
+    const own = step.code || (ranked[0] ? this.#codeOf(ranked[0]) : `src/protocol/${info.name}/mod.rs`);
+    const code = side.code || own;
     const [path, name] = code.split(/:(.*)/);
-    const passed = this.#drawFunctions(lines, code);
     const source = this.#source(path);
     if ([path, ...lines.map(({ file }) => file)].some((file) => this.#files.get(file) === null))
       return this.#drawn;
@@ -136,11 +145,19 @@ export class RustTab {
       this.#choose(code, line);
     };
     const lead = capital(`${isEarlier ? "before this step, " : ""}${actors.join(" and ")} ran`);
+    const none = step.isNamed
+      ? "No line of Rust belongs to this step."
+      : "The code of the next steps shows here.";
+    const others = [step.code, part ? code : ""].filter((it) => it && ![...passed, ...bugs].includes(it));
     const other = part ? path : this.#codeOf({ file: path, line });
     queueMicrotask(() => scrollTo(code, line));
+    if (this.#isSought) requestAnimationFrame(() => byId("side").scrollIntoView({ block: "nearest" }));
+    this.#isSought = false;
     return (this.#drawn = html`<div class="rust">
-      <p>${lines.length > 0 ? html`${lead} ${passed}` : "The code of the next steps shows here."}</p>
-      ${this.#drawBug(code)} ${this.#drawFailure(path)}
+      ${lines.length > 0 ? this.#drawFunctions(lead, passed, code) : html`<p>${none}</p>`}
+      ${this.#drawFunctions("See also", others, code)}
+      ${this.#drawFunctions(html`<span class="rust-bug">The bug changes</span>`, bugs, code)}
+      ${this.#drawFailure(path)}
       ${name && source && !part ? html`<p>This file has no function ${name}.</p>` : nothing}
       ${drawListing(shown, { lit, changed, events }, goToNext)}
       <p>
@@ -152,27 +169,22 @@ export class RustTab {
     </div>`);
   }
 
-  /** @param {Spot[]} spots @param {string} shown */
-  #drawFunctions(spots, shown) {
-    return [...new Set(spots.map((spot) => this.#codeOf(spot)))].map(
-      (code) =>
-        html`<button
-          class="rust-fn"
-          translate="no"
-          aria-pressed=${code === shown}
-          @click=${() => this.#choose(code)}
-        >
-          ${code.split(/[:/]/).at(-1)}
-        </button>`,
-    );
-  }
-
-  /** @param {string} shown */
-  #drawBug(shown) {
-    if (this.#bug.spots.length === 0) return nothing;
-    return html`<p>
-      <span class="rust-bug">The bug changes</span> ${this.#drawFunctions(this.#bug.spots, shown)}
-    </p>`;
+  /** @param {unknown} lead @param {string[]} all the functions' addresses @param {string} shown */
+  #drawFunctions(lead, all, shown) {
+    const codes = [...new Set(all)];
+    const nameOf = (/** @type {string} */ code) => code.split(/[:/]/).at(-1);
+    const drawButton = (/** @type {string} */ code) => {
+      const isUnique = codes.every((other) => other === code || nameOf(other) !== nameOf(code));
+      return html`<button
+        class="rust-fn"
+        translate="no"
+        aria-pressed=${code === shown}
+        @click=${() => this.#choose(code)}
+      >
+        ${isUnique ? nameOf(code) : code.split("/").at(-1)}
+      </button>`;
+    };
+    return codes.length > 0 ? html`<p>${lead} ${codes.map(drawButton)}</p>` : nothing;
   }
 
   /** @param {string} path */
