@@ -18,6 +18,8 @@ const MOMENT = [1, 1, 1, 16, 16, 1, 1].map((frames) => frames * FRAME_MS);
 const LONG_MS = 16_000;
 /** In minified code. A method of this name has more arguments, or a body after them. */
 const DYNAMIC_IMPORT = /(?<![\w."'`])import\((?=[^(),]+\)(?!\{))/g;
+/** The lines of Rust are left out, so that an edit of a core changes no still. */
+const RUST_LISTING = /^(( *)- group "Rust source"):(?:\n\2 .*)*/gm;
 /** Longer lines are cut. */
 const WIDTH = 220;
 
@@ -132,7 +134,10 @@ export class Camera {
       this.page.locator("body").ariaSnapshot(),
     ]);
     // A link's address joins its line, and a row does not repeat its cells.
-    const short = tree.replaceAll(/:\n *- \/url:/g, " →").replaceAll(/- '?row ".*:$/gm, "- row:");
+    const short = tree
+      .replaceAll(RUST_LISTING, "$1")
+      .replaceAll(/:\n *- \/url:/g, " →")
+      .replaceAll(/- '?row ".*:$/gm, "- row:");
     const lines = masked(short).split("\n");
     const maskedFacts = JSON.parse(JSON.stringify(facts), (_, value) =>
       typeof value === "string" ? masked(value) : value,

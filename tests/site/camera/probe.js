@@ -220,7 +220,7 @@ export function installProbe() {
 
   /** Classes and data attributes choose the styles, such as those of a selected node or of the presentation view. */
   function styles() {
-    const classes = shown("[class]:not(svg, .art *, .cm-layer *)").flatMap((element) => [
+    const classes = shown("[class]:not(svg, .art *, .cm-layer *, .rust-code *)").flatMap((element) => [
       ...element.classList,
     ]);
     const data = [document.documentElement, document.body].flatMap(({ dataset }) => Object.entries(dataset));
@@ -309,7 +309,7 @@ export function installProbe() {
       address: location.hash,
       headline: shown("h1")[0]?.textContent ?? "",
       focus: focus(),
-      scrolled: shown("html, body :not(svg *)")
+      scrolled: shown("html, body :not(svg *, .rust-code)")
         .filter((element) => element.scrollHeight > element.clientHeight && element.scrollTop > 0)
         .map(placeOf),
       stored: [localStorage, sessionStorage].flatMap((storage) =>
