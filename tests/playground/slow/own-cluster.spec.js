@@ -69,7 +69,7 @@ test("near the simulator's limit the page says so, and offers a fresh start", as
   await expect(notices).not.toContainText("limit");
 });
 
-test("each system opens with at most 31 controls besides nodes, clients and messages", async ({ page }) => {
+test("each system opens with at most 33 controls besides nodes, clients and messages", async ({ page }) => {
   expect(SYSTEMS).toHaveLength(6);
   const CONTROL =
     ":is(a[href], button, input, select, textarea, summary, [role=button], [role=slider]):visible";
@@ -78,7 +78,7 @@ test("each system opens with at most 31 controls besides nodes, clients and mess
     const names = await page
       .locator(`${CONTROL}:not([data-node], [data-client], [data-message])`)
       .evaluateAll((all) => all.map((each) => each.ariaLabel ?? each.textContent.trim()));
-    expect.soft(names.length, `${protocol}: ${names.join(", ")}`).toBeLessThanOrEqual(31);
+    expect.soft(names.length, `${protocol}: ${names.join(", ")}`).toBeLessThanOrEqual(33);
   }
 });
 

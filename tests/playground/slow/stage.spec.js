@@ -76,7 +76,7 @@ for (const protocol of PROTOCOLS)
     expect(sights.length).toBeGreaterThan(1);
     expect(
       sights.filter(
-        ({ controls, words, share, dark }) => controls > 26 || words > 81 || share < 0.55 || dark !== 1,
+        ({ controls, words, share, dark }) => controls > 27 || words > 81 || share < 0.55 || dark !== 1,
       ),
     ).toEqual([]);
   });

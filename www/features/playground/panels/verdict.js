@@ -33,14 +33,16 @@ export async function openHistory(session) {
  * @param {() => unknown} showBug
  */
 export function drawVerdict(session, openEvent, showBug) {
-  const { player, view, info } = session;
+  const { director, player, view, info } = session;
   const left = leftOutRule(session);
   const { position, violations, longestWait: waits, scenario } = player;
   const history = html`<button class="link expert" @click=${() => void openHistory(session)}>
     History as intervals
   </button>`;
+  // A ready scenario opens with few words, so its first step offers no code.
+  const offersCode = SYSTEMS.includes(info.name) && !(director.lesson && director.guide.index === 0);
   const bug = html`<span class="left-out">Deliberate bug: ${left}.</span>
-    <button class="link" ?hidden=${!SYSTEMS.includes(info.name)} @click=${showBug}>
+    <button class="link" ?hidden=${!offersCode} @click=${showBug}>
       ${violations.length > 0 ? "Where it acted" : "Its code"}
     </button>`;
   const broken = html`${left ? bug : nothing} ${compareButton(session)}`;
