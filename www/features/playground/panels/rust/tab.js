@@ -3,6 +3,7 @@
 
 import { byId, html, nothing } from "../../../../lib/dom.js";
 import { capital } from "../../../../lib/format.js";
+import { drawSoon } from "../../../../lib/frames.js";
 import { memoizeLast } from "../../../../lib/memo.js";
 import { functionAt, functionNamed, textOfLine } from "../../../../run/source/parse.js";
 import { filesNaming, sourceOf } from "../../../../run/source/source.js";
@@ -151,7 +152,7 @@ export class RustTab {
     const others = [step.code, part ? code : ""].filter((it) => it && ![...passed, ...bugs].includes(it));
     const other = part ? path : this.#codeOf({ file: path, line });
     queueMicrotask(() => scrollTo(code, line));
-    if (this.#isSought) requestAnimationFrame(() => byId("side").scrollIntoView({ block: "nearest" }));
+    if (this.#isSought) drawSoon(() => byId("side").scrollIntoView({ block: "nearest" }));
     this.#isSought = false;
     return (this.#drawn = html`<div class="rust">
       ${lines.length > 0 ? this.#drawFunctions(lead, passed, code) : html`<p>${none}</p>`}
