@@ -170,7 +170,13 @@ function disagreement({ moment }, number) {
   };
 }
 
-/** How far a request has come. @param {StageState} state @param {number} number @param {string} digest @param {{ for: string, from: number[], committed?: boolean }[]} waits of the replicas that work on it */
+/**
+ * How far a request has come.
+ * @param {StageState} state
+ * @param {number} number
+ * @param {string} digest
+ * @param {{ for: string, from: number[], committed?: boolean }[]} waits of the replicas that work on it
+ */
 function progress(state, number, digest, waits) {
   const { moment, nodes } = state;
   const { needed, prepares_once: preparesOnce, has_commit_phase: hasCommits } = clusterOf(moment);

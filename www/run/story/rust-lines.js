@@ -38,11 +38,18 @@ function toldStep(director) {
 /** Whether a step's `rust` is the address of a function. @param {unknown} rust */
 const isFunction = (rust) => String(rust).includes(".rs:");
 
-/** @param {Player["simulation"]} simulation @param {TraceEvent[]} events */
+/**
+ * @param {Player["simulation"]} simulation
+ * @param {TraceEvent[]} events
+ */
 const linesOf = (simulation, [first, ...rest]) =>
   first ? simulation.lines(first.id, first.id + 1 + rest.length) : [];
 
-/** @param {Player["simulation"]} simulation @param {TraceEvent[]} events @param {string} [name] */
+/**
+ * @param {Player["simulation"]} simulation
+ * @param {TraceEvent[]} events
+ * @param {string} [name]
+ */
 const hasRun = (simulation, events, name) =>
   linesOf(simulation, events).some((line) => line.name === (name ?? line.name));
 

@@ -89,7 +89,10 @@ const isOutdated = ({ stop: old }, stop) =>
     ? outcomeOf(old) === "open" || old.event.kind === "give_up"
     : old.kind === "stuck" && rankOf(stop) === RANK.cause);
 
-/** @param {Row[]} rows @param {FreeStop} gone */
+/**
+ * @param {Row[]} rows
+ * @param {FreeStop} gone
+ */
 const without = (rows, gone) => rows.filter(({ stop }) => stop !== gone);
 
 /** The row of the lowest rank, and of those the oldest. @param {Row[]} rows */

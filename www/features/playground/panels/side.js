@@ -60,7 +60,10 @@ export class SideColumn {
   #loading;
   #hasFailed = false;
 
-  /** @param {() => Session} current @param {import("../layout.js").Layout} layout */
+  /**
+   * @param {() => Session} current
+   * @param {import("../layout.js").Layout} layout
+   */
   constructor(current, layout) {
     this.current = current;
     this.layout = layout;
@@ -157,7 +160,10 @@ export class SideColumn {
     if (!panel.matches(":hover")) panel.scrollTop = clamp(panel.scrollTop, lowest, line.offsetTop);
   }
 
-  /** @param {Tab[]} tabs @param {Tab} shown */
+  /**
+   * @param {Tab[]} tabs
+   * @param {Tab} shown
+   */
   #template(tabs, shown) {
     const press = (/** @type {KeyboardEvent} */ event) => {
       const next = tabAfterKey(event, tabs, shown);

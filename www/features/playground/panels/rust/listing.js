@@ -47,7 +47,10 @@ export function drawListing(lines, { lit, changed, events }, goToNext) {
   </div>`;
 }
 
-/** @param {Line} line @param {number} margin the function's own indentation, which is left out */
+/**
+ * @param {Line} line
+ * @param {number} margin the function's own indentation, which is left out
+ */
 function drawCode(line, margin) {
   const indent = indentOf(line);
   const tokens = line.tokens.map(({ text, classes }, k) =>

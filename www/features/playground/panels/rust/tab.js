@@ -67,7 +67,10 @@ export class RustTab {
     return `${file}:${functionNamed(source, around.name) === around ? "" : `${around.owner}::`}${around.name}`;
   }
 
-  /** @param {string} code @param {number} [line] */
+  /**
+   * @param {string} code
+   * @param {number} [line]
+   */
   #choose(code, line) {
     this.side.showCode(code);
     this.#choice = { moment: this.#moment, line };
@@ -170,7 +173,11 @@ export class RustTab {
     </div>`);
   }
 
-  /** @param {unknown} lead @param {string[]} all the functions' addresses @param {string} shown */
+  /**
+   * @param {unknown} lead
+   * @param {string[]} all the functions' addresses
+   * @param {string} shown
+   */
   #drawFunctions(lead, all, shown) {
     const codes = [...new Set(all)];
     const nameOf = (/** @type {string} */ code) => code.split(/[:/]/).at(-1);
@@ -203,7 +210,11 @@ export class RustTab {
 /** @param {Player} player */
 const mutantOf = ({ scenario }) => /** @type {ProtocolOptions} */ (scenario.options ?? {}).mutant;
 
-/** Scrolls once to a line, unless the user is at it. The function's head stays in sight if both fit. @param {string} code @param {number} line */
+/**
+ * Scrolls once to a line, unless the user is at it. The function's head stays in sight if both fit.
+ * @param {string} code
+ * @param {number} line
+ */
 function scrollTo(code, line) {
   const area = document.querySelector(".rust-code");
   const row = area?.querySelector(`[data-line="${line}"]`);
