@@ -1,16 +1,17 @@
 // Prints the states of a Raft for `synod check`. Copy this file beside your raft.go; it needs no changes.
 //
 // 1. Give rf.mu the type stateLock. It replaces a sync.Mutex or a sync.RWMutex, and prints at each Unlock.
+//    Remove the import of "sync" if nothing else uses it.
 //
 // 2. Add this to Make, after readPersist and before any goroutine starts. Use your own names.
 //
 //	rf.mu.printStates(rf, func() stateLine {
-//		log := rf.log[1:] // the entries behind the snapshot, without a placeholder
 //		return stateLine{
 //			Node: me, Nodes: len(peers), Term: rf.currentTerm, Vote: rf.votedFor,
 //			IsLeader: rf.role == Leader, IsCandidate: rf.role == Candidate,
-//			Commit: rf.commitIndex, Applied: rf.lastApplied, Snapshot: rf.lastIncludedIndex,
-//			Entries: len(log), Entry: func(i int) (int, any) { return log[i].Term, log[i].Command },
+//			Commit: rf.commitIndex, Applied: rf.lastApplied, Snapshot: int(rf.lastIncludedIndex),
+//			Entries: len(rf.log) - 1, // rf.log[0] is a placeholder
+//			Entry:   func(i int) (int, any) { return int(rf.log[i+1].Term), rf.log[i+1].Command },
 //		}
 //	})
 //
@@ -31,7 +32,10 @@ import (
 	"hash/crc32"
 	"os"
 	"reflect"
+	"regexp"
+	"runtime"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 )
@@ -57,6 +61,7 @@ type stateLine struct {
 type stateLock struct {
 	sync.RWMutex
 	printer statePrinter
+	takers  []uintptr // the calls that led to Lock
 }
 
 // printStates prints the first state. If raft has a method killed, the printing ends when that returns true.
@@ -67,21 +72,66 @@ func (lock *stateLock) printStates(raft interface{}, state func() stateLine) {
 	lock.printChange()
 }
 
+func (lock *stateLock) Lock() {
+	takers := lock.callers()
+	lock.RWMutex.Lock()
+	lock.takers = takers
+}
+
 func (lock *stateLock) Unlock() {
 	defer lock.RWMutex.Unlock()
 	lock.printChange()
+	lock.takers = nil
 }
 
 func (lock *stateLock) printChange() {
 	if lock.printer.state != nil && !lock.printer.isKilled() {
-		lock.printer.printChange()
+		lock.printer.printChange(lock.place)
 	}
+}
+
+func (*stateLock) callers() []uintptr {
+	calls := make([]uintptr, 16)
+	return calls[:runtime.Callers(2, calls)]
+}
+
+var (
+	stateLibrary = regexp.MustCompile(`^(runtime|sync|reflect|testing|time)\.|\.\(\*stateLock\)\.`)
+	stateWrapper = regexp.MustCompile(`^(with|un)?[lL]ock|(Lock|Unlock|Locked)$|^(?i:print|dump|trace|debug|logState|send$)`)
+)
+
+// place is the field "at", such as "AppendEntries raft.go:150", or "" if we cannot tell. The state has changed before that
+// line: in this function, or in one that it has called.
+//
+// We want the innermost function that was running at Lock and still is. So a method that only unlocks never counts.
+// One that both locks and unlocks, such as withLock, can only be told by its name.
+func (lock *stateLock) place() string {
+	wasRunning := map[string]bool{}
+	for frames, more := runtime.CallersFrames(lock.takers), lock.takers != nil; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		wasRunning[frame.Function] = true
+	}
+	for frames, more := runtime.CallersFrames(lock.callers()), true; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		// Of "6.5840/raft.(*Raft).ticker.func1", we keep "ticker.func1".
+		name := frame.Function[strings.LastIndex(frame.Function, "/")+1:]
+		name = name[strings.Index(name, ".")+1:]
+		name = strings.TrimPrefix(name[strings.LastIndex(name, ")")+1:], ".")
+		isWrapper := stateWrapper.MatchString(name) || lock.takers != nil && !wasRunning[frame.Function]
+		if !isWrapper && !stateLibrary.MatchString(frame.Function) {
+			return fmt.Sprintf("%s %s:%d", name, frame.File[strings.LastIndex(frame.File, "/")+1:], frame.Line)
+		}
+	}
+	return ""
 }
 
 const (
 	// A pipe on Linux keeps a write of this size in one piece, even if other processes write at the same time.
 	stateLineBytesMax    = 4096
 	stateCommandBytesMax = 60
+	stateAtBytesMax      = 100
 )
 
 var stateOutput sync.Mutex
@@ -107,8 +157,11 @@ func (p *statePrinter) isKilled() bool {
 	return ok && raft.killed()
 }
 
-func (p *statePrinter) printChange() {
+func (p *statePrinter) printChange(place func() string) {
 	state, role := p.state(), "follower"
+	if state.Entries < 0 {
+		state.Entries = 0 // The log does not have its placeholder yet.
+	}
 	if state.IsLeader {
 		role = "leader"
 	} else if state.IsCandidate {
@@ -133,8 +186,15 @@ func (p *statePrinter) printChange() {
 	if kept > 0 {
 		line += fmt.Sprintf(`,"from":%d`, state.Snapshot+kept+1)
 	}
-	line += `,"log":`
-	line += p.logText(p.log[kept:], stateLineBytesMax-len(line)-len("}\n")) + "}\n"
+	// Each entry gets its term. The room that is left goes to "at", and then to the newest commands.
+	room := stateLineBytesMax - len(line) - len(`,"log":}`+"\n")
+	if name := place(); name != "" {
+		text, _ := json.Marshal(name)
+		if at := `,"at":` + string(text); len(at) <= stateAtBytesMax && len(at)+len(p.logText(p.log[kept:], 0)) <= room {
+			line, room = line+at, room-len(at)
+		}
+	}
+	line += `,"log":` + p.logText(p.log[kept:], room) + "}\n"
 
 	// The node may have been killed meanwhile. Its line must not follow those of its next start.
 	stateOutput.Lock()

@@ -19,18 +19,24 @@ If a node's threads or timers outlive its crash, call `self.printer.stop()` at t
 """
 
 import dataclasses
+import dis
 import enum
+import functools
 import json
 import os
+import re
 import sys
 import threading
 import time
 import zlib
+from types import CodeType, FrameType
 
 # A pipe on Linux keeps a write of this size in one piece, even if other processes write at the same time.
 LINE_BYTES_MAX = 4096
 COMMAND_BYTES_MAX = 60
+AT_BYTES_MAX = 100
 ROLES = ("follower", "candidate", "leader", "precandidate", "learner", "down")
+WRAPPERS = re.compile(r"_*((print|dump|trace|debug|log_state).*|send|reply|broadcast|wrapper|wrapped|a?exit__)|<lambda>")
 
 _output = threading.RLock()
 
@@ -66,6 +72,10 @@ class StatePrinter:
             if kept:
                 state["from"] = snapshot + kept + 1
             state["log"] = [term for term, _ in log[kept:]]
+            # Each entry gets its term. The room that is left goes to `at`, and then to the newest commands.
+            at = _place(sys._getframe(1))
+            if at and len(',"at":' + _json(at)) <= min(AT_BYTES_MAX, LINE_BYTES_MAX - len(_json(state) + "\n")):
+                state["at"] = at
             _add_commands(state["log"], log[kept:], LINE_BYTES_MAX - len(_json(state) + "\n"))
             sys.stderr.write(_json(state) + "\n")
             sys.stderr.flush()
@@ -73,6 +83,35 @@ class StatePrinter:
 
 def _json(value: object, **options: object) -> str:
     return json.dumps(value, separators=(",", ":"), **options)
+
+
+def _place(frame: FrameType) -> str:
+    """The field `at`, such as "on_append raft.py:150", or "" if we cannot tell. The state has changed before that line.
+
+    We pass over the method that holds the call of `print`, context managers, and helpers such as `send`. If a timer or
+    an event loop of Python's library has called them, the function that changed the state has already returned.
+    """
+    if _only_reads(frame.f_code):
+        frame = frame.f_back
+    while frame:
+        code, caller = frame.f_code, frame.f_back
+        if not (WRAPPERS.fullmatch(code.co_name) or _is_contextlib(frame) or _is_contextlib(caller)):
+            if code.co_filename.startswith(os.path.dirname(os.__file__)) and "-packages" not in code.co_filename:
+                return ""
+            return f"{code.co_name} {os.path.basename(code.co_filename)}:{frame.f_lineno}"
+        frame = caller
+    return ""
+
+
+@functools.cache
+def _only_reads(code: CodeType) -> bool:
+    """Whether a method gets no message and assigns to no attribute."""
+    steps = {step.opname for step in dis.get_instructions(code)}
+    return code.co_argcount == 1 and "STORE_ATTR" not in steps
+
+
+def _is_contextlib(frame: "FrameType | None") -> bool:
+    return frame is not None and frame.f_globals.get("__name__") == "contextlib"
 
 
 def _name(value: object) -> object:

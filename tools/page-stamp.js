@@ -6,7 +6,7 @@ import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "
 const STAMP = "www/pkg/.page";
 /** What the page is built from. Of the documents, it needs only the schemas. */
 const INPUTS =
-  "Cargo.lock Cargo.toml LICENSE-MIT LICENSE-APACHE crates examples/raft.log examples/state_printer.go examples/state_printer.py exercises package-lock.json package.json src tools www";
+  "Cargo.lock Cargo.toml LICENSE-MIT LICENSE-APACHE crates examples/raft.log examples/state_printer.go examples/state_printer.py examples/state_printer.rs exercises package-lock.json package.json src tools www";
 const OUTPUTS = ["www/pkg", "dist"];
 /** `./build.sh single` adds a file to the finished page. */
 const IGNORED =

@@ -81,6 +81,7 @@ function sourcesByAddress() {
     "recording.json": "www/content/recording.json",
     "state_printer.go": "examples/state_printer.go",
     "state_printer.py": "examples/state_printer.py",
+    "state_printer.rs": "examples/state_printer.rs",
     "sandbox.html": "www/lib/sandbox.html",
   };
   const add = (/** @type {string} */ folder, /** @type {(path: string) => string} */ addressOf) => {

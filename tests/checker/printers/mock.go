@@ -20,7 +20,7 @@ const (
 )
 
 type Entry struct {
-	Term    int
+	Term    uint64
 	Command any
 }
 
@@ -35,12 +35,12 @@ type Raft struct {
 
 func (rf *Raft) start(me int, peers []int) *Raft {
 	rf.mu.printStates(rf, func() stateLine {
-		log := rf.log[1:] // the entries behind the snapshot, without a placeholder
 		return stateLine{
 			Node: me, Nodes: len(peers), Term: rf.currentTerm, Vote: rf.votedFor,
 			IsLeader: rf.role == Leader, IsCandidate: rf.role == Candidate,
-			Commit: rf.commitIndex, Applied: rf.lastApplied, Snapshot: rf.lastIncludedIndex,
-			Entries: len(log), Entry: func(i int) (int, any) { return log[i].Term, log[i].Command },
+			Commit: rf.commitIndex, Applied: rf.lastApplied, Snapshot: int(rf.lastIncludedIndex),
+			Entries: len(rf.log) - 1, // rf.log[0] is a placeholder
+			Entry:   func(i int) (int, any) { return int(rf.log[i+1].Term), rf.log[i+1].Command },
 		}
 	})
 	return rf
@@ -73,7 +73,7 @@ func states() {
 			rf.role = map[string]Role{"leader": Leader, "follower": Follower, "candidate": Candidate}[state.Role]
 			rf.lastIncludedIndex, rf.log = state.Snapshot, rf.log[:1]
 			for _, entry := range state.Log {
-				rf.log = append(rf.log, Entry{int(entry[0].(float64)), entry[1]})
+				rf.log = append(rf.log, Entry{uint64(entry[0].(float64)), entry[1]})
 			}
 		})
 		if state.Starts {
@@ -146,6 +146,72 @@ func stop() {
 	rf.mu.Unlock()
 }
 
+func (rf *Raft) acquire() { rf.mu.Lock() }
+func (rf *Raft) release() { rf.mu.Unlock() }
+
+func (rf *Raft) withLock(change func()) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	change()
+}
+
+func (rf *Raft) AppendEntries(isOld bool) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	rf.currentTerm++
+	if isOld {
+		return // at AppendEntries
+	}
+	rf.currentTerm++
+} // at AppendEntries
+
+func (rf *Raft) RequestVote() {
+	rf.acquire()
+	defer rf.release()
+	rf.currentTerm++
+} // at RequestVote
+
+func (rf *Raft) InstallSnapshot() {
+	rf.mu.Lock()
+	defer func() { rf.mu.Unlock() }()
+	rf.currentTerm++
+} // at InstallSnapshot
+
+func (rf *Raft) ticker() {
+	rf.withLock(func() { rf.currentTerm++ }) // at ticker
+}
+
+func (rf *Raft) printState() { rf.mu.printChange() }
+
+func (rf *Raft) step() {
+	defer rf.printState()
+	rf.currentTerm++
+} // at step
+
+// applier waits, and then another goroutine unlocks for it. That line has no place.
+func (rf *Raft) applier() {
+	changed, done := sync.NewCond(&rf.mu), make(chan bool)
+	rf.mu.Lock()
+	rf.currentTerm++
+	go rf.withLock(changed.Signal)
+	changed.Wait() // at applier
+	rf.currentTerm++
+	go func() { rf.release(); close(done) }()
+	<-done
+}
+
+// places has a log without a placeholder, as in lab 3A.
+func places() {
+	rf := (&Raft{}).start(0, nil)
+	rf.AppendEntries(true)
+	rf.AppendEntries(false)
+	rf.RequestVote()
+	rf.InstallSnapshot()
+	rf.ticker()
+	rf.step()
+	rf.applier()
+}
+
 func must(err error) {
 	if err != nil {
 		panic(err)
@@ -153,5 +219,5 @@ func must(err error) {
 }
 
 func main() {
-	map[string]func(){"states": states, "commands": commands, "stop": stop}[os.Args[1]]()
+	map[string]func(){"states": states, "commands": commands, "stop": stop, "places": places}[os.Args[1]]()
 }

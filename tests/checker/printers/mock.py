@@ -1,8 +1,10 @@
 """Uses examples/state_printer.py as a Raft does. tests/checker/slow/state-printers.test.js names a scene."""
 
+import contextlib
 import enum
 import json
 import sys
+import threading
 from dataclasses import dataclass
 from types import SimpleNamespace
 
@@ -86,6 +88,47 @@ def names():
     raft.print_state()
     raft.role, raft.voted_for = numbers.PRE_CANDIDATE, numbers.N2
     raft.print_state()
+
+
+class Handlers(Raft):
+    def show(self):
+        self.printer.print(node=0, term=self.term, role=self.role, commit=0, log=[])
+
+    def send(self, message):
+        self.print_state()
+
+    @contextlib.contextmanager
+    def changing(self):
+        yield
+        self.print_state()
+
+    def on_append(self):
+        try:
+            self.term += 1
+        finally:
+            self.show()  # at on_append
+
+    def on_request_vote(self):
+        self.term += 1
+        self.send("vote")  # at on_request_vote
+
+    def on_vote(self):
+        self.term += 1
+        self.printer.print(node=0, term=self.term, role=self.role, commit=0, log=[])  # at on_vote
+
+    def on_timer(self):
+        with self.changing(): self.term += 1  # at on_timer  # fmt: skip
+
+
+def places():
+    """The last line comes from a timer, so it has no place."""
+    raft = Handlers(0, [0], Role.FOLLOWER, [])
+    raft.on_append()
+    raft.on_request_vote()
+    raft.on_vote()
+    raft.on_timer()
+    raft.term += 1
+    threading.Timer(0, raft.print_state).start()
 
 
 globals()[sys.argv[1]]()

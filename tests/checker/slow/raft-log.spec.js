@@ -53,7 +53,7 @@ function outputOf(name, ending, run) {
 test("Raft's home leads to the page, whose example opens at its finding", async ({ page }) => {
   await page.goto("/#/six-ways");
   await page.locator('#six-ways a[href="#/raft-log"]').dispatchEvent("click");
-  for (const name of ["state_printer.go", "state_printer.py"]) {
+  for (const name of ["state_printer.go", "state_printer.py", "state_printer.rs"]) {
     const [download] = await Promise.all([page.waitForEvent("download"), press(page, `Download ${name}`)]);
     expect(download.suggestedFilename()).toBe(name);
     expect(readFileSync(await download.path(), "utf8")).toBe(readFileSync(`examples/${name}`, "utf8"));

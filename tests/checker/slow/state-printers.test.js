@@ -12,6 +12,8 @@ const folder = mkdtempSync(join(tmpdir(), "synod-printers-"));
 after(() => rmSync(folder, { recursive: true }));
 const program = await findProgram();
 
+const rustc = (...args) => execFileSync("rustc", args, { cwd: folder });
+
 const PRINTERS = {
   python: {
     extension: "py",
@@ -32,9 +34,22 @@ const PRINTERS = {
     },
     struct: { Key: "k" },
   },
+  rust: {
+    extension: "rs",
+    command: [join(folder, "mock-rs")],
+    build() {
+      cpSync("examples/state_printer.rs", join(folder, "state_printer.rs"));
+      rustc("--edition=2024", "mock.rs", "-o", "mock-rs");
+      // Some courses still use this edition.
+      writeFileSync(join(folder, "old.rs"), "#![allow(unused)] mod state_printer;");
+      rustc("--edition=2018", "--crate-type=lib", "--emit=metadata", "old.rs");
+    },
+    // Rust's library cannot read JSON.
+    encode: ({ starts, node, term, role, vote, commit, snapshot, log }) =>
+      [starts, node, term, role, vote, commit, snapshot, ...log.flat()].join("\t"),
+  },
 };
 
-const jsonLines = (objects) => objects.map((it) => `${JSON.stringify(it)}\n`).join("");
 const parse = (text) => text.trimEnd().split("\n").map(JSON.parse);
 
 function check(log) {
@@ -46,10 +61,13 @@ function check(log) {
 const START = { node: 0, term: 1, role: "follower", vote: -1, commit: 0, snapshot: 0, log: [] };
 
 /** One node does all that a Raft with bugs can do to its log. */
-function randomStates(count) {
+function randomStates(count, hasOnlyTexts) {
   let seed = 1;
   const below = (end) => (seed = (seed * 48271) % 2147483647) % end;
-  const entry = () => [1 + below(2), [below(2), `x${below(2)}`, [1, 1 + below(2)]][below(3)]];
+  const entry = () => [
+    1 + below(2),
+    [below(2), `x${below(2)}`, [1, 1 + below(2)]][hasOnlyTexts ? 1 : below(3)],
+  ];
   const append = ({ log }) => ({ log: [...log, ...Array.from({ length: 1 + below(4) }, entry)] });
   const changes = [
     append,
@@ -84,7 +102,9 @@ function wholeStates(lines) {
   });
 }
 
-for (const [language, { extension, command, build, skip, struct }] of Object.entries(PRINTERS))
+for (const [language, { extension, command, build, skip, struct, encode = JSON.stringify }] of Object.entries(
+  PRINTERS,
+))
   describe(`the printer for ${language}`, { skip }, () => {
     const mock = `tests/checker/printers/mock.${extension}`;
     before(() => {
@@ -93,21 +113,25 @@ for (const [language, { extension, command, build, skip, struct }] of Object.ent
     });
 
     function print(scene, states = []) {
-      const options = { cwd: folder, input: jsonLines(states), encoding: "utf8" };
+      const options = {
+        cwd: folder,
+        input: states.map((it) => `${encode(it)}\n`).join(""),
+        encoding: "utf8",
+      };
       const { status, stdout, stderr } = spawnSync(command[0], [...command.slice(1), scene], options);
       assert.equal(status, 0, stderr);
       return stdout + stderr;
     }
 
     test("the guide, the file's instructions and the mock have the same call", () => {
-      const bare = (code) => code.replaceAll(/\/\/|\s/g, "");
+      const bare = (code) => code.replaceAll(/\/\/!?|\s/g, "");
       const { text } = blocksOf("docs/guides/check-your-raft.md").find((it) => it.language === language);
       for (const file of [mock, `examples/state_printer.${extension}`])
         assert.ok(bare(readFileSync(file, "utf8")).includes(bare(text)), file);
     });
 
     test("the lines add up to each state that differs from the one before", () => {
-      const states = randomStates(2000);
+      const states = randomStates(2000, language === "rust");
       const text = (state) => JSON.stringify({ ...state, starts: false });
       const changed = states.filter((state, at) => state.starts || text(state) !== text(states[at - 1]));
       assert.deepEqual(wholeStates(parse(print("states", states))), changed);
@@ -151,18 +175,50 @@ for (const [language, { extension, command, build, skip, struct }] of Object.ent
       assert.ok(Math.abs(line.ms - Date.now()) < 3_600_000);
     });
 
-    test("a command is short and the same on each node, or is left out", () => {
-      const text = print("commands");
-      const [leader, follower, ...others] = parse(text);
-      assert.deepEqual([follower.log, others], [leader.log, []]);
-      assert.ok(text.length < 2000 && text.includes("[1,9223372036854775807]"));
-      assert.deepEqual(leader.log.slice(1, 5), [[1, 'a\n"b"'], 1, 1, [1, struct]]);
-      const [[, one], [, other], ...unprintable] = leader.log.slice(6);
-      assert.match(one, /^é+\.\.\.\w{8}$/);
-      assert.notEqual(one, other);
-      assert.deepEqual(new Set(unprintable), new Set([1]));
-      assert.deepEqual(check(text).findings, []);
+    test("`at` gives way to the terms, so it never makes a line too long", () => {
+      const logs = Array.from({ length: 100 }, (_, more) => Array(1900 + more).fill([1, "x"]));
+      const lines = print(
+        "states",
+        logs.map((log) => ({ ...START, starts: true, log })),
+      ).split(/(?<=\n)/);
+      const placed = lines.filter((line) => JSON.parse(line).at);
+      assert.ok(placed.length > 0 && placed.length < lines.length);
+      assert.ok(placed.every((line) => line.length <= 4096));
     });
+
+    test("`at` names the protocol's function and no wrapper, or is left out", () => {
+      const marked = readFileSync(mock, "utf8")
+        .split("\n")
+        .flatMap((line, k) => {
+          const name = line.match(/(?:\/\/|#) at (\w+)/)?.[1];
+          return name ? `${name} mock.${extension}:${k + 1}` : [];
+        });
+      const places = parse(print("places")).map(({ at }) => at);
+      if (language === "go") assert.match(places.shift(), /^start mock\.go:\d+$/);
+      assert.deepEqual(places, language === "rust" ? marked : [...marked, undefined]);
+    });
+
+    if (language === "rust")
+      test("a command is its short `Debug` text, or is left out", () => {
+        const [put, none, long] = parse(print("commands"));
+        assert.deepEqual([put.node, put.vote], ["127.0.0.1:80", "127.0.0.1:80"]);
+        assert.deepEqual([put.log, none.log], [[[1, String.raw`Put { key: "a\n\"b\"" }`]], [1]]);
+        assert.match(long.log[0][1], /^é+\.\.\.\w{8}$/);
+        assert.notEqual(long.log[0][1], long.log[1][1]);
+      });
+    else
+      test("a command is short and the same on each node, or is left out", () => {
+        const text = print("commands");
+        const [leader, follower, ...others] = parse(text);
+        assert.deepEqual([follower.log, others], [leader.log, []]);
+        assert.ok(text.length < 2000 && text.includes("[1,9223372036854775807]"));
+        assert.deepEqual(leader.log.slice(1, 5), [[1, 'a\n"b"'], 1, 1, [1, struct]]);
+        const [[, one], [, other], ...unprintable] = leader.log.slice(6);
+        assert.match(one, /^é+\.\.\.\w{8}$/);
+        assert.notEqual(one, other);
+        assert.deepEqual(new Set(unprintable), new Set([1]));
+        assert.deepEqual(check(text).findings, []);
+      });
 
     test("a stopped node does not print", () => {
       const states = parse(print("stop")).map(({ term, vote }) => `${term} ${vote}`);
@@ -176,6 +232,41 @@ for (const [language, { extension, command, build, skip, struct }] of Object.ent
         const { status, stdout } = spawnSync("sh", ["-c", pipe, program], { cwd: folder, encoding: "utf8" });
         assert.equal(status, 3, stdout);
         assert.match(stdout, /^TestFails3B[^]*no agreement[^]*passes[^]*^2 runs: 1 failed/m);
+      });
+
+    if (language === "go")
+      test("the guide's first step compiles in a Raft that had a sync.Mutex", () => {
+        const guide = "docs/guides/check-your-raft.md";
+        assert.match(readFileSync(guide, "utf8"), /Remove the import of `sync`/);
+        const lab = mkdtempSync(join(folder, "lab-"));
+        const raft = `package raft
+          const (Follower = iota; Candidate; Leader)
+          type Raft struct {
+            mu stateLock
+            role, votedFor int
+            currentTerm, commitIndex, lastApplied, lastIncludedIndex uint64
+            log []struct { Term uint64; Command []byte }
+          }
+          func Make(peers []int, me int) *Raft {
+            rf := &Raft{}
+            ${blocksOf(guide).find((it) => it.language === "go").text}
+            return rf
+          }`;
+        writeFileSync(join(lab, "raft.go"), raft);
+        cpSync("examples/state_printer.go", join(lab, "state_printer.go"));
+        execFileSync("go", ["vet"], { cwd: lab });
+      });
+
+    if (language === "rust")
+      test("the guide's pipe gives each test its verdict", () => {
+        rustc("--edition=2024", "--test", "mock.rs", "-o", "mock-tests");
+        // Cargo hands the arguments behind `--` to the program with the tests.
+        const programs = 'synod() { "$0" "$@"; }; cargo() { shift 2; ./mock-tests "$@"; }';
+        const pipe = "cargo test -- --nocapture --test-threads=1 2>&1 | tee out.log | synod check";
+        const options = { cwd: folder, encoding: "utf8" };
+        const { status, stdout } = spawnSync("sh", ["-c", `${programs}; ${pipe}`, program], options);
+        assert.equal(status, 3, stdout);
+        assert.match(stdout, /^2 runs: 1 failed/m);
       });
 
     if (language === "python")

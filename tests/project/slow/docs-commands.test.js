@@ -47,6 +47,10 @@ const RUN_ELSEWHERE = {
     "tests/checker/slow/state-printers.test.js",
     "go test -v -run 3B 2>&1 | tee out.log | synod check",
   ],
+  "cargo test -- --nocapture --test-threads=1 2>&1 | tee out.log | synod check": [
+    "tests/checker/slow/state-printers.test.js",
+    "cargo test -- --nocapture --test-threads=1 2>&1 | tee out.log | synod check",
+  ],
   "pytest -k test_paxos": ["tests/grader/slow/workspace-init.test.js", '"-k", "test_paxos"'],
 };
 

@@ -64,7 +64,7 @@ export const drawInstructions = (page, news) =>
       long runs stay small. Then save what your tests print: <code>go test -v -run 3B > out.log 2>&1</code>
     </p>
     <p>
-      ${["state_printer.go", "state_printer.py"].map((name) => html`<button @click=${() => page.download(name)}>Download ${name}</button> `)}
+      ${["state_printer.go", "state_printer.py", "state_printer.rs"].map((name) => html`<button @click=${() => page.download(name)}>Download ${name}</button> `)}
     </p>
     <p>
       In another language, print such a line at each change. It may follow any prefix, and your other output
