@@ -69,6 +69,7 @@ const SCRIPTS = {
     ["setSwitch", "traffic", true],
     ["setSwitch", "traffic", false],
     ["resize", 5],
+    ["changeSetup", { nodes: 7 }],
     ["startAgain"],
     ["renameBranch", ({ player }) => player.branch, "Fresh"],
     ["deleteBranch", ({ player }) => player.branches[1].id],

@@ -21,6 +21,7 @@ import {
 } from "./script.js";
 import { simulating, workFor } from "./slices.js";
 import { branchName } from "../words/gestures.js";
+import { differingSettings } from "../words/settings.js";
 
 /** @import { Item } from "./script.js" */
 /** @import { Place, Player } from "./player.js" */
@@ -92,7 +93,7 @@ export class Edits {
       player.attempt(() => {
         // Stepping and seeking may have left different timers that do nothing at this very time.
         seekExactly(player.simulation, place);
-        if ("settings" in change) outcome.leftOut = this.replayWith(change.settings);
+        if ("settings" in change) outcome.leftOut = this.replayWith(change.settings, edit.before);
         else if ("keepsScript" in change) this.keepScript(change.keepsScript);
         else outcome.cut = this.changeFuture(edit);
         // An arrival at a paused node has no event. If one is due now, a link or Back would show it, so it happens at once.
@@ -226,24 +227,37 @@ export class Edits {
     yield* this.replaying(edit.change.settings);
   }
 
-  /** Returns how many gestures do not fit the new run. @param {RunSettings} settings */
-  replayWith(settings) {
+  /**
+   * Returns how many gestures do not fit the new run. The old run remains as a branch, so that the two can be compared.
+   * @param {RunSettings} settings
+   * @param {Branch} before
+   */
+  replayWith(settings, before) {
     const { player } = this;
     if (!this.replayed) workFor(this.replaying(settings), Infinity);
     const { sim, origins, leftOut } = /** @type {import("./replay.js").Replayed} */ (this.replayed);
     this.replayed = undefined;
     Object.assign(player.branch, { scenario: sim.scenario(), origins, end_ms: sim.end_ms });
+    // Both runs must get the rest of a ready scenario's script.
+    if (!before.touched || !before.origins) player.branch.keepsScript = true;
     player.put(sim);
     this.setFuture(itemsFrom(player.branch, sim.progress().played));
+    const [, changes] = differingSettings(player.info, [before.scenario, player.scenario]);
+    if (changes.length > 0) this.fork(before, changes.join(", "), 0);
     return leftOut;
   }
 
-  /** The current run becomes a new branch, and its branch gets its old run back. @param {Branch} before @param {string} name */
-  fork(before, name) {
+  /**
+   * The current run becomes a new branch, and its branch gets its old run back.
+   * @param {Branch} before
+   * @param {string} name
+   * @param {number} [fork_ms] up to when the two runs are the same
+   */
+  fork(before, name, fork_ms = this.player.now) {
     const { player } = this;
     const { branch, now } = player;
     player.branches = player.branches.map((each) => (each === branch ? { ...before } : each));
-    player.begin({ ...branch, name, fork_ms: now, end_ms: now, parent: before.id });
+    player.begin({ ...branch, name, fork_ms, end_ms: now, parent: before.id });
   }
 
   /** Marks the run as changed. It then has no end. */

@@ -26,6 +26,8 @@ export interface Plan extends Switches {
 export interface RunSettings {
   nodes?: number;
   seed?: number;
+  /** They replace the old ones. An empty list is one site. */
+  sites?: unknown[];
   options?: Record<string, unknown>;
   network?: Partial<Scenario["network"]>;
   clients?: Partial<Scenario["clients"]>;

@@ -15,6 +15,7 @@ import { restoreSnapshot } from "../player/snapshot.js";
 import { freeName } from "../player/branches.js";
 import { keptSpeed, prefersStillness } from "../player/pace.js";
 import { galleryOrder, lessonsOf } from "../story/lessons.js";
+import { differingSettings } from "../words/settings.js";
 import { Inspection } from "./inspection.js";
 import { NoReturnSearch } from "./no-return.js";
 import { Session } from "./session.js";
@@ -96,7 +97,12 @@ export class PlaygroundSession extends Session {
 
   /** Replays the user's actions in a cluster of another size. @param {number} nodes */
   resize(nodes) {
-    this.report(this.perform({ nodes }));
+    this.changeSetup({ nodes });
+  }
+
+  /** Replays the user's actions with other nodes or sites. The run before remains as a branch. @param {import("./session.js").Settings} setup */
+  changeSetup(setup) {
+    this.report(this.perform({ options: {}, ...setup }));
   }
 
   /** Resumes or pauses the scenario's automatic clients. @param {boolean} isOn */
@@ -217,8 +223,13 @@ export class PlaygroundSession extends Session {
     } = /** @type {Scenario & { expect?: unknown }} */ (wanted);
     const { script = [], title = "Changed options" } = kept;
     const fitting = script.filter((entry) => fits(entry, nodes ?? 5));
+    const before = this.player.branch;
     const error = this.open({ ...kept, script: fitting, title }, { keep: true });
     if (error) return error;
+    const { branch, scenario } = this.player;
+    // As a changed run, it outlasts a reload together with the one before. It still stops at the scenario's end.
+    Object.assign(branch, { parent: before.id, touched: true });
+    this.renameBranch(branch, differingSettings(this.info, [before.scenario, scenario])[1].join(", "));
     this.play();
     const dropped = script.length - fitting.length;
     if (dropped > 0)

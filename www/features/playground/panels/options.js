@@ -4,7 +4,7 @@ import { drawDialog, openDialog, redrawDialog } from "../../../lib/dialog.js";
 import { html, nothing, onSubmit } from "../../../lib/dom.js";
 import { choice } from "../../../lib/fields.js";
 import { formatCount } from "../../../lib/format.js";
-import { NONE, choiceWords } from "../../../run/catalog/options.js";
+import { NONE, choiceWords, settingsOf, valueAt } from "../../../run/catalog/options.js";
 
 /** @typedef {import("../../../run/session/playground.js").Part<"changeOptions" | "player" | "view">} Session */
 
@@ -41,12 +41,8 @@ export function openOptions(session) {
  *   change: (scenario: Scenario, error?: string) => void, run: (scenario: Scenario) => void }} state
  */
 export function drawOptions({ scenario, view, error, isOwn, change, run }) {
-  const settings = [
-    ...view.common
-      .filter(({ name }) => !isOwn || !NOT_IN_OWN.test(name))
-      .map((option) => ({ option, path: option.name.split(".") })),
-    ...view.options.map((option) => ({ option, path: ["options", ...option.name.split(".")] })),
-  ];
+  const common = view.common.filter(({ name }) => !isOwn || !NOT_IN_OWN.test(name));
+  const settings = settingsOf(common, view.options);
   const groups = new Set(settings.map(({ option }) => option.group));
   const field = (/** @type {(typeof settings)[number]} */ { option, path }) => {
     const warning = view.warn?.[option.name]?.(scenario.options ?? {}) ?? "";
@@ -64,7 +60,8 @@ export function drawOptions({ scenario, view, error, isOwn, change, run }) {
   });
   return html`<h1>Options</h1>
     <p class="soft">
-      ${isOwn ? "Synod replays your actions with the new options. Undo brings the old ones back." : "Synod runs the same script again with the new options. It keeps the current run as a branch."}
+      Synod ${isOwn ? "replays your actions" : "runs the same script again"} with the new options. It keeps
+      the current run, so that you can compare the two.
     </p>
     <form @submit=${submit} novalidate>
       ${[...groups].map(
@@ -158,14 +155,6 @@ function limitWords({ kind, unit, least, greatest }) {
   if (kind !== "number" || unit === "ms" || least === null || greatest === null || greatest > LIMIT_MAX)
     return "";
   return ` From ${least} to ${formatCount(greatest)}.`;
-}
-
-/** @param {unknown} scenario @param {string[]} path */
-function valueAt(scenario, path) {
-  return path.reduce(
-    (value, key) => /** @type {Record<string, unknown> | undefined} */ (value)?.[key],
-    scenario,
-  );
 }
 
 /** A copy with one value changed. @template {object} T @param {T} scenario @param {string[]} path @param {unknown} value @returns {T} */
