@@ -2,7 +2,7 @@
 
 import { experimentOf } from "../../www/extras/experiments/index.js";
 import { runsInOrder } from "../../www/extras/experiments/order.js";
-import { playSpot } from "../../www/extras/experiments/play.js";
+import { playSpot, scenarioOf } from "../../www/extras/experiments/play.js";
 import { Results, measuredOf } from "../../www/extras/experiments/results.js";
 import { initialSettings } from "../../www/extras/experiments/settings.js";
 import { started } from "../common/modules.js";
@@ -48,7 +48,7 @@ export async function numbersOf(id, changes, spot, change) {
 /** @param {string} id @param {Settings} changes @param {Spot} spot @param {(scenario: Scenario) => Scenario} [change] */
 async function figuresOf(id, changes, spot, change = (scenario) => scenario) {
   const { experiment, settings } = setUp(id, changes);
-  const scenario = change(experiment.scenario(settings, spot.series, spot.x, spot.seed));
+  const scenario = change(scenarioOf(experiment, settings, spot));
   const { Simulation } = await started(String(scenario.protocol));
   return playSpot(
     (played) => new Simulation(played),

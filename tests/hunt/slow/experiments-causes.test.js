@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FEW_CLIENTS } from "../../../www/extras/experiments/questions/consistency-runs.js";
+import { scenarioOf } from "../../../www/extras/experiments/play.js";
 import { Study } from "../../../www/extras/experiments/study.js";
 import { measure, numbersOf, setUp } from "../measure.js";
 import { started } from "../../common/modules.js";
@@ -243,7 +244,7 @@ test("scaling: without the messages between backups, PBFT's cost would grow like
   const { experiment, settings } = setUp("scaling", {});
   const { Simulation } = await started("pbft");
   for (const nodes of [4, 10]) {
-    const scenario = experiment.scenario(settings, "pbft", nodes, 1);
+    const scenario = scenarioOf(experiment, settings, { series: "pbft", x: nodes, seed: 1 });
     /** @type {import("../../../www/types.js").Simulation} */
     const run = new Simulation(scenario);
     run.advance_ms(Number(scenario.until_ms));
@@ -268,7 +269,9 @@ test("free: a difference is reported only while the chosen quantity varies", asy
   for (const changes of sampleOf(pairs.filter((pair) => experiment.controls[1].fits?.(pair.vary, pair)))) {
     const { settings } = setUp("free", changes);
     const places = experiment.xs(settings, changes.protocol).slice(0, 2);
-    const [first, second] = places.map((x) => experiment.scenario(settings, changes.protocol, x, 1));
+    const [first, second] = places.map((x) =>
+      scenarioOf(experiment, settings, { series: changes.protocol, x, seed: 1 }),
+    );
     const differing = Object.entries(first).filter(
       ([key, value]) => JSON.stringify(value) !== JSON.stringify(Reflect.get(second, key)),
     );

@@ -31,6 +31,7 @@ const allPlayed = (/** @type {import("@playwright/test").Page} */ page) =>
 
 test("a setting is changed, the table is read, and a number opens its run", async ({ page }) => {
   await openQuestion(page, "question=rules");
+  await expect(page).toHaveTitle("What can a CRDT not express? – Synod");
   const table = page.getByRole("region", { name: "The chart as a table" });
   const row = table
     .getByRole("row")
@@ -139,6 +140,15 @@ test("a run that cannot be played leaves a gap that says why", async ({ page }) 
   await expect(page.locator("#experiment-chart svg")).toContainText("×");
 });
 
+test("a logarithmic axis has no tick above its chart", async ({ page }) => {
+  await openQuestion(page, "question=locks&latency=20");
+  const chart = page.locator("#experiment-chart svg");
+  const ticks = async () =>
+    (await chart.locator("text").allTextContents()).filter((text) => /^[\d,]+$/.test(text));
+  await expect.poll(ticks).toContain("1,000");
+  expect(await ticks()).not.toContain("2,000");
+});
+
 test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   await page.setViewportSize({ width: 390, height: 844 });
@@ -157,7 +167,7 @@ test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
   expect(svg).not.toContain("var(--");
   const [head, ...runs] = (await saved("Runs as CSV")).trim().split("\r\n");
   expect(head).toBe(
-    "series,requests,seed,granted,excess,latency (ms),slowest (ms),error,limit,time between requests (ms),network",
+    "series,requests,seed,requests granted,grants that break the limit,median latency (ms),slowest response (ms),error,limit,time between requests (ms),network",
   );
   expect(runs).toHaveLength(2 * 8 * 3);
   // Node comes to the same numbers.
@@ -172,9 +182,9 @@ test("a chart is saved as SVG, and its runs as CSV", async ({ page }) => {
       [
         ...[figures.granted, figures.excess, figures.latency, figures.slowest].map(rounded),
         "",
-        "balance",
+        "a balance never goes below zero",
         0,
-        "whole",
+        "works",
       ].map(String),
     );
   }

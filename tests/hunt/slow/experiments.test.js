@@ -1,18 +1,21 @@
 // The experiments in Node: what their pages claim, and the parts that they are made of.
 
+import { csvParseRows } from "d3-dsv";
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { csvOf, csvOfRuns } from "../../../www/extras/experiments/csv.js";
 import { experiments } from "../../../www/extras/experiments/index.js";
 import { coarseFirst } from "../../../www/extras/experiments/order.js";
+import { scenarioOf } from "../../../www/extras/experiments/play.js";
 import { initialSettings, readSetting, readSettings } from "../../../www/extras/experiments/settings.js";
 import { Study } from "../../../www/extras/experiments/study.js";
 import { faults } from "../../../www/extras/experiments/questions/faults.js";
 import { consistency } from "../../../www/extras/experiments/questions/consistency.js";
+import { locks } from "../../../www/extras/experiments/questions/locks.js";
 import { scaling } from "../../../www/extras/experiments/questions/scaling.js";
 import { FIXED_DEFAULTS_VERSION } from "../../../www/run/links/share.js";
-import { measure } from "../measure.js";
+import { measure, numbersOf } from "../measure.js";
 import { started } from "../../common/modules.js";
 
 /** @typedef {import("../../../www/extras/experiments/experiment.js").Spot} Spot */
@@ -199,6 +202,10 @@ test("each answer follows the results", () => {
     answer("scaling", ({ series, x }) => ({ messages: series === "pbft" ? x * x : x })),
     /from 7 to 31 messages in Raft, and from 49 to 961 in PBFT/,
   );
+  assert.match(
+    answer("locks", ({ series, x }) => ({ grants: series === "herd" ? 250 : 125 * x })),
+    /^In simulated time, 16 clients get 2,000 locks a second if each has its own, and 250 if they share one\./,
+  );
   assert.equal(
     answer("free", ({ x }) => ({ latency: 2 * x })),
     "The median latency goes from 6 ms with 3 nodes to 62 ms with 31 nodes.",
@@ -219,10 +226,12 @@ test("a cell without a guarantee or with a failed run is never good, even if no 
 });
 
 test("every experiment writes a format version that fixes its defaults", () => {
-  for (const { id, controls, series, xs, scenario } of experiments) {
-    const settings = initialSettings(controls);
-    for (const { key } of series(settings))
-      assert.ok(scenario(settings, key, xs(settings, key)[0], 1).version >= FIXED_DEFAULTS_VERSION, id);
+  for (const experiment of experiments) {
+    const { settings, order } = new Study(experiment, initialSettings(experiment.controls));
+    for (const spot of order) {
+      const { version, seed } = scenarioOf(experiment, settings, spot);
+      assert.ok(version >= FIXED_DEFAULTS_VERSION && seed === spot.seed, experiment.id);
+    }
   }
 });
 
@@ -254,11 +263,68 @@ test("a cell and a percentage open their worst run, and the CSV file has all num
   const { verdict, link } = matrix.cell("raft", 0);
   assert.deepEqual([verdict?.tone, link], ["warn", matrix.linkTo({ series: "raft", x: 0, seed: 2 })]);
   const [head, ...rows] = csvOfRuns(matrix).trim().split("\r\n");
-  assert.match(head, /^series,.*,stopped,error,./);
+  assert.match(head, /^series,faulty nodes,seed,unsafe,.*,no progress,error,what faulty nodes do,/);
   assert.equal(rows.length, matrix.order.length);
   assert.equal(rows.filter((row) => !/Unfinished: only 3 of \d+ runs/.test(row)).length, 3);
   for (const shown of consistency.measures.filter(({ key }) => ["stale", "served"].includes(key)))
     assert.equal(lines.results.point("raft", 0, shown)?.seed, 2, shown.key);
+});
+
+test("each experiment's CSV file has distinct, readable column names, and the settings as the page shows them", async () => {
+  for (const experiment of experiments) {
+    const initial = initialSettings(experiment.controls);
+    const [spot] = new Study(experiment, initial).order;
+    const figures = await numbersOf(experiment.id, {}, spot);
+    for (const { key, choices = [], matters = () => true } of experiment.controls)
+      for (const [value, label] of choices) {
+        const settings = { ...initial, [key]: value };
+        const study = new Study(experiment, settings);
+        study.results.add({ spot, figures, error: "" });
+        const [head, row] = csvParseRows(csvOfRuns(study));
+        assert.equal(new Set(head).size, head.length, head.join());
+        // A figure's key is a readable name only where it happens to be the right word.
+        const keys = head.filter((name) => Object.hasOwn(figures, name));
+        assert.deepEqual(keys, experiment === faults ? ["undecided"] : []);
+        if (matters(settings))
+          assert.ok(row.slice(head.indexOf("error")).includes(label), `${label}: ${row}`);
+      }
+    const [head] = csvParseRows(csvOfRuns(new Study(experiment, initial)));
+    assert.equal(new Set(head).size, head.length, head.join());
+    for (const name of head) assert.match(name, /^[a-z\d][a-zA-Z\d %()/]+$/, experiment.id);
+  }
+});
+
+test("the lock manager's rate follows from the time of one request, whatever the settings", async () => {
+  for (const [latency, pause, seed] of [
+    [1, 0, 1],
+    [20, 0, 2],
+    [1, 100, 3],
+    [10, 40, 1],
+  ]) {
+    const perSecond = 1000 / (4 * latency + pause);
+    // A lock takes two requests of one client. A shared one passes on with each release.
+    const expected = [
+      ["own_lock", 1, 1 / 2],
+      ["own_lock", 8, 8 / 2],
+      ["herd", 1, 1 / 2],
+      ["herd", 2, 1],
+      ["herd", 32, 1],
+    ];
+    for (const [series, x, share] of expected) {
+      const { grants } = await numbersOf("locks", { latency, pause }, { series, x, seed });
+      const ratio = grants / (share * perSecond);
+      assert.ok(ratio > 0.85 && ratio < 1.15, `${[latency, pause, series, x]}: ${ratio}`);
+    }
+  }
+});
+
+test("the lock manager's experiment quotes the measured rates of real nodes", () => {
+  const table = readFileSync("docs/internals/measurements.md", "utf8");
+  const [own, shared] = ["own", "one shared"].map(
+    (kind) => table.match(`\\| 16 \\| ${kind} \\| ([\\d,]+) `)[1],
+  );
+  assert.ok(locks.answer({ value: () => 1 }).endsWith(`measured at ${own} and ${shared}.`));
+  assert.ok(readFileSync("README.md", "utf8").includes(`${own} locks a second to 16 clients`));
 });
 
 test("crashes stop a cluster, and liars make protocols wrong that know crashes alone", async () => {

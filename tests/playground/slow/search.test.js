@@ -128,7 +128,7 @@ const TERMS = {
   FIFO: /locks\/(queue|handover)/,
   "fair queuing": /locks\/queue/,
   "lock expiration": /locks\/client-failure/,
-  "locks per second": /exercises\/locks|experiments\/free/,
+  "locks per second": /exercises\/locks|experiments\/locks/,
   "user intentions": /sequence\/one-place/,
   "message authentication": /pbft\/(impersonation|forged-signature|macs)/,
   "log replication": /raft\/log-repair/,
@@ -265,8 +265,8 @@ test("a hit in the course names the paragraph that it shows", () => {
 test("a result that is an experiment has its question, and settings that it accepts", () => {
   for (const entry of index.entries.filter(({ href }) => href.startsWith("#/experiments"))) {
     const fields = fieldsOf(entry);
-    const { id, question, controls } = experimentOf(fields.question);
-    if (id !== "free") assert.equal(entry.title, question);
+    const { question, controls } = experimentOf(fields.question);
+    assert.equal(entry.title, question);
     assert.deepEqual(readSettings(controls, new URLSearchParams(fields)).wrong, []);
   }
 });

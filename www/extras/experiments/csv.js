@@ -1,7 +1,7 @@
 // The runs of an experiment as CSV.
 
 import { csvFormatRow } from "d3-dsv";
-import { effective } from "./settings.js";
+import { effective, settingOf } from "./settings.js";
 import { withUnit } from "./words.js";
 
 /** A spreadsheet runs a cell that starts with one of these characters as a formula. */
@@ -17,6 +17,9 @@ export const csvOf = (rows) => rows.map((row) => `${csvFormatRow(row.map(cellOf)
 /** Rounds to ten digits, to remove floating-point noise. @param {number | null | undefined} value */
 export const rounded = (value) => (value == null ? null : Number(value.toPrecision(10)));
 
+/** A column has the label that the page shows. @param {{ label: string, unit?: string }} of */
+const nameOf = (of) => withUnit(of).replace(/^./, (first) => first.toLowerCase());
+
 /**
  * Returns a CSV table with one row for each run: its measurements, and the settings. A run that is not done yet has a row
  * too, which says so.
@@ -24,14 +27,12 @@ export const rounded = (value) => (value == null ? null : Number(value.toPrecisi
  */
 export function csvOfRuns({ experiment, settings, results, unfinished }) {
   const measured = results.all.flatMap(({ figures }) => Object.keys(figures ?? {}));
-  const keys = [...new Set([...experiment.measures.map(({ key }) => key), ...measured])];
-  const unitOf = (/** @type {string} */ key) => experiment.measures.find((each) => each.key === key)?.unit;
+  const labels = new Map(experiment.measures.map((measure) => [measure.key, nameOf(measure)]));
+  const keys = [...new Set([...labels.keys(), ...measured])];
   const controls = effective(experiment.controls, settings);
-  const [axis, ...named] = [experiment.x(settings), ...controls].map(({ label, unit }) =>
-    withUnit({ label: label.toLowerCase(), unit }),
-  );
-  const measures = keys.map((key) => withUnit({ label: key, unit: unitOf(key) }));
-  const chosen = controls.map(({ key }) => settings[key]);
+  const [axis, ...named] = [experiment.x(settings), ...controls].map(nameOf);
+  const measures = keys.map((key) => experiment.columns?.[key] ?? labels.get(key) ?? key);
+  const chosen = controls.map((control) => settingOf(control, settings));
   /** @type {(string | number | null)[][]} */
   const rows = [["series", axis, "seed", ...measures, "error", ...named]];
   for (const { key, name } of experiment.series(settings))

@@ -84,10 +84,13 @@
  * @property {Control[]} controls
  * @property {(settings: Settings) => Axis} x
  * @property {Measure[]} measures the first is the default
+ * @property {Record<string, string>} [columns] names for CSV columns, by the keys of figures. The default is the
+ *   measure's label, or else the key
  * @property {number} seeds the number of runs for each point, each with another seed
  * @property {(settings: Settings) => Series[]} series
  * @property {(settings: Settings, series: string) => number[]} xs in ascending order
- * @property {(settings: Settings, series: string, x: number, seed: number) => Scenario} scenario
+ * @property {(settings: Settings, series: string, x: number, seed: number) => Scenario} scenario `scenarioOf` adds
+ *   the version and the seed
  * @property {(run: Simulation, settings: Settings, series: string) => Figures} figures measures a finished run
  * @property {(settings: Settings, measure: string) => Form[]} [forms]
  * @property {(figures: Figures, settings: Settings, series: string, x: number) => Verdict} [verdict] rates a matrix

@@ -226,5 +226,6 @@ function roundTicks(lines) {
   const [low, high] = [Math.min(...values), Math.max(...values)].map(Math.log10);
   const parts = high - low > 2.5 ? [1] : [1, 2, 5];
   const powers = Array.from({ length: Math.ceil(high) - Math.floor(low) + 1 }, (_, k) => Math.floor(low) + k);
-  return powers.flatMap((power) => parts.map((part) => part * 10 ** power));
+  // The axis ends at the last power.
+  return powers.flatMap((power) => (power < high ? parts : [1]).map((part) => part * 10 ** power));
 }

@@ -49,6 +49,7 @@ const THUMBNAILS = {
     clock(118, "m-13 13l13 -13l10 7", "second"),
   ],
   scaling: [cluster(42, (from) => from === 0, "first"), cluster(118, () => true, "second")],
+  locks: [card(42, 45, "lock", "second"), [18, 45, 72].map((y) => card(118, y, "lock", "first"))],
   free: [
     svg`<path d="M14 26h46M14 45h46M14 64h46M80 16v56h66" />
       <g class="first filled"><circle cx="26" cy="26" r="5" /><circle cx="48" cy="45" r="5" /><circle cx="34" cy="64" r="5" /></g>`,

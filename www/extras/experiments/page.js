@@ -11,7 +11,7 @@ import { drawList } from "./list.js";
 import { drawMatrix } from "./matrix.js";
 import { saveChart } from "./picture.js";
 import { Pool, poolSize } from "./pool.js";
-import { changedSettings, effective, fitted, readSetting, readSettings } from "./settings.js";
+import { changedSettings, effective, fitted, readSetting, readSettings, settingOf } from "./settings.js";
 import { NARROW } from "./sizes.js";
 import { Study } from "./study.js";
 import { drawTable } from "./table.js";
@@ -77,6 +77,7 @@ export class ExperimentsPage {
       this.pool.play([], () => {});
       return this.draw();
     }
+    document.title = `${experiment.question} – Synod`;
     const fields = new URLSearchParams(query);
     const { settings, wrong } = readSettings(experiment.controls, fields);
     for (const words of wrong) notice(words, { bad: true, stays: true });
@@ -293,9 +294,8 @@ function chartOf(study, measure, { width, height }) {
 /** @param {Study} study */
 function settingsWords({ experiment, settings }) {
   const parts = effective(experiment.controls, settings).map((control) => {
-    const value = settings[control.key];
-    const chosen = control.choices?.find(([name]) => name === value);
-    return chosen ? `${control.label}: ${chosen[1]}` : placeWords(control, Number(value));
+    const value = settingOf(control, settings);
+    return control.choices ? `${control.label}: ${value}` : placeWords(control, Number(value));
   });
   return `${parts.join(". ")}.`;
 }

@@ -14,6 +14,14 @@ export const effective = (controls, settings) =>
   controls.filter(({ matters }) => matters?.(settings) ?? true);
 
 /**
+ * A setting as the page shows it: the label of a choice, or a number.
+ * @param {Control} control
+ * @param {Settings} settings
+ */
+export const settingOf = ({ key, choices }, settings) =>
+  choices?.find(([value]) => value === settings[key])?.[1] ?? settings[key];
+
+/**
  * Parses a control's value from a field or a link.
  * @param {Control} control
  * @param {string} text

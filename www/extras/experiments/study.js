@@ -3,6 +3,7 @@
 import { packRun } from "../../run/links/share.js";
 import { routeHash } from "../../run/links/route.js";
 import { runsInOrder } from "./order.js";
+import { scenarioOf } from "./play.js";
 import { Results, Unmeasured, measuredOf } from "./results.js";
 import { figure, placeWords } from "./words.js";
 
@@ -46,7 +47,7 @@ export class Study {
   async take(done) {
     const { series, x, seed } = done.spot;
     const { experiment, settings } = this;
-    const scenario = { title: this.titleOf(series, x), ...experiment.scenario(settings, series, x, seed) };
+    const scenario = { title: this.titleOf(series, x), ...scenarioOf(experiment, settings, done.spot) };
     const run = await packRun({ scenario, ...START, ahead_ms: scenario.until_ms });
     this.links.set(`${series} ${x} ${seed}`, routeHash(scenario.protocol ?? "", { run }));
     this.results.add(done);

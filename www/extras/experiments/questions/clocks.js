@@ -1,6 +1,5 @@
 // What breaks when clocks are wrong? Sends the same requests to designs that trust clocks and to designs that do not.
 
-import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { figure, listed } from "../words.js";
 import { lateWrite, leaseHolds, lock, lostWrite, reads, staleRead, writes } from "./clock-trials.js";
 
@@ -111,9 +110,9 @@ export const clocks = {
   seeds: 3,
   series: () => Object.entries(KINDS).map(([key, { name, protocol }]) => ({ key, name, protocol })),
   xs: () => [0, 1, 2, 5, 10, 20, 30, 50],
-  scenario(settings, series, x, seed) {
+  scenario(settings, series, x) {
     const { protocol, scenario } = KINDS[series];
-    return { version: SCENARIO_VERSION, protocol, seed, ...scenario(clockErrorOf(settings, x)) };
+    return { protocol, ...scenario(clockErrorOf(settings, x)) };
   },
   figures: (run, _, series) => ({ wrong: Number(KINDS[series].isWrong(run.report())) }),
   verdict({ wrong }, settings, series, x) {

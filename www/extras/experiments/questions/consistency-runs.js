@@ -1,6 +1,5 @@
 // The scenarios that compare Raft with the key-value store: the clients' requests and the partition.
 
-import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { FIRST_LEADER, request } from "../script.js";
 import { FIRST_VALUE } from "./fresh.js";
 
@@ -63,10 +62,8 @@ export function scenarioOf(settings, series, x, seed) {
   if (partition > 0) script.push(...splitScript(few, many, partition, isConfined));
   if (!isStore) script.push(FIRST_LEADER);
   return {
-    version: SCENARIO_VERSION,
     protocol: isStore ? "kv" : "raft",
     nodes: few.length + many.length,
-    seed,
     options: isStore
       ? { n: Number(settings.nodes), r, w, resolver: "lww", sloppy: false, patience_ms: timeout }
       : { reads: series, election_timeout_ms: [timeout, 2 * timeout], heartbeat_ms: timeout / 3 },

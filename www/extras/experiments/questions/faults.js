@@ -1,6 +1,5 @@
 // Crash or Byzantine faults? Runs three protocols through the same partitions, with a growing number of faulty nodes.
 
-import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { counted } from "../../../lib/format.js";
 import { TITLES } from "../../../run/catalog/titles.js";
 import { decisionCosts } from "../reading.js";
@@ -56,7 +55,7 @@ export const faults = {
   controls: [
     {
       key: "fault",
-      label: "Faulty nodes",
+      label: "What faulty nodes do",
       initial: "equivocation",
       choices: Object.entries(FAULTS).map(([key, [, several]]) => [key, several]),
     },
@@ -69,6 +68,7 @@ export const faults = {
     { key: "bytes", label: "Bytes per response" },
     { key: "proofs", label: "Signatures per response" },
   ],
+  columns: { violated: "unsafe", weakened: "weak certificate", stopped: "no progress" },
   seeds: 3,
   series: (settings) =>
     PROTOCOLS.map((key) => ({
@@ -77,7 +77,7 @@ export const faults = {
       protocol: key,
     })),
   xs: ({ tolerated }) => Array.from({ length: Number(tolerated) + 2 }, (_, count) => count),
-  scenario(settings, protocol, count, seed) {
+  scenario(settings, protocol, count) {
     const fault = String(settings.fault);
     const nodes = sizeOf(protocol, settings);
     const ids = Array.from({ length: nodes }, (_, id) => id);
@@ -86,10 +86,8 @@ export const faults = {
       ? FORGED_MAJORITY
       : twoMajorities(ids, Number(settings.tolerated));
     return {
-      version: SCENARIO_VERSION,
       protocol,
       nodes,
-      seed,
       // PBFT doubles this timeout for each view that fails. The run must be long enough to pass all faulty primaries.
       options: protocol === "pbft" ? { view_timeout_ms: 100 } : {},
       clients: { count: 3, think_ms: [70, 110], timeout_ms: 200, attempts: 1000 },

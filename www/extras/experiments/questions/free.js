@@ -1,6 +1,5 @@
 // A free experiment: the user picks a protocol, a parameter to vary and a measure.
 
-import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { counted } from "../../../lib/format.js";
 import { decisionCosts, latencies, percentile } from "../reading.js";
 import { figure } from "../words.js";
@@ -107,17 +106,16 @@ export const free = {
     { key: "messages", label: "Messages per response" },
     { key: "bytes", label: "Bytes per response" },
   ],
+  columns: { proofs: "signatures and MACs per response" },
   seeds: 3,
   series: ({ protocol }) => [
     { key: String(protocol), name: PROTOCOLS[protocol], protocol: String(protocol) },
   ],
   xs: ({ vary }, protocol) => (protocol === "pbft" && PBFT_XS[vary]) || VARIED[vary].xs,
-  scenario({ vary, fault }, protocol, x, seed) {
+  scenario({ vary, fault }, protocol, x) {
     const varied = VARIED[vary].set(x);
     return {
-      version: SCENARIO_VERSION,
       protocol,
-      seed,
       nodes: protocol === "pbft" ? 4 : 5,
       ...varied,
       // Signatures take much longer to compute than MACs, and the first chart would be late.

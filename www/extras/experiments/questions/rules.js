@@ -1,6 +1,5 @@
 // What can a CRDT not express? Sends the same concurrent requests to CRDT replicas and to a replicated log.
 
-import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { counted } from "../../../lib/format.js";
 import { latencies, percentile } from "../reading.js";
 import { FIRST_LEADER, request } from "../script.js";
@@ -82,7 +81,7 @@ export const rules = {
     { key: "raft", name: "Raft", protocol: "raft" },
   ],
   xs: () => [1, 2, 5, 10, 15, 20, 30, 40],
-  scenario({ rule, pause, network }, protocol, count, seed) {
+  scenario({ rule, pause, network }, protocol, count) {
     const { before, op, grants, share } = RULES[rule];
     const isCrdt = protocol === "crdt";
     const asked = (/** @type {number} */ k) =>
@@ -100,10 +99,8 @@ export const rules = {
         { at_ms: last + 500, do: "heal" },
       );
     return {
-      version: SCENARIO_VERSION,
       protocol,
       nodes: IDS.length,
-      seed,
       script,
       until_ms: last + SETTLES_MS,
     };

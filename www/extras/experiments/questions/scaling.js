@@ -1,6 +1,5 @@
 // How does consensus scale? The same requests to clusters of growing size.
 
-import { SCENARIO_VERSION } from "../../../run/links/share.js";
 import { decisionCosts, latencies, percentile } from "../reading.js";
 import { FIRST_LEADER, request } from "../script.js";
 import { figure, times } from "../words.js";
@@ -55,6 +54,7 @@ export const scaling = {
       needsAll: true,
     },
   ],
+  columns: { proofs: "signatures per decision" },
   seeds: 3,
   series: () => [
     { key: "raft", name: "Raft", protocol: "raft" },
@@ -62,7 +62,7 @@ export const scaling = {
     { key: "pbft", name: "PBFT", protocol: "pbft" },
   ],
   xs: (_, series) => (series === "pbft" ? REPLICAS : NODES),
-  scenario({ failure, latency, bandwidth }, protocol, nodes, seed) {
+  scenario({ failure, latency, bandwidth }, protocol, nodes) {
     const ms = Number(latency);
     const crashes = failure === "crash";
     const timeout = timeoutOf(ms);
@@ -75,10 +75,8 @@ export const scaling = {
     );
     const elects = protocol !== "pbft";
     return {
-      version: SCENARIO_VERSION,
       protocol,
       nodes,
-      seed,
       options: elects
         ? { election_timeout_ms: [timeout, 2 * timeout], heartbeat_ms: timeout / 3 }
         : { view_timeout_ms: 2 * timeout, status_ms: timeout },
