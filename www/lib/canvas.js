@@ -61,7 +61,7 @@ export function pointOn(element, { clientX, clientY }) {
   return { x: (clientX - left) / enlargement, y: (clientY - top) / enlargement };
 }
 
-/** The factor by which the presentation view scales an element (www/run/stage/picture.css). @param {Element} element */
+/** The factor by which the presentation view scales an element (www/features/playground/presentation.css). @param {Element} element */
 const enlargementOf = (element) => Number(getComputedStyle(element).getPropertyValue("--enlargement")) || 1;
 
 /**

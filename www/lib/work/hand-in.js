@@ -49,9 +49,6 @@ export async function handIn() {
   }
 }
 
-/** @param {unknown} json */
-export const isExport = (json) => "synod_exercises" in fieldsOf(json);
-
 /**
  * Merges an export. It has no dates, so its code counts as the newer one, unless this browser's code grew from it. Throws a
  * sentence, and changes nothing, if the file is damaged.

@@ -129,7 +129,7 @@ export const vectorWords = (columns, vector) =>
  * @param {Scene["columns"]} columns
  * @param {Vector} vector
  */
-export function countersOf(columns, vector) {
+function countersOf(columns, vector) {
   const used = columns.filter(({ actor }) => vector[actor] > 0);
   return [
     used.map(({ actor, kind, name }) => `${kind} ${name}: ${vector[actor]}`).join(", ") || "nothing",

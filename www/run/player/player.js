@@ -41,7 +41,7 @@ import { restoreSnapshot, snapshotOf } from "./snapshot.js";
  */
 
 const SPEED_MIN = 1 / 1000;
-export const SPEED_MAX = 10;
+const SPEED_MAX = 10;
 /** The maximum real time that one frame counts, so that playback does not jump after the tab was hidden. */
 const FRAME_MS_MAX = 50;
 /** The playback duration of a run that was simulated in advance, in real milliseconds. */
