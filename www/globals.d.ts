@@ -75,7 +75,7 @@ type TextPatch = import("./wasm/types").TextPatch;
 type TextRemoval = import("./wasm/types").TextRemoval;
 
 interface Window {
-  /** What the page offers to those who embed, test or teach with it. */
+  /** For outside scripts and tests. The web app itself must not read it (tests/project/layers.test.js). */
   synod: any;
 }
 

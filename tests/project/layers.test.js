@@ -115,6 +115,30 @@ test("each global type stands in globals.d.ts, as another name for an imported t
   assert.deepEqual(filesWhere(isGlobal), ["globals.d.ts"]);
 });
 
+test("only scripts read window.synod, so no page reaches another through it", () => {
+  const reads = (text) =>
+    /[\w)?]\.synod\b(?![-\w])|[\w.]\[["']synod["']\]|[{,] synod\b[^=\n]*\} =/.test(codeOf(text));
+  for (const text of [
+    "window.synod[name]",
+    "frame.contentWindow?.synod",
+    'top["synod"]',
+    "const { synod } = self;",
+  ])
+    assert.ok(reads(text), text);
+  assert.deepEqual(filesWhere((path, text) => path.endsWith(".js") && reads(text)).sort(), [
+    "app/dev.js", // The development server adds this script to the page.
+    "features/editor/storage/files/synod-file.js", // Its files have a field of that name.
+  ]);
+});
+
+test("window.synod has the members that the manual shows", () => {
+  const face = /^function faceOf[^]*?^\}/m.exec(SOURCES.get("app/main.js"))[0];
+  const members = [...face.split("\n  return {")[1].matchAll(/^ {4}(?:get )?([a-z]\w*)[(:,]/gm)];
+  const manual = readFileSync("docs/reference/links.md", "utf8").split("\n## Scripts")[1];
+  const shown = [...manual.matchAll(/^\| `(\w+)(?:\(\w*\))?` \|/gm)];
+  assert.deepEqual(members.map(([, name]) => name).sort(), [...shown.map(([, name]) => name), "kept"].sort());
+});
+
 test("each style sheet is imported", () => {
   const imported = new Set([...SOURCES].flatMap((file) => dependenciesOf(...file).map(({ to }) => to)));
   assert.deepEqual(

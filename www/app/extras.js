@@ -12,6 +12,8 @@ import { setOwnCodeLoader } from "../wasm/simulator.js";
 import { FILE_KINDS, GROUPS, addPages, hooks } from "./pages.js";
 import { OWN_VIEWS } from "./views.js";
 
+/** @import { Walker } from "../run/story/playlist-trail.js" */
+
 addPages({
   learn: {
     name: "Course",
@@ -126,10 +128,11 @@ hooks.opening = async () => {
 };
 
 hooks.opened = (shell, route) => {
-  const { compare, embed } = window.synod;
-  const walker = { run: shell.session?.director, compare: compare?.pair, embed: embed?.scene.director }[
-    shell.shown
-  ];
+  const { compare, embed } = shell.pages;
+  /** @type {Record<string, unknown>} */
+  const walkers = { run: shell.session?.director, compare: compare?.pair, embed: embed?.scene.director };
+  // A playlist moves the director itself, although its global type is read-only.
+  const walker = /** @type {Walker | undefined} */ (walkers[shell.shown]);
   // Moments of a playlist are shown in the presentation view.
   const presents = Boolean(playlistBar?.drawLecture(route, walker)) && shell.shown === "run";
   if (presents !== shell.presents) shell.run?.layout.present(presents);

@@ -94,6 +94,8 @@ const LEFT_RUN = "synod-left-run";
 export class Shell {
   /** What "Play from here" has left for the playground. @type {import("../run/play/start.js").Start | undefined} */
   start;
+  /** The other pages, once the user has opened them. @type {import("./pages.js").Pages} */
+  pages = {};
   constructor() {
     /** @type {Playground | null} */
     this.run = null;
@@ -161,13 +163,13 @@ export class Shell {
 
   /** The state of the shown run or position. @returns {{ now: { presents: boolean }, set(change: { presents: boolean }): void } | undefined} */
   get presenter() {
-    return { run: this.run?.layout, position: window.synod.position?.view.state }[this.shown];
+    return { run: this.run?.layout, position: this.pages.position?.view.state }[this.shown];
   }
 
   /** Pauses playback while the user reads a link's title and note. @param {{ title: string, note: string }} said */
   greet(said) {
     const { turns } = this;
-    const session = { run: this.session, compare: window.synod.compare?.pair?.session }[this.shown];
+    const session = { run: this.session, compare: this.pages.compare?.pair?.session }[this.shown];
     const plays = session?.player.playing;
     session?.pause();
     openGreeting(said, () => void (plays && turns === this.turns && session?.play()));
@@ -197,12 +199,12 @@ export class Shell {
     try {
       if (hasTexts) await (await import("../wasm/text.js")).startTexts();
       const Page = await load();
-      window.synod[name] ??= new Page(byId(name));
+      this.pages[name] ??= new Page(byId(name));
     } catch (error) {
       return this.drawMissing(name, error);
     }
     // The address may have changed during loading.
-    if (this.shown === kind && routeIs(route)) await window.synod[name].go(route);
+    if (this.shown === kind && routeIs(route)) await this.pages[name].go(route);
   }
 
   /**
@@ -321,7 +323,8 @@ function routeIs(route) {
 
 /**
  * Creates `window.synod`, the interface for scripts and tests. It first draws any pending frame, so callers see the current
- * state. Each other page appears in it by name, once the user has opened that page.
+ * state. It inherits from the shell's pages, so each appears in it by name once the user has opened it. The web app itself
+ * never reads it. `kept` and `openFiles` are private: only our own tests use them.
  * @param {Shell} shell
  */
 function faceOf(shell) {
@@ -330,6 +333,7 @@ function faceOf(shell) {
     return shell.run;
   };
   return {
+    __proto__: shell.pages,
     get page() {
       return run();
     },

@@ -6,7 +6,21 @@ import { byId } from "../lib/dom.js";
 import { addKinds } from "../lib/work/kinds.js";
 import { changedRuns, clusters } from "../run/play/stored-runs.js";
 
+/** @typedef {{ go(route: Route): unknown }} Page */
+
 /**
+ * The pages that the shell looks into. The board is a side page, so its type names only what the shell needs.
+ * @typedef {{
+ *   compare: import("../features/compare/page.js").ComparePage,
+ *   embed: import("../features/embed/page.js").EmbedPage,
+ *   position: Page & { hash: string, view: import("../common/position/view.js").PositionView },
+ * }} KnownPages
+ */
+
+/** @typedef {Partial<Record<string, Page> & KnownPages>} Pages */
+
+/**
+ * @template {Page} [Made=Page]
  * @typedef {object} PageEntry
  * @property {string} name in a sentence, such as "The quiz could not be loaded"
  * @property {string} [label] in the tab's title, and in the menu "Tools"
@@ -14,7 +28,7 @@ import { changedRuns, clusters } from "../run/play/stored-runs.js";
  * @property {string} [classes] of its element. The default is "PAGE-page scrolling-page"
  * @property {string} [tag] of its element
  * @property {boolean} [hasTexts] whether it needs the wasm module of texts
- * @property {() => Promise<new (host: HTMLElement) => object>} load fetches its code when the user first opens it
+ * @property {() => Promise<new (host: HTMLElement) => Made>} load fetches its code when the user first opens it
  */
 
 /** The groups of the menu "Tools", in their order. */
@@ -38,7 +52,7 @@ export const hooks = { started() {}, async opening() {}, opened() {} };
 
 /**
  * Registers pages, and gives each a hidden element.
- * @param {Record<string, PageEntry>} pages
+ * @param {Record<string, PageEntry> & { [Name in keyof KnownPages]?: PageEntry<KnownPages[Name]> }} pages
  */
 export function addPages(pages) {
   Object.assign(PAGES, pages);

@@ -43,10 +43,10 @@ const isUnknown = (found) => !found || (found.page === "editor" && !found.keys);
 /** @param {string} page @param {string} [hash] @returns {FileKind["open"]} */
 const shownOn =
   (page, hash) =>
-  async (files, { from, isAlone, folder, show }) => {
+  async (files, { from, here, isAlone, folder, show }) => {
     // A check can take long. So the file waits neither for the last one nor for its own.
     const isHere = from === page && isAlone;
-    void ((isHere && window.synod[page]) || (await show(page, hash))).openFiles(files, folder);
+    void ((isHere && here) || (await show(page, hash))).openFiles(files, folder);
     // The page's own result names the files, or refuses them.
     return isHere || (page === "histories" && files.length > 1) ? "" : undefined;
   };

@@ -21,6 +21,8 @@ export interface Folder {
 export interface Opening {
   /** The page that was shown when the files came. */
   from: string;
+  /** Its object, once its code has loaded. */
+  here?: any;
   /** Whether no other files came. */
   isAlone: boolean;
   drop?: DragEvent;

@@ -25,7 +25,8 @@ let told = new AbortController();
  */
 export async function openFiles(shell, given, drop) {
   // The second editor is a frame, and shows only the text of the first.
-  if (parseRoute(location.hash).beside && parent !== window) return parent.synod.openFiles(given, drop);
+  if (parseRoute(location.hash).beside && frameElement)
+    return void parent.dispatchEvent(new CustomEvent("synod-files", { detail: { given, drop } }));
   const settled = () => addressSeen().then(() => shell.opening);
   const kinds = [...(await Promise.all(FILE_KINDS.map((load) => load()))).flat(), ...CORE_KINDS];
   const sorting = new Sorting(kinds, shell.shown);
@@ -40,13 +41,14 @@ export async function openFiles(shell, given, drop) {
   const show = async (page, hash = routeHash(page)) => {
     if (shell.shown !== page) navigate(hash);
     await settled();
-    const shown = shell.shown === page && (page === "run" ? shell.run : window.synod[page]);
+    const shown = shell.shown === page && (page === "run" ? shell.run : shell.pages[page]);
     return shown || Promise.reject(new Error("Its page did not open."));
   };
   const refuse = (/** @type {string} */ words) => void refused.push(words);
+  const here = shell.pages[sorting.page];
   for (const { kind, files, folder } of groups) {
     const named = folder ? [folder] : files;
-    const opening = { from: sorting.page, isAlone: groups.length === 1, drop, folder, show, refuse };
+    const opening = { from: sorting.page, here, isAlone: groups.length === 1, drop, folder, show, refuse };
     try {
       opened.push((await kind.open(files, opening)) ?? `Opened ${namesOf(named)} as ${kind.what}.`);
     } catch (error) {

@@ -21,6 +21,8 @@ export function listenForFiles(shell) {
         }),
       ));
 
+  // The second editor's frame passes its files on (intake.js).
+  addEventListener("synod-files", (/** @type {any} */ { detail }) => open(detail.given, detail.drop));
   addEventListener("change", ({ target }) => {
     if (!(target instanceof HTMLInputElement) || !target.files?.length) return;
     void open([...target.files]);

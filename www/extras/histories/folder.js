@@ -9,12 +9,6 @@ import { NOT_LOADED } from "./judge.js";
  * @typedef {{ name: string, history: string, files: Record<string, Uint8Array> }} Surroundings
  */
 
-export function chooseFolder() {
-  const input = Object.assign(document.createElement("input"), { type: "file", webkitdirectory: true });
-  input.onchange = () => window.synod.openFiles([...(input.files ?? [])]);
-  input.click();
-}
-
 /** @param {File} file @param {number} size */
 const startOf = async (file, size) => new Uint8Array(await file.slice(0, size).arrayBuffer());
 

@@ -4,7 +4,6 @@ import { html, nothing, onSubmit, valueOf } from "../../lib/dom.js";
 import { menuButton } from "../../lib/menu.js";
 import { routeHash } from "../../run/links/route.js";
 import { EXAMPLES } from "./examples.js";
-import { chooseFolder } from "./folder.js";
 import { drawOptions } from "./options.js";
 import { drawTools } from "./tools.js";
 import { TRANSACTION_EXAMPLES } from "./transaction-examples.js";
@@ -89,9 +88,12 @@ function drawMenus(page) {
   const found = transactionsOf(page);
   const { busy } = page;
   const { done } = page.judge;
+  /** @param {boolean} webkitdirectory whether to ask for a folder */
+  const choose = (webkitdirectory) =>
+    Object.assign(partOf(page, "input[type=file]"), { webkitdirectory }).click();
   const own = () => [
-    { label: "Open a file", run: () => partOf(page, "input[type=file]").click() },
-    { label: "Open the folder of a test", run: chooseFolder },
+    { label: "Open a file", run: () => choose(false) },
+    { label: "Open the folder of a test", run: () => choose(true) },
     { label: "Paste or edit text", run: () => openForm(page) },
   ];
   const next = all[(at + 1) % all.length];

@@ -120,7 +120,8 @@ export class EditorPage {
 
   /** @param {HTMLElement} host */
   constructor(host) {
-    this.host = host;
+    // The first editor finds the second one through its element.
+    this.host = Object.assign(host, { editorPage: this });
     this.listen();
     this.outbox = new Outbox(this.background, parseRoute(location.hash).beside, {
       shown: () => this.current,
@@ -187,7 +188,8 @@ export class EditorPage {
 
   /** The page of the second editor, once that has loaded. @returns {EditorPage | undefined} */
   get secondPage() {
-    return this.host.querySelector("iframe")?.contentWindow?.synod?.editor;
+    const host = this.host.querySelector("iframe")?.contentDocument?.getElementById(this.host.id);
+    return /** @type {{ editorPage?: EditorPage } | undefined} */ (host)?.editorPage;
   }
 
   /** The open text in this page's editor, and in the second one. A page that has failed has none. @returns {OpenText[]} */

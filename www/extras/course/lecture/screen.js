@@ -10,12 +10,17 @@ import { parseRoute, routeHash, withFields } from "../../../run/links/route.js";
 
 /** @import { PlaygroundSession } from "../../../run/session/playground.js" */
 
+/** @typedef {{ hash: string, view: import("../../../common/position/view.js").PositionView }} Board */
+/** @typedef {{ scene: import("../../../run/scene.js").Scene }} Side */
+
 /**
  * What a lecture needs of the app.
  * @typedef {object} Shell
  * @property {string} shown the name of the page, or "run"
  * @property {PlaygroundSession | undefined} session that of the playground, while that page is shown
  * @property {{ set(change: { presents: boolean }): void }} [presenter] the state of the shown run or position
+ * @property {{ compare?: { pair: object | null, sides: Side[] }, embed?: Side & { position: Board | null }, position?: Board }} pages
+ *   the other pages that a class can follow
  * @property {Promise<void>} opening resolves when the page has opened the address
  */
 /**
@@ -37,12 +42,11 @@ import { parseRoute, routeHash, withFields } from "../../../run/links/route.js";
 const RUN_FIELDS = /** @type {const} */ (["page", "lesson", "rule", "run", "cluster", "counterexample"]);
 
 /** Returns the runs or the position on the screen. @param {Shell} shell @returns {import("../../../common/lecture/mirror.js").ShownRun[]} */
-export function shownRuns({ session, shown }) {
-  const { compare, embed, position } = window.synod;
+export function shownRuns({ session, shown, pages: { compare, embed, position } }) {
   if (shown === "run") return session?.player.sim ? [{ session, picture: session.picture }] : [];
   const { view } = (shown === "embed" ? embed?.position : position) ?? {};
   if (view?.isShown) return [{ board: view.shared }];
-  /** @type {{ scene: import("../../../run/scene.js").Scene }[]} */
+  /** @type {Side[]} */
   const sides = { compare: compare?.pair && compare.sides, embed: embed && [embed] }[shown] ?? [];
   return sides.map(({ scene }) => ({ session: scene.session, picture: scene.state.now.picture }));
 }
@@ -66,8 +70,8 @@ export function screenOf(shell) {
 }
 
 /** The browser's own address may be as short as `#/raft`, which opens something else in a new tab. @param {Shell} shell */
-function addressOf({ shown, session }) {
-  if (shown === "position") return window.synod.position?.hash ?? location.hash;
+function addressOf({ shown, session, pages }) {
+  if (shown === "position") return pages.position?.hash ?? location.hash;
   if (!session) return location.hash;
   if (session.director.lesson)
     return withFields(routeHash(session.info.name), lessonFields(session.director));
