@@ -211,17 +211,24 @@ pub struct RaftLogs {
 
 #[wasm_bindgen]
 impl RaftLogs {
-    /// Checks all runs. A name may be a path. Files without states are left out.
+    /// Checks all runs. A name may be a path. Files without states are left out. `progress` gets the number of runs so far.
     ///
     /// # Errors
     /// An `Error` whose message says what to print, if no file has states.
     #[wasm_bindgen(constructor)]
-    pub fn new(names: Vec<String>, files: Vec<Uint8Array>) -> Result<RaftLogs, JsError> {
+    pub fn new(
+        names: Vec<String>,
+        files: Vec<Uint8Array>,
+        progress: Option<Function>,
+    ) -> Result<RaftLogs, JsError> {
         if names.is_empty() || names.len() != files.len() {
             return Err(JsError::new("Give at least one file, and a name for each."));
         }
         let files = Vec::from_iter(names.into_iter().zip(files.iter().map(Uint8Array::to_vec)));
-        let runs = Runs::check(&inputs_of(&files), &|_| ());
+        // An error in the display of progress must not cost the verdict.
+        let tell =
+            |runs: usize| drop(progress.as_ref().map(|it| it.call1(&JsValue::NULL, &runs.into())));
+        let runs = Runs::check(&inputs_of(&files), &tell);
         if runs.runs.is_empty() {
             let refusal = Logs::read([(files[0].0.clone(), &files[0].1[..])]).err();
             return Err(JsError::new(&refusal.map_or(runs.notes().concat(), |it| it.to_string())));

@@ -40,6 +40,8 @@ pub struct Fields {
     lookalikes: Vec<(String, Value)>,
     /// A program's own messages have this key too, with any value. So it is not among the fields that mark a state.
     applied: Option<Index>,
+    /// The same holds for this one.
+    at: Option<Box<str>>,
     cluster: Cluster,
     has_others: bool,
     has_message: bool,
@@ -87,6 +89,7 @@ pub struct State {
     pub from: Option<Index>,
     pub boot: Option<String>,
     pub ms: Option<f64>,
+    pub at: Option<Box<str>>,
     /// A key that seems to hold the vote, in a state without `vote`.
     pub misnamed_vote: Option<String>,
     /// The keys that look like an absent `snapshot` or `boot`: that field, the key, and its value.
@@ -228,6 +231,7 @@ impl Fields {
             term: count("term", &term, "the current term as a whole number")?,
             commit: count("commit", &commit, commits)?,
             applied: self.applied,
+            at: self.at,
             log: log_of(log.unwrap_or_default())?,
             vote: vote.map(|name| if name == "-1" { String::new() } else { name }),
             nodes,
@@ -262,6 +266,11 @@ fn name_of(value: &Value) -> Option<String> {
         Value::Null => Some(String::new()),
         other => named("", other).ok(),
     }
+}
+
+/// The field `at`, such as `AppendEntries raft.go:150`. Each line keeps its own, so a long one is cut.
+pub fn origin(text: &str) -> Option<Box<str>> {
+    (!text.is_empty()).then(|| text[..text.floor_char_boundary(200)].into())
 }
 
 /// A value that only has to differ from others.
@@ -354,6 +363,8 @@ impl<'de> Visitor<'de> for Fields {
             let mut fields = FIELDS[..NEEDED].iter().chain(&["vote", "snapshot", "boot"]);
             if name.eq_ignore_ascii_case("applied") {
                 self.applied = number_of(&map.next_value()?);
+            } else if name.eq_ignore_ascii_case("at") {
+                self.at = map.next_value::<Value>()?.as_str().and_then(origin);
             } else if fields.any(|field| resembles(&name, field)) {
                 self.lookalikes.push((name, map.next_value()?));
             } else {

@@ -3,7 +3,7 @@
 //! It takes only a line with one whole and valid state, and gives up on all else. So it words no refusal, and its result
 //! is always that of the general reader. A test compares the two.
 
-use super::fields::{Item, Size, State, command_of, may_hide_field, role_named};
+use super::fields::{Item, Size, State, command_of, may_hide_field, origin, role_named};
 use super::run::{NUMBER_MAX, Role};
 use serde::de::{DeserializeOwned, IgnoredAny};
 
@@ -59,6 +59,7 @@ impl<'a> Rest<'a> {
             "applied" => set(11, &mut state.applied, Some(self.number()?)),
             "run" => set(12, &mut state.cluster.run, Some(self.name()?.to_owned())),
             "group" => set(13, &mut state.cluster.group, Some(self.name()?.to_owned())),
+            "at" => set(14, &mut state.at, origin(self.string()?)),
             _ if key.bytes().any(|it| it.is_ascii_uppercase()) => {
                 self.field(&key.to_ascii_lowercase(), state)
             }

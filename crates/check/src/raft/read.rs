@@ -253,6 +253,7 @@ impl Reader {
         }
         self.run.nodes[usize::from(node)].lines.push(id);
         self.run.lines.push(line);
+        self.run.origins.push(state.at.take());
         self.times.push(state.ms);
         Ok(())
     }

@@ -47,15 +47,19 @@ impl Run {
             };
             let Line { role, term, commit, snapshot, last, is_restart, .. } = line;
             let place = self.place(line);
-            json!([row, place, node, role, term, vote, commit, snapshot, last, is_restart, new])
+            let mut all = json!([
+                row, place, node, role, term, vote, commit, snapshot, last, is_restart, new
+            ]);
+            all.as_array_mut().expect("a list").extend(self.at(line).map(Value::from));
+            all
         };
         let in_rows = report.findings.iter().filter(|it| rows[it.state as usize].is_some());
         let findings = in_rows.map(|finding| {
-            let Finding { rule, entry, headline, demand, doubt, cause, .. } = finding;
+            let Finding { rule, entry, headline, demand, doubt, cause, at, .. } = finding;
             let state = lines.iter().position(|line| line.id == finding.state);
             let why = format!("{demand}{doubt}");
             json!({
-                "state": state, "rule": rule, "entry": entry, "headline": headline, "why": why, "cause": cause,
+                "state": state, "rule": rule, "entry": entry, "headline": headline, "why": why, "cause": cause, "at": at,
             })
         });
         // A node's last line may be far above the rows. It is then among the earlier states.
@@ -64,7 +68,7 @@ impl Run {
             let state = lines.iter().position(|line| line.node == node && line.id >= it.state)?;
             Some(json!({
                 "state": state, "kind": it.kind, "entry": it.entry, "headline": it.text, "why": report.stall_caveat,
-                "cause": it.cause,
+                "cause": it.cause, "at": it.at,
             }))
         }));
         let mut raft = json!({
@@ -72,6 +76,7 @@ impl Run {
             "findings": Vec::from_iter(findings),
             "summary": report.summary,
             "report": report.lines(),
+            "notes": report.notes,
         });
         if !stalls.is_empty() {
             raft["stalls"] = stalls.into();

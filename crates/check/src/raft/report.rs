@@ -56,6 +56,8 @@ pub struct Finding {
     pub node: String,
     /// The index of the entry that it is about.
     pub entry: Option<Index>,
+    /// The place in the node's code that printed the line.
+    pub at: Option<String>,
     /// What the line shows.
     pub text: String,
     /// What the paper demands, and where.
@@ -191,6 +193,7 @@ impl Run {
             line,
             node,
             entry,
+            at: self.at(self.line(breach.line)),
             text,
             demand,
             cause,
@@ -218,7 +221,9 @@ impl Run {
         );
         let of_node = |node| ids.iter().map(|id| self.line(*id)).filter(move |it| it.node == node);
         let lines = Vec::from_iter(self.members().into_iter().flat_map(of_node));
-        let mut text = vec![format!("The rule: {}", rule.demand)];
+        let at = self.at(self.line(breach.line));
+        let mut text = Vec::from_iter(at.map(|at| format!("Printed at: {at}")));
+        text.push(format!("The rule: {}", rule.demand));
         text.extend(self.table(&lines, Some(breach)));
         text.push(format!("The usual cause: {}", rule.cause));
         text

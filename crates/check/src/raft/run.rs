@@ -110,6 +110,8 @@ pub struct Run {
     pub(super) nodes: Vec<Node>,
     /// In the order of reading.
     pub(super) lines: Vec<Line>,
+    /// The field `at` of each line.
+    pub(super) origins: Vec<Option<Box<str>>>,
     /// The lines in the best known order of time.
     pub(super) order: Vec<LineId>,
     /// In the order of the lines that added them.
@@ -244,6 +246,11 @@ impl Run {
             1 => format!("line {}", line.number),
             _ => format!("{}:{}", self.file(line), line.number),
         }
+    }
+
+    /// The place in the user's code that printed a line.
+    pub(super) fn at(&self, line: &Line) -> Option<String> {
+        self.origins[line.id as usize].as_deref().map(str::to_owned)
     }
 
     /// The name of a line's vote, if it has one.

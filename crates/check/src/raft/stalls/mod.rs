@@ -39,6 +39,8 @@ pub struct Stall {
     pub node: String,
     /// The index of the entry that it is about.
     pub entry: Option<Index>,
+    /// The place in the node's code that printed that line.
+    pub at: Option<String>,
     /// The facts, as sentences.
     pub text: String,
     /// What usually causes it.
@@ -114,7 +116,8 @@ impl<'a> End<'a> {
 
     fn stall(&self, (kind, cause): Kind, line: &Line, entry: Option<Index>, text: String) -> Stall {
         let (file, node) = (self.survey.file(line).to_owned(), self.survey.name(line.node));
-        Stall { kind, file, line: line.number, node, entry, text, cause, state: line.id }
+        let at = self.survey.at(line);
+        Stall { kind, file, line: line.number, node, entry, at, text, cause, state: line.id }
     }
 
     /// One note for several nodes. It tells of the first, and names the others.
