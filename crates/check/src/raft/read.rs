@@ -50,8 +50,6 @@ pub struct Reader {
     files: Vec<File>,
     /// For each of the run's nodes.
     lives: Vec<Life>,
-    /// The `ms` of each line.
-    times: Vec<Option<f64>>,
     size: Option<Size>,
     sorting: Sorting,
     /// The first state below a second `=== RUN`.
@@ -254,7 +252,7 @@ impl Reader {
         self.run.nodes[usize::from(node)].lines.push(id);
         self.run.lines.push(line);
         self.run.origins.push(state.at.take());
-        self.times.push(state.ms);
+        self.run.times.push(state.ms);
         Ok(())
     }
 
@@ -375,7 +373,7 @@ impl Reader {
             None => self.run.size = self.run.is_test.then_some(self.files.len() as u32),
         }
         self.note_what_is_left_out();
-        put_in_order(&mut self.run, &self.times);
+        put_in_order(&mut self.run);
         let doubt = resolve_votes(&mut self.run).err().or_else(|| self.doubt());
         let mut run = self.run;
         let has_no_result = doubt.is_some() || !run.unread.is_empty() && !run.has_finding();
@@ -400,7 +398,7 @@ impl Reader {
             return None;
         }
         // Lines in a wrong order can look like a second test.
-        let order = slips::in_order(run, &self.times, &self.sorting);
+        let order = slips::in_order(run, &run.times, &self.sorting);
         let start = self.second_start.clone().filter(|it| (it.0 as usize) < run.lines.len());
         let has_lost = |line: &Line| line.is_restart && line.kept < run.before(line).committed;
         if start.as_ref().is_some_and(|it| has_lost(run.line(it.0))) {

@@ -47,11 +47,11 @@ impl Run {
             };
             let Line { role, term, commit, snapshot, last, is_restart, .. } = line;
             let place = self.place(line);
-            let mut all = json!([
-                row, place, node, role, term, vote, commit, snapshot, last, is_restart, new
-            ]);
-            all.as_array_mut().expect("a list").extend(self.at(line).map(Value::from));
-            all
+            let (at, applied, ms) = (self.at(line), line.applied, self.times[line.id as usize]);
+            json!([
+                row, place, node, role, term, vote, commit, snapshot, last, is_restart, new, at,
+                applied, ms
+            ])
         };
         let in_rows = report.findings.iter().filter(|it| rows[it.state as usize].is_some());
         let findings = in_rows.map(|finding| {

@@ -222,7 +222,7 @@ impl Run {
         let of_node = |node| ids.iter().map(|id| self.line(*id)).filter(move |it| it.node == node);
         let lines = Vec::from_iter(self.members().into_iter().flat_map(of_node));
         let at = self.at(self.line(breach.line));
-        let mut text = Vec::from_iter(at.map(|at| format!("Printed at: {at}")));
+        let mut text = Vec::from_iter(at.map(|at| format!("Printed in {at}.")));
         text.push(format!("The rule: {}", rule.demand));
         text.extend(self.table(&lines, Some(breach)));
         text.push(format!("The usual cause: {}", rule.cause));

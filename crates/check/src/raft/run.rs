@@ -110,7 +110,8 @@ pub struct Run {
     pub(super) nodes: Vec<Node>,
     /// In the order of reading.
     pub(super) lines: Vec<Line>,
-    /// The field `at` of each line.
+    /// The fields `ms` and `at` of each line.
+    pub(super) times: Vec<Option<f64>>,
     pub(super) origins: Vec<Option<Box<str>>>,
     /// The lines in the best known order of time.
     pub(super) order: Vec<LineId>,

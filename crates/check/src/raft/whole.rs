@@ -9,7 +9,8 @@ pub const SIZE_ADVICE: &str = "If a new test starts here, keep the tester's line
     or print `run`. If several clusters print at once, print `group`. If the members change, print \"nodes\":\"changing\".";
 
 /// Orders the lines by `ms`. Several files without it are merged by how far their nodes have come.
-pub fn put_in_order(run: &mut Run, times: &[Option<f64>]) {
+pub fn put_in_order(run: &mut Run) {
+    let times = &run.times;
     run.order = Vec::from_iter(0..run.lines.len() as LineId);
     let mut pairs = run.lines.iter().zip(times);
     let has_times = pairs.all(|(line, ms)| ms.is_some() || line.role == Role::Down);
