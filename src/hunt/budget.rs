@@ -164,6 +164,7 @@ impl Target {
             options: Value::Object(setup.options),
             network: Network::default(),
             clients: Clients { workload, ..Clients::default() },
+            sites: Vec::new(),
             invariants: true,
             script: Vec::new(),
             until: Micros::ZERO,

@@ -165,6 +165,10 @@ pub(super) fn without_node(
 ) -> Option<Scenario> {
     let mut changed = scenario.clone();
     changed.nodes -= 1;
+    for site in &mut changed.sites {
+        site.nodes.retain(|node| node.0 != gone);
+        site.nodes.iter_mut().for_each(|node| node.0 -= u16::from(node.0 > gone));
+    }
     let mut document = serde_json::to_value(&changed.script).ok()?;
     let entries = document.as_array_mut()?;
     for entry in entries.iter_mut() {

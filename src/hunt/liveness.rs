@@ -297,7 +297,12 @@ fn in_new_cluster(
     }
     new.script = vec![ScriptEntry(last)];
     new.until = START + span.max(COUNTED);
-    new.network = Network { latency: scenario.network.latency, ..Network::default() };
+    // Nodes and clients may have moved, so each link gets the greatest distance between sites.
+    let distances = std::mem::take(&mut new.sites).into_iter().flat_map(|it| it.distances);
+    let width = distances.map(|(_, distance)| distance).max().unwrap_or_default();
+    let far = |latency: [Micros; 2]| latency.map(|own| own + width);
+    new.network = Network { latency: far(scenario.network.latency), ..Network::default() };
+    new.clients.latency = far(scenario.clients.latency);
     if !busy {
         new.clients.count = 0;
     }

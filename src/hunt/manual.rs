@@ -16,6 +16,9 @@ pub(super) fn manual_scenario(
     scenario.network = crate::scenario::Network { manual: true, ..Default::default() };
     scenario.clients.count = 0;
     scenario.clients.latency = [Micros::from_ms(1); 2];
+    // A request must arrive before the next step. The sites stay, because the script may name them.
+    let distances = scenario.sites.iter_mut().flat_map(|site| site.distances.values_mut());
+    distances.for_each(|distance| *distance = Micros::ZERO);
     // Clients never retry at another node.
     scenario.clients.timeout = Micros::from_ms(1_000_000);
     scenario.script =

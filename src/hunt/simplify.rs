@@ -23,6 +23,9 @@ impl Shrinker<'_> {
     }
 
     pub(super) fn simplify_network(&mut self, best: &mut Scenario) {
+        if !best.sites.is_empty() {
+            self.take(best, Scenario { sites: Vec::new(), ..best.clone() });
+        }
         let plain = Network { manual: best.network.manual, ..Network::default() };
         let mut changed = best.clone();
         changed.network = plain;

@@ -8,7 +8,10 @@ mod tests;
 use super::budget::{Budget, Target};
 use crate::base::{Chance, Draws, Hardships, Micros, NodeId, Pace, Ratio, TestSetup};
 use crate::scenario::{Network, Scenario, ScriptEntry};
-use crate::sim::{Action, Clients, Entry};
+use crate::sim::{Action, Clients, Entry, Site};
+
+/// One run in so many has sites.
+const SITES_ONE_IN: u64 = 10;
 
 /// A generated scenario that has not run yet.
 #[derive(Clone, Debug, PartialEq)]
@@ -69,13 +72,32 @@ struct Generator<'a> {
 /// The `n`-th draft of a swarm.
 pub(super) fn draft(target: &Target, seed: u64, n: u64) -> Draft {
     let mut rng = Draws::new(Chance::from_seed(seed).of(0x6576_6572).of(n));
-    match target.recovers && rng.coin() {
+    let mut draft = match target.recovers && rng.coin() {
         _ if target.may_be_uneven && (n + 1).is_multiple_of(UNEVEN_ONE_IN) => {
-            everyday::uneven(target, rng)
+            return everyday::uneven(target, rng);
         }
         true => everyday::draft(target, rng),
         false => with_dense_faults(target, seed, n),
+    };
+    let mut rng = Draws::new(Chance::from_seed(seed).of(0x7369_7465).of(n));
+    let may_have_sites = target.recovers && target.budget.network && target.budget.any();
+    if may_have_sites && rng.between(1, SITES_ONE_IN) == 1 {
+        draft.scenario.sites = sites(draft.scenario.nodes, &mut rng);
     }
+    draft
+}
+
+/// Two or three sites, which take turns for the nodes and the first clients. Most are so close that recovery is promised.
+fn sites(nodes: u16, rng: &mut Draws) -> Vec<Site> {
+    let names = &["East", "West", "North"][..rng.between(2, 3) as usize];
+    let mut distance = |name: &&str| (name.to_string(), Micros::from_ms(rng.one(&[2, 5, 10, 30])));
+    let site = |number: usize| Site {
+        name: names[number].to_owned(),
+        nodes: NodeId::first(nodes.into()).skip(number).step_by(names.len()).collect(),
+        clients: vec![number as u32],
+        distances: names[..number].iter().map(&mut distance).collect(),
+    };
+    (0..names.len()).map(site).collect()
 }
 
 /// A short run with many faults close together.

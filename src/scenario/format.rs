@@ -9,7 +9,8 @@ use crate::base::{
     DescribeOptions, InvalidValue, Micros, OptionInfo, Ratio, ScenarioError, beyond_limits, join,
 };
 use crate::sim::{
-    Action, BANDWIDTH_MAX, Checked, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, check_nodes,
+    Action, BANDWIDTH_MAX, Checked, Clients, Conditions, Entry, NODES_MAX, SEED_MAX, Site, Sites,
+    check_nodes,
 };
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize, Serializer};
@@ -63,6 +64,9 @@ pub struct Scenario {
     pub network: Network,
     /// The built-in clients.
     pub clients: Clients,
+    /// Where the nodes and clients are at first: at most 16 sites, with the distances between them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub sites: Vec<Site>,
     /// Whether the protocol's invariants are watched.
     pub invariants: bool,
     /// The actions, in order of time.
@@ -205,6 +209,7 @@ struct Document {
     options: Map<String, Value>,
     network: Network,
     clients: Clients,
+    sites: Vec<Site>,
     invariants: bool,
     script: Vec<Map<String, Value>>,
     #[serde(rename = "until_ms")]
@@ -226,6 +231,7 @@ impl Default for Document {
             options: Map::new(),
             network: Network::default(),
             clients: Clients::default(),
+            sites: Vec::new(),
             invariants: true,
             script: Vec::new(),
             until: Micros::from_ms(5_000),
@@ -294,6 +300,7 @@ impl Scenario {
             options: Value::Object(document.options),
             network: document.network,
             clients: document.clients,
+            sites: document.sites,
             invariants: document.invariants,
             script,
             until: document.until,
@@ -302,8 +309,8 @@ impl Scenario {
         Ok((scenario, places))
     }
 
-    /// Reports the first invalid entry by its place in the file. Then checks that the nodes of each
-    /// entry exist, which depends on the earlier joins.
+    /// Reports the first invalid entry by its place in the file. Then checks the sites, and that the site
+    /// and the nodes of each entry exist, which depends on the earlier joins.
     pub(super) fn check_script(
         &self,
         places: &[usize],
@@ -315,12 +322,14 @@ impl Scenario {
         if let Some((place, invalid)) = errors.min_by_key(|(place, _)| **place) {
             return Err(at(place, invalid.clone()));
         }
+        let sites = Sites::new(&self.sites, self.nodes)?;
         let mut count = usize::from(self.nodes);
         for ((ScriptEntry(entry), place), newcomer) in self.script.iter().zip(places).zip(checked) {
             if entry.action.starts_node() {
                 count = NODES_MAX.min(count + 1);
             }
             check_nodes(&entry.action, newcomer?, count).map_err(|invalid| at(place, invalid))?;
+            sites.move_of(&entry.action).map_err(|invalid| at(place, invalid))?;
         }
         Ok(())
     }
@@ -377,10 +386,12 @@ fn check_objects(value: &Value) -> Result<(), InvalidValue> {
     for part in ["network", "clients", "expect"] {
         value.get(part).map_or(Ok(()), |inner| check(part.to_owned(), inner))?;
     }
-    for list in ["facts", "milestones", "tallies", "nodes", "results"] {
-        let items = value.pointer(&format!("/expect/{list}")).and_then(Value::as_array);
+    let expected =
+        ["facts", "milestones", "tallies", "nodes", "results"].map(|it| join("expect", it));
+    for list in expected.iter().map(String::as_str).chain(["sites"]) {
+        let items = list.split('.').fold(value, |part, key| &part[key]).as_array();
         for (place, item) in items.into_iter().flatten().enumerate() {
-            check(format!("expect.{list}[{place}]"), item)?;
+            check(format!("{list}[{place}]"), item)?;
         }
     }
     Ok(())

@@ -3,7 +3,7 @@
 use super::format::Scenario;
 use super::info::{ProtocolInfo, info};
 use crate::base::{Core, InvalidValue, NodeId};
-use crate::sim::{Action, Checked, Run, Script, Setup, Simulation, Step};
+use crate::sim::{Action, Checked, Run, Script, Setup, Simulation, Sites, Step};
 #[cfg(feature = "hunt")]
 use crate::{
     base::{ClientId, Draws, Pace, TestSetup},
@@ -122,6 +122,7 @@ fn start<C: Core>(
         members: NodeId::first(nodes).collect(),
         conditions: scenario.network.conditions(),
         manual: scenario.network.manual,
+        sites: Sites::new(&scenario.sites, scenario.nodes)?,
         clients: scenario.clients.clone(),
         workload,
         watch: scenario.invariants,

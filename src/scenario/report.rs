@@ -4,7 +4,8 @@ use super::history::judge;
 use super::notes;
 use crate::base::{Micros, NodeId};
 use crate::sim::{
-    Counts, IdleEntry, MilestoneRecord, NodeDetail, Operation, Simulation, Tally, ViolationRecord,
+    Counts, IdleEntry, MilestoneRecord, NodeDetail, Operation, Outage, RequestStatus, Simulation,
+    Tally, Timings, ViolationRecord,
 };
 use serde::Serialize;
 
@@ -87,6 +88,8 @@ pub struct Availability {
     /// The latencies of those answered, in milliseconds; null when there are none.
     #[serde(rename = "latency_ms")]
     pub latency: Option<Latency>,
+    /// The longest time without an answer; null when no request was made.
+    pub outage: Option<Outage>,
 }
 
 /// Percentiles of latency, in milliseconds.
@@ -164,7 +167,7 @@ impl Report {
             linearizable,
             blame,
             blamed,
-            availability: Availability::of(&history),
+            availability: Availability::of(&run.timings(None)),
             history,
             notes: run.exemptions(),
             left_out: Vec::new(),
@@ -204,12 +207,13 @@ impl Report {
 }
 
 impl Availability {
-    fn of(history: &[Operation]) -> Availability {
-        let answered = history.iter().filter(|operation| operation.error.is_none());
+    /// The figures of the requests that [`Simulation::timings`] returns.
+    pub fn of(Timings { requests, outage }: &Timings) -> Availability {
+        let answered = requests.iter().filter(|it| it.status == RequestStatus::Answered);
         let mut spans: Vec<Micros> =
-            answered.filter_map(|o| o.returned.map(|returned| returned.since(o.call))).collect();
+            answered.filter_map(|it| Some(it.end?.1.since(it.call.1))).collect();
         spans.sort_unstable();
-        let (asked, answered) = (history.len(), spans.len());
+        let (asked, answered) = (requests.len(), spans.len());
         let part = |hundredths: usize| spans[(answered * hundredths).div_ceil(100).max(1) - 1];
         Availability {
             asked,
@@ -221,6 +225,7 @@ impl Availability {
                 p99: part(99),
                 max: part(100),
             }),
+            outage: *outage,
         }
     }
 }

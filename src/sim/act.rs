@@ -54,6 +54,7 @@ impl<C: Core> World<C> {
     ) -> Result<(), InvalidValue> {
         use Action::*;
         check_nodes(action, step.newcomer(), self.nodes.len())?;
+        self.setup.sites.move_of(action)?;
         match action {
             Restart { node } | Remove { node } if self.slot(*node).is_up() => {
                 refuse("node", node, "up", "down")
@@ -192,6 +193,7 @@ impl<C: Core> World<C> {
                 self.change_members(action, event, trace);
             }
             Garbage { node, from } => self.garbage(*node, *from, event, trace),
+            Move { .. } | MoveClient { .. } => self.network.sites.perform(action),
             Reseed { seed } => self.reseed(*seed),
             Conduct { node, ways } => self.conduct(*node, ways, event, trace),
         }

@@ -391,6 +391,11 @@ impl<C: Core> World<C> {
         self.send_by_client(id.client, ends, Body::Reply(number), cause, trace);
     }
 
+    /// The least and greatest latency between a client and a node.
+    pub(super) fn client_latency(&self, ends: (Peer, Peer)) -> [Micros; 2] {
+        self.setup.clients.latency.map(|own| own + self.network.sites.distance(ends))
+    }
+
     /// Links of clients have latency and the network's loss. They do not keep messages in order.
     fn send_by_client(
         &mut self,
@@ -401,10 +406,10 @@ impl<C: Core> World<C> {
         trace: &mut Trace<C>,
     ) {
         let loss = self.network.client_loss;
+        let [low, high] = self.client_latency((from, to));
         let client = &mut self.clients[number as usize];
         let n = client.sent * 2;
         client.sent += 1;
-        let [low, high] = self.setup.clients.latency;
         let travel = client.latency.between(n, low.0, high.0);
         let lost = match self.network.is_cut_between((from, to)) {
             true => Some(Loss::Cut),
@@ -432,7 +437,7 @@ impl<C: Core> World<C> {
             _ => return,
         };
         let copy = Flight { sent_by: event, ended: NONE, copy: true, ..original.clone() };
-        let [low, high] = self.setup.clients.latency;
+        let [low, high] = self.client_latency(original.ends());
         let chance = self.clients[client as usize].latency.of(u64::from(number));
         let due = self.now + Micros(chance.between(0, low.0, high.0));
         let flight = trace.flight(&mut self.mark, || copy);

@@ -16,7 +16,9 @@ use super::simulation::{
     Counts, IdleEntry, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,
     PeerRecord, Progress, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
 };
+use super::sites::SiteSummary;
 use super::step::Step;
+use super::timings::Timings;
 use super::trace::{Body, EventKind, Flight, NONE, Peer, Place};
 use super::traffic::Traffic;
 use crate::base::{
@@ -75,6 +77,18 @@ impl<C: Core> Simulation for Run<C> {
     fn traffic(&self, from: Micros) -> Traffic {
         self.traffic_since(from)
     }
+    fn timings(&self, until: Option<Micros>) -> Timings {
+        self.timings_until(until)
+    }
+    fn sites(&self) -> Vec<SiteSummary> {
+        self.world.network.sites.summaries(self.nodes(), self.world.client_count())
+    }
+    fn latency(&self, from: PeerRecord, to: PeerRecord) -> Option<[Micros; 2]> {
+        self.world.latency(from, to)
+    }
+    fn slow_links(&self) -> Vec<[NodeId; 2]> {
+        self.world.network.slow_links()
+    }
     fn idle_entries(&self) -> Vec<IdleEntry> {
         self.played_without_effect()
     }
@@ -118,7 +132,7 @@ impl<C: Core> Simulation for Run<C> {
         let op = Step::<C>::parse(action).ok().and_then(|step| step.op);
         let words =
             |json: &Value| op.as_ref().map_or_else(|| json.to_string(), ToString::to_string);
-        action.sentence(self.world.nodes.len(), &words)
+        self.action_words(action, &words)
     }
     fn progress(&self) -> Progress {
         let (played, responses, mark) =

@@ -45,6 +45,7 @@ fn mark_of_action(action: &Action) -> Option<MarkCode> {
         }
         Request { .. } => Some(MarkCode::Request),
         Join {} | JoinLearner | Leave { .. } | Remove { .. } => Some(MarkCode::Change),
+        Move { .. } | MoveClient { .. } => Some(MarkCode::Change),
         Manual { .. }
         | Deliver(_)
         | Duplicate(_)

@@ -26,8 +26,10 @@ mod run;
 mod script;
 mod setup;
 mod simulation;
+mod sites;
 mod spacetime;
 mod step;
+mod timings;
 mod trace;
 mod traffic;
 mod uplink;
@@ -48,8 +50,11 @@ pub use simulation::{
     Counts, IdleEntry, MessageDetail, MessageFate, MilestoneRecord, NodeDetail, Operation,
     PeerRecord, Progress, Simulation, Status, Tally, TimerRecord, TraceEvent, ViolationRecord,
 };
+pub(crate) use sites::Sites;
+pub use sites::{Site, SiteSummary};
 pub(crate) use step::{BANDWIDTH_MAX, SEED_MAX};
 pub(crate) use step::{Step, check_nodes};
+pub use timings::{Outage, Timing, Timings};
 pub use traffic::Traffic;
 
 #[cfg(feature = "hunt")]

@@ -1,6 +1,7 @@
 //! The network: it decides the fate of the n-th message on each link. It sees numbers, never
 //! contents.
 
+use super::sites::Sites;
 use super::trace::Peer;
 use crate::base::{Chance, ClientId, Micros, NodeId, Ratio};
 use serde::{Deserialize, Serialize};
@@ -101,6 +102,7 @@ pub(super) struct Network {
     pub manual: bool,
     /// The share of lost messages between clients and nodes.
     pub client_loss: Ratio,
+    pub sites: Sites,
 }
 
 impl Network {
@@ -116,6 +118,7 @@ impl Network {
             client_cuts: BTreeSet::new(),
             manual,
             client_loss: conditions.loss,
+            sites: Sites::default(),
         };
         network.grow(nodes);
         network
@@ -144,19 +147,34 @@ impl Network {
         &mut self.links[from.index() * self.nodes + to.index()]
     }
 
+    /// The least and greatest latency of a link, with the distance between its ends.
+    #[inline]
+    pub(super) fn latency_range(&self, from: NodeId, to: NodeId) -> [Micros; 2] {
+        let link = &self.links[from.index() * self.nodes + to.index()];
+        let distance = self.sites.distance((Peer::Node(from), Peer::Node(to)));
+        self.conditions[link.conditions as usize].latency.map(|own| own + distance)
+    }
+
+    /// The directed links that an action has made slower than they were at the start.
+    pub(super) fn slow_links(&self) -> Vec<[NodeId; 2]> {
+        let greatest = |conditions: u32| self.conditions[conditions as usize].latency[1];
+        (0..self.links.len())
+            .filter(|&place| greatest(self.links[place].conditions) > greatest(0))
+            .map(|place| [place / self.nodes, place % self.nodes].map(|end| NodeId(end as u16)))
+            .collect()
+    }
+
     /// The fate of the next message on a link, sent at this moment.
     #[inline]
     pub(super) fn fate(&mut self, from: NodeId, to: NodeId, now: Micros) -> Fate {
         let place = from.index() * self.nodes + to.index();
+        let [low, high] = self.latency_range(from, to);
         let Network { links, conditions, manual, .. } = self;
         let link = &mut links[place];
         let conditions = &conditions[link.conditions as usize];
         let n = u64::from(link.sent) * 8;
         link.sent += 1;
-        let latency = |draw| {
-            let [low, high] = conditions.latency;
-            Micros(link.chance.between(n + draw, low.0, high.0))
-        };
+        let latency = |draw| Micros(link.chance.between(n + draw, low.0, high.0));
         let travel = latency(0);
         if link.cut || link.chance.happens(n + 1, conditions.loss) {
             let why = if link.cut { Loss::Cut } else { Loss::Chance };
@@ -178,9 +196,8 @@ impl Network {
     /// A latency for a copy that an action made, or for a message that was released: the next one
     /// of the link.
     pub(super) fn latency(&mut self, from: NodeId, to: NodeId) -> Micros {
-        let place = from.index() * self.nodes + to.index();
-        let link = &mut self.links[place];
-        let [low, high] = self.conditions[link.conditions as usize].latency;
+        let [low, high] = self.latency_range(from, to);
+        let link = self.link_mut(from, to);
         let n = u64::from(link.sent) * 8;
         link.sent += 1;
         Micros(link.chance.between(n + 5, low.0, high.0))
@@ -202,8 +219,8 @@ impl Network {
         // No message uses the link from a node to itself, and no action changes it.
         let links = self.links.iter().enumerate().map(link).filter(|([from, to], _)| from != to);
         let any = |is_bad: &dyn Fn(&Conditions) -> bool| links.clone().any(|(_, it)| is_bad(it));
-        let slow = links.clone().filter(|(_, it)| it.latency[1] > usual);
-        let has_all_slow_links = |node| slow.clone().all(|(ends, _)| ends.contains(&node));
+        let slow = self.slow_links();
+        let has_all_slow_links = |node| slow.iter().all(|ends| ends.contains(&node));
         if self.cuts > 0 || !self.client_cuts.is_empty() {
             Some("a link is cut. `heal` ends that")
         } else if self.manual {
@@ -213,7 +230,7 @@ impl Network {
         } else if any(&|it| it.reorder > Ratio::ZERO) {
             Some("messages overtake each other. A `link` with `reorder` 0 ends that")
         } else if any(&|it| it.latency[1] > usual.max(distant))
-            || !(0..self.nodes).any(has_all_slow_links)
+            || !NodeId::first(self.nodes).any(has_all_slow_links)
         {
             Some("a link is slower than `network` says. A `link` with that `latency_ms` ends that")
         } else {
@@ -222,9 +239,12 @@ impl Network {
     }
 
     /// Whether the network has no fault, and at most `latency`. The links of one node may be slower, up to `distant`.
+    /// Both bounds include the greatest distance between sites, so they hold wherever the nodes are.
     #[cfg(feature = "hunt")]
     pub(super) fn is_timely(&self, latency: Micros, distant: Micros) -> bool {
-        self.conditions[0].latency[1] <= latency && self.fault(distant).is_none()
+        let width = self.sites.width();
+        self.conditions[0].latency[1] + width <= latency
+            && self.fault(distant.since(width)).is_none()
     }
 
     /// From this moment on random numbers come from another seed.

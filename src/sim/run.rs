@@ -406,6 +406,7 @@ impl<C: Core> Run<C> {
             last = *at;
             nodes = NODES_MAX.min(nodes + usize::from(action.starts_node()));
             let step = Step::parse(action)?;
+            self.world.setup.sites.move_of(action)?;
             check_nodes(action, step.newcomer(), nodes).map(|()| step)
         };
         let named =

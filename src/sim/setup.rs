@@ -1,6 +1,7 @@
 //! The initial state of a run, read from a valid scenario.
 
 use super::network::Conditions;
+use super::sites::Sites;
 use crate::base::{Core, DescribeOptions, Micros, NodeId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -61,6 +62,8 @@ pub struct Setup<C: Core> {
     pub conditions: Conditions,
     /// Whether messages wait for manual delivery at the start.
     pub manual: bool,
+    /// The sites at the start.
+    pub sites: Sites,
     /// The built-in clients.
     pub clients: Clients,
     /// Index into [`Core::WORKLOADS`].

@@ -6,6 +6,8 @@ use super::lines::SourceLine;
 use super::logical_time::{Causality, Process};
 use super::meaning::{EventExplanation, MessageRequest};
 use super::run::OverBudget;
+use super::sites::SiteSummary;
+use super::timings::Timings;
 use super::traffic::Traffic;
 use crate::base::{Class, ClientId, InvalidValue, Micros, NodeId};
 use serde::Serialize;
@@ -131,6 +133,14 @@ pub trait Simulation {
     fn counts(&self) -> Counts;
     /// The traffic between nodes from a given time up to this moment.
     fn traffic(&self, from: Micros) -> Traffic;
+    /// The times of the clients' requests up to this moment, or up to any time that has been simulated.
+    fn timings(&self, until: Option<Micros>) -> Timings;
+    /// The sites at this moment.
+    fn sites(&self) -> Vec<SiteSummary>;
+    /// The least and greatest latency of a link at this moment, with the distance between sites. `None` if there is no such link.
+    fn latency(&self, from: PeerRecord, to: PeerRecord) -> Option<[Micros; 2]>;
+    /// The directed links between nodes that an action has made slower than the scenario's `network`.
+    fn slow_links(&self) -> Vec<[NodeId; 2]>;
     /// The entries of the script that were played up to this moment and had no effect.
     fn idle_entries(&self) -> Vec<IdleEntry>;
     /// The entries of the script that come after this moment.

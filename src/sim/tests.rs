@@ -14,6 +14,7 @@ fn setup(nodes: usize, clients: u16) -> Setup<Toy> {
         options: Arc::new(()),
         members: NodeId::first(nodes).collect(),
         conditions: Conditions::default(),
+        sites: super::Sites::default(),
         manual: false,
         clients: Clients { count: clients, ..Clients::default() },
         workload: 0,

@@ -1,5 +1,6 @@
 //! Events in words: a sentence for the page, and a canonical line for comparisons.
 
+use super::action::Action;
 use super::network::Loss;
 use super::node::timer_name;
 use super::run::Run;
@@ -90,7 +91,18 @@ impl<C: Core> Run<C> {
     /// The action of a script entry as a sentence. Actions have the same numbers in trace and script.
     pub(super) fn entry_words(&self, number: u32) -> String {
         let action = &self.script.entries()[number as usize].action;
-        action.sentence(self.world.nodes.len(), &|op| self.op_words(number, op))
+        self.action_words(action, &|op| self.op_words(number, op))
+    }
+
+    /// An action as a sentence that is true in this run. `tell` puts an operation into words.
+    pub(super) fn action_words(&self, action: &Action, tell: &dyn Fn(&Value) -> String) -> String {
+        let sentence = action.sentence(self.world.nodes.len(), tell);
+        match action {
+            Action::Link { latency: Some(_), .. } if !self.world.setup.sites.is_empty() => {
+                sentence + "; any distance between sites is added"
+            }
+            _ => sentence,
+        }
     }
 
     /// The operation of a script entry as text.

@@ -7,6 +7,7 @@ use super::in_flight::{InFlight, Slab};
 use super::network::{Loss, Network};
 use super::node::{Life, Slot};
 use super::setup::Setup;
+use super::simulation::PeerRecord;
 use super::trace::{
     Body, Event, EventKind, Flight, Mark, NONE, Peer, Place, Request, Trace, place_of,
 };
@@ -68,6 +69,7 @@ impl<C: Core> World<C> {
             setup,
             version,
         };
+        world.network.sites = world.setup.sites.clone();
         NodeId::first(count).for_each(|id| world.boot(id, NONE, trace));
         world.start_clients();
         world
@@ -90,6 +92,21 @@ impl<C: Core> World<C> {
             members: &self.setup.members,
             nodes: nodes.map(|(slot, id)| slot.state(id, self.now)).collect(),
             clients: clients.map(|(client, id)| client.state(id, self.now)).collect(),
+        }
+    }
+
+    /// See [`Simulation::latency`](super::Simulation::latency).
+    pub(super) fn latency(&self, from: PeerRecord, to: PeerRecord) -> Option<[Micros; 2]> {
+        use PeerRecord::{Client, Node};
+        let exists = |node: NodeId| node.index() < self.nodes.len();
+        match (from, to) {
+            (Node(from), Node(to)) if from != to && exists(from) && exists(to) => {
+                Some(self.network.latency_range(from, to))
+            }
+            (Client(client), Node(node)) | (Node(node), Client(client)) if exists(node) => {
+                Some(self.client_latency((Peer::Client(client), Peer::Node(node))))
+            }
+            _ => None,
         }
     }
 

@@ -1,6 +1,7 @@
 //! A run, as the page walks it.
 
 mod export;
+mod latency;
 mod logical_time;
 mod play;
 

@@ -21,6 +21,23 @@ fn stale_read(key: &str) -> Value {
 }
 
 #[test]
+fn run_says_how_well_the_clients_were_served() {
+    let write = |at_ms: u32| json!({ "at_ms": at_ms, "do": "request", "op": { "put": ["x", 1] } });
+    let document = json!({
+        "protocol": "raft", "nodes": 1, "clients": { "latency_ms": [5, 5] }, "until_ms": 2_000,
+        "script": [write(1_000), { "at_ms": 1_100, "do": "crash", "node": 0 }, write(1_200)],
+    });
+    let (_, written, _) = with(&["run"], &document);
+    let lines: Vec<&str> = written.lines().skip(1).map(str::trim).collect();
+    let expected = [
+        "1 of 2 requests were answered",
+        "latency: median 10 ms, 90th percentile 10 ms",
+        "longest time without an answer: 800 ms, from 1200 to 2000 ms",
+    ];
+    assert_eq!(lines, expected);
+}
+
+#[test]
 fn merge_accepts_what_run_calls_violated() {
     assert_eq!(with(&["run"], &stale_read("x")).0, 1);
     let (code, written, _) = with(&["merge", "--out", "-"], &stale_read("x"));

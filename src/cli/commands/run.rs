@@ -13,7 +13,7 @@ use std::iter;
 use std::path::Path;
 use synod::base::counted;
 use synod::hunt::{Liveness, check_liveness};
-use synod::scenario::{Opened, Report, Scenario, TraceExport, Verdict};
+use synod::scenario::{Availability, Latency, Opened, Report, Scenario, TraceExport, Verdict};
 
 /// The maximum number of notes in the text output.
 const NOTES_MAX: usize = 20;
@@ -134,12 +134,24 @@ fn assess(report: &Report, is_expected: bool) -> (Exit, &'static str) {
 fn describe(name: &str, style: Style, verdict: &str, report: &Report) -> Text {
     let headline = Text::new().plain(&format!("{name}: ")).styled(style, verdict);
     let headline = headline.line(&format!(" in {} ms", report.end.as_ms()));
-    let (answered, asked) = (report.availability.answered, report.availability.asked);
-    let availability = (asked > 0).then(|| format!("{answered} of {asked} requests were answered"));
     let violations =
         report.violations.iter().map(|it| format!("at {} ms: {}", it.at.as_ms(), it.text));
-    let lines = availability.into_iter().chain(violations).chain(report.blame.clone());
+    let lines = figures(&report.availability).chain(violations).chain(report.blame.clone());
     lines.chain(notes(report)).fold(headline, |text, line| text.plain("  ").line(&line))
+}
+
+/// How well the clients were served. Nothing if they have not asked.
+fn figures(availability: &Availability) -> impl Iterator<Item = String> {
+    let Availability { asked, answered, latency, outage, .. } = *availability;
+    let count = (asked > 0).then(|| format!("{answered} of {asked} requests were answered"));
+    let latency = latency.map(|Latency { p50, p90, .. }| {
+        format!("latency: median {} ms, 90th percentile {} ms", p50.as_ms(), p90.as_ms())
+    });
+    let outage = outage.map(|it| {
+        let [length, from, to] = [it.length, it.from, it.to].map(|time| time.as_ms());
+        format!("longest time without an answer: {length} ms, from {from} to {to} ms")
+    });
+    [count, latency, outage].into_iter().flatten()
 }
 
 /// The first notes of a report, and the number of the others. What is left out comes first, because it decides the verdict.

@@ -2,9 +2,11 @@
 
 mod clients;
 mod facts;
+mod figures;
 mod learners;
 mod notes;
 mod play;
+mod sites;
 mod versions;
 
 use synod::scenario::{BUDGET, Opened, Scenario, Verdict, build, describe, protocols, run};
