@@ -13,6 +13,12 @@ export function duration(ms) {
   return `${ms.toFixed(1)} ms`;
 }
 
+/** The range of some durations: `5.0 to 15 ms`, or `10 ms` if they are equal. @param {number[]} all in milliseconds */
+export function span(all) {
+  const [least, most] = [Math.min, Math.max].map((pick) => duration(pick(...all)));
+  return least === most ? most : `${most.endsWith(" ms") ? least.slice(0, -3) : least} to ${most}`;
+}
+
 /** `a`, `a and b`, `a, b and c`. @param {(string | number)[]} items @param {string} [last] */
 export function listed(items, last = "and") {
   if (items.length <= 1) return items.join("");

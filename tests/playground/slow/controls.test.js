@@ -59,7 +59,11 @@ test("one click writes a fresh value at the chosen node, and the card shows the 
   assert.deepEqual(pressed("Write").op, { put: ["x", 43] });
   player.act(pressed("Read"));
   player.seek(player.now + 500);
-  assert.equal(draw().cardTexts.get(0), "You, client 0, write x = 42: ok, read x: 42");
+  // Each message takes 10 ms: to node 2, its hint back, to the leader, to the followers and back, and the response.
+  assert.equal(
+    draw().cardTexts.get(0),
+    "You, client 0, write x = 42: ok, after 60 ms, read x: 42, after 60 ms",
+  );
   player.act({ do: "pause_client", client: 0 });
   assert.match(pressed("Write").refuse, /^You are paused/);
 });

@@ -202,7 +202,7 @@ test("a write goes at once to the new leader on the card, and the one before it 
   const button = drawing.controls.flatMap((form) => form.buttons).find(({ label }) => label === "Write");
   player.act(button.press({ value: "43" }));
   assert.equal(moment.nodes[player.clients[0].waiting.target].role, "leader");
-  assert.match(cardOf(film.take(4000).at(-1)), /42: lost.*43: ok$/);
+  assert.match(cardOf(film.take(4000).at(-1)), /42: lost.*43: ok, after \d+ ms$/);
 });
 
 test("a second request waits for the first, and both are answered", async () => {
@@ -212,7 +212,7 @@ test("a second request waits for the first, and both are answered", async () => 
   const fields = film.last.drawing.controls.flatMap(({ fields = [] }) => fields);
   assert.equal(fields.find(({ name }) => name === "value").value, "45");
   const frames = film.take(13_000);
-  assert.match(cardOf(frames.at(-1)), /42: ok.*43: ok.*44: ok$/);
+  assert.match(cardOf(frames.at(-1)), /42: ok.*43: ok.*44: ok, after \d+ ms$/);
   for (const value of [42, 43, 44])
     assert.ok([...film.lines.values()].includes(`Your x = ${value} is confirmed`));
   // The script alone gives the same run.
@@ -235,7 +235,7 @@ test("a request keeps waiting through a fault, a pause of its client and a reloa
     { do: "resume_client", client: 0 },
   ]);
   player.seek(player.now + 150);
-  assert.match(cardOf(film.frame()), /42: ok.*43: ok$/);
+  assert.match(cardOf(film.frame()), /42: ok.*43: ok, after \d+ ms$/);
 });
 
 test("a second change of the members waits for the first, and so does a request for a second lock", async () => {

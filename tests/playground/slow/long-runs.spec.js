@@ -58,7 +58,7 @@ test("a stored cluster opens in slices in a new tab, and so does another size of
   const longest = await watchStrides(tab);
   await tab.goto("./#/raft?cluster=own");
   await tab.waitForFunction((ms) => window.synod.player.now >= ms, END_MS);
-  await tab.evaluate(() => window.synod.page.session.resize(21));
+  await tab.evaluate(() => window.synod.page.session.changeSetup({ nodes: 21 }));
   await tab.waitForFunction(() => window.synod.player.scenario.nodes === 21);
   await expect(tab.locator("#stage [data-node='20']").first()).toBeAttached();
   expect(await longest()).toBeLessThan(END_MS / 10);

@@ -41,6 +41,7 @@ export const play = {
   ],
   card: () => card,
   keyInSight: (moment) => sceneOf(moment).key,
+  hasSites: true,
   nodeVerbs,
   replay,
   story: {

@@ -47,6 +47,7 @@ export const play = {
   ],
   trafficEvery_ms: 200,
   card: ({ mode }) => (mode === "single" ? null : card),
+  hasSites: true,
   nodeVerbs,
   story: {
     told: {

@@ -33,6 +33,7 @@ export const play = {
     { do: "request", client, op: turn % 3 === 2 ? { get: "x" } : { put: ["x", 100 + random(900)] } },
   ],
   card: () => card,
+  hasSites: true,
   nodeVerbs,
   story: {
     told: {

@@ -79,6 +79,20 @@ export function timedResultOf(card, request) {
 }
 
 /**
+ * Draws how long a request has taken at the end of a line, and returns the width that this takes.
+ * @param {Drawing} drawing
+ * @param {Pick<ListedRequest, "took_ms"> | undefined} request
+ * @param {Box} line
+ */
+export function drawTime(drawing, request, line, before = "") {
+  if (request?.took_ms === undefined) return 0;
+  const at = { x: line.x + line.width, y: centreOf(line).y };
+  return (
+    drawing.text(before + duration(request.took_ms), at, { size: 13, colour: "soft", align: "end" }).width + 7
+  );
+}
+
+/**
  * Draws a request and its result in one line.
  * @param {Drawing} drawing
  * @param {ClientCard} card
@@ -88,17 +102,18 @@ export function timedResultOf(card, request) {
  */
 function drawRequest(drawing, card, request, line, isLatest) {
   const { id, event, op, status } = request;
-  const { text, colour = "ink" } = timedResultOf(card, request);
+  const { text, colour = "ink" } = resultOf(card, request);
   const words = [request.words].flat();
   const icon = RESULT_ICONS[colour];
   const { y } = centreOf(line);
   const isOpen = status === "waiting";
   const bold = isOpen && line.width >= 170;
   const inset = icon ? 17 : 0;
-  const spare = line.width - textWidth(words.at(-1) ?? "", 14, bold) - 8;
-  const room = Math.max(spare, line.width * 0.5) - inset;
+  const width = line.width - drawTime(drawing, request, line);
+  const spare = width - textWidth(words.at(-1) ?? "", 14, bold) - 8;
+  const room = Math.max(spare, width * 0.5) - inset;
   const style = { colour, bold: colour !== "soft", room, align: /** @type {const} */ ("end") };
-  const result = drawing.text(text, { x: line.x + line.width, y }, style);
+  const result = drawing.text(text, { x: line.x + width, y }, style);
   if (icon) drawing.icon(icon, { x: result.x - 9, y }, 14, colour);
   const left = { colour: isLatest ? "ink" : "soft", bold, room: result.x - inset - 6 - line.x };
   drawing.text(words, { x: line.x, y }, left);
@@ -137,8 +152,7 @@ export function drawRequests(drawing, moment, card, id, box) {
     drawRequest(
       drawing,
       card,
-      // The user has watched their own request, and its line needs the room for long values.
-      { ...request, behind, took_ms: moment.clientStates()[id]?.is_own ? undefined : request.took_ms },
+      { ...request, behind },
       line,
       request === all[open] || (open < 0 && request === all.at(-1)),
     );
@@ -161,7 +175,7 @@ export function spokenCard(drawing, moment, card, id) {
     moment.pausedClients.has(id) && "paused",
     first(card.status?.(moment, id)?.text),
     ...listedRequests(moment, card, id).map(
-      (each) => `${first(each.words)}: ${first(resultOf(card, each).text)}`,
+      (each) => `${first(each.words)}: ${first(timedResultOf(card, each).text)}`,
     ),
   ];
   return parts.filter(Boolean).join(", ");

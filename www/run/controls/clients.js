@@ -11,11 +11,12 @@ import {
   clientForm,
   drawFrame,
   drawRequests,
+  drawTime,
   drawTitle,
   spokenCard,
 } from "./client-card.js";
 import { ROW, buttonWidth, formHeight } from "./layout.js";
-import { LISTED_MAX, clientsWithCards, isWaiting } from "./requests.js";
+import { LISTED_MAX, clientsWithCards, isWaiting, requestsOf } from "./requests.js";
 
 /** @typedef {import("./types").ClientCard} ClientCard */
 /** @typedef {import("./types").Intent} Intent */
@@ -177,17 +178,19 @@ class Cards {
     return Boolean(offer);
   }
 
-  /** Returns whether the client has a status. @param {number} id @param {Box} line */
+  /** @param {number} id @param {Box} line */
   drawStatus(id, line) {
     const { text = "", colour = "ink" } = this.card.status?.(this.moment, id) ?? {};
     this.drawing.text(text, { x: line.x, y: centreOf(line).y }, { colour, bold: true, room: line.width });
-    return text.length > 0;
   }
 
   /** Draws the one thing to know of a client: the request that it waits for, its status, or its last result. @param {number} id @param {Box} line */
   drawLatest(id, line) {
     const { drawing, moment, card } = this;
-    if (isWaiting(moment, id) || !this.drawStatus(id, line)) drawRequests(drawing, moment, card, id, line);
+    if (isWaiting(moment, id) || !card.status?.(moment, id))
+      return drawRequests(drawing, moment, card, id, line);
+    const width = line.width - drawTime(drawing, requestsOf(moment, card, id).at(-1), line, "took ");
+    this.drawStatus(id, { ...line, width });
   }
 
   /** @param {number} id @param {Box} box */

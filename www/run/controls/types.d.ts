@@ -52,4 +52,6 @@ export interface PlayControls {
   clientVerbs?(client: number, moment: Moment): Verb[];
   /** The numbers of nodes that the menu of sizes offers, each with a remark. The default is 3, 5 and 7. */
   sizes?: Record<number, string>;
+  /** Whether that menu also offers two and three sites. The cluster's timeouts must allow for their distances. */
+  hasSites?: boolean;
 }

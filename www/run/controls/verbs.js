@@ -4,7 +4,10 @@
 import { capital } from "../../lib/format.js";
 import { clientClock } from "../clients.js";
 import { holdMessage } from "../frame.js";
-import { requestForm } from "./asks.js";
+import { slowLinks } from "../picture/lasting.js";
+import { siteWords } from "../picture/sites.js";
+import { moveTo, siteGesture, siteOf } from "../catalog/sites.js";
+import { cardOf, requestForm } from "./asks.js";
 
 /** @typedef {import("./types").Verb} Verb */
 /** @typedef {import("./types").Intent} Intent */
@@ -12,6 +15,7 @@ import { requestForm } from "./asks.js";
 /** @typedef {{ nodes: { id: number }[], cuts: Moment["cuts"], scenario?: Scenario, now?: number }} Network */
 
 const DELAY_MS = 20;
+const SLOW_MS = 50;
 const SKEW_MS = 100;
 /** How fast or slow a client's clock can be made, in parts per million. */
 const DRIFT_PPM = 500_000;
@@ -124,6 +128,49 @@ function ownNodeVerbs(node, { moment, view }) {
   });
 }
 
+/**
+ * The entries that move a node or a client to each other site.
+ * @param {Peer} peer
+ * @param {Moment} moment
+ */
+const moveVerbs = (peer, moment) =>
+  moment.sites.flatMap((site) =>
+    verb(
+      site !== siteOf(moment, peer),
+      `move ${site.name}`,
+      `Move to ${site.name}`,
+      moveTo(peer, site.name),
+      { isRare: moment.sites.length > 3 },
+    ),
+  );
+
+/**
+ * What the user can do to a whole site.
+ * @param {Moment["sites"][number]} site
+ * @param {Pick<Context, "moment" | "view">} context
+ * @returns {import("./types").Menu}
+ */
+export function siteMenu(site, { moment, view }) {
+  // Without cards, the user gives requests to the nodes themselves, and no wall stands in the way of that.
+  const isAtNodes = !cardOf(view, moment.options) && moment.clientStates().some(({ is_own }) => is_own);
+  const clients = isAtNodes ? [] : moment.clientStates();
+  /** @type {(deed: import("../catalog/sites.js").Deed, label: string, more?: Partial<Verb>) => Verb[]} */
+  const entry = (deed, label, more) => {
+    const gesture = siteGesture(deed, site, moment, clients);
+    return verb(gesture.length > 0, deed, label, gesture, more);
+  };
+  const verbs = [
+    ...entry("crash", "Crash the site", DANGER),
+    ...entry("restart", "Restart the site"),
+    ...entry(
+      "cut",
+      clients.some(({ id }) => site.clients.includes(id)) ? "Cut it off, with its clients" : "Cut it off",
+    ),
+    ...linkVerbs({ moment }).filter(({ id }) => id === "heal"),
+  ];
+  return { title: `Site ${site.name}`, text: capital(siteWords(moment, site)), verbs };
+}
+
 /** What the user can do to a node, the usual first. @param {number} id @param {Context} context */
 export function nodeVerbs(id, context) {
   const { moment, info } = context;
@@ -135,6 +182,7 @@ export function nodeVerbs(id, context) {
   const grave = { ...DANGER, ...RARE };
   const common = [
     ...nodeFaults(node, moment).filter((each) => each.id !== "timeout" || hasTimer),
+    ...moveVerbs({ node: id }, moment),
     ...verb(true, "waiting", "What are you waiting for?", { show: "waiting", id }),
     ...verb(moment.nodes.length > 1, "links", "Cut its links…", { show: "links", id }, RARE),
     ...(ways ? verb(true, "ways", "Choose how it misbehaves…", ways, RARE) : []),
@@ -207,6 +255,7 @@ export function clientVerbs(client, context) {
     ...(view.requests && !isPaused
       ? verb(true, "request", "Another request…", requestDialog(client, context))
       : []),
+    ...moveVerbs({ client }, moment),
     ...verb(true, "links", "Cut its links…", { show: "client links", id: client }, RARE),
     ...clockVerbs(client, moment),
   ];
@@ -230,6 +279,28 @@ export function messageVerbs({ id: message, fate }) {
 export function holdsAll({ script = [], network }, now) {
   const last = script.findLast((entry) => entry.do === "manual" && entry.at_ms <= now);
   return last?.do === "manual" ? last.on : network?.manual === true;
+}
+
+/**
+ * The entry that slows a link between two nodes in both directions, or gives it the network's latency again.
+ * @param {Moment} moment
+ * @param {number} from
+ * @param {number} to
+ */
+export function slowVerb(moment, from, to) {
+  const isSlow = slowLinks(moment).some(
+    (link) => link.from === Math.min(from, to) && link.to === Math.max(from, to),
+  );
+  const latency_ms = moment.scenario.network?.latency_ms?.map((ms) => ms + (isSlow ? 0 : SLOW_MS));
+  const intent = /** @type {Action[]} */ ([
+    { do: "link", from, to, latency_ms },
+    { do: "link", from: to, to: from, latency_ms },
+  ]);
+  return {
+    id: isSlow ? "normal" : "slow",
+    label: isSlow ? "Make it normal again" : `Slow it by ${SLOW_MS} ms`,
+    intent,
+  };
 }
 
 /** What the user can do to a link that works. @param {Peer} from @param {number} to a node */

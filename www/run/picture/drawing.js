@@ -99,6 +99,8 @@ export class Drawing {
     this.endsOf = (from, to) => [from, to];
     /** The colour of a message whose label gives none. A picture whose colours mean something else replaces it. */
     this.colourOfEpoch = colourOf;
+    /** The frames of the sites. `head` has the name. @type {{ site: Moment["sites"][number], box: Box, head: Box }[]} */
+    this.sites = [];
     /** @type {Note[]} */
     this.notes = [];
     /** The drawn quorums, for a screen reader. @type {{ label: string, nodes: number[] }[]} */

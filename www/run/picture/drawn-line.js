@@ -63,14 +63,14 @@ export function toggleLink({ cuts }, from, to) {
  * @param {(point: Point) => boolean} isOnFirstSide
  * @returns {Outcome | null}
  */
-function cutApart({ parts, wallsClients, hasCards }, moment, isOnFirstSide) {
+function cutApart({ parts, ports, wallsClients, hasCards }, moment, isOnFirstSide) {
   /** The numbers of the nodes or clients on each side. @param {string} kind */
   const split = (kind) => {
     /** @type {number[][]} */
     const sides = [[], []];
     for (const [name, box] of parts) {
       const [, word, id] = name.match(/^(node|client) (\d+)$/) ?? [];
-      if (word === kind) sides[isOnFirstSide(centreOf(box)) ? 0 : 1].push(Number(id));
+      if (word === kind) sides[isOnFirstSide(centreOf(ports.get(name) ?? box)) ? 0 : 1].push(Number(id));
     }
     return sides.map((ids) => ids.sort((a, b) => a - b));
   };

@@ -1,9 +1,10 @@
 // Faults that stay in force, and that neither a wall nor a node's look shows: a clock that is wrong, a node whose links
-// work in one direction only, and a distant node. Each gets a note in every picture, and a sentence below the headline.
+// work in one direction only, a distant node, and a slow link. Each gets a note in every picture, and a sentence below the headline.
 
-import { capital, duration } from "../../lib/format.js";
+import { capital, duration, span } from "../../lib/format.js";
 import { clockOf } from "../clients.js";
-import { grown } from "./geometry.js";
+import { boxAround, centreOf, grown, pointOn, pointsAlong, straight } from "./geometry.js";
+import { routeOf } from "./routes.js";
 
 /** More such faults than this would crowd out the rest. */
 const NOTED_MAX = 4;
@@ -39,6 +40,42 @@ function distantNodes(moment) {
     const sentence = `Messages from other nodes take ${time} to reach node ${to}.`;
     return [{ part: `node ${to}`, note: `${time} away`, sentence, isDistant: true }];
   });
+}
+
+/**
+ * The links that are slow in both directions, and that an entry has singled out. A script often delays one direction only to
+ * put two messages in order, and a whole network that is slow has no link that stands out.
+ * @param {Moment} moment
+ */
+export function slowLinks(moment) {
+  const named = settingsOf(moment).flatMap((entry) =>
+    entry.do === "link" && entry.from != null ? `${entry.from},${entry.to}` : [],
+  );
+  const ends = named.length > 0 ? [...moment.slowLinks()] : [];
+  const slow = new Set(ends.flatMap((from, k) => (k % 2 === 0 ? `${from},${ends[k + 1]}` : [])));
+  return [...new Set(named)].flatMap((link) => {
+    const [from, to] = link.split(",").map(Number);
+    if (!(from < to && slow.has(link) && slow.has(`${to},${from}`))) return [];
+    const time = span([...moment.latency(from, to), ...moment.latency(to, from)]);
+    const sentence = `Messages between nodes ${from} and ${to} take ${time}.`;
+    return { from, to, part: `slow ${from} ${to}`, note: `Slow: ${time}`, sentence };
+  });
+}
+
+/**
+ * Draws a slow link as a row of rungs. A click on it opens its menu.
+ * @param {Drawing} drawing
+ * @param {ReturnType<typeof slowLinks>[number]} link
+ */
+function drawSlowLink(drawing, { from, to, part }) {
+  const [a, b] = [from, to].map((id) => drawing.parts.get(`node ${id}`));
+  const curve =
+    a?.isRound && b ? straight(centreOf(a), centreOf(b)) : routeOf(drawing, `node ${from}`, `node ${to}`);
+  if (!curve) return;
+  drawing.on("bands", () => drawing.curve(curve, { stroke: "warn", width: 5, dash: "2 5" }));
+  drawing.part(part, boxAround(pointOn(curve, 0.5), { width: 2, height: 2 }));
+  for (const point of pointsAlong(curve))
+    drawing.links.push({ from: { node: from }, to, line: [point, point] });
 }
 
 /** The virtual time at which a node's clock shows some time, if nobody sets it again. @param {Moment} moment @param {number} node @param {number} shown_ms */
@@ -87,6 +124,7 @@ export function lastingFaults(moment) {
     ...mute.map(fault("Cannot be heard", "cannot be heard, but messages to it arrive")),
     ...wrongClocks(moment),
     ...distantNodes(moment),
+    ...slowLinks(moment),
   ].slice(0, NOTED_MAX);
 }
 
@@ -103,11 +141,14 @@ export const faultsInForce = (moment) => [
   ...moment.cuts.map((link) => `link ${link}`),
   ...[...moment.clientCuts].flatMap(([client, nodes]) => nodes.map((id) => `client ${client} link ${id}`)),
   ...[...moment.pausedClients].map((client) => `client ${client} paused`),
-  ...[...wrongClocks(moment), ...distantNodes(moment)].map(({ part, note }) => `${part} ${note}`),
+  ...[...wrongClocks(moment), ...distantNodes(moment), ...slowLinks(moment)].map(
+    ({ part, note }) => `${part} ${note}`,
+  ),
 ];
 
 /** @param {Drawing} drawing @param {Moment} moment */
 export function noteLastingFaults(drawing, moment) {
+  for (const link of slowLinks(moment)) drawSlowLink(drawing, link);
   for (const { part, note, isDistant } of lastingFaults(moment)) {
     const box = drawing.parts.get(part);
     if (!box) continue;

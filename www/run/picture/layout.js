@@ -150,7 +150,7 @@ export function inRing(count, room, size, gap) {
 }
 
 /** Scales values so that they span a length around 0. @param {number[]} values @param {number} length */
-function spread(values, length) {
+export function spread(values, length) {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   return values.map((value) => (high - low < 0.001 ? 0 : ((value - low) / (high - low) - 0.5) * length));
 }
@@ -176,7 +176,7 @@ function inGrid(count, room, size, gap) {
 }
 
 /** Returns boxes that are as small as they must be. @param {number} count @param {Box} room */
-function packed(count, room) {
+export function packed(count, room) {
   const columns = Math.ceil(Math.sqrt((count * room.width) / room.height));
   return rowsOf(room, Math.ceil(count / columns), 2)
     .flatMap((row) => columnsOf(row, columns, 2))

@@ -5,6 +5,7 @@ import { Drawing } from "./drawing.js";
 import { noteLastingFaults } from "./lasting.js";
 import { drawKey, drawMarks, drawNotes } from "./marks.js";
 import { drawMessages } from "./messages.js";
+import { drawWithSites } from "./sites.js";
 import { drawWalls } from "./walls.js";
 
 /** The name of the space-time diagram among the pictures. */
@@ -41,11 +42,12 @@ export function paintStill(view, picture, moment, size, { motion, canAct = false
   drawing.typedNames = moment.typedNames ?? [];
   drawing.desk = desk?.isStill ? null : desk;
   drawing.later = [];
-  const drawPicture = () => {
-    const from = drawing.texts.length;
-    view.pictures[pictureName(view, moment.options, picture)].draw(drawing, moment);
-    drawing.pictureTexts.push({ from, to: drawing.texts.length });
-  };
+  const drawPicture = () =>
+    drawWithSites(drawing, moment, () => {
+      const from = drawing.texts.length;
+      view.pictures[pictureName(view, moment.options, picture)].draw(drawing, moment);
+      drawing.pictureTexts.push({ from, to: drawing.texts.length });
+    });
   const drawLinks = desk?.drawWithCards(drawing, moment, /** @type {View} */ (view), drawPicture);
   if (!desk) drawPicture();
   drawWalls(drawing, moment);

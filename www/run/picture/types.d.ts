@@ -113,6 +113,12 @@ export interface Moment<V = any> {
   /** The nodes that each client cannot reach. */
   clientCuts: Map<number, number[]>;
   cuts: [from: number, to: number][];
+  /** Who is in each site now, and its distance from each site. Empty in a run without sites. */
+  sites: ReturnType<Simulation["sites"]>;
+  /** The sender and the receiver of each direction that is slower than the network's latency, in one list. */
+  slowLinks(): Uint16Array;
+  /** The least and the greatest time that a message takes now. Client c is -c - 1. */
+  latency(from: number, to: number): number[];
   flights: Flight[];
   message(id: number): MessageDetail;
   /** What is true of the whole cluster now, from the protocol's `Core::cluster_facts`; null if it says nothing.

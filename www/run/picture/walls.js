@@ -72,12 +72,13 @@ function planWalls(drawing, moment) {
   if (groups.length === 1 && moment.clientCuts.size === 0) return [];
   const nodes = nodesOf(drawing, moment);
   const clients = clientsOf(drawing, moment);
-  const isMixed = drawing.hasCards && areInterleaved(clients);
+  const isSeated = [...drawing.ports.keys()].some((name) => /^client \d+$/.test(name));
+  const isMixed = drawing.hasCards && !isSeated && areInterleaved(clients);
   let members = [...nodes, ...(isMixed ? ofCommonestSide(clients) : clients)];
   // A client that stands among the cards of another side gets no wall. Its cut links are drawn instead.
   if (!planFor(drawing, members).isWhole) members = nodes;
   const plain = planFor(drawing, members);
-  const guests = isMixed ? [] : guestsOf(drawing, moment, members, plain.lines);
+  const guests = isMixed || isSeated ? [] : guestsOf(drawing, moment, members, plain.lines);
   const around = planFor(drawing, [...members, ...guests]);
   const { lines } = around.isWhole ? around : plain;
   if (lines.length === 0) return [];
@@ -126,10 +127,10 @@ function nodesOf({ parts }, moment) {
   });
 }
 
-/** The clients that have a card of their own. On a phone, others are small cards inside it. @param {Drawing} drawing @param {Moment} moment */
-function standingClients({ parts, wallsClients }, { clients, you }) {
+/** The clients that have a card of their own. On a phone, others are small cards inside it. A client that has a seat in a site stands there. @param {Drawing} drawing @param {Moment} moment */
+function standingClients({ parts, ports, wallsClients }, { clients, you }) {
   const all = [...Array(wallsClients ? Math.max(clients, (you ?? 0) + 1) : 0).keys()].flatMap((id) => {
-    const box = parts.get(`client ${id}`);
+    const box = ports.get(`client ${id}`) ?? parts.get(`client ${id}`);
     return box ? [{ id, box }] : [];
   });
   return all.filter(({ box }) => !all.some((other) => other.box !== box && encloses(other.box, box)));
@@ -180,10 +181,20 @@ export const cardsOf = ({ parts }) =>
   [...parts].flatMap(([name, box]) => (/^(node|client) \d+$/.test(name) ? [box] : []));
 
 /** @param {Drawing} drawing @param {Member[]} members */
-function planFor({ width, height, wallRooms }, members) {
-  const groups = [...new Set(members.map(({ side }) => side))].map((own) =>
-    members.flatMap(({ side, boxes }) => (side === own ? boxes : [])),
-  );
+function planFor({ width, height, wallRooms, sites }, members) {
+  // A wall goes around a site whose members are all on one side.
+  const whole = sites
+    .map(({ box }) => box)
+    .filter(
+      (box) =>
+        new Set(members.flatMap(({ side, boxes }) => (encloses(box, boxes[0]) ? side : []))).size === 1,
+    );
+  // Its frame counts as smaller than it is, so that a fence stays close to it.
+  const grounds = whole.map((box) => grown(box, 6 - PAD));
+  const groundOf = (/** @type {Box} */ box) => grounds[whole.findIndex((site) => encloses(site, box))] ?? box;
+  const groups = [...new Set(members.map(({ side }) => side))].map((own) => [
+    ...new Set(members.flatMap(({ side, boxes }) => (side === own ? boxes.map(groundOf) : []))),
+  ]);
   if (groups.length < 2) return { lines: [], isWhole: true };
   const room = grown(boundsOf([...wallRooms, ...groups.flat()]), 2);
   const key = JSON.stringify([groups, room, width, height]);

@@ -4,6 +4,7 @@
 import { firstWhere } from "../../lib/search.js";
 import { isRecord } from "../../lib/unchecked.js";
 import { errorKind, simulate } from "../../wasm/simulator.js";
+import { resizedSites } from "../catalog/sites.js";
 import { seekExactly } from "./places.js";
 import { actionIn, actorOf, itemsFrom } from "./script.js";
 import { entriesOf, withLocalRequests } from "./local-requests.js";
@@ -31,13 +32,20 @@ const WAIT_MS = 5000;
  */
 export function* replay({ info, branch, simulation, now, edits }, settings) {
   const scenario = /** @type {Scenario} */ (merged(branch.scenario, settings));
+  const meaning = edits.planner?.play.replay;
+  if (scenario.sites && settings.nodes && !("sites" in settings))
+    scenario.sites = resizedSites(
+      branch.scenario,
+      settings.nodes,
+      meaning?.lastNodes?.(scenario.options ?? {}),
+    );
   const sim = simulate(info.name, { ...scenario, script: [], expect: undefined });
   const old = simulation.copy();
   const { played } = simulation.progress();
   const items = itemsFrom(branch, 0);
   let [leftOut, delayNow, isDead, isDone] = [0, 0, false, false];
   try {
-    const run = new Rerun(new Translator(info, old, sim, edits.planner?.play.replay));
+    const run = new Rerun(new Translator(info, old, sim, meaning));
     for (let first = 0, end = 1; first < items.length; first = end++) {
       while (items[end]?.origin.endsWith("gesture")) end++;
       const { entry, origin } = items[first];

@@ -3,6 +3,7 @@
 import { isConnection } from "../clients.js";
 import { groupsOf } from "../groups.js";
 import { Frame } from "../frame.js";
+import { siteDeedOf, siteGesture } from "../catalog/sites.js";
 
 /** @import { Meaning, Translation } from "./types" */
 
@@ -78,6 +79,8 @@ export class Translator {
 
   /** @param {Action} was @param {Action[]} gesture to which it belongs @returns {Translation} */
   translate(was, gesture) {
+    const whole = siteDeedOf(gesture);
+    if (whole) return was === gesture[0] ? this.atSite(whole, gesture) : [];
     const action = this.renumbered(was);
     if (!action && was.do === "request" && was.node != null && !("isLocal" in was))
       return [null, ...this.translate({ ...was, node: undefined }, gesture)];
@@ -94,6 +97,22 @@ export class Translator {
     }
     if ("message" in action && action.message != null) return this.sameMessage(action, action.message);
     return this.meaning.translate?.(action, { ...this, was, gesture }) ?? [action];
+  }
+
+  /**
+   * Does the same to the site of that name, whichever nodes and clients it has in the new run.
+   * @param {NonNullable<ReturnType<typeof siteDeedOf>>} whole
+   * @param {Action[]} gesture
+   * @returns {Translation}
+   */
+  atSite({ deed, site: name }, gesture) {
+    const { sim } = this;
+    const site = sim.sites().find((each) => each.name === name);
+    const frame = this.frameOf(sim);
+    const clients = gesture.some((action) => "client" in action) ? sim.clients() : [];
+    return site
+      ? siteGesture(deed, site, { nodes: frame.everyNode(), cuts: frame.everyCut() }, clients)
+      : [null];
   }
 
   /** Added nodes stand with the largest group. If the partition only adds walls, they stay on their side. @param {number[][]} listed @returns {Translation} */

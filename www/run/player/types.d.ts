@@ -27,7 +27,7 @@ export interface RunSettings {
   nodes?: number;
   seed?: number;
   /** They replace the old ones. An empty list is one site. */
-  sites?: unknown[];
+  sites?: Scenario["sites"];
   options?: Record<string, unknown>;
   network?: Partial<Scenario["network"]>;
   clients?: Partial<Scenario["clients"]>;

@@ -63,11 +63,14 @@ export function drawDiscs(drawing, moment, discs, seats, rooms) {
   // The roles that say most choose their places first.
   for (const { node, box, look } of all.sort((a, b) => Number(b.look.isStrong) - Number(a.look.isStrong))) {
     drawDisc(drawing, moment, node, box, look);
+    // The words around a disc stay in the frame of its site.
+    const frame = drawing.sites.find(({ site }) => site.nodes.includes(node.id))?.box;
+    const ring = frame ? grown(frame, -4) : rooms.ring;
     const { votes } = discs.get(node.id) ?? {};
     if (votes && node.status !== "crashed")
-      drawVotes(drawing, moment, node.id, box, votes, look.colour, rooms.ring);
-    if (!look.isStrong && seats.size > NODES_MAX.roles) continue;
-    const write = (walls = drawing.walls) => drawRole(drawing, node.id, box, look, { ...rooms, walls });
+      drawVotes(drawing, moment, node.id, box, votes, look.colour, ring);
+    if (!look.isStrong && seats.size > (frame ? NODES_MAX.linked : NODES_MAX.roles)) continue;
+    const write = (walls = drawing.walls) => drawRole(drawing, node.id, box, look, { ...rooms, ring, walls });
     // Only `paint` draws walls. A role that has no place off them gets a gap in one.
     if (drawing.later && !drawing.sides && moment.cuts.length > 0)
       drawing.besideWalls.push(() => write() || write([]));
@@ -214,6 +217,8 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
     isOffWalls(walls, box) &&
     !drawing.taken.some((other) => overlap(other, grown(box, isList ? 0 : 4, 0)));
   const isTop = Math.abs(x - middle.x) < 1 && !isList;
+  // In the frame of a site, the outer side is often too narrow.
+  const isFramed = drawing.sites.length > 0;
   for (const words of wordings)
     for (const most of isTop ? [ring.width, ROLE.most] : [ring.width / 3, ring.width / 2 - 4, ROLE.beside]) {
       const wrapped = wrapText(words, most, 13, isStrong);
@@ -226,13 +231,14 @@ function drawRole(drawing, id, disc, { roles, epoch, tone, isStrong }, { ring, i
         x: clamp(each, ring.x + width / 2, ring.x + ring.width - width / 2),
         y: y + down * ((disc.height + size.height) / 2 + HALO),
       }));
-      const beside = (isTop ? [1, -1] : [across]).map((side) => ({
+      const beside = (isTop ? [1, -1] : isFramed ? [across, -across] : [across]).map((side) => ({
         x: x + side * ((disc.width + width) / 2 + HALO),
         y,
       }));
       // In a flat ring, the place above a disc belongs to the role of its neighbour.
       const centres =
         ring.height < FLAT.height ? [...beside, outside[0]] : [outside[0], ...beside, outside[1]];
+      if (isFramed) centres.push({ x: outside[0].x, y: 2 * y - outside[0].y });
       const away = (/** @type {number} */ offset) =>
         offset + Math.sign(Math.round(offset)) * (BEYOND_FENCE - HALO);
       if (walls.length > 0)

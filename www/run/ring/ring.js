@@ -3,11 +3,13 @@
 // and rooms.js where each part goes.
 
 import { centreOf, grown, rowsOf } from "../picture/geometry.js";
+import { SITE_STRIP } from "../picture/sites.js";
 import { rowWords } from "./as-text.js";
 import { drawClients } from "./clients.js";
 import { drawDiscs, seatDiscs } from "./discs.js";
-import { roomsOf } from "./rooms.js";
+import { framesSites, roomsOf } from "./rooms.js";
 import { drawRows } from "./rows.js";
+import { drawSites } from "./sites.js";
 import { CAPTION, HALO, NODES_MAX } from "./sizes.js";
 
 /** @import { Quorum, Ring } from "./types" */
@@ -24,9 +26,11 @@ export function drawRing(drawing, moment, ring) {
   const ids = ring.ids ?? moment.nodes.map(({ id }) => id);
   const discs = new Map(ids.map((id) => [id, ring.disc(moment.nodes[id])]));
   const quorums = (ring.quorums ?? []).filter(({ nodes }) => nodes.length > 0).slice(0, QUORUMS_MAX);
+  const hasFrames = framesSites(moment, ids);
+  if (hasFrames) drawing.area = { ...drawing.area, height: drawing.area.height + SITE_STRIP };
   const rooms = roomsOf(drawing, moment, ring, ids, drawClients(drawing, moment, ring));
   if (rooms.lacks !== undefined) drawing.wantedHeight = Math.ceil(drawing.height + rooms.lacks);
-  const seats = seatDiscs(drawing, moment, ids, rooms);
+  const seats = hasFrames ? drawSites(drawing, moment, rooms.ring) : seatDiscs(drawing, moment, ids, rooms);
   const from = drawing.texts.length;
   drawDiscs(drawing, moment, discs, seats, rooms);
   if (rooms.rows.size > 0) drawRows(drawing, moment, { ...ring, quorums }, discs, rooms);

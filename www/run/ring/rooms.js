@@ -32,12 +32,22 @@ import {
   NODES_MAX,
   RING,
   ROW,
+  SITES,
   sizesFor,
 } from "./sizes.js";
 
 /** @import { Ring } from "./types" */
 /** @typedef {ReturnType<typeof roomsOf>} Rooms */
 /** @typedef {ReturnType<typeof needsOf>} Needs */
+
+/**
+ * Whether a ring seats its nodes in the frames of their sites. A frame would be false if one of its nodes stood elsewhere,
+ * as the lock manager's storage does.
+ * @param {Moment} moment
+ * @param {number[]} ids those on the ring
+ */
+export const framesSites = ({ sites, nodes }, ids) =>
+  sites.length > 1 && sites.length <= SITES.most && ids.length === nodes.length;
 
 /**
  * Cuts a strip off the top of a box.
@@ -103,10 +113,15 @@ function needsOf({ log, columns, instead, block, quorums }, ids) {
  * @param {Box} area
  * @param {Needs} needs
  * @param {number} count of nodes
+ * @param {number} frames how many rows of sites there are. A list cannot show those
  * @returns {{ circle?: Box, side: Box, lacks?: number }}
  */
-function cutRing(area, { rows, table, block }, count) {
-  const { least, good } = sizesFor(count);
+function cutRing(area, { rows, table, block }, count, frames) {
+  // The frames of a small cluster need as much room as a ring of three.
+  const sizes = sizesFor(frames > 0 ? Math.max(3, count) : count);
+  const [least, good] = [sizes.least, sizes.good].map(
+    (height) => height + Math.max(0, frames - 1) * SITES.extra,
+  );
   // The heights that remain for the ring above a tight side, and above a good one.
   const aboveTight = area.height - block.least - table.least;
   const aboveGood = area.height - block.good - table.good;
@@ -117,7 +132,8 @@ function cutRing(area, { rows, table, block }, count) {
     return { circle, side };
   }
   const lacks = good - aboveTight;
-  if (!block.isFirst && rows === count && aboveTight >= 0 && aboveTight < least) return { side: area, lacks };
+  if (frames === 0 && !block.isFirst && rows === count && aboveTight >= 0 && aboveTight < least)
+    return { side: area, lacks };
   // The rows give up their second line before the ring becomes too small.
   const height = Math.max(least, Math.min(good, aboveTight), Math.min(aboveGood, area.height * RING.above));
   const [circle, side] = cutTop(area, isAlone ? aboveGood : height);
@@ -157,7 +173,8 @@ export function roomsOf(drawing, moment, ring, ids, whole) {
   const gap = ring.block ? GAP : GAP / 3;
   const [area, foot] = cutTop(whole, whole.height - (ring.foot ? ring.foot.height + gap : 0), gap);
   const needs = needsOf(ring, ids);
-  const { circle, side, lacks } = cutRing(area, needs, ids.length);
+  const frames = framesSites(moment, ids) ? Math.ceil(moment.sites.length / 2) : 0;
+  const { circle, side, lacks } = cutRing(area, needs, ids.length, frames);
   const { block, body, count, captions } = cutSide(side, needs);
   const shown = [...new Set([...(ring.first ?? []), ...ids])]
     .filter((id) => ids.includes(id))

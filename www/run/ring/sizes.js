@@ -26,6 +26,25 @@ export const sizesFor = (count) => BY_COUNT[BY_COUNT.findIndex(({ nodes }) => co
 /** The most nodes with lines between them, with a role beside each, and with a row each. A frame has no time for more. */
 export const NODES_MAX = { linked: 7, roles: 13, rows: 13 };
 
+/**
+ * The sites of a ring.
+ * - `most`: more sites get no frames there.
+ * - `across`, `down`: the gaps between frames, which have the distances.
+ * - `extra`: how much higher a ring must be for each further row of frames.
+ * - `low`: a lower frame keeps no room for roles above and below its discs.
+ * - `apart`: the least space between two discs.
+ * - `seat`: the width of a client's seat.
+ */
+export const SITES = {
+  most: 6,
+  across: 52,
+  down: 24,
+  extra: 30,
+  low: 230,
+  apart: 22,
+  seat: { most: 76, least: 28 },
+};
+
 /** Between two parts of the picture. */
 export const GAP = 12;
 /** From these widths on, the rows can stand beside the ring, and always do. */

@@ -1,10 +1,10 @@
 // Direct manipulation with a pointer. Where a drag begins decides what it does:
 //
-//   on a node      it cuts the link to the node on which it ends
+//   on a node      it cuts the link to the node on which it ends, or moves the node to the site in which it ends
 //   on a message   it drops the message, if it ends off the picture
 //   elsewhere      a line partitions the nodes, and a loop cuts off those inside it
 //
-// A click on a wall heals it, and one on a link offers to cut that.
+// A click on a wall heals it, and one on a link offers to cut or slow that.
 
 import { notice } from "../../lib/notices.js";
 import { Drawing, xy } from "../picture/drawing.js";
@@ -12,6 +12,7 @@ import { cutAlong, cutAround, isLoop, toggleLink } from "../picture/drawn-line.j
 import { between, centreOf, contains, distance, distanceToLine, grown } from "../picture/geometry.js";
 import { textWidth, wrapText } from "../picture/measure.js";
 import { markupOf } from "../picture/slide.js";
+import { moveTo } from "../catalog/sites.js";
 import { showCell, showLink } from "./menus.js";
 
 /**
@@ -35,7 +36,7 @@ const WALL_REACH = 12;
 /** The same for a link. Several may pass close to each other. */
 const LINK_REACH = 9;
 /** These take a click, also where a message touches them. */
-const BUTTONS = ".target:is(.node, .client), .controls";
+const BUTTONS = ".target:is(.site, .node, .client), .controls";
 /** What to do, while a drag would have no effect. */
 const ADVICE = {
   link: "Drag from one node to another to cut their link",
@@ -88,6 +89,11 @@ export class Gestures {
   nodeAt(point) {
     const { all } = this.stage.targets;
     return all.find(({ kind, box }) => kind === "node" && contains(box, point))?.id ?? -1;
+  }
+
+  /** @param {Point} point */
+  siteAt(point) {
+    return this.stage.drawing?.sites.find(({ box }) => contains(box, point))?.site;
   }
 
   /** Whether a click at a point would heal a wall. @param {Point} point */
@@ -151,10 +157,12 @@ export class Gestures {
     if (!press || press.isDrag || press.node >= 0) return;
     const [row] = [...(this.stage.drawing?.rows ?? [])].find(([, box]) => contains(box, press.from)) ?? [];
     const [link, at] = [this.linkAt(press.from), { x: event.clientX, y: event.clientY }];
+    const site = this.siteAt(press.from);
     if (press.message >= 0) this.stage.openMessage(press.message, at);
     else if (this.isOnWall(press.from)) callbacks.act?.({ do: "heal" });
     else if (link) showLink(this.stage, link, at);
     else if (row !== undefined) showCell(this.stage, row, press.from);
+    else if (site) callbacks.openSite?.(site, at);
   }
 
   /** Answers a drag that had no effect. A quick one is over before the words in the picture can be read. @param {Press} press */
@@ -179,6 +187,9 @@ export class Gestures {
     const kind = kindOf(press);
     if (kind === "link") {
       const other = this.nodeAt(to);
+      const site = this.siteAt(to);
+      if (other < 0 && site && !site.nodes.includes(node))
+        return { actions: [moveTo({ node }, site.name)], words: `move node ${node} to ${site.name}` };
       return other < 0 || other === node ? null : toggleLink(moment, node, other);
     }
     if (kind === "loop") return cutAround(drawing, moment, path);

@@ -1,6 +1,7 @@
 // Passes what the controls of a picture ask for to the session, and opens the menus and dialogs among those requests.
 
 import { notice } from "../../lib/notices.js";
+import { siteMenu } from "../controls/verbs.js";
 import { openFormDialog } from "./form-dialog.js";
 import { itemsOf, showMenu } from "./menus.js";
 
@@ -48,6 +49,14 @@ export class StageInput {
       const refusal = this.perform(intent, at);
       if (refusal) notice(refusal, { bad: true });
     });
+  }
+
+  /**
+   * @param {Moment["sites"][number]} site
+   * @param {Point} at
+   */
+  openSite(site, at) {
+    this.perform({ menu: siteMenu(site, this.session.menuContext) }, at);
   }
 
   /** The menu of a node or a client, without the entries that open a part of the playground. @param {typeof import("../controls/verbs.js").nodeVerbs} verbsOf @param {number} id */

@@ -1,9 +1,9 @@
 // The menus of a picture's nodes, clients and messages. The playground, scenes, chapters and puzzles all open these.
 
-import { capital, nodesListed, peerName } from "../../lib/format.js";
+import { capital, nodesListed, peerName, span } from "../../lib/format.js";
 import { openMenu } from "../../lib/menu.js";
 import { clientClock } from "../clients.js";
-import { cutVerbs } from "../controls/verbs.js";
+import { cutVerbs, slowVerb } from "../controls/verbs.js";
 import { plainLabel } from "../picture/chosen-messages.js";
 
 /** @typedef {import("../controls/types").Verb} Verb */
@@ -69,10 +69,15 @@ export function showCell({ drawing, callbacks, host, scale }, id, point) {
   ]);
 }
 
-/** Offers to cut a link. @param {import("./stage.js").Stage} stage @param {Drawing["links"][number]} link @param {Point} at */
-export function showLink({ callbacks }, { from, to }, at) {
-  const items = itemsOf(cutVerbs(from, to), ({ intent }) => callbacks.act?.(/** @type {Action} */ (intent)));
-  showMenu({ ...at, title: `Link between ${peerName(from)} and node ${to}` }, items);
+/** Offers to cut a link, or to slow it. @param {import("./stage.js").Stage} stage @param {Drawing["links"][number]} link @param {Point} at */
+export function showLink({ callbacks, moment }, { from, to }, at) {
+  const slow = moment && from.node !== undefined ? [slowVerb(moment, from.node, to)] : [];
+  const items = itemsOf([...cutVerbs(from, to), ...slow], ({ intent }) =>
+    callbacks.act?.(.../** @type {[Action]} */ ([intent].flat())),
+  );
+  const times = moment?.latency(from.node ?? -1 - Number(from.client), to) ?? [];
+  const text = times.length > 0 ? `A message to node ${to} takes ${span(times)}.` : "";
+  showMenu({ ...at, title: `Link between ${peerName(from)} and node ${to}`, text }, items);
 }
 
 /** Names a message as its label in the picture does. @param {MessageDetail} message @param {StageView} view @param {Moment} moment */

@@ -24,6 +24,7 @@ import { Targets } from "./targets.js";
  * @property {(node: number) => void} focusNode
  * @property {(message: number, at: Point) => void} openMessage
  * @property {(client: number, at: Point) => void} openClient
+ * @property {(site: Moment["sites"][number], at: Point) => void} [openSite] without it, a site has no menu
  * @property {(action: Action, ...more: Action[]) => unknown} [act] applies a gesture; without it, the stage has no gestures
  * @property {Drawing["desk"]} [desk] with it, the picture has the clients' cards and its controls
  * @property {(intent: import("../controls/types").Intent, at: Point) => string} [perform] does what a control asks

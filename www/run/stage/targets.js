@@ -1,4 +1,4 @@
-// Invisible buttons over a picture's nodes, clients, messages and broken links. They outlive the frames, so they keep the focus.
+// Invisible buttons over a picture's sites, nodes, clients, messages and broken links. They outlive the frames, so they keep the focus.
 
 import { nothing, render, svg } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
@@ -7,7 +7,7 @@ import { FLAG } from "../frame.js";
 
 /**
  * @typedef {object} Target
- * @property {"node" | "client" | "message" | "break"} kind
+ * @property {"site" | "node" | "client" | "message" | "break"} kind
  * @property {number} id
  * @property {Box} box
  * @property {string} label
@@ -19,7 +19,13 @@ import { FLAG } from "../frame.js";
 const MOVES = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 const TARGET_MIN = 24;
 /** The Tab key stops once in each group. */
-const GROUPS = { break: "Broken links", node: "Nodes", client: "Clients", message: "Messages" };
+const GROUPS = {
+  break: "Broken links",
+  site: "Sites",
+  node: "Nodes",
+  client: "Clients",
+  message: "Messages",
+};
 
 export class Targets {
   /** @param {import("./stage.js").Stage} stage @param {SVGElement} root */
@@ -48,7 +54,7 @@ export class Targets {
   }
 
   /** @param {Drawing} drawing @param {Moment} moment @param {StageView} view @param {{ node: number, message: number }} selected */
-  draw({ parts, names, cardTexts, messages, breaks, rows }, moment, view, selected) {
+  draw({ parts, names, cardTexts, messages, breaks, rows, sites }, moment, view, selected) {
     const of = `${moment.histories} ${moment.position} ${moment.nodes.length}`;
     if (of !== this.labels.of) {
       const labelOf = (/** @type {NodeSummary} */ node) =>
@@ -57,6 +63,8 @@ export class Targets {
     }
     /** @type {Target[]} */
     const all = this.stage.callbacks.act ? breaks.map((each, id) => ({ kind: "break", id, ...each })) : [];
+    for (const [id, { site, head }] of this.stage.callbacks.openSite ? sites.entries() : [])
+      all.push({ kind: "site", id, box: head, label: `Site ${site.name}` });
     for (const { id, status } of moment.nodes) {
       const box = parts.get(`node ${id}`);
       const look = `is-${status} ${id === selected.node ? "selected" : ""}`;
@@ -139,11 +147,12 @@ export class Targets {
 
   /** @param {Target} target */
   open({ kind, id, action }) {
-    const { callbacks } = this.stage;
+    const { callbacks, moment } = this.stage;
     const beside = this.rectOf(id, kind) ?? new DOMRect();
     const at = { x: beside.right, y: beside.top, beside };
     if (kind === "node") callbacks.openNode(id);
     else if (kind === "client") callbacks.openClient(id, at);
+    else if (kind === "site" && moment) callbacks.openSite?.(moment.sites[id], at);
     else if (kind === "message") this.stage.openMessage(id, at);
     else if (action) callbacks.act?.(action);
   }

@@ -66,7 +66,7 @@ export function scriptActionWords(event, names, sender) {
           )
         : words(`${node} is honest again`);
     default:
-      return words(event.text, capital(spaced(action.do)));
+      return words(event.text, "site" in action ? event.text : capital(spaced(action.do)));
   }
 }
 

@@ -21,6 +21,7 @@ import {
   whose,
 } from "./requests.js";
 import { isEvent } from "../player/selector.js";
+import { siteDeedOf } from "../catalog/sites.js";
 import { whyStuck, whyTargetFails, whyUnheard } from "./waiting.js";
 
 /** @import { RequestId } from "../../types.js" */
@@ -254,6 +255,7 @@ export class StopWriter {
       op: opWordsOf(view, moment.options),
       conducts: view.conductLabels,
       you: moment.you,
+      usual_ms: moment.scenario.network?.latency_ms,
       gesture: this.events.filter(({ kind }) => kind === "action").map(actionOf),
       message: message && messageWords(moment, message, this.labelOf(message)),
       timer: this.timer,
@@ -276,7 +278,8 @@ export class StopWriter {
     }
     const words = isByUser ? userActionWords(action, names) : scriptActionWords(event, names);
     const standing = this.standing();
-    const effect = action.no_effect ? "That changes nothing." : EFFECTS[action.do];
+    const whole = siteDeedOf(names.gesture);
+    const effect = action.no_effect ? "That changes nothing." : whole ? undefined : EFFECTS[action.do];
     // The view's headline may only name the action again.
     const isSaid = standing.event === event.id;
     const state = `${standing.headline}. ${standing.watch}`.trim();
@@ -289,8 +292,8 @@ export class StopWriter {
       action.do === "timeout" && names.timer
         ? `${this.sendingWords(action.node)} ${isSaid ? standing.watch : `${standing.headline}.`}`.trim()
         : usual;
-    const outline =
-      "client" in action && action.client != null ? [`client ${action.client}`] : partsOf(event);
+    const own = "client" in action && action.client != null ? [`client ${action.client}`] : partsOf(event);
+    const outline = whole ? [] : own;
     const mark = { focus: standing.mark?.focus, outline, ...(id != null && { messages: [{ id }] }) };
     return { ...words, why, mark, kind: "action", event };
   }

@@ -3,6 +3,7 @@
 import { duration, listed, nodesListed } from "../../lib/format.js";
 import { isConnection, mainAction } from "../clients.js";
 import { isHold } from "../frame.js";
+import { siteDeedOf } from "../catalog/sites.js";
 
 /**
  * What is known about an action beside its fields.
@@ -14,9 +15,12 @@ import { isHold } from "../frame.js";
  * @property {Action[]} [gesture] all actions that were done together with it
  * @property {string} [at] follows the words of a request: " at node 2"
  * @property {number} [you] the user's client
+ * @property {number[]} [usual_ms] the latency of the network
  */
 /** An action as its event has it. @typedef {Action & { no_effect?: boolean }} Done */
 /** A system's own words for a gesture. @typedef {(gesture: Action[]) => string | undefined} GestureWords */
+
+const SITE_DEEDS = { crash: "crashed", restart: "restarted", cut: "cut off" };
 
 /** Names the branch that a gesture begins: "You crashed node 0". @param {Action | Action[]} actions @param {Names["op"]} [op] @param {GestureWords} [gestureWords] */
 export function branchName(actions, op, gestureWords) {
@@ -37,6 +41,9 @@ const alikeIn = (action, { gesture = [action] }) => gesture.filter((each) => eac
 
 /** What the user has done, in the past tense: in full, and briefly if that differs. @param {Done} action @param {Names} names @returns {string[]} */
 function phraseOf(action, names) {
+  const whole = siteDeedOf(names.gesture ?? []);
+  if (whole)
+    return [`${SITE_DEEDS[whole.deed]} the site ${whole.site}`, `${SITE_DEEDS[whole.deed]} ${whole.site}`];
   if ("client" in action && action.do !== "request") return clientPhrase(action, names);
   const alike = alikeIn(action, names);
   if (action.do === "mend" && alike.length > 1 && alike.every((each) => each.from === action.from))
@@ -51,6 +58,15 @@ function phraseOf(action, names) {
     case "resume":
     case "remove":
       return [`${action.do}d ${node}`];
+    case "move":
+      return [`moved ${node} to ${action.site}`];
+    case "link": {
+      if (alike.length !== 2 || !action.latency_ms) return linkPhrase(action);
+      const link = `the link between nodes ${action.from} and ${action.to}`;
+      if (String(action.latency_ms) === String(names.usual_ms))
+        return [`made ${link} normal again`, "made a link normal"];
+      return names.usual_ms ? [`slowed ${link}`, "slowed a link"] : [`changed the latency of ${link}`];
+    }
     case "disk_loss":
       return [`erased the disk of ${node}`, "erased a disk"];
     case "skew":
@@ -100,6 +116,7 @@ function clientPhrase(action, names) {
   if (isConnection(action)) return [`added ${client}`];
   if (action.do === "cut_client")
     return [`cut off ${client} from ${nodesListed(action.nodes)}`, `cut off ${client}`];
+  if (action.do === "move_client") return [`moved ${client} to ${action.site}`];
   if (action.do === "mend_client") return [`reconnected ${client}`];
   if (action.do === "skew_client") return [`changed the clock of ${client}`, "changed a clock"];
   return [`${action.do === "pause_client" ? "paused" : "resumed"} ${client}`];

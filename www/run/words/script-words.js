@@ -44,6 +44,9 @@ export function plannedWords(action, opWords) {
       return isConnection(action) ? `add ${client}` : `cut off ${client} from ${nodesListed(action.nodes)}`;
     case "mend_client":
       return `connect ${client} to all nodes`;
+    case "move":
+    case "move_client":
+      return `move ${action.do === "move" ? node : client} to ${action.site}`;
     case "reseed":
       return "change the random seed";
     default:

@@ -16,7 +16,7 @@ import { drawSize } from "./size.js";
 /**
  * @typedef {import("../../../run/session/playground.js").Part<
  *   "act" | "canAct" | "director" | "fetchLessons" | "info" | "lessons" | "openLesson" | "own" | "picture" |
- *   "player" | "resize" | "showPicture" | "situation" | "view"
+ *   "changeSetup" | "player" | "showPicture" | "situation" | "view"
  * >} Session
  */
 

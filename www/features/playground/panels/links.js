@@ -1,13 +1,14 @@
-// The links of the cluster as a form: cut one, one way or both, or cut the cluster in two.
+// The links of the cluster as a form: cut one, one way or both, slow one, or cut the cluster in two.
 
 import { html, nothing } from "../../../lib/dom.js";
 import { choice, nodeOptions, tick } from "../../../lib/fields.js";
 import { listed } from "../../../lib/format.js";
 import { clientCuts } from "../../../run/clients.js";
+import { slowVerb } from "../../../run/controls/verbs.js";
 import { drawClientLinks } from "./client-links.js";
 import { openDialog, redrawDialog } from "../../../lib/dialog.js";
 
-/** @typedef {import("../../../run/session/playground.js").Part<"act" | "player" | "selection">} Session */
+/** @typedef {import("../../../run/session/playground.js").Part<"act" | "menuContext" | "player" | "selection">} Session */
 
 /** A button names the nodes of each side where there are no more than this. */
 const NAMED_MAX = 12;
@@ -75,15 +76,17 @@ function drawLinks(session, { from, side, client }, look) {
       <h2>Links of one node</h2>
       <p>
         ${choice("Node", from, nodeOptions(all.length), (id) => look({ from: Number(id) }))}
-        <span class="soft">A tick cuts that direction.</span>
+        <span class="soft">A tick cuts that direction, or slows both.</span>
       </p>
       <ul class="links">
         ${all
           .filter((id) => id !== from)
           .map((id) => {
             const both = cuts.has(`${from},${id}`) && cuts.has(`${id},${from}`);
+            const slow = slowVerb(session.menuContext.moment, from, id);
             return html`<li>
               <span>node ${id}</span> ${way(from, id)} ${way(id, from)}
+              ${tick(html`slow<span class="hidden"> between ${from} and ${id}</span>`, slow.id === "normal", () => session.act(...slow.intent))}
               <button @click=${() => session.act({ do: both ? "mend" : "cut", from, to: id })}>
                 ${both ? "Heal" : "Cut"}<span class="hidden"> between ${from} and ${id}</span>
               </button>

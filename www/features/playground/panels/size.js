@@ -1,12 +1,13 @@
-// The size of a cluster. Another size replays the user's actions. Some systems also let a node join while they run.
+// The size of a cluster, and its sites. Another choice replays the user's actions. Some systems also let a node join while they run.
 
 import { nothing } from "../../../lib/dom.js";
 import { counted } from "../../../lib/format.js";
 import { menuButton } from "../../../lib/menu.js";
+import { readySites } from "../../../run/catalog/sites.js";
 
 /**
  * @typedef {import("../../../run/session/playground.js").Part<
- *   "act" | "canAct" | "info" | "player" | "resize" | "view"
+ *   "act" | "canAct" | "changeSetup" | "info" | "player" | "view"
  * >} Session
  */
 
@@ -25,7 +26,7 @@ const storagesOf = ({ player }) =>
 /** A node joins, or else the run is replayed with one more. @param {Session} session */
 export function addNode(session) {
   if (session.info.membership) session.act({ do: "join" });
-  else session.resize(countOf(session) + 1);
+  else session.changeSetup({ nodes: countOf(session) + 1 });
 }
 
 /** @param {Session} session @returns {import("../../../lib/menu.js").MenuItem[]} */
@@ -33,7 +34,7 @@ function sizeItems(session) {
   const storages = storagesOf(session);
   const sizes = Object.entries(session.view.play?.sizes ?? USUAL_SIZES).map(([count, hint]) => ({
     label: `${count} nodes`,
-    run: () => session.resize(Number(count) + storages),
+    run: () => session.changeSetup({ nodes: Number(count) + storages }),
     hint: storages > 0 ? "and the storage" : hint,
     checked: Number(count) + storages === session.player.scenario.nodes,
   }));
@@ -42,9 +43,21 @@ function sizeItems(session) {
     : sizes;
 }
 
+/** @param {Session} session @returns {import("../../../lib/menu.js").MenuItem[]} */
+function siteItems(session) {
+  const { nodes = 0, sites = [] } = session.player.scenario;
+  return (session.view.play?.hasSites ? ["One site", "Two sites", "Three sites"] : []).map((label, k) => {
+    const ready = readySites(k + 1, nodes);
+    const hint = ready.map((site) => site.nodes?.length).join(" + ");
+    const checked = Math.max(1, sites.length) === k + 1;
+    return { group: "Sites", label, hint, checked, run: () => session.changeSetup({ sites: ready }) };
+  });
+}
+
 /** @param {Session} session */
 export function drawSize(session) {
   if (!session.canAct) return nothing;
   const how = { kind: "quiet", title: "Size of the cluster", id: "size" };
-  return menuButton(counted(countOf(session) - storagesOf(session), "node"), () => sizeItems(session), how);
+  const label = counted(countOf(session) - storagesOf(session), "node");
+  return menuButton(label, () => [...sizeItems(session), ...siteItems(session)], how);
 }
