@@ -25,6 +25,7 @@ mod options;
 mod page;
 mod raft_files;
 mod raft_log;
+mod raft_watch;
 mod ready;
 
 // The work, and the process that does it.

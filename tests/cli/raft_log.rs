@@ -1,7 +1,9 @@
 //! `synod check` and `synod open` on the logs of a Raft. `tests/raft/state_lines` tests the rules.
 
-use super::{folder, junit, synod, write};
+use super::{PROGRAM, folder, junit, synod, write};
 use serde_json::{Value, json};
+use std::io::{BufRead, BufReader, Write};
+use std::process::{Command, Stdio};
 
 const EXAMPLE: &str = include_str!("../../examples/raft.log");
 const FINDING: &str = ":29: commits-old-term: Node 0 leads term 3";
@@ -94,6 +96,27 @@ fn a_failed_test_is_quoted_and_never_passes() {
 }
 
 #[test]
+fn a_compilers_error_is_not_taken_for_a_history() {
+    let (code, _, said) = synod(&["check", "tests/data/raft-logs/tests/build-failed.log"], "");
+    assert!(
+        code == 2 && said.contains("imported and not used") && !said.contains("Jepsen"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_failure_is_shown_while_the_pipe_is_open() {
+    let mut command = Command::new(PROGRAM);
+    command.arg("check").stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped());
+    let mut child = command.spawn().expect("it starts");
+    let failed = test_run("TestA", "Fatal: no leader");
+    child.stdin.as_mut().expect("a pipe").write_all(failed.as_bytes()).expect("it reads");
+    let mut said = BufReader::new(child.stderr.take().expect("a pipe")).lines();
+    assert!(said.next().is_some_and(|it| it.is_ok_and(|it| it.ends_with("Fatal: no leader"))));
+    assert_eq!(child.wait().expect("it ends with its input").code(), Some(3));
+}
+
+#[test]
 fn a_folder_is_summed_up_with_the_bad_runs_first() {
     let folder = folder("raft-folder");
     for run in 1..=50 {
@@ -134,7 +157,7 @@ fn the_model_raft_finds_the_logs_in_the_folder_of_a_test() {
 /// Only its start shows what a long file is.
 #[test]
 fn a_history_at_the_end_of_a_long_log_is_checked_too() {
-    let log = test_run("TestA", &"other output\n".repeat(9_000));
+    let log = test_run("TestA", &("other output\n".repeat(9_000) + "PASS"));
     let file = write(&folder("raft-long"), "out.log", log + "0 :invoke :read nil\n0 :ok :read 2\n");
     let (code, said, _) = synod(&["check", &file], "");
     assert!(

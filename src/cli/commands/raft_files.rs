@@ -3,6 +3,7 @@
 use super::check;
 use super::files::{self, in_file, name_of};
 use super::folder::history_in;
+use super::raft_watch::Watched;
 use clap::ArgMatches;
 use std::cell::Cell;
 use std::fs::{self, File};
@@ -41,7 +42,9 @@ pub fn content_of(args: &ArgMatches, bytes: &[u8]) -> Content {
     if is_model(args) {
         return Content::Log;
     }
-    let Some(text) = decode("", bytes).ok().filter(|text| raft::is_log(text)) else {
+    let Some(text) =
+        decode("", bytes).ok().filter(|text| raft::is_log(text) || raft::is_testers(text))
+    else {
         return Content::History;
     };
     let is_history =
@@ -104,17 +107,23 @@ impl Source {
             return Ok(source);
         }
         let file = history_in(path)?;
-        if check::is_kept(&file) || !may_read_once {
+        if check::is_kept(&file) {
             return Ok(Source::of_bytes(args, path, &file, files::read(&file)?));
         }
-        let (mut bytes, mut rest) = files::read_start(&file, PIPE_BYTES_MAX)?;
-        if bytes.len() as u64 == PIPE_BYTES_MAX && starts_as_log(args, &bytes[..STARTS[1]]) {
+        let (mut bytes, rest) = files::read_start(&file, 0)?;
+        let mut rest: Box<dyn Read> = Box::new(Watched::new(rest));
+        let unread = |error| files::why_unread(&file, &error);
+        rest.by_ref().take(PIPE_BYTES_MAX).read_to_end(&mut bytes).map_err(unread)?;
+        if may_read_once
+            && bytes.len() as u64 == PIPE_BYTES_MAX
+            && starts_as_log(args, &bytes[..STARTS[1]])
+        {
             let source = Source::new(path, Content::Log, vec![file]);
             let rest = Cell::new(Some(rest));
             return Ok(Source { bytes: Some(bytes), rest, is_read_once: true, ..source });
         }
         if bytes.len() as u64 == PIPE_BYTES_MAX {
-            rest.read_to_end(&mut bytes).map_err(|error| files::why_unread(&file, &error))?;
+            rest.read_to_end(&mut bytes).map_err(unread)?;
         }
         Ok(Source::of_bytes(args, path, &file, bytes))
     }

@@ -53,7 +53,8 @@ test("Back and Next move by states, and Play stops at the next finding", async (
 });
 
 test("a log without its cluster's size gets no verdict if a rule that counts would break", async () => {
-  const playback = await open(EXAMPLE.split("\n").slice(0, 29).join("\n").replaceAll('"nodes":3,', ""));
+  const passed = [...EXAMPLE.split("\n").slice(0, 29), "PASS"].join("\n");
+  const playback = await open(passed.replaceAll('"nodes":3,', ""));
   const { headline, why } = playback.story();
   assert.equal(playback.excerpt.run.verdict, "unknown");
   assert.match(headline, /^No verdict .* no line has “nodes”$/);
@@ -100,6 +101,6 @@ test("a history passes only if the states of a Raft in its file pass too", () =>
   const faulty = check(history + EXAMPLE);
   assert.deepEqual([faulty.verdict, faulty.linearizable], ["unknown", "unknown"]);
   assert.match(JSON.stringify(faulty.notes), /also has states of a Raft, and they do not pass/);
-  const beforeTheBug = EXAMPLE.split("\n").slice(0, 20).join("\n");
+  const beforeTheBug = [...BEFORE_THE_BUG, "PASS"].join("\n");
   assert.equal(check(history + beforeTheBug).verdict, "yes");
 });

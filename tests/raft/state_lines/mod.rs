@@ -9,6 +9,7 @@ mod forms;
 mod notes;
 mod overruns;
 mod rules;
+mod runners;
 mod simulated;
 mod slips;
 mod splitting;

@@ -142,8 +142,11 @@ fn accuses_nobody_in_joined_runs(seeds: &[u64]) {
                 lines.iter().map(|it| it.1.replacen('{', &format!("{{{}", more[style]), 1)),
             );
             match style {
-                0 => lines.insert(0, format!("=== RUN   Test{seed}\n")),
-                1 => lines.insert(1, title),
+                0 => {
+                    lines.insert(0, format!("=== RUN   Test{seed}\n"));
+                    lines.push(format!("--- PASS: Test{seed} (1.00s)\n"));
+                }
+                1 => lines.insert(1, format!("Test: {seed}\n")),
                 2 => lines = [vec![title], lines, vec![end.to_owned()]].concat(),
                 _ => {}
             }

@@ -74,8 +74,8 @@ fn a_line_of_the_tester_separates_runs() {
 fn a_heading_may_follow_the_first_states() {
     let (one, two) = (clean(1), clean(2));
     let ((a, b), (c, d)) = (halves(&one), halves(&two));
-    let text = format!("{a}Test (3A): one ...\n{b}{c}Test (3A): two ...\n{d}");
-    assert_eq!(split(&text), ["Test (3A): one=ok", "Test (3A): two=ok"]);
+    let text = format!("{a}Test (3A): one ...\n{b}{c}Test (3A): two ...\n{d}  ... Passed\n");
+    assert_eq!(split(&text), ["Test (3A): one=undecided", "Test (3A): two=ok"]);
     // Behind an entry or a verdict, the heading is that of a later test.
     assert_eq!(split(&format!("{one}{two}Test: x\n")).len(), 1);
     assert_eq!(split(&format!("{one}{c}PASS\nTest: x\n{d}")).len(), 1);
@@ -88,7 +88,11 @@ fn a_heading_within_one_run_cuts_nothing() {
     for run in [lines(START), clean(1) + &lines(restart)] {
         for heading in ["Test: x\n", "=== RUN   TestA\n"] {
             for (at, _) in run.match_indices('\n') {
-                let text = format!("=== RUN   TestA\n{}{heading}{}", &run[..=at], &run[at + 1..]);
+                let text = format!(
+                    "=== RUN   TestA\n{}{heading}{}--- PASS: TestA\n",
+                    &run[..=at],
+                    &run[at + 1..]
+                );
                 assert!(matches!(&split(&text)[..], [one] if one.ends_with("=ok")), "{text}");
             }
         }
@@ -123,7 +127,7 @@ fn the_nodes_of_earlier_tests_are_left_out_with_a_note() {
     );
     // After a failure they may print at once.
     let at_once =
-        format!("{}--- FAIL: TestA (1s)\n=== RUN TestB\n{old}{}{old}", clean(1), clean(2));
+        format!("{}--- FAIL: TestA (1s)\n=== RUN TestB\n{old}{}{old}PASS\n", clean(1), clean(2));
     for (text, wanted) in
         [(later, &["a.log=ok"; 3][..]), (at_once, &["TestA=undecided", "TestB=ok"])]
     {
@@ -236,21 +240,24 @@ fn each_subtest_gets_its_own_verdict() {
         assert!(runs_in(&[("a.log", &text)]).runs[1].lines()[0].contains("a.go:1: no"));
     }
     let only_parent = format!("{states}{parent}{}", verdicts("PASS"));
-    assert_eq!(split(&only_parent), ["T/a=ok", "T/b=ok", "T/c=undecided"]);
+    let runs = runs_in(&[("a.log", &only_parent)]);
+    assert_eq!(runs.counts(), "4 runs: 1 failed its test without a finding, 3 are clean.");
+    assert_eq!(runs.ranked()[0].name(), "T");
 }
 
 #[test]
 fn a_failure_in_python_belongs_to_the_run_that_it_names() {
     let states = ["test_a", "t.py::test_b"].map(|run| with(START, &format!("run={run}"))).concat();
     let total = "=== 1 failed, 1 passed in 0.17s ===\n";
-    assert_eq!(split(&format!("{states}{total}"))[0], "run test_a=undecided");
+    // A total that names no test leaves each without a verdict.
+    let counts = runs_in(&[("a.log", &format!("{states}{total}"))]).counts();
+    assert_eq!(counts, "3 runs: 1 failed its test without a finding, 2 have no verdict.");
     for (end, wanted) in [
         (format!("FAILED t.py::test_a - no\n{total}"), [false, true]),
         (format!("ERROR t.py::test_b - no\n{total}"), [true, false]),
         ("FAIL: test_a (t.T.test_a)\nAssertionError\nFAILED (failures=1)\n".into(), [false, true]),
-        ("ERROR: test_b (t.T.test_b)\nFAILED (errors=1)\n".into(), [true, false]),
-        (total.into(), [false, false]),
-        ("AssertionError: no agreement\n".into(), [false, false]),
+        ("ERROR: test_a (t.T)\nFAILED (errors=1)\n".into(), [false, true]),
+        ("AssertionError: no agreement\n".into(), [true, false]),
         ("ERROR: no peer\n2 failed in a row\n=== 2 passed in 0.1s ===\n".into(), [true, true]),
     ] {
         let passes = split(&format!("{states}{end}")).into_iter().map(|it| it.ends_with("=ok"));

@@ -151,6 +151,8 @@ fn a_majority_votes_for_a_candidate_that_does_not_lead() {
     let each = "1 T C 1 1 [1]; 2 T F 1 1 [1]; 0 T F - 1 [1]";
     expect_terms(LEVEL, each, "votes-not-counted");
     expect_terms(LEVEL, &format!("{each}; 2 T F - 1 [1]"), "votes-not-counted");
+    // Term 1 was won with a bare majority, so the lines decide no cause.
+    assert_eq!(report(&terms(LEVEL, 3, each), FAILED).stalls[0].cause, "");
     assert_eq!(
         text(&terms(LEVEL, 3, each)),
         "In 3 terms a majority printed votes for one candidate, and it did not lead. The last of them is term 4 (line 18)."
@@ -216,15 +218,14 @@ fn votes_are_split_only_if_the_candidates_are_in_step() {
 }
 
 #[test]
-fn after_a_failure_five_terms_count_although_a_leader_came_at_last() {
-    let late = |count| {
-        let lost = terms(LEVEL, count, "2 T C 2 1 [1]; 1 T F - 1 [1]");
-        format!("{lost}; 1 9 C 1 1 [1]; 2 9 F 1 1 [1]; 1 9 L 1 1 [1]")
-    };
-    expect(&late(4), "", "");
-    expect(&late(5), "no-vote", "");
-    // A commit shows that those terms did no harm.
-    expect(&format!("{}; 1 9 L 1 1 [1,9]; 2 9 F 1 2 [1,9]; 1 9 L 1 2 [1,9]", late(5)), "", "");
+fn elections_before_the_end_get_no_note() {
+    let lost = terms(LEVEL, 5, "2 T C 2 1 [1]; 1 T F - 1 [1]");
+    expect(&format!("{lost}; 1 9 C 1 1 [1]; 2 9 F 1 1 [1]; 1 9 L 1 1 [1]"), "", "");
+    expect(&format!("{lost}; 1 6 F - 1 [1] boot=2"), "no-leader", "");
+    let alone =
+        |last| (7..=last).fold(lost.clone(), |all, term| format!("{all}; 2 {term} C 2 1 [1]"));
+    expect(&alone(12), "no-vote", "no-vote");
+    expect(&alone(13), "no-leader", "");
 }
 
 #[test]
@@ -232,11 +233,7 @@ fn leaders_come_and_go_without_a_commit() {
     let each = "1 T C 1 1 [1]; 2 T F 1 1 [1]; 1 T L 1 1 [1]";
     expect(&terms(LEVEL, 4, each), "", "");
     expect(&terms(LEVEL, 5, each), "leaders-change", "");
-    expect(
-        &format!("{}; 1 6 L 1 1 [1,6]", terms(LEVEL, 5, each)),
-        "leaders-change follower-behind",
-        "",
-    );
+    expect(&format!("{}; 1 6 L 1 1 [1,6]", terms(LEVEL, 5, each)), "follower-behind", "");
     assert_eq!(
         text(&terms(LEVEL, 5, each)),
         "Since the last commit (line 9), 5 terms had a leader. The last of them is term 6 (line 26)."

@@ -148,7 +148,7 @@ fn a_finding_that_the_unread_line_may_explain_is_dropped() {
 
     // Here the unread line may be the follower's copy.
     let [leader, follower, idle] =
-        ["0 1 L 0 1 [1] nodes=3", "1 1 F 0 0 []", "2 1 F - 0 []"].map(lines);
+        ["0 1 L 0 1 [1] nodes=3", "1 1 F 0 0 []", "2 2 F - 0 []"].map(lines);
     assert_eq!(joined(&[&leader, &idle, &follower, DICTIONARY]), "refused:4");
     let files = |second: &str| outcome(&check_files(&[&leader, second, &idle].map(str::as_bytes)));
     assert_eq!(files(&format!("{follower}{DICTIONARY}")), "refused:2");

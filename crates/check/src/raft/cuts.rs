@@ -6,14 +6,14 @@
 //! 1. The tester has a line there. Some testers start their nodes first, so a heading may also follow, before any entry.
 //! 2. No `boot` has lines on both sides. One test may print several headings for one cluster.
 //! 3. The cluster starts over: each node's first line has one of the first terms, and no entries until a leader appears.
-//! 4. The part before had a candidate, a leader or a verdict.
+//! 4. The part before had a candidate, a leader or a verdict. Within a test that the runner names, only a verdict counts.
 //!
 //! A test that fails may skip its clean-up, so its nodes print during later tests. Their `boot` gives them away, and `split`
 //! leaves them out. Only after `--- FAIL` does that happen before a cut, because the whole can then no longer pass.
 
 use super::fields::{Size, State, is_same};
 use super::run::{Index, Role, Term};
-use super::tester::{Kind, Said};
+use super::runners::{Kind, Said};
 use std::collections::BTreeSet;
 
 /// The reader refuses a run with so many nodes.
@@ -144,11 +144,15 @@ impl Past {
         let (mut printed, mut firsts) = (BTreeSet::new(), BTreeSet::new());
         for line in lines {
             match line {
-                Ahead::Tester(said) if said.is_heading() => is_marked = true,
-                Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if !is_marked => {
+                Ahead::Tester(Said { kind: Kind::Start | Kind::Section | Kind::Title, .. }) => {
+                    is_marked = true
+                }
+                Ahead::Tester(Said { kind: Kind::Verdict(..) | Kind::Close, .. }) if !is_marked => {
                     return Ok(false);
                 }
-                Ahead::Tester(Said { kind: Kind::Verdict(..), .. }) if printed.len() >= size => {
+                Ahead::Tester(Said { kind: Kind::Verdict(..) | Kind::Close, .. })
+                    if printed.len() >= size =>
+                {
                     return Ok(has_break);
                 }
                 Ahead::Tester(_) | Ahead::State(State { role: Role::Down, .. }) => {}

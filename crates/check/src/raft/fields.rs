@@ -26,6 +26,8 @@ const MESSAGE_KEYS: [&str; 4] = ["msg", "message", "event", "type"];
 pub const EXAMPLE: &str =
     r#"{"node":1,"nodes":3,"term":4,"role":"follower","vote":2,"commit":3,"log":[1,1,2,4]}"#;
 
+pub const COMMITS: &str = "the number of committed entries: entries count from 1, so 0 means none";
+
 /// What is wrong, and what to print.
 pub type Problem = (String, String);
 
@@ -80,6 +82,8 @@ pub struct State {
     pub role: Role,
     pub term: Term,
     pub commit: Index,
+    /// A `commit` below 0. The reader decides whether that is the node's fault or the printer's.
+    pub negative_commit: Option<i64>,
     pub applied: Option<Index>,
     pub log: Vec<Item>,
     /// The empty name is no vote.
@@ -214,7 +218,7 @@ impl Fields {
             &None | &Some(Value::Null) => Ok(None),
             value => count(name, value, what).map(Some),
         };
-        let commits = "the number of committed entries: entries count from 1, so 0 means none";
+        let negative_commit = commit.as_ref().and_then(Value::as_i64).filter(|it| *it < 0);
         let votes = "the vote as that node prints `node`, or null";
         let vote = vote.is_some().then(|| field("vote", &vote, votes, name_of)).transpose()?;
         let sizes = "the size of the cluster, or \"changing\"";
@@ -229,7 +233,8 @@ impl Fields {
             node,
             role,
             term: count("term", &term, "the current term as a whole number")?,
-            commit: count("commit", &commit, commits)?,
+            commit: if negative_commit.is_some() { 0 } else { count("commit", &commit, COMMITS)? },
+            negative_commit,
             applied: self.applied,
             at: self.at,
             log: log_of(log.unwrap_or_default())?,

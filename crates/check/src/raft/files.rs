@@ -4,6 +4,7 @@ use super::fields::Problem;
 use super::line::{Found, lines_of, objects_in};
 use super::read::refusal;
 use super::refusal::Refusal;
+use super::runners::Events;
 use crate::read::encoding;
 use crate::read::formats::TEXT_MAX;
 use crate::read::gzip::{is_tar, unpacked, unpacking};
@@ -46,8 +47,16 @@ impl<'a> Input<'a> {
         &self,
         mut read: impl FnMut(&str, &mut u32) -> bool,
     ) -> Result<(), Refusal> {
-        let mut lines = 0;
-        self.pieces(|piece| read(piece, &mut lines)).map_err(|problem| {
+        let (mut lines, mut events) = (0, Events::default());
+        let unwrapped = |piece: &str| match has(piece, "\"Output\":") {
+            true => {
+                let plain = lines_of(piece)
+                    .map(|it| events.output_of(it).unwrap_or_else(|| it.into()) + "\n");
+                read(&String::from_iter(plain), &mut lines)
+            }
+            false => read(piece, &mut lines),
+        };
+        self.pieces(unwrapped).map_err(|problem| {
             refusal(&self.name, if lines > 0 { lines.saturating_add(1) } else { 0 }, problem)
         })
     }

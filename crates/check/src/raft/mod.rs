@@ -18,8 +18,8 @@
 //! **A pass means that every state was read, and every rule has run.** A line that cannot be read leaves only the findings
 //! before it (`unread`). Lines that show a slip in the printing get no verdict at all (`slips`, `overrun`).
 //!
-//! `files` decodes a log as a stream. `line`, `plain` and `fields` find its states, and `tester` the lines of the tester.
-//! `split` and `cuts` hand each line to its run, and `read` and `whole` turn those into a `run`. `survey` collects the facts,
+//! `files` decodes a log as a stream. `line`, `plain` and `fields` find its states, and `runners` the lines of the `tester`.
+//! `split`, `cuts` and `verdicts` hand each line to its run, and `read` and `whole` turn those into a `run`. `survey` collects the facts,
 //! `rules` judges the lines, and `stalls` says why a run made no progress. `report` and `table` put the result into words.
 //! `runs` does all that for many files, and `summary` sums them up. `logs` reads one run again, and `recording` puts it into
 //! the page's format.
@@ -41,6 +41,7 @@ mod refusal;
 mod report;
 mod rules;
 mod run;
+mod runners;
 mod runs;
 mod slips;
 mod split;
@@ -59,6 +60,7 @@ pub use read::Reader;
 pub use refusal::Refusal;
 pub use report::{Finding, Report};
 pub use run::Run;
+pub use runners::{Watch, is_testers};
 pub use runs::{Checked, Runs};
 pub use stalls::{NO_NETWORK, Stall};
 pub use summary::Standing;

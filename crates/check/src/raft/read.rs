@@ -1,6 +1,6 @@
 //! Reads logs into a [`Run`]. It refuses what would lead to a false accusation, such as two tests in one file.
 
-use super::fields::{EXAMPLE, NEEDED, Problem, Size, State, is_same};
+use super::fields::{COMMITS, EXAMPLE, NEEDED, Problem, Size, State, is_same};
 use super::line::{Found, objects_in};
 use super::overrun;
 use super::refusal::Refusal;
@@ -76,6 +76,7 @@ struct Life {
     /// Whether its next line is a restart.
     has_stopped: bool,
     is_blank: bool,
+    has_negative_commit: bool,
     /// The same field of its last state.
     misnamed: Vec<(&'static str, String, Value)>,
     /// Its replicas behind the snapshot, as places in the run's.
@@ -228,6 +229,7 @@ impl Reader {
             self.run.shows_restarts = true;
         } else {
             self.note_boot(node, state.boot.take())?;
+            self.check_commit(&line, state)?;
             let from = set_bounds(&mut line, state, &before)?;
             let life = &mut self.lives[usize::from(node)];
             life.check_names(&line, &before, state)?;
@@ -253,6 +255,23 @@ impl Reader {
         self.run.lines.push(line);
         self.run.origins.push(state.at.take());
         self.run.times.push(state.ms);
+        Ok(())
+    }
+
+    /// A program that counts from 0 starts with a `commit` of -1. If the node has printed a right one before, it has a bug.
+    fn check_commit(&mut self, line: &Line, state: &mut State) -> Result<(), Rejection> {
+        let Some(commit) = state.negative_commit else { return Ok(()) };
+        if self.run.node(line.node).lines.first().is_none_or(|id| self.run.line(*id).last > 0) {
+            return skip(format!("`commit` is {commit}"), &format!("Print {COMMITS}."));
+        }
+        let life = &mut self.lives[usize::from(line.node)];
+        state.commit = if life.has_stopped { 0 } else { line.commit };
+        if !std::mem::replace(&mut life.has_negative_commit, true) {
+            let (name, place) = (self.run.name(line.node), self.run.place(line));
+            self.run.notes.push(format!(
+                "Node {name} sets its commit index to {commit} ({place}). It is never below 0."
+            ));
+        }
         Ok(())
     }
 
@@ -312,7 +331,7 @@ impl Reader {
         if !life.boots.insert(boot.clone()) {
             let problem = format!("node {} goes back to an earlier `boot`", self.run.name(node));
             let advice = "A stopped node must not print, and `boot` must be new at each start. \
-                If several tests or clusters print at once, print `run` or `group`.";
+                If several tests or clusters print at once, print `run` or `group`, or give `cargo test` --test-threads=1.";
             return refuse(problem, advice);
         }
         (life.boot, life.has_stopped, self.run.shows_restarts) = (Some(boot), true, true);

@@ -1,5 +1,6 @@
 //! The error for a log that is not checked.
 
+use super::tester::Test;
 use std::fmt;
 
 /// Why a log is not checked.
@@ -13,6 +14,18 @@ pub struct Refusal {
     pub problem: String,
     /// Sentences that say what to print.
     pub advice: String,
+}
+
+impl Refusal {
+    /// A file without states may have the tester's lines. Then the format of a state is not what the user lacks.
+    pub(super) fn explain_silence(&mut self, test: &Test, has_passed_tests: bool) {
+        let advice = "Let the tests show their output: `cargo test -- --nocapture`, `pytest -s` or `go test -v`, with 2>&1.";
+        if test.failure.is_some() && test.name.is_none() {
+            self.advice = "The tests did not get that far.".to_owned();
+        } else if test.result.is_some() || has_passed_tests {
+            self.advice = format!("{advice} {}", self.advice);
+        }
+    }
 }
 
 impl fmt::Display for Refusal {

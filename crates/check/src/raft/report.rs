@@ -1,14 +1,16 @@
 //! The result of the check, as data and in words.
 
-use super::rules::{Breach, Kind, NOTES, RULES, Rule};
-use super::run::{Index, Line, LineId, Role, Run, Term};
+use super::rules::{Breach, Kind, NOTES, RULES, Rule, cause_of};
+use super::run::{Index, Line, LineId, Role, Run, Term, Vote};
 use super::stalls::{self, CUT_OFF, NO_NETWORK, Stall};
 use super::survey::Survey;
-use super::tester::{Quote, Test};
+use super::tester::{Ending, Quote, Test};
 use crate::report::judgement::Answer;
 use serde::Serialize;
 use std::collections::BTreeSet;
 use synod_types::words::{counted, listed};
+
+pub(super) const UNFINISHED: &str = "The test began, and the tester never gave its verdict.";
 
 /// What the state lines of a run show.
 #[derive(Debug, Serialize)]
@@ -22,12 +24,12 @@ pub struct Report {
     pub test: Test,
     /// The first line that breaks each rule, the earliest first.
     pub findings: Vec<Finding>,
-    /// The lines below the first finding: its rule, the logs, and the usual cause.
+    /// The lines below the first finding: its rule, the logs, and its cause if that is known.
     pub explanation: Vec<String>,
     /// Why the run may have stalled, the most telling first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub stalls: Vec<Stall>,
-    /// What to say once, before the usual causes of the stalls.
+    /// What to say once, below the first stall.
     #[serde(skip)]
     pub(super) stall_caveat: &'static str,
     /// Sentences on what breaks no rule, and on what was not checked.
@@ -62,8 +64,8 @@ pub struct Finding {
     pub text: String,
     /// What the paper demands, and where.
     pub demand: &'static str,
-    /// What usually causes it.
-    pub cause: &'static str,
+    /// Its cause, if the lines decide that. Otherwise it is empty.
+    pub cause: String,
     #[serde(skip)]
     pub(super) state: LineId,
     /// For the page: the text without its caveat, and the caveat as a sentence.
@@ -89,6 +91,9 @@ impl Report {
     /// The whole report as lines. The first one is the first finding, or else the summary.
     pub fn lines(&self) -> Vec<String> {
         let mut lines = Vec::from_iter(self.findings.iter().map(Finding::to_string));
+        for (line, finding) in lines.iter_mut().zip(&self.findings).skip(1) {
+            line.extend(finding.at.iter().map(|at| format!(". Printed in {at}")));
+        }
         let below_first = lines.len().min(1);
         lines.splice(below_first..below_first, self.explanation.iter().map(|it| format!("  {it}")));
         lines.push(self.summary.clone());
@@ -98,13 +103,18 @@ impl Report {
         [lines, self.facts.clone()].concat()
     }
 
-    /// The lines on the stalls: the facts of each, and then its usual cause.
+    /// The lines on the stalls: the facts of each, and its cause if that is known.
     pub fn stall_lines(&self) -> Vec<String> {
         let mut lines = Vec::new();
         for (at, stall) in self.stalls.iter().enumerate() {
             lines.push(format!("Note: {}", stall.text));
             lines.extend((at == 0).then(|| format!("  {}", self.stall_caveat)));
-            lines.push(format!("  The usual cause: {}", stall.cause));
+            lines.extend(
+                stall.at.iter().map(|at| {
+                    format!("  Node {} printed line {} in {at}.", stall.node, stall.line)
+                }),
+            );
+            lines.extend(cause_line(stall.cause).map(|it| format!("  {it}")));
         }
         lines
     }
@@ -148,10 +158,13 @@ impl Run {
             verdict,
             summary,
             test: self.test.clone(),
-            findings: broken.iter().map(|(rule, breach)| self.finding(rule, breach)).collect(),
+            findings: broken
+                .iter()
+                .map(|(rule, breach)| self.finding(&survey, rule, breach))
+                .collect(),
             explanation: broken
                 .first()
-                .map(|(rule, it)| self.explanation(rule, it))
+                .map(|(rule, it)| self.explanation(&survey, rule, it))
                 .unwrap_or_default(),
             stalls: stalls::find(&survey),
             stall_caveat: if self.is_test { CUT_OFF } else { NO_NETWORK },
@@ -173,7 +186,7 @@ impl Run {
         format!("Node {} {}", self.name(self.line(breach.line).node), breach.text)
     }
 
-    fn finding(&self, rule: &Rule, breach: &Breach) -> Finding {
+    fn finding(&self, survey: &Survey, rule: &Rule, breach: &Breach) -> Finding {
         let State { file, line, node, .. } = self.state(self.line(breach.line));
         let headline = self.sentence(breach);
         let (caveat, doubt) = match rule.kind {
@@ -185,7 +198,7 @@ impl Run {
             }
             _ => ("", ""),
         };
-        let (&Rule { name, demand, cause, .. }, &Breach { entry, .. }) = (rule, breach);
+        let (&Rule { name, demand, .. }, &Breach { entry, .. }) = (rule, breach);
         let text = format!("{headline}{caveat}");
         Finding {
             rule: name,
@@ -196,7 +209,7 @@ impl Run {
             at: self.at(self.line(breach.line)),
             text,
             demand,
-            cause,
+            cause: cause_of(survey, rule, breach),
             state: breach.line,
             headline,
             doubt,
@@ -211,7 +224,7 @@ impl Run {
     }
 
     /// Shows each node's latest line. The line before the finding is there too, and so is the line that the finding names.
-    fn explanation(&self, rule: &Rule, breach: &Breach) -> Vec<String> {
+    fn explanation(&self, survey: &Survey, rule: &Rule, breach: &Breach) -> Vec<String> {
         let mut latest = vec![None; self.nodes.len()];
         for line in self.in_order().take_while(|line| line.id != breach.line) {
             latest[usize::from(line.node)] = Some(line.id);
@@ -225,9 +238,13 @@ impl Run {
         let mut text = Vec::from_iter(at.map(|at| format!("Printed in {at}.")));
         text.push(format!("The rule: {}", rule.demand));
         text.extend(self.table(&lines, Some(breach)));
-        text.push(format!("The usual cause: {}", rule.cause));
+        text.extend(cause_line(&cause_of(survey, rule, breach)));
         text
     }
+}
+
+fn cause_line(cause: &str) -> Option<String> {
+    (!cause.is_empty()).then(|| format!("The usual cause: {cause}"))
 }
 
 /// The first breach of each rule.
@@ -255,12 +272,33 @@ fn left_open(survey: &Survey, guessed: Option<&Survey>) -> Option<String> {
             "the votes were not checked. At {place}, `{key}` seems to hold the vote. Print it as `vote`."
         ));
     }
+    if let Some(why) = early_ends(survey) {
+        return Some(why);
+    }
     let (guessed, why) = guessed.zip(survey.majority.err())?;
     let (rule, breach) = breaches(guessed).min_by_key(|(_, it)| survey.position(it.line))?;
     let (voters, place) = (counted(guessed.size?, "voter"), survey.place(survey.line(breach.line)));
     Some(format!(
         "the majority is not known, because {why}. With {voters}, {place} breaks {}: {}. \
         Print the size of a fixed cluster as `nodes`, or \"nodes\":\"changing\" if the members change.",
+        rule.name,
+        survey.sentence(&breach)
+    ))
+}
+
+/// A rule that breaks only if each file is complete accuses nobody either.
+fn early_ends(survey: &Survey) -> Option<String> {
+    let mut complete = (!survey.ends.is_empty()).then(|| Survey::of(survey))?;
+    complete.ends.clear();
+    let (rule, breach) = breaches(&complete).min_by_key(|(_, it)| survey.position(it.line))?;
+    let line = survey.line(breach.line);
+    let counted =
+        breach.witness.filter(|_| rule.name == "restart-loses").map_or(line, |id| survey.line(id));
+    let files = listed(BTreeSet::from_iter(survey.ends_before(counted).map(|it| survey.file(it))));
+    Some(format!(
+        "these files may end too early: {files}. If they are complete, {} breaks {}: {}. \
+        Check the files once all nodes have stopped, or let the nodes print into one file.",
+        survey.place_and_code(line),
         rule.name,
         survey.sentence(&breach)
     ))
@@ -286,6 +324,12 @@ fn verdict(
                 Answer::Unknown,
                 format!("{} No broken rule explains it, in {size}.", failed(quote)),
             ),
+            (None, why) if survey.test.result == Some(Ending::Unfinished) => {
+                let rest = why.map_or(format!("No rule of Raft is broken in {size}."), |why| {
+                    format!("No verdict on {size}: {why}")
+                });
+                (Answer::Unknown, format!("{UNFINISHED} {rest}"))
+            }
             (None, Some(why)) => (Answer::Unknown, format!("No verdict on {size}: {why}")),
             (None, None) => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
         },
@@ -306,8 +350,9 @@ fn verdict(
 
 fn notes(survey: &Survey, guessed: Option<&Survey>) -> Vec<String> {
     let unusual = NOTES.iter().filter_map(|find| find(survey));
-    let unusual = unusual
-        .map(|it| format!("{} ({}).", survey.sentence(&it), survey.place(survey.line(it.line))));
+    let unusual = unusual.map(|it| {
+        format!("{} ({}).", survey.sentence(&it), survey.place_and_code(survey.line(it.line)))
+    });
     let counting = listed(RULES.iter().filter(|it| it.kind == Kind::Counting).map(|it| it.name));
     let skipped = survey.majority.err().map(|why| match guessed.and_then(|it| it.size) {
         Some(size) => {
@@ -318,5 +363,8 @@ fn notes(survey: &Survey, guessed: Option<&Survey>) -> Vec<String> {
         }
         None => format!("{counting} count nodes. They did not run, because {why}."),
     });
-    survey.notes.iter().cloned().chain(unusual).chain(skipped).collect()
+    let votes = survey.lines.iter().all(|it| it.vote == Vote::NotPrinted).then(|| {
+        "No line has `vote`, so two-votes and vote-for-behind did not run, and each node in a leader's term counts as its voter.".to_owned()
+    });
+    survey.notes.iter().cloned().chain(unusual).chain(skipped).chain(votes).collect()
 }

@@ -254,6 +254,11 @@ impl Run {
         self.origins[line.id as usize].as_deref().map(str::to_owned)
     }
 
+    /// "line 7, printed in AppendEntries raft.go:150"
+    pub(super) fn place_and_code(&self, line: &Line) -> String {
+        self.place(line) + &self.at(line).map(|at| format!(", printed in {at}")).unwrap_or_default()
+    }
+
     /// The name of a line's vote, if it has one.
     pub(super) fn vote(&self, line: &Line) -> Option<String> {
         let Vote::For(node) = line.vote else { return None };

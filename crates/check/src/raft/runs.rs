@@ -10,7 +10,7 @@ use super::logs::{Logs, Selection};
 use super::refusal::Refusal;
 use super::report::Report;
 use super::split::{Part, Splitter, Splitting};
-use super::tester::Test;
+use super::tester::{Ending, Test};
 use crate::read::encoding::starts_with_zeros;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -25,6 +25,10 @@ pub struct Runs {
     pub left_out: Vec<String>,
     /// The places of the files that have a history too.
     pub histories: Vec<usize>,
+    /// The tests that have passed without a state.
+    pub(super) silent: Vec<String>,
+    /// The panics and exceptions that belong to no failure.
+    pub(super) asides: Vec<String>,
     /// A node that is alone in several files, which may be parts of one run.
     pub(super) shared_node: Option<String>,
 }
@@ -44,7 +48,7 @@ pub struct Checked {
     pub(super) selection: Selection,
     pub(super) states: usize,
     pub(super) nodes: usize,
-    /// Whether this is only a test that has failed before its first state.
+    /// Whether this is only a test that has failed or stopped before its first state.
     pub(super) is_bare_test: bool,
 }
 
@@ -58,6 +62,8 @@ struct Reading {
     /// Whether a line is meant as a state, or a part of the file is lost.
     has_traces: bool,
     has_history: bool,
+    silent: Vec<String>,
+    asides: Vec<String>,
     /// It checks the last runs, while the next one is read.
     thread: Option<JoinHandle<Vec<Checked>>>,
 }
@@ -74,12 +80,19 @@ impl Runs {
             };
             count += reading.runs.len();
             all.histories.extend(reading.has_history.then_some(place));
+            all.asides.append(&mut reading.asides);
             if reading.has_states {
+                all.silent.append(&mut reading.silent);
                 logs.push(reading);
             } else if reading.has_traces || !input.is_optional {
                 // The last run has the refusal for the whole file.
                 reading.runs.drain(..reading.runs.len() - 1);
                 reading.runs[0].is_bare_test = false;
+                if let Checked { result: Err(refusal), test, .. } = &mut reading.runs[0]
+                    && !reading.has_traces
+                {
+                    refusal.explain_silence(test, !reading.silent.is_empty());
+                }
                 logs.push(reading);
             } else if let Some(failed) = reading.runs.into_iter().find(|it| it.is_bare_test) {
                 testers.push(failed);
@@ -87,6 +100,8 @@ impl Runs {
                 all.left_out.push(input.name.clone());
             }
         }
+        all.silent.sort();
+        all.silent.dedup();
         all.join(inputs, logs);
         testers.into_iter().for_each(|failed| all.add_failure(inputs, failed));
         all.runs.sort_by_key(|run| (run.inputs[0], run.line));
@@ -164,6 +179,7 @@ impl Reading {
         }
         reading.check_ended(&mut splitter, places, false);
         reading.has_states = splitter.states > 0;
+        (reading.silent, reading.asides) = (splitter.silent, splitter.asides);
         reading
     }
 
@@ -197,7 +213,8 @@ impl Reading {
 }
 
 fn is_bare_test(part: &Part) -> bool {
-    part.past.names().len() == 0 && part.test.failure.is_some()
+    part.past.names().len() == 0
+        && (part.test.failure.is_some() || part.test.result == Some(Ending::Unfinished))
 }
 
 /// A compiled program has the text of its printer, and a recording has the states of a run that is also in the logs.

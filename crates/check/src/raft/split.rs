@@ -1,8 +1,10 @@
 //! Hands each line to its run, while the lines stream by. Only the open runs are in memory.
 //!
 //! A state belongs to the open run with its `run` and `group`, unless `cuts` says that a new test starts there. To decide
-//! that, the lines behind a possible cut wait in a queue. The tester's lines and the states that cannot be read name no
-//! run. They go to all runs that *listen*: those that have printed during the current test.
+//! that, the lines behind a possible cut wait in a queue. The states that cannot be read name no
+//! run. They go to all runs that *listen*: those that have printed during the current test. `verdicts` hands out the tester's lines.
+
+mod verdicts;
 
 use super::cuts::{Ahead, Gap, Past};
 use super::fields::{Cluster, State};
@@ -10,8 +12,9 @@ use super::line::Found;
 use super::read::{Reader, refusal};
 use super::refusal::Refusal;
 use super::run::{Role, Run};
-use super::tester::{Detail, Ending, Kind, Quote, Said, Test};
-use std::collections::{BTreeSet, VecDeque};
+use super::runners::{Said, Tester};
+use super::tester::{Detail, Ending, Test};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// The look ahead from a possible cut ends when it has both so many lines and so many bytes.
 const AHEAD: (usize, usize) = (200, 256 << 10);
@@ -53,8 +56,8 @@ pub struct Part {
     unfinished: Option<Past>,
     /// The line of its `--- FAIL`.
     failed: Option<u32>,
-    /// The last message of a subtest that has no verdict yet.
-    message: Option<Quote>,
+    /// The tests during which it has printed, and that have not ended. The empty name stands for one that is not known.
+    awaited: BTreeSet<String>,
     reader: Result<Reader, Refusal>,
     /// The line of its last state, and how many states all runs had then.
     printed: (u32, usize),
@@ -68,8 +71,8 @@ pub struct Splitter {
     pub files: Vec<String>,
     file: usize,
     open: Vec<Part>,
-    /// The runs of subtests that have ended, and wait for their verdicts.
-    subtests: Vec<Part>,
+    /// The runs that have ended, and wait for their verdict or its reason.
+    waiting: Vec<Part>,
     ended: Vec<Part>,
     forgotten: BTreeSet<Cluster>,
     /// The files without states.
@@ -77,6 +80,11 @@ pub struct Splitter {
     pub states: usize,
     /// Whether a line is meant as a state.
     pub has_traces: bool,
+    /// The tests that have passed without a state.
+    pub silent: Vec<String>,
+    /// The panics and exceptions that belong to no failure.
+    pub asides: Vec<String>,
+    tester: Tester,
     queue: VecDeque<(u32, Item, String)>,
     queued_bytes: usize,
     now: Now,
@@ -98,13 +106,16 @@ struct Now {
     mark: u32,
     last_heading: u32,
     last_state: u32,
-    /// Go prints a failure's message above `--- FAIL` with `-v`, and below it without.
-    message: Option<Quote>,
-    is_below_failure: bool,
     has_failure: bool,
-    /// The `--- FAIL` of a test with subtests. It counts only if none of them has failed.
-    parent: Option<Quote>,
-    has_failed_subtest: bool,
+    /// What a run that prints now has to wait for, as in [`Part::awaited`].
+    awaited: Option<String>,
+    /// The lines that have begun the current named test, and the runner's session, until those end.
+    named: Option<u32>,
+    opened: Option<u32>,
+    /// The tests with a verdict and without states, each with its line.
+    bare: Vec<(u32, Test)>,
+    /// Go's tests with subtests, and whether one of those has failed.
+    parents: BTreeMap<String, bool>,
 }
 
 impl Splitter {
@@ -116,7 +127,7 @@ impl Splitter {
         if let Some(cut) = self.now.cut.take_if(|_| !text.trim().is_empty()) {
             self.push(cut, Item::Object(Found::Broken { is_cut: false }), "");
         }
-        if let Some(said) = objects.is_empty().then(|| Said::in_line(text)).flatten() {
+        for said in self.tester.read(number, text, !objects.is_empty()) {
             self.push(number, Item::Tester(said), "");
         }
         let text = if objects.len() == 1 { text } else { "" };
@@ -134,9 +145,12 @@ impl Splitter {
         if let Some(cut) = self.now.cut.take() {
             self.push(cut, Item::Object(Found::Broken { is_cut: true }), "");
         }
+        for said in std::mem::take(&mut self.tester).finish() {
+            self.push(said.line, Item::Tester(said), "");
+        }
         self.drain(true);
-        self.judge_parent();
-        self.ended.append(&mut self.subtests);
+        let bare = self.take_bare_tests();
+        self.ended.append(&mut self.waiting);
         if self.now.states == 0 || loss.is_some() {
             self.empty.push((self.file, loss));
         }
@@ -148,8 +162,16 @@ impl Splitter {
         }
         self.hand_out_unread();
         match self.splitting {
-            Splitting::ByTesterToo if self.now.states > 0 => self.end_test(),
-            _ => self.open.iter_mut().for_each(|part| part.test.absorb(&self.now.test)),
+            // A test that has failed without any state is a run too, so that the whole does not pass.
+            Splitting::ByTesterToo if self.now.states > 0 => {
+                for (line, test) in bare {
+                    self.ended.push(Part { test, ..self.part(Cluster::default(), line) });
+                }
+            }
+            _ => self
+                .open
+                .iter_mut()
+                .for_each(|part| bare.iter().for_each(|it| part.test.absorb(&it.1))),
         }
         (self.file, self.now) = (self.file + 1, Now::default());
         self.open.iter_mut().for_each(|part| part.start = None);
@@ -164,6 +186,11 @@ impl Splitter {
     pub fn take_ended(&mut self) -> Vec<Part> {
         for reader in self.ended.iter_mut().flat_map(|part| &mut part.reader) {
             self.empty.iter().for_each(|(file, loss)| reader.lose_file(*file, loss.clone()));
+        }
+        for part in
+            self.ended.iter_mut().filter(|it| !it.awaited.is_empty() && it.test.failure.is_none())
+        {
+            part.test.result = Some(Ending::Unfinished);
         }
         std::mem::take(&mut self.ended)
     }
@@ -217,8 +244,12 @@ impl Splitter {
         let part = &self.open[self.place_of(state)?];
         let is_marked = self.now.mark > part.printed.0;
         let gap = Gap { is_marked, has_verdict: part.test.result.is_some() };
-        (part.past.may_end_before(state, gap) && !part.is_stray(state, &self.now))
-            .then_some((part, gap))
+        let is_within_test =
+            !gap.has_verdict && self.now.named.is_some_and(|line| line <= part.printed.0);
+        (!is_within_test
+            && part.past.may_end_before(state, gap)
+            && !part.is_stray(state, &self.now))
+        .then_some((part, gap))
     }
 
     fn place_of(&self, state: &State) -> Option<usize> {
@@ -232,7 +263,7 @@ impl Splitter {
 
     fn take(&mut self, number: u32, item: Item, text: &str, is_cut: bool) {
         match item {
-            Item::Tester(said) => self.hear(number, said),
+            Item::Tester(said) => self.hear(said),
             Item::Object(Found::State(state)) => self.take_state(number, state, text, is_cut),
             Item::Object(other) => {
                 self.now.unread.push((number, other));
@@ -274,9 +305,8 @@ impl Splitter {
         // With `run`, the nodes of a test that has ended may go on printing.
         if state.cluster.run.is_none() || part.test.result.is_none() {
             part.last = OPEN_END;
-            if now.mark > part.printed.0 || now.states == 0 {
-                part.test.absorb(&now.test);
-                now.test.forget_verdict();
+            if now.mark > part.printed.0 || part.printed.0 == 0 {
+                part.join_test(now);
             }
         }
         part.last = part.last.max(number);
@@ -316,8 +346,11 @@ impl Splitter {
             part.earlier.push(old.past.clone());
             part.unfinished = old.test.result.is_none().then(|| old.past.clone());
             old.earlier.clear();
-            if old.is_subtest() && old.test.result.is_none() && self.subtests.len() < OPEN_MAX {
-                self.subtests.push(old);
+            // Its nodes have only gone on printing into the test that starts here.
+            old.awaited
+                .retain(|it| old.test.result.is_none() || Some(it) != self.now.awaited.as_ref());
+            if old.waits() && self.waiting.len() < OPEN_MAX {
+                self.waiting.push(old);
             } else {
                 self.ended.push(old);
             }
@@ -352,147 +385,10 @@ impl Splitter {
             earlier: Vec::new(),
             unfinished: None,
             failed: None,
-            message: None,
+            awaited: BTreeSet::new(),
             reader: Ok(Reader::for_files(self.files.clone())),
             printed: (0, self.states),
             start: None,
-        }
-    }
-
-    fn hear(&mut self, number: u32, said: Said) {
-        let name = said.name().map(str::to_owned);
-        let file = self.files[self.file].clone();
-        let quote = Quote { file, line: number, text: said.text.clone() };
-        let is_below_failure = std::mem::take(&mut self.now.is_below_failure);
-        if let (Kind::Verdict(ending, _), Some(name)) = (said.kind, &name)
-            && self.hear_subtest(ending, name, &quote)
-        {
-            return;
-        }
-        if !name.as_ref().is_some_and(|it| it.contains('/')) {
-            self.judge_parent();
-        }
-        match said.kind {
-            Kind::Message if is_below_failure => {
-                self.judge(Ending::Failed, Detail::Message, &quote, None)
-            }
-            Kind::Message if quote.is_by_go() && self.now.message.is_some() => {}
-            Kind::Message => self.now.message = Some(quote),
-            Kind::Verdict(ending, detail) => {
-                self.address(&said, number);
-                self.judge(ending, detail, &quote, name.as_ref());
-                let message = self.now.message.take().filter(|_| self.now.is_below_failure);
-                message.inspect(|it| self.judge(ending, Detail::Message, it, name.as_ref()));
-                (self.now.mark, self.now.heading) = (number, None);
-            }
-            Kind::Start | Kind::Title => {
-                let is_new = name.as_ref().is_some_and(|it| !it.contains('/'));
-                if is_new {
-                    self.ended.append(&mut self.subtests);
-                    self.now.has_failed_subtest = false;
-                }
-                if let Some(message) = self.now.message.take() {
-                    self.listeners().for_each(|part| part.message = Some(message.clone()));
-                }
-                if self.splitting == Splitting::ByTesterToo {
-                    if is_new || self.now.test.result.is_some() {
-                        self.end_test();
-                    }
-                    self.listeners().filter(|_| is_new).for_each(|part| part.last = number - 1);
-                }
-                let now = &mut self.now;
-                match name {
-                    Some(name) => (now.test.name, now.test.title) = (Some(name), None),
-                    None => {
-                        now.test.title = Some(quote.text.trim_end_matches(['.', ' ']).to_owned())
-                    }
-                }
-                now.start = if is_new { Some(number) } else { now.start };
-                (now.mark, now.last_heading) = (number, number);
-                now.heading.get_or_insert(number);
-            }
-        }
-    }
-
-    /// Go prints the verdicts of all subtests at the end of their parent, beside its own. Returns whether this is one that is
-    /// not meant for the runs that listen.
-    fn hear_subtest(&mut self, ending: Ending, name: &str, quote: &Quote) -> bool {
-        let has_failed = ending != Ending::Passed;
-        let is_child = |part: &mut Part| {
-            part.test
-                .name
-                .as_ref()
-                .and_then(|it| it.strip_prefix(name))
-                .is_some_and(|it| it.starts_with('/'))
-        };
-        if self.listeners().any(is_child) {
-            self.now.parent = has_failed.then(|| quote.clone());
-            return true;
-        }
-        self.now.has_failed_subtest |= has_failed && name.contains('/');
-        let mut is_found = false;
-        for part in self.subtests.iter_mut().filter(|it| it.test.name.as_deref() == Some(name)) {
-            part.test.end(ending, Detail::Test, quote);
-            part.message.iter().for_each(|it| part.test.end(ending, Detail::Message, it));
-            self.now.has_failure |= has_failed;
-            is_found = true;
-        }
-        // A subtest may have started a further cluster.
-        is_found && !self.listeners().any(|it| it.test.name.as_deref() == Some(name))
-    }
-
-    fn judge_parent(&mut self) {
-        if let Some(quote) = self.now.parent.take().filter(|_| !self.now.has_failed_subtest) {
-            self.judge(Ending::Failed, Detail::Test, &quote, None);
-        }
-    }
-
-    /// If a verdict names some runs by their `run` or `group`, only those listen. That tells tests in parallel apart.
-    fn address(&mut self, verdict: &Said, line: u32) {
-        let is_named = |Part { cluster, .. }: &Part| {
-            cluster.run.iter().chain(&cluster.group).any(|it| verdict.names(it))
-        };
-        if self.open.iter().any(is_named) {
-            for part in &mut self.open {
-                part.last = if is_named(part) { OPEN_END } else { part.last.min(line) };
-            }
-        }
-    }
-
-    /// Gives a verdict to the runs that listen.
-    fn judge(&mut self, ending: Ending, detail: Detail, quote: &Quote, name: Option<&String>) {
-        if self.splitting == Splitting::ByTesterToo && ending == Ending::Failed && name.is_some() {
-            self.listeners().for_each(|part| part.failed = Some(quote.line));
-        }
-        let now = &mut self.now;
-        now.test.name = name.cloned().or(now.test.name.take());
-        let current = now.test.clone();
-        let listeners = self.open.iter_mut().filter(|part| part.last == OPEN_END);
-        let mut tests = Vec::from_iter(listeners.map(|part| &mut part.test));
-        let has_runs = !tests.is_empty();
-        tests.extend((!has_runs).then_some(&mut now.test));
-        for test in tests {
-            // The last line of Go says FAIL if any test has failed.
-            if !(detail == Detail::Total && now.has_failure && test.result == Some(Ending::Passed))
-            {
-                test.take_names(&current, ending != Ending::Passed);
-                test.end(ending, detail, quote);
-            }
-        }
-        now.has_failure |= ending != Ending::Passed;
-        now.is_below_failure =
-            ending == Ending::Failed && [Detail::Test, Detail::Message].contains(&detail);
-        if has_runs {
-            now.test.title = None;
-            now.test.name.take_if(|_| name.is_some() || detail == Detail::Total);
-        }
-    }
-
-    /// A test that has failed without any state is a run too, so that the whole does not pass.
-    fn end_test(&mut self) {
-        let test = std::mem::take(&mut self.now.test);
-        if let Some(line) = test.failure.as_ref().map(|it| it.line) {
-            self.ended.push(Part { test, ..self.part(Cluster::default(), line) });
         }
     }
 }
@@ -504,8 +400,14 @@ impl Part {
         reader.finish_with(self.test.clone(), &self.strays)
     }
 
-    fn is_subtest(&self) -> bool {
-        self.test.name.as_ref().is_some_and(|it| it.contains('/'))
+    /// Python and Rust list all failures again at the very end, often with their reasons. Go prints a reason at once.
+    fn waits(&self) -> bool {
+        let Test { name, failure, detail, .. } = &self.test;
+        !self.awaited.is_empty()
+            || failure.is_some()
+                && name
+                    .as_ref()
+                    .is_some_and(|it| *detail <= Detail::Test || !it.starts_with("Test"))
     }
 
     /// If a new test has the `boot` of an earlier one, the values say nothing about a line's test.

@@ -1,7 +1,8 @@
 //! The results of many runs in few words: the bad ones first, each kind of them once, and counts at the end.
 
-use super::report::{Report, failed};
+use super::report::{Report, UNFINISHED, failed};
 use super::runs::{Checked, Runs};
+use super::tester::is_same_test;
 use crate::report::judgement::Answer;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -37,15 +38,17 @@ impl Checked {
             Ok(Answer::Yes) => Standing::Valid,
             Ok(_) if self.test.failure.is_some() => Standing::Failed,
             Ok(_) => Standing::Unknown,
-            Err(_) if self.is_bare_test => Standing::Failed,
+            Err(_) if self.is_bare_test && self.test.failure.is_some() => Standing::Failed,
+            Err(_) if self.is_bare_test => Standing::Unknown,
             Err(_) => Standing::Refused,
         }
     }
 
     /// The name of its test, with its `run` and `group`.
     pub fn label(&self) -> Option<String> {
-        let run =
-            self.selection.cluster.run.as_ref().filter(|it| Some(*it) != self.test.name.as_ref());
+        let is_new =
+            |run: &&String| self.test.name.as_ref().is_none_or(|it| !is_same_test(it, run));
+        let run = self.selection.cluster.run.as_ref().filter(is_new);
         let group = self.selection.cluster.group.as_ref().map(|it| format!("group {it}"));
         let parts = [self.test.label(), run.map(|it| format!("run {it}")), group];
         Some(joined(parts.into_iter().flatten(), ", ")).filter(|it| !it.is_empty())
@@ -70,7 +73,8 @@ impl Checked {
         match &self.result {
             Ok(report) => report.lines(),
             Err(_) if self.is_bare_test => {
-                vec![failure.unwrap_or_default() + " It printed no state lines."]
+                let silent = flag(self.test.label().is_some(), "No state lines were found for it.");
+                vec![failure.unwrap_or(UNFINISHED.to_owned()) + &silent]
             }
             Err(refusal) => [refusal.to_string()].into_iter().chain(failure).collect(),
         }
@@ -112,6 +116,7 @@ impl Checked {
                 format!("{} {:?}", failure.text, report.stalls.first().map(|it| it.kind))
             }
             (Err(_), Some(failure)) if self.is_bare_test => failure.text.clone(),
+            (Err(_), None) if self.is_bare_test => String::new(),
             (Err(refusal), _) => refusal.problem.clone(),
             (Ok(report), None) => report.summary.replace("lines", "line").replace("nodes", "node"),
         };
@@ -181,7 +186,15 @@ impl Runs {
                 Put the files of each run into a folder, and join the files of one node in their order."
             )
         });
-        left_out.into_iter().chain(apart).collect()
+        let silent = some_of(self.silent.iter().cloned(), 10);
+        let silent = (!silent.is_empty())
+            .then(|| format!("No state lines were found for these tests, which passed: {silent}."));
+        let asides = self
+            .asides
+            .iter()
+            .take(NOTES_MAX)
+            .map(|it| format!("The log also has this error. {it}"));
+        left_out.into_iter().chain(apart).chain(silent).chain(asides).collect()
     }
 
     /// "6 runs: 1 breaks a rule, 5 are clean."
@@ -267,7 +280,10 @@ impl Runs {
                 "test": run.test, "states": run.states, "nodes": run.nodes, "notes": notes,
             })
         });
-        json!({ "summary": self.counts(), "notes": self.notes(), "runs": Vec::from_iter(rows) })
+        json!({
+            "summary": self.counts(), "notes": self.notes(), "without_states": self.silent,
+            "runs": Vec::from_iter(rows),
+        })
     }
 }
 

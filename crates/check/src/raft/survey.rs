@@ -28,6 +28,8 @@ pub struct Survey<'a> {
     counted: Nodes,
     /// Whether the lines show that a node has none, or some lines could not be read.
     pub lacks_nodes: bool,
+    /// The last line of each node, if the files of the nodes may end at different times.
+    pub ends: Vec<&'a Line>,
 }
 
 /// The consecutive lines on which a node leads a term.
@@ -119,6 +121,7 @@ impl<'a> Survey<'a> {
             size,
             counted,
             lacks_nodes: !run.unread.is_empty() || lacks_nodes(run),
+            ends: if run.files.len() > 1 && !run.is_test { run.last_lines() } else { Vec::new() },
         };
         survey.collect_copies();
         survey.collect_commits();
@@ -268,9 +271,25 @@ impl<'a> Survey<'a> {
         self.reign(node, term).is_some() && leaders.any(|it| it.first.node != node)
     }
 
-    /// Whether these nodes are known to be no majority.
-    pub fn are_too_few(&self, nodes: Nodes) -> bool {
+    /// Whether these nodes are known to be no majority for what a line does, whatever the files that end before it lack.
+    pub fn are_too_few(&self, nodes: Nodes, line: &Line) -> bool {
+        let nodes = self.ends_before(line).fold(nodes, |all, end| all | 1 << end.node);
         self.majority.is_ok_and(|majority| nodes.count_ones() < majority)
+    }
+
+    /// The last lines of the other files, unless they are later than this line. A file that was copied a moment too early
+    /// lacks its node's last votes and copies. A higher term or a later `ms` shows that it was not. For an election, so does
+    /// any vote in its term.
+    pub fn ends_before(&self, line: &Line) -> impl Iterator<Item = &'a Line> {
+        let ms = |line: &Line| self.times[line.id as usize];
+        self.ends.iter().copied().filter(move |end| {
+            let has_voted = end.term == line.term
+                && matches!(end.vote, Vote::For(_))
+                && begins_reign(self, line);
+            let is_later =
+                end.term > line.term || ms(end).zip(ms(line)).is_some_and(|(end, line)| end > line);
+            self.node(end.node).file != self.node(line.node).file && !has_voted && !is_later
+        })
     }
 
     /// The first term in which a leader committed an entry, and that line.
@@ -327,13 +346,21 @@ fn begins_reign(run: &Run, line: &Line) -> bool {
         && (line.is_restart || (before.role, before.term) != (Role::Leader, line.term))
 }
 
+/// No election has term 0. So a test has appointed the leader that begins with this line, and it needs no votes.
+fn is_appointed(run: &Run, line: &Line) -> bool {
+    line.term == 0 && run.before(line).role != Role::Candidate
+}
+
 fn reigns_of(run: &Run) -> Vec<Reign<'_>> {
     let mut reigns: Vec<Reign> = Vec::new();
     let lines = run.nodes.iter().flat_map(|node| &node.lines).map(|id| run.line(*id));
     for line in lines.filter(|line| line.role == Role::Leader) {
         match reigns.last_mut().filter(|_| !begins_reign(run, line)) {
             Some(reign) => reign.last = line,
-            None => reigns.push(Reign { first: line, last: line, voters: 1 << line.node }),
+            None => {
+                let voters = if is_appointed(run, line) { Nodes::MAX } else { 1 << line.node };
+                reigns.push(Reign { first: line, last: line, voters });
+            }
         }
     }
     reigns.sort_by_key(|reign| reign.first.term);

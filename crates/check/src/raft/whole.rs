@@ -83,10 +83,10 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
     let advice = match run.test.label() {
         Some(_) => {
             "The tester starts no new test there, so the nodes do not store their state, or do not read it at a start. \
-            If a new cluster starts there, add -v to `go test`, or print `run`."
+            If a new cluster starts there, add -v to `go test` or --test-threads=1 to `cargo test`, or print `run`."
         }
         None => {
-            "If a new test starts here, keep the tester's lines in the log (2>&1, and -v for `go test`), or print `run`. \
+            "If a new test starts here, keep the tester's lines in the log (2>&1, and -v for `go test`, pytest and unittest), or print `run`. \
             If this is one test, the nodes do not store their state."
         }
     };

@@ -95,7 +95,7 @@ pub fn commits_without_majority(survey: &Survey) -> Option<Breach> {
         let leads = line.role == Role::Leader;
         let holders =
             survey.holders((entry.index, entry.term), if leads { line.term } else { Term::MAX });
-        survey.are_too_few(holders).then(|| {
+        survey.are_too_few(holders, line).then(|| {
             let when =
                 if leads { format!("has by term {}", line.term) } else { "ever has".to_owned() };
             let count = holders.count_ones();
@@ -137,7 +137,9 @@ fn old_commits<'a>(survey: &'a Survey) -> impl Iterator<Item = (&'a Line, &'a Re
 /// Whether a leader has an entry of its own term that a majority held in that term.
 fn may_commit_own(survey: &Survey, line: &Line) -> bool {
     let own = survey.first_of_term.get(&line.term).filter(|index| **index <= line.last);
-    own.is_some_and(|index| !survey.are_too_few(survey.holders((*index, line.term), line.term)))
+    own.is_some_and(|index| {
+        !survey.are_too_few(survey.holders((*index, line.term), line.term), line)
+    })
 }
 
 pub fn commit_falls(survey: &Survey) -> Option<Breach> {

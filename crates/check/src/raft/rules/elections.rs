@@ -29,7 +29,7 @@ pub fn election_safety(survey: &Survey) -> Option<Breach> {
 /// Section 5.2.
 pub fn leads_without_votes(survey: &Survey) -> Option<Breach> {
     let mut reigns = survey.in_order().filter_map(|line| survey.begun_by(line));
-    let reign = reigns.find(|reign| survey.are_too_few(reign.voters))?;
+    let reign = reigns.find(|reign| survey.are_too_few(reign.voters, reign.first))?;
     let (votes, size) = (counted(reign.voters.count_ones(), "vote"), survey.size?);
     Some(Breach::at(reign.first, format!("leads term {} with {votes} of {size}", reign.first.term)))
 }
@@ -154,7 +154,7 @@ fn new_vote(survey: &Survey, line: &Line) -> Option<NodeId> {
     let candidate = changed_vote(survey, line)?;
     let is_vote = match survey.reign(candidate, line.term) {
         _ if candidate == line.node => true,
-        Some(reign) => survey.are_too_few(reign.voters & !(1 << line.node)),
+        Some(reign) => survey.are_too_few(reign.voters & !(1 << line.node), reign.first),
         // It may lead, without a line that says so.
         None => {
             let has_hidden_leader = survey.reigns(line.term..=line.term).is_empty()

@@ -42,9 +42,15 @@ pub fn cuts_matching(survey: &Survey) -> Option<Breach> {
 
 /// Figure 13, step 6 of InstallSnapshot.
 pub fn snapshot_drops_matching(survey: &Survey) -> Option<Breach> {
-    let (line, entry, _) = matching_cuts(survey).find(|it| has_new_snapshot(survey, it.0))?;
+    let (line, entry, _) = snapshot_cuts(survey).next()?;
     let text = format!("drops {} for a snapshot, and its leader has that entry", entry.words());
     Some(Breach::at(line, text))
+}
+
+pub fn snapshot_cuts<'a>(
+    survey: &'a Survey,
+) -> impl Iterator<Item = (&'a Line, &'a Replica, &'a Line)> {
+    matching_cuts(survey).filter(|it| has_new_snapshot(survey, it.0))
 }
 
 fn has_new_snapshot(survey: &Survey, line: &Line) -> bool {

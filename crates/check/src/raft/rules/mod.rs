@@ -1,6 +1,7 @@
 //! The rules. Each is a function that returns the first line that breaks it.
 
 mod applying;
+mod causes;
 mod commits;
 mod elections;
 mod logs;
@@ -8,6 +9,7 @@ mod restarts;
 
 use super::run::{Index, Line, LineId};
 use super::survey::Survey;
+pub use causes::cause_of;
 
 /// A line that breaks a rule.
 pub struct Breach {
@@ -41,7 +43,6 @@ pub struct Rule {
     pub kind: Kind,
     /// What the paper demands, and where.
     pub demand: &'static str,
-    pub cause: &'static str,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -62,119 +63,102 @@ pub const RULES: [Rule; 17] = [
         find: elections::term_falls,
         kind: Kind::UnlessRestarted,
         demand: "A node's term only rises (Figure 2, section 5.1).",
-        cause: "A handler takes over the term of a late message, and does not compare it with its own first.",
     },
     Rule {
         name: "two-votes",
         find: elections::two_votes,
         kind: Kind::UnlessRestarted,
         demand: "A node votes for at most one candidate in a term (Figure 2, section 5.2).",
-        cause: "The vote is cleared although the term stays, often when a heartbeat arrives or a candidate steps down.",
     },
     Rule {
         name: "vote-for-behind",
         find: elections::vote_for_behind,
         kind: Kind::UnlessRestarted,
         demand: "A node votes only for a log that is at least as up to date as its own (section 5.4.1).",
-        cause: "The voter compares the lengths of the logs before the terms of their last entries, or compares with its commit index. Or it stores the vote along with the higher term, and then refuses it.",
     },
     Rule {
         name: "restart-loses",
         find: restarts::restart_loses,
         kind: Kind::Counting,
         demand: "The term, the vote and the log are on disk before a node replies (Figure 2).",
-        cause: "Some path changes the term, the vote or the log, and replies without storing it.",
     },
     Rule {
         name: "election-safety",
         find: elections::election_safety,
         kind: Kind::Property,
         demand: "Election Safety: a term has at most one leader (Figure 3, section 5.2).",
-        cause: "A candidate counts a vote twice or from an older term, or a leader takes over a higher term and does not step down. Or a node votes twice.",
     },
     Rule {
         name: "leader-completeness",
         find: commits::leader_completeness,
         kind: Kind::Property,
         demand: "Leader Completeness: a leader has every entry that was committed in an earlier term (Figure 3, section 5.4).",
-        cause: "The voters did not compare logs, or the entry was committed before a majority had stored it.",
     },
     Rule {
         name: "leads-without-votes",
         find: elections::leads_without_votes,
         kind: Kind::Counting,
         demand: "A candidate leads once a majority has voted for it in that term (Figure 2, section 5.2).",
-        cause: "The candidate counts a reply to an earlier election, or counts one voter twice.",
     },
     Rule {
         name: "leader-append-only",
         find: logs::leader_append_only,
         kind: Kind::Property,
-        demand: "Leader Append-Only: a leader never removes or changes an entry (Figure 3, section 5.3).",
-        cause: "The leader handles a message of another leader, and does not check its term first. If it compacts its log, print `snapshot`.",
+        demand: "Leader Append-Only: a leader never removes or changes an entry (Figure 3, section 5.3). If it compacts its log, print `snapshot`.",
     },
     Rule {
         name: "cuts-committed",
         find: logs::cuts_committed,
         kind: Kind::UnlessRestarted,
-        demand: "A committed entry stays (sections 5.3 and 5.4).",
-        cause: "A late request or an old snapshot cuts the log. If the node compacts its log, print `snapshot`.",
+        demand: "A committed entry stays (sections 5.3 and 5.4). If the node compacts its log, print `snapshot`.",
     },
     Rule {
         name: "cuts-matching",
         find: logs::cuts_matching,
         kind: Kind::UnlessRestarted,
         demand: "A follower removes an entry only if it conflicts with a new one (Figure 2, section 5.3).",
-        cause: "The follower cuts its log at every AppendEntries. A late, shorter request then removes entries that it has acknowledged.",
     },
     Rule {
         name: "log-matching",
         find: logs::log_matching,
         kind: Kind::Property,
         demand: "Log Matching: two logs with an entry of the same index and term are equal up to it (Figure 3, section 5.3).",
-        cause: "The follower skips the check of the previous entry, or stores entries at the wrong index.",
     },
     Rule {
         name: "entry-without-leader",
         find: logs::entry_without_leader,
         kind: Kind::UnlessRestarted,
         demand: "Only the leader of a term creates its entries, each at one index (section 5.3).",
-        cause: "The follower appends the entries of a repeated request again, or gives them its own term. Or a node that no longer leads takes a command.",
     },
     Rule {
         name: "commits-past-log",
         find: commits::commits_past_log,
         kind: Kind::Plain,
         demand: "A node commits only entries that it has (Figure 2, section 5.3).",
-        cause: "A follower takes the leader's commit index, and does not limit it to its last new entry. Or a leader's `matchIndex` is too high.",
     },
     Rule {
         name: "commits-unchecked",
         find: commits::commits_unchecked,
         kind: Kind::Plain,
         demand: "A follower commits only up to the last entry that the request has matched (Figure 2, section 5.3).",
-        cause: "After a heartbeat, the follower commits up to the end of its own log, which has entries of an earlier leader.",
     },
     Rule {
         name: "commits-without-majority",
         find: commits::commits_without_majority,
         kind: Kind::Counting,
         demand: "An entry is committed only if a majority has it (Figure 2, section 5.3).",
-        cause: "The leader takes a follower's match index from its own current log, and not from the request that was answered.",
     },
     Rule {
         name: "commits-old-term",
         find: commits::commits_old_term,
         kind: Kind::Counting,
         demand: "A leader counts copies only for entries of its own term (Figure 8, section 5.4.2).",
-        cause: "The leader moves its commit index to the highest index that a majority has, and does not check that entry's term.",
     },
     Rule {
         name: "state-machine-safety",
         find: commits::state_machine_safety,
         kind: Kind::Property,
         demand: "State Machine Safety: all nodes commit the same entry at an index (Figure 3, section 5.4.3).",
-        cause: "A node commits an entry that it has not compared with its leader's, or a leader lacks a committed entry.",
     },
 ];
 

@@ -30,7 +30,8 @@ fn lost_vote(survey: &Survey, line: &Line) -> Option<Breach> {
             return None;
         }
         let is_kept = line.term > term || line.term == term && survey.may_vote(line, reign);
-        let is_needed = leader == line.node || survey.are_too_few(reign.voters & !(1 << line.node));
+        let is_needed = leader == line.node
+            || survey.are_too_few(reign.voters & !(1 << line.node), reign.first);
         let elects_rival = || {
             let mut lines =
                 later.iter().map(|id| survey.line(*id)).take_while(|it| it.term <= term);
@@ -82,7 +83,7 @@ fn needed_copy(survey: &Survey, line: &Line, entry: &Replica) -> Option<Breach> 
     };
     let gets_again = || survey.around(line).1.iter().any(|id| has_again(survey.line(*id)));
     let knew = entry.index <= before.committed;
-    if !was_there || !survey.are_too_few(others) || !knew && gets_again() {
+    if !was_there || !survey.are_too_few(others, committer) || !knew && gets_again() {
         return None;
     }
     let lost = if is_lost {

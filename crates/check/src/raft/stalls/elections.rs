@@ -1,39 +1,25 @@
-//! Elections that nobody wins. These notes count the terms without a leader that show the same pattern.
+//! Elections that nobody wins. These notes count the terms since the last leader and the last restart that show the same pattern.
 
-use super::{End, Kind, Stall};
+use super::{End, Stall};
 use crate::raft::run::{Index, Line, NodeId, Role, Term, Vote};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// A note needs so many terms. If the test failed and they all follow the last leader, the lower number is enough.
+/// A note needs so many terms. If the test failed, the lower number is enough.
 const TERMS_MIN: usize = 5;
 const TERMS_MIN_AFTER_FAILURE: usize = 3;
 
-const VOTES_NOT_COUNTED: Kind = (
-    "votes-not-counted",
-    "The candidate leaves out its own vote, needs more than a majority, or waits for all replies before it counts.",
-);
-const OLD_VOTE: Kind =
-    ("old-vote", "A node takes over a higher term, and keeps its vote of the old one.");
-const NO_VOTE: Kind = (
-    "no-vote",
-    "The voter compares the logs wrongly. The last terms decide, then the lengths, and an equal log gets the vote.",
-);
-const NEVER_STANDS: Kind = (
-    "never-stands",
-    "Each RequestVote or each new term resets the election timer. Only a granted vote or the leader's message should.",
-);
-const SPLIT_VOTES: Kind = (
-    "split-votes",
-    "The election timeouts are equal or too close. Draw a new random one for each election.",
-);
+const BARE_MAJORITY: &str = "Each time it was a bare majority, and no candidate of this run has won with one. \
+    If the replies arrive, the candidate leaves out its own vote, or waits for more than a majority.";
 
 /// What a node printed in one term.
 struct Part<'a> {
     first: &'a Line,
     /// Its first line with a vote. Many programs clear the vote later.
     vote: Option<&'a Line>,
-    /// Its first line as a candidate, and the place of that in the run's order.
+    is_candidate: bool,
+    /// Its first line as a candidate with its own vote, and the place of that in the run's order. Some programs take the
+    /// role a while before they raise the term, so the role alone is no election.
     stands: Option<(&'a Line, usize)>,
 }
 
@@ -44,8 +30,10 @@ type Election<'a> = BTreeMap<NodeId, Part<'a>>;
 struct Tally<'a> {
     end: &'a End<'a>,
     elections: BTreeMap<Term, Election<'a>>,
-    /// Each is a term, and how many later terms a note needs. The first one that has enough counts.
-    windows: Vec<(Term, usize)>,
+    /// The nodes that have stood in any of them.
+    standing: BTreeSet<NodeId>,
+    /// How many terms a note needs.
+    needed: usize,
 }
 
 pub fn find(end: &End) -> Vec<Stall> {
@@ -53,10 +41,10 @@ pub fn find(end: &End) -> Vec<Stall> {
     let is_open = |it: &&Election| tally.majority_vote(it).is_none();
     let open = Vec::from_iter(tally.elections.values().filter(is_open));
     let by_node = |kind,
-                   shows: for<'a> fn(&End, &Election<'a>, &Part<'a>) -> Option<&'a Line>,
+                   shows: for<'a> fn(&Tally, &Election<'a>, &Part<'a>) -> Option<&'a Line>,
                    words: fn(usize, &str) -> String| {
         let of_node = |last: &&Line| {
-            let lines = open.iter().filter_map(|it| shows(end, it, it.get(&last.node)?));
+            let lines = open.iter().filter_map(|it| shows(&tally, it, it.get(&last.node)?));
             tally.count(&Vec::from_iter(lines))
         };
         let mut counts = Vec::from_iter(end.lasts.iter().filter_map(of_node));
@@ -68,17 +56,17 @@ pub fn find(end: &End) -> Vec<Stall> {
     };
     let stalls = [
         tally.votes_not_counted(),
-        by_node(OLD_VOTE, old_vote, |terms, name| {
+        by_node("old-vote", old_vote, |terms, name| {
             format!(
                 "In {terms} terms node {name} had a vote for a node that did not stand in that term."
             )
         }),
-        by_node(NO_VOTE, no_vote, |terms, name| {
+        by_node("no-vote", no_vote, |terms, name| {
             format!(
                 "In {terms} terms node {name} printed no vote, although a candidate's log was as up to date as its own."
             )
         }),
-        by_node(NEVER_STANDS, never_stands, |terms, name| {
+        by_node("never-stands", never_stands, |terms, name| {
             format!(
                 "Node {name} entered {terms} terms, and never stood in them. Its log is ahead of each candidate's."
             )
@@ -93,10 +81,8 @@ impl<'a> Tally<'a> {
         let survey = end.survey;
         let led = survey.reigns(..).last().map_or(0, |it| it.first.term);
         let needed = if end.has_failed { TERMS_MIN_AFTER_FAILURE } else { TERMS_MIN };
-        let since_commit = end.has_failed.then_some((end.commit_term(), TERMS_MIN));
-        let since_leader = end.leader.is_none().then_some((led, needed));
-        let windows = Vec::from_iter(since_commit.into_iter().chain(since_leader));
-        let start = windows.iter().map(|it| it.0).min()?;
+        let faults = survey.lines.iter().filter(|it| it.is_restart || it.role == Role::Down);
+        let start = end.leader.is_none().then(|| faults.map(|it| it.term).fold(led, Term::max))?;
         // An entry of a term shows that it had a leader, also if no line does.
         let is_led = |term| {
             !survey.reigns(term..=term).is_empty() || survey.first_of_term.contains_key(&term)
@@ -106,25 +92,28 @@ impl<'a> Tally<'a> {
             if line.term <= start || is_led(line.term) {
                 continue;
             }
-            let new = Part { first: line, vote: None, stands: None };
+            let new = Part { first: line, vote: None, is_candidate: false, stands: None };
             let part = elections.entry(line.term).or_default().entry(line.node).or_insert(new);
             part.vote = part.vote.or(matches!(line.vote, Vote::For(_)).then_some(line));
-            part.stands = part.stands.or((line.role == Role::Candidate).then_some((line, at)));
+            part.is_candidate |= line.role == Role::Candidate;
+            let stands = line.role == Role::Candidate
+                && [Vote::NotPrinted, Vote::For(line.node)].contains(&line.vote);
+            part.stands = part.stands.or(stands.then_some((line, at)));
         }
-        Some(Tally { end, elections, windows })
+        let standing = elections.values().flat_map(candidates).map(|it| it.node).collect();
+        Some(Tally { end, elections, standing, needed })
     }
 
     /// `lines` has one line for each term that shows a pattern. Returns how many count, and the last one, if they are enough.
+    /// A pattern that has stopped a while before the end may have come from the tester's faults. Nodes stand in turn, so each
+    /// of them may take two terms.
     fn count(&self, lines: &[&'a Line]) -> Option<(usize, &'a Line)> {
-        let terms = self.windows.iter().find_map(|window| Self::within(lines, *window));
-        terms.zip(lines.last().copied())
+        let later = self.elections.range(lines.last()?.term..).skip(1).count();
+        (lines.len() >= self.needed && later <= 2 * self.end.lasts.len())
+            .then_some((lines.len(), *lines.last()?))
     }
 
-    fn within(lines: &[&Line], (start, needed): (Term, usize)) -> Option<usize> {
-        Some(lines.iter().filter(|line| line.term > start).count()).filter(|terms| *terms >= needed)
-    }
-
-    fn stall(&self, kind: Kind, line: &Line, facts: &str) -> Stall {
+    fn stall(&self, kind: &'static str, line: &Line, facts: &str) -> Stall {
         self.end.stall(kind, line, None, format!("{facts} {}", self.end.last_of_them(line)))
     }
 
@@ -138,11 +127,29 @@ impl<'a> Tally<'a> {
 
     fn votes_not_counted(&self) -> Option<Stall> {
         let lines = self.elections.values().filter_map(|it| self.majority_vote(it));
-        let (terms, line) = self.count(&Vec::from_iter(lines))?;
+        let lines = Vec::from_iter(lines);
+        let (terms, line) = self.count(&lines)?;
+        let majority = self.end.majority?;
+        let votes = |it: &Line| {
+            self.elections[&it.term]
+                .values()
+                .filter(|part| part.vote.is_some_and(|vote| vote.vote == it.vote))
+                .count()
+        };
+        let is_bare = lines.iter().all(|it| votes(it) == majority)
+            && self
+                .end
+                .survey
+                .reigns(..)
+                .iter()
+                .all(|it| it.voters.count_ones() as usize > majority);
         let facts = format!(
             "In {terms} terms a majority printed votes for one candidate, and it did not lead."
         );
-        Some(self.stall(VOTES_NOT_COUNTED, line, &facts))
+        Some(Stall {
+            cause: if is_bare { BARE_MAJORITY } else { "" },
+            ..self.stall("votes-not-counted", line, &facts)
+        })
     }
 
     /// Nodes that are cut off from each other also stand in the same terms, but each at its own pace. So the last terms
@@ -162,12 +169,11 @@ impl<'a> Tally<'a> {
             next = next.min(first_stands(election)?);
             Some(line)
         }));
-        let window = self.windows.iter().find(|it| Self::within(&in_step, **it).is_some())?;
-        let terms = Self::within(&lines, *window)?;
+        let terms = (in_step.len() >= self.needed).then_some(lines.len())?;
         let facts = format!(
             "In {terms} terms several nodes stood, and each voted for itself. None has a majority of the printed votes."
         );
-        Some(self.stall(SPLIT_VOTES, in_step[0], &facts))
+        Some(self.stall("split-votes", in_step[0], &facts))
     }
 }
 
@@ -184,20 +190,29 @@ fn second_candidate<'a>(election: &Election<'a>) -> Option<(&'a Line, usize)> {
     stands.get(1).copied().filter(|_| candidates(election).all(is_own))
 }
 
-fn old_vote<'a>(end: &End, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
+fn old_vote<'a>(
+    Tally { end, .. }: &Tally,
+    election: &Election<'a>,
+    part: &Part<'a>,
+) -> Option<&'a Line> {
     let line = part.vote?;
     let Vote::For(node) = line.vote else { return None };
-    let has_stood = election.get(&node).is_some_and(|it| it.stands.is_some());
+    let has_stood = election.get(&node).is_some_and(|it| it.is_candidate);
     (!has_stood && !end.survey.node(node).lines.is_empty()).then_some(line)
 }
 
-fn no_vote<'a>(end: &End, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
+fn no_vote<'a>(
+    Tally { end, .. }: &Tally,
+    election: &Election<'a>,
+    part: &Part<'a>,
+) -> Option<&'a Line> {
     let has_no_vote = part.vote.is_none() && part.first.vote == Vote::Nobody;
     (has_no_vote && !is_ahead(end, election, part)?).then_some(part.first)
 }
 
-fn never_stands<'a>(end: &End, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
-    is_ahead(end, election, part)?.then_some(part.first)
+fn never_stands<'a>(tally: &Tally, election: &Election<'a>, part: &Part<'a>) -> Option<&'a Line> {
+    (!tally.standing.contains(&part.first.node) && is_ahead(tally.end, election, part)?)
+        .then_some(part.first)
 }
 
 /// Whether a voter's log is ahead of each candidate's. `None` if it stood, if nobody did, or if a snapshot hides a last term.

@@ -1,7 +1,10 @@
 //! Why a run may have stalled.
 //!
 //! A stall breaks no rule, and a correct node that is cut off prints the same lines as one with a bug. So these are notes
-//! that never change the verdict. Each states only what was printed, and then names the usual cause.
+//! that never change the verdict. Each states only what was printed, and names a cause only if the lines decide it.
+//!
+//! Many tests cause faults for a while, heal them, and then wait for progress. What happened during the faults says nothing
+//! about the code. So the notes are about the end: the last leader if it still leads, and else the last elections.
 //!
 //! How much a note needs depends on the tester. After a failure, one entry that a follower lacks is worth telling.
 //! Without a verdict it takes three, because a healthy run also ends with some messages on their way.
@@ -17,7 +20,7 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 use synod_types::words::listed;
 
-/// What to say once, before the usual causes.
+/// What to say once, below the first note.
 pub const NO_NETWORK: &str =
     "Synod sees no network. Nodes that are down or cut off can print the same.";
 /// The same for `synod test`, which runs the network itself.
@@ -43,23 +46,11 @@ pub struct Stall {
     pub at: Option<String>,
     /// The facts, as sentences.
     pub text: String,
-    /// What usually causes it.
+    /// Its cause, if the lines decide that. Otherwise it is empty.
     pub cause: &'static str,
     #[serde(skip)]
     pub(super) state: LineId,
 }
-
-/// A kind's name, and its usual cause.
-type Kind = (&'static str, &'static str);
-
-const LEADERS_CHANGE: Kind = (
-    "leaders-change",
-    "Heartbeats are missing or slower than the election timeout, or they do not reset the follower's timer.",
-);
-const NO_LEADER: Kind = (
-    "no-leader",
-    "No election timer runs, or a node waits for a lock or a reply while its timer is due.",
-);
 
 /// How a run ends.
 struct End<'a> {
@@ -78,15 +69,16 @@ struct End<'a> {
 /// The notes of a run, the most telling first.
 pub fn find(survey: &Survey) -> Vec<Stall> {
     // A node's true last line may be one that could not be read.
-    if !survey.unread.is_empty() || survey.test.result.is_some_and(|it| it != Ending::Failed) {
+    if !survey.unread.is_empty()
+        || survey.test.result.is_some_and(|it| ![Ending::Failed, Ending::Unfinished].contains(&it))
+    {
         return Vec::new();
     }
     let end = End::of(survey);
-    let mut stalls = Vec::from_iter(end.leaders_change());
-    stalls.extend(replication::find(&end));
+    let mut stalls = replication::find(&end);
     stalls.extend(elections::find(&end));
     if stalls.is_empty() {
-        stalls.extend(end.no_leader());
+        stalls.extend(end.no_leader().or_else(|| end.leaders_change()));
     }
     stalls
 }
@@ -114,10 +106,10 @@ impl<'a> End<'a> {
         self.commit.map_or(0, |line| line.term)
     }
 
-    fn stall(&self, (kind, cause): Kind, line: &Line, entry: Option<Index>, text: String) -> Stall {
+    fn stall(&self, kind: &'static str, line: &Line, entry: Option<Index>, text: String) -> Stall {
         let (file, node) = (self.survey.file(line).to_owned(), self.survey.name(line.node));
         let at = self.survey.at(line);
-        Stall { kind, file, line: line.number, node, entry, at, text, cause, state: line.id }
+        Stall { kind, file, line: line.number, node, entry, at, text, cause: "", state: line.id }
     }
 
     /// One note for several nodes. It tells of the first, and names the others.
@@ -141,7 +133,7 @@ impl<'a> End<'a> {
             None => "Nothing was committed, and".to_owned(),
         };
         let text = format!("{since} {terms} terms had a leader. {}", self.last_of_them(last));
-        Some(self.stall(LEADERS_CHANGE, last, None, text))
+        Some(self.stall("leaders-change", last, None, text))
     }
 
     fn last_of_them(&self, line: &Line) -> String {
@@ -161,6 +153,6 @@ impl<'a> End<'a> {
         };
         let place = self.survey.place(last);
         let text = format!("No node leads at the end{except}. The last state is at {place}.");
-        Some(self.stall(NO_LEADER, last, None, text))
+        Some(self.stall("no-leader", last, None, text))
     }
 }

@@ -1,32 +1,14 @@
 //! A leader is there, and entries do not get through. These notes compare the nodes' last lines.
 
-use super::{End, Kind, Stall};
+use super::{End, Stall};
 use crate::raft::run::{Index, Line, Role};
 use std::cmp::Reverse;
 
 /// Without a verdict, a note needs a gap of so many entries.
 const GAP_MIN: Index = 3;
 
-const NOT_COMMITTED: Kind = (
-    "not-committed",
-    "The leader does not update `matchIndex` from the replies, or leaves itself out when it counts the copies.",
-);
-const FOLLOWER_DIFFERS: Kind = (
-    "follower-differs",
-    "After a rejected AppendEntries, `nextIndex` does not move back far enough. Or the follower keeps a conflicting entry.",
-);
-const FOLLOWER_BEHIND: Kind = (
-    "follower-behind",
-    "After a rejected AppendEntries, `nextIndex` does not move back far enough. Or the leader sends no new entries, sends no snapshot for compacted ones, or does not advance `nextIndex` after a snapshot.",
-);
-const COMMIT_BEHIND: Kind = (
-    "commit-behind",
-    "The follower ignores the leader's commit index, often in a heartbeat without entries.",
-);
-const NOT_APPLIED: Kind = (
-    "not-applied",
-    "Nothing wakes the code that applies entries, or it waits for a lock or a channel.",
-);
+const KEEPS_CONFLICT: &str = "The follower installs a snapshot, and keeps the entries behind it although they conflict: \
+    they have an earlier term than the snapshot's last entry (Figure 13).";
 
 pub fn find(end: &End) -> Vec<Stall> {
     // The node that printed last is the least likely to be down, so the note tells of it.
@@ -41,7 +23,7 @@ pub fn find(end: &End) -> Vec<Stall> {
         };
         let mut all =
             Vec::from_iter(lasts.iter().filter(follows).filter_map(|it| lag(end, leader, it)));
-        for (kind, _) in [FOLLOWER_DIFFERS, FOLLOWER_BEHIND, COMMIT_BEHIND] {
+        for kind in ["follower-differs", "follower-behind", "commit-behind"] {
             stalls.extend(end.first_of(all.extract_if(.., |it| it.kind == kind).collect()));
         }
     }
@@ -66,7 +48,7 @@ fn not_committed(end: &End, leader: &Line, lasts: &[&Line]) -> Option<Stall> {
     let text = format!(
         "A majority has {entry}. Its leader, node {name}, has not committed it. Its commit index is {commit} ({place})."
     );
-    Some(end.stall(NOT_COMMITTED, leader, Some(index), text))
+    Some(end.stall("not-committed", leader, Some(index), text))
 }
 
 /// The first thing that a follower lacks: the right entries, all entries, or the commit index.
@@ -80,25 +62,30 @@ fn lag(end: &End, leader: &Line, line: &Line) -> Option<Stall> {
         let text = format!(
             "{start} Its entry {index} has term {own}; the leader's has term {other} ({leaders})."
         );
-        (FOLLOWER_DIFFERS, index, text, index <= leader.commit)
+        ("follower-differs", index, text, index <= leader.commit)
     } else if line.last < leader.last {
         let own = match line.last {
             0 => "is empty; the leader's ends at entry".to_owned(),
             last => format!("ends at entry {last}; the leader's at"),
         };
         let text = format!("{start} Its log {own} {} ({leaders}).", leader.last);
-        (FOLLOWER_BEHIND, line.last + 1, text, line.last + GAP_MIN <= leader.commit)
+        ("follower-behind", line.last + 1, text, line.last + GAP_MIN <= leader.commit)
     } else {
         let (index, commit) = (leader.commit, line.commit);
         (commit < index && index <= line.last).then_some(())?;
         let text = format!(
             "Node {name} has entry {index}, which the leader has committed ({leaders}). Its commit index is {commit} ({place})."
         );
-        (COMMIT_BEHIND, index, text, false)
+        ("commit-behind", index, text, false)
     };
     // A node that has left the cluster stays behind for good.
     let is_clear = is_clear && !survey.has_changing_members;
-    (end.has_failed || is_clear).then(|| end.stall(kind, line, Some(index), text))
+    let in_snapshot = survey.last_term(&Line { last: line.snapshot, ..*line });
+    let keeps_conflict =
+        survey.term_at(line, line.snapshot + 1).is_some_and(|it| Some(it) < in_snapshot);
+    let cause = if keeps_conflict { KEEPS_CONFLICT } else { "" };
+    (end.has_failed || is_clear)
+        .then(|| Stall { cause, ..end.stall(kind, line, Some(index), text) })
 }
 
 fn not_applied(end: &End, line: &Line) -> Option<Stall> {
@@ -109,5 +96,5 @@ fn not_applied(end: &End, line: &Line) -> Option<Stall> {
         "Node {name} last printed at {place}. Its commit index is {}, and `applied` is {applied}.",
         line.commit
     );
-    Some(end.stall(NOT_APPLIED, line, Some(line.snapshot.max(applied) + 1), text))
+    Some(end.stall("not-applied", line, Some(line.snapshot.max(applied) + 1), text))
 }
