@@ -120,17 +120,18 @@ test("a write costs a round trip to the leader, and one to its nearest majority"
   assertSays(guide, "fast-write", `waits ${near.majority} ms`);
   assertSays(guide, "far-from-client", `needs ${far.there} ms`);
   assertSays(guide, "far-from-majority", `waits ${far.majority} ms`);
-  assertSays(guide, "far-from-majority", `${far.majority / 2} ms away`);
+  assertSays(guide, "far-from-majority", `Each way takes ${far.majority / 2} ms`);
   assertSays(guide, "slow-write", `takes ${tookOf(slow)} ms`);
   assert.deepEqual(answer.match(/\d+(?= ms)/g).map(Number), [fast, slow].map(tookOf));
 });
 
 test("a transfer to East makes the writes as fast as before", () => {
   const { scenario, rules } = lessonOf("far-leader");
-  const { history, elections } = played(without(scenario, rules[0]));
+  const { history, elections, named } = played(without(scenario, rules[0]));
   const [fast, slow, transfer, ...later] = history;
   assert.deepEqual(transfer.op, { transfer: 0 });
   assert.match(elections[2], /^Node 0 .* votes from 0, 1 and [23]$/);
+  assert.ok(named("stepped_down").at(-1).at_ms > named("elected")[2].at_ms);
   assert.deepEqual([...new Set(later.map(tookOf))], [tookOf(fast)]);
   assertSays(rules[0], "fast-again", `takes ${tookOf(fast)} ms`);
   assert.ok(rules[0].then.includes(`${tookOf(fast)} ms instead of ${tookOf(slow)}`));
