@@ -147,6 +147,19 @@ export const STATES = {
   "the gallery": [(page) => visit(page, "raft").then(() => page.locator("#scenarios").click())],
   "the own clusters of Raft, Paxos and PBFT": ["raft", "paxos", "pbft"].map(own),
   "the own clusters of the store, the locks and the text": ["kv", "locks", "sequence"].map(own),
+  "sites, one of them down, and a slow link": [
+    async (page) => {
+      await openOwn(page, "raft");
+      await page.locator("#size").click();
+      await page.getByRole("menuitemcheckbox", { name: "Three sites" }).click();
+      await chooseMore(page, "Cut links…");
+      await page.getByRole("checkbox", { name: "slow between 0 and 1" }).check();
+      await page.keyboard.press("Escape");
+      await page.getByRole("button", { name: "Site West" }).click();
+      await page.getByRole("menuitem", { name: "Crash the site" }).click();
+      await shown(page, "#stage .is-crashed");
+    },
+  ],
   "free play": [
     async (page) => {
       await openOwn(page, "raft");

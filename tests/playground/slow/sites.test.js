@@ -64,8 +64,8 @@ for (const protocol of ["raft", "paxos", "kv"])
             const where = `${nodes} nodes in ${sites} sites, ${size.width} px, ${deed}`;
             const drawing = run.draw(size);
             checkFrames(drawing, run.moment(), where);
-            for (const label of sites === 2 ? ["20 ms"] : ["10 ms", "20 ms", "30 ms"])
-              assert.ok(textsOf(drawing).includes(label), where);
+            const distances = textsOf(drawing).filter((text) => /^\d+ ms$/.test(text));
+            assert.deepEqual(distances, sites === 2 ? ["20 ms"] : ["10 ms", "10 ms", "20 ms"], where);
             assert.equal(drawing.walls.length > 0, deed !== "", where);
             for (const [a, , b] of drawing.walls)
               assert.ok(
@@ -194,6 +194,21 @@ test("a replay crashes the site of that name: five nodes survive it in three sit
   assert.deepEqual(run.crashed(), [0, 1, 2]);
   assert.equal(run.player.replayWith({ sites: [] }).leftOut, 1);
   assert.deepEqual(run.crashed(), []);
+});
+
+test("after the loss of East, one's own Raft in three sites elects one leader, and keeps it", async () => {
+  for (const nodes of [3, 5, 9])
+    for (const ms of [0, 80, 950]) {
+      const run = await cluster("raft", nodes, 3);
+      run.wait(ms);
+      run.atSite("East", "Crash the site");
+      const { simulation, position } = run.player;
+      run.wait(1500);
+      const elected = simulation
+        .trace(position, simulation.position)
+        .filter(({ name }) => name === "elected");
+      assert.equal(elected.length, 1, `${nodes} nodes, after ${ms} ms`);
+    }
 });
 
 test("a replay cuts off a site with the nodes that it has there, but one crashed node stays one", async () => {

@@ -10,14 +10,18 @@ import { isConnection } from "../clients.js";
 /** @typedef {ReturnType<Simulation["sites"]>[number]} Site */
 /** @typedef {"crash" | "restart" | "cut"} Deed */
 
-/** The ready choices, by their number of sites. The distances fit the timeouts of one's own clusters. @type {Record<number, Omit<Plan[number], "nodes">[]>} */
+/**
+ * The ready choices, by their number of sites. In one's own cluster, a round trip between neighbours then takes 40 ms, which is
+ * below the shortest election timeout. With longer ways, a new leader is often deposed again.
+ * @type {Record<number, Omit<Plan[number], "nodes">[]>}
+ */
 const READY_SITES = {
   1: [],
   2: [{ name: "East" }, { name: "West", distance_ms: { East: 20 } }],
   3: [
     { name: "East" },
     { name: "Central", distance_ms: { East: 10 } },
-    { name: "West", distance_ms: { East: 30, Central: 20 } },
+    { name: "West", distance_ms: { East: 20, Central: 10 } },
   ],
 };
 

@@ -51,7 +51,11 @@ export function drawSiteFrame(drawing, moment, site, box, line = box, isNameRigh
   const room = line.width - 2 * PAD - arrow;
   const at = { x: line.x + PAD + (isNameRight ? room : 0), y: line.y + SITE_HEAD / 2 };
   const texts = isDown ? [`${name} is down`, name] : name;
-  const text = drawing.text(texts, at, { bold: true, colour, align: isNameRight ? "end" : "start", room });
+  const align = isNameRight ? "end" : "start";
+  // Messages pass behind the name.
+  const text = drawing.on("notes", () =>
+    drawing.text(texts, at, { bold: true, colour, align, room, halo: true }),
+  );
   if (arrow) drawing.icon(ChevronDown, { x: text.x + text.width + 10, y: at.y + 1 }, 13, "soft");
   const head = drawing.take(grown({ ...text, width: text.width + arrow }, PAD, 5));
   drawing.sites.push({ site, box, head });

@@ -69,7 +69,10 @@ export function drawDiscs(drawing, moment, discs, seats, rooms) {
     const { votes } = discs.get(node.id) ?? {};
     if (votes && node.status !== "crashed")
       drawVotes(drawing, moment, node.id, box, votes, look.colour, ring);
-    if (!look.isStrong && seats.size > (frame ? NODES_MAX.linked : NODES_MAX.roles)) continue;
+    const isCrowded = frame
+      ? seats.size > NODES_MAX.linked || box.height < DISC.epoch
+      : seats.size > NODES_MAX.roles;
+    if (!look.isStrong && isCrowded) continue;
     const write = (walls = drawing.walls) => drawRole(drawing, node.id, box, look, { ...rooms, ring, walls });
     // Only `paint` draws walls. A role that has no place off them gets a gap in one.
     if (drawing.later && !drawing.sides && moment.cuts.length > 0)

@@ -4,10 +4,10 @@
 //   |           (0)   |         | (3)         |       the links run through the free middle, as they do in a plain ring.
 //   |                 |         |       (4)   |
 //   |  (1)            |         +-------------+       A client's card may be far from its site, so the client also has a
-//   |                 |                 20 ms         small seat in the frame's head. Its messages begin and end there.
+//   |                 |                 10 ms         small seat in the frame's head. Its messages begin and end there.
 //   |                 |         +-------------+
 //   |           (2)   |         |       (5)   |       The names and the distances stand at the ring's outside, where no link
-//   +-----------------+  30 ms  +- West ------+       passes. So a frame in the lower half has its head at the bottom.
+//   +-----------------+  20 ms  +- West ------+       passes. So a frame in the lower half has its head at the bottom.
 
 import { duration } from "../../lib/format.js";
 import { drawClient } from "../picture/cards.js";
@@ -48,7 +48,7 @@ const framesIn = (room, count) =>
  */
 function onArc({ box, body, from, turn }, count, side) {
   // A low frame has the roles beside its discs. So two discs stand in its corners, and a single one at its outer side.
-  const isLow = box.height < SITES.low;
+  const isLow = box.height < SITES.low * Math.min(count, 2);
   const room = grown(body, -HALO - 4, -HALO - 2 - (isLow ? 0 : ROLE.line));
   const step = (isLow && count === 2 ? clamp(turn, -0.5, 0.5) : turn) / count;
   const angles = Array.from({ length: count }, (_, k) => Math.PI * (from + (k + 0.5) * step));
@@ -136,7 +136,9 @@ function drawDistances(drawing, { sites }, frames) {
   const label = (a, b, at, line) => {
     drawing.on("bands", () => drawing.path(`M${xy(at)}${line}`, { stroke: "mark" }));
     const text = duration(sites[a].distance_ms[b]);
-    drawing.on("notes", () => drawing.text(text, at, { size: 13, colour: "soft", align: "middle" }));
+    drawing.on("notes", () =>
+      drawing.text(text, at, { size: 13, colour: "soft", align: "middle", halo: true }),
+    );
   };
   const across = `m${-SITES.across / 2} 11h${SITES.across}`;
   const down = `m26 ${-SITES.down / 2}v${SITES.down}`;

@@ -31,7 +31,7 @@ export const NODES_MAX = { linked: 7, roles: 13, rows: 13 };
  * - `most`: more sites get no frames there.
  * - `across`, `down`: the gaps between frames, which have the distances.
  * - `extra`: how much higher a ring must be for each further row of frames.
- * - `low`: a lower frame keeps no room for roles above and below its discs.
+ * - `low`: a lower frame keeps no room for a role above and below its disc. Several discs need twice that.
  * - `apart`: the least space between two discs.
  * - `seat`: the width of a client's seat.
  */
@@ -40,7 +40,7 @@ export const SITES = {
   across: 52,
   down: 24,
   extra: 30,
-  low: 230,
+  low: 115,
   apart: 22,
   seat: { most: 76, least: 28 },
 };
