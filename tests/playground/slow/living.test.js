@@ -252,7 +252,7 @@ test("a second change of the members waits for the first, and so does a request 
     locks.player.act(press({}));
   }
   locks.player.seek(locks.player.now + 120);
-  assert.match(cardOf(locks.film.frame()), /lock a: token 1.*lock b: token 2$/);
+  assert.match(cardOf(locks.film.frame()), /lock a: token 1.*lock b: token 2, after 40 ms$/);
 });
 
 test("Undo takes back the request that waits, and leaves the open one", async () => {
@@ -286,7 +286,7 @@ test("a lost write stays lost: its client does not send it again", async () => {
   assert.ok(
     frames.every(({ story }) => !/cannot finish yet|sends it again/.test(story.headline + story.watch)),
   );
-  assert.match(cardOf(frames.at(-1)), /42: lost$/);
+  assert.match(cardOf(frames.at(-1)), /42: lost, after 200 ms$/);
   assert.ok([0, 1, 2].every((id) => player.simulation.node(id).view.machine.x === undefined));
 });
 
