@@ -185,10 +185,10 @@ fn the_counterexamples_of_these_mutants_are_found_in_any_order_of_lines() {
                 outcome.split(' ').map(|it| it.split(':').next().unwrap_or(it).to_owned()),
             )
         });
-        assert!(
-            rules.iter().all(|it| BTreeSet::from_iter(it) == BTreeSet::from_iter(&rules[0])),
-            "{rules:?}"
-        );
+        let [in_time, in_files, joined, mixed] = rules.each_ref().map(BTreeSet::from_iter);
+        assert!(in_time == joined && in_time == mixed, "{rules:?}");
+        // A node's own file may have ended early, so fewer rules are certain. But the run does not pass.
+        assert!(in_files.is_subset(&in_time) || rules[1] == ["undecided"], "{rules:?}");
         format!("{}: {}", document["options"]["mutant"].as_str().expect("a name"), rules[0][0])
     });
     let wanted = [
