@@ -2,10 +2,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { freeName, divergedAt, without } from "../../www/run/player/branches.js";
-import { outcomeOf } from "../../www/run/panels/branches.js";
+import { resultsOf } from "../../www/features/compare/details.js";
 import { faultBands } from "../../www/run/stage/bands.js";
 import { directorOf } from "../common/lessons.js";
-import { started, viewFor } from "../common/modules.js";
 
 /** A first run, one that left it at 560, one that left that at 700, and a run of its own. */
 const forks = [
@@ -74,12 +73,13 @@ test("branches are compared by what their protocol has", async () => {
     ["kv", "two-themes", []],
     ["sequence", "undo", []],
   ])) {
-    const { run } = await started(protocol);
-    const report = run(JSON.parse(readFileSync(`www/content/scenarios/${protocol}/${lesson}.json`, "utf8")));
-    const outcome = outcomeOf(report, await viewFor(protocol));
+    const scenario = JSON.parse(readFileSync(`www/content/scenarios/${protocol}/${lesson}.json`, "utf8"));
+    const director = await directorOf(scenario);
+    director.player.seek(scenario.until_ms);
+    const outcome = resultsOf(director);
     assert.deepEqual(
       outcome.map(([name]) => name),
-      [...names, "Answered", "Violations", "Runs for"],
+      [...names, "Violations"],
     );
     for (const [name, words] of outcome) assert.doesNotMatch(words, /undefined|NaN|Infinity/, name);
   }

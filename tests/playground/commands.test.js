@@ -68,8 +68,7 @@ const SCRIPTS = {
     ["undo"],
     ["setSwitch", "traffic", true],
     ["setSwitch", "traffic", false],
-    ["resize", 5],
-    ["changeSetup", { nodes: 7 }],
+    ["changeSetup", { nodes: 5 }],
     ["startAgain"],
     ["renameBranch", ({ player }) => player.branch, "Fresh"],
     ["deleteBranch", ({ player }) => player.branches[1].id],
@@ -143,6 +142,7 @@ const SCRIPTS = {
     ["open", SMALL],
     ["keepDraft", { title: "Mine" }],
     ["markChanged", true],
+    ["returnToRun", ({ bookmark }) => ({ ...bookmark, spot: { ...bookmark.spot, position: 0, now: 20 } })],
     ["adoptBranches", ({ player }) => [{ ...player.branch, name: "Adopted" }]],
   ],
   files: [
@@ -169,8 +169,10 @@ const SCRIPTS = {
 
 /** The methods that change none of the facts below, that make a frame, or that only a subclass calls. */
 const OTHERS = [
-  ..."constructor link fetchLessons close listen limitPicture pauseAtViolations markBranchEnd".split(" "),
-  ..."tick playOn playTo checkHistory updateCaption begin attempt report comingSnapshot".split(" "),
+  ..."constructor link fetchLessons close listen limitPicture pauseAtViolations runsToCompare".split(" "),
+  ..."tick playOn playTo checkHistory updateCaption begin attempt report comingSnapshot keepAddress".split(
+    " ",
+  ),
 ];
 
 /** What a page would show, by its name. */

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulateAt } from "../../www/run/player/places.js";
-import { simulateAhead } from "../../www/run/player/slices.js";
+import { simulating } from "../../www/run/player/slices.js";
 import { directorOf } from "../common/lessons.js";
 
 const scenario = { version: 4, protocol: "raft", nodes: 3, seed: 5, clients: { count: 1 } };
@@ -14,7 +14,7 @@ async function sharesOf(t, run, most = Infinity) {
   let now = 0;
   t.mock.method(performance, "now", () => (now += 5));
   const shares = [];
-  await simulateAhead(run, END_MS, (share) => shares.push(share) < most);
+  for (const share of simulating(run, END_MS)) if (shares.push(share) >= most) break;
   return shares;
 }
 

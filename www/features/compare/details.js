@@ -4,26 +4,33 @@ import { openDialog } from "../../lib/dialog.js";
 import { html, nothing } from "../../lib/dom.js";
 import { counted, inMs } from "../../lib/format.js";
 import { table } from "../../lib/table.js";
-import { outcomeOf, outcomeRows } from "../../run/panels/branches.js";
 import { differingNodes } from "./differences.js";
 
-/** @typedef {import("../../run/panels/branches.js").Outcome} Outcome */
 /** @typedef {import("./pair.js").Pair} Pair */
 
 export const DETAILS = "Differences and results";
 /** How many differing nodes the table lists. */
 const LISTED_MAX = 12;
 
-/** Returns the results of a run as table rows. @param {Director} director its player stands at the run's end @returns {Outcome} */
-export function resultsOf({ player: { simulation, violations }, view }) {
-  const report = simulation.report();
-  const rows = new Map(outcomeOf(report, view));
+/** What a run came to, in words: only what its protocol has. @typedef {[name: string, words: string][]} Outcome */
+
+/** Returns the results of a run as table rows. @param {Director} director its player stands at the run's end, and has judged it @returns {Outcome} */
+export function resultsOf({ player, view }) {
+  const { simulation, violations, linear } = player;
+  const up = simulation.report().final.filter(({ status }) => status === "up");
   const firsts = violations.filter(
     ({ invariant }, k) => violations.findIndex((each) => each.invariant === invariant) === k,
   );
+  const rows = new Map((up.length > 0 && view.outcome?.(up)) || []);
   rows.set("Violations", firsts.map(({ text }) => text.replace(/\.$/, "")).join(". ") || "none");
-  if (report.linearizable !== null) rows.set("Linearizable", report.linearizable ? "yes" : "no");
+  if (linear !== null) rows.set("Linearizable", linear ? "yes" : "no");
   return [...rows];
+}
+
+/** The rows of a table with a column for each outcome. @param {Outcome[]} outcomes */
+function outcomeRows(outcomes) {
+  const names = new Set(outcomes.flat().map(([name]) => name));
+  return [...names].map((name) => [name, ...outcomes.map((outcome) => new Map(outcome).get(name))]);
 }
 
 /** @param {Pair} pair @param {{ title: string, results: Outcome }[]} sides */

@@ -1,6 +1,7 @@
 // Finds what differs between two runs now, and marks it in a picture.
 
 import { EqualNot } from "lucide";
+import { counted } from "../../lib/format.js";
 import { escaped } from "../../lib/svg-pen.js";
 import { svgElement } from "../../lib/svg.js";
 import { Drawing } from "../../run/picture/drawing.js";
@@ -8,10 +9,33 @@ import { centreOf, clamp, contains, encloses, grown } from "../../run/picture/ge
 import { momentOf } from "../../run/picture/moment.js";
 import { pictureName } from "../../run/picture/paint.js";
 import { markupOf } from "../../run/picture/slide.js";
+import { differingSettings } from "../../run/words/settings.js";
 
 const BADGE_RADIUS = 9;
 /** During playback, the runs are compared at this interval, in real milliseconds. */
 const COMPARE_MS = 200;
+
+/**
+ * Names for each run the settings that differ, unless its title does. Other faults or requests would spoil such a
+ * comparison, so it names those too.
+ * @param {Player[]} players
+ */
+export function differencesOf(players) {
+  const settings = differingSettings(
+    players[0].info,
+    players.map(({ scenario }) => scenario),
+  );
+  const counts = players.map(
+    ({ branch }) => branch.origins?.filter((origin) => origin === "author").length ?? 0,
+  );
+  const isUnequal = settings[0].length > 0 && counts[0] !== counts[1];
+  return players.map(({ scenario: { title = "" } }, k) =>
+    [
+      ...settings[k].filter((words) => !title?.includes(words)),
+      ...(isUnequal ? [counted(counts[k], "action")] : []),
+    ].join(", "),
+  );
+}
 
 /** Returns the nodes whose states differ, with the state in each run. @param {Director[]} directors */
 export function differingNodes(directors) {

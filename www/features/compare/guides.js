@@ -33,12 +33,21 @@ export function guidesOf(scenarios, lessons) {
   return found?.matches.map((match, k) => match && guideOf(found.lesson, match, scenarios[k])) ?? null;
 }
 
+/** The time before which two runs must be the same. @param {Scenario[]} scenarios */
+export function surelySameUntil(scenarios) {
+  const [a, b] = scenarios.map(recipeOf);
+  return a.setup === b.setup ? sameUntil(a.script, b.script) : 0;
+}
+
 /** @param {Scenario} scenario @returns {Recipe} */
 function recipeOf(scenario) {
   // The simulator fills in all defaults.
   const full = withSimulation(scenario.protocol ?? "", scenario, (sim) => sim.scenario());
-  const { nodes, seed, options, network, clients, script = [] } = full;
-  return { setup: JSON.stringify([nodes, seed, options, network, clients]), script };
+  const { version, nodes, seed, options, network, clients, sites, invariants, script = [] } = full;
+  return {
+    setup: JSON.stringify([version, nodes, seed, options, network, clients, sites, invariants]),
+    script,
+  };
 }
 
 /** Returns the variant of a lesson that agrees longest with each run. @param {Lesson} lesson @param {Recipe[]} recipes */

@@ -1,6 +1,7 @@
-// The comparison page: two runs side by side on one clock, each with its own picture, headline and steps.
+// The comparison page: two runs side by side on one clock, each with its own picture, headline and steps, and their figures below.
 
 import { EqualNot, RotateCcw } from "lucide";
+import { copyText } from "../../lib/copying.js";
 import { html, nothing, render, valueOf } from "../../lib/dom.js";
 import { toggle } from "../../lib/fields.js";
 import { inMs } from "../../lib/format.js";
@@ -16,24 +17,21 @@ import { isInPlaylist } from "../../run/links/kept-playlists.js";
 import { routeHash } from "../../run/links/route.js";
 import { speedButton } from "../../run/panels/time-bar.js";
 import { DefaultOffer } from "../../run/panels/earlier-default.js";
-import { simulateVisibly } from "../../run/panels/progress.js";
+import { simulateVisibly, workVisibly } from "../../run/panels/progress.js";
 import { drawSteps, drawTransport, nextMove, stepCount } from "../../run/panels/transport.js";
 import { pictureName, picturesOf } from "../../run/picture/paint.js";
 import { Scene } from "../../run/scene.js";
 import { lessonsOf } from "../../run/story/lessons.js";
 import { DETAILS, openDetails, resultsOf } from "./details.js";
-import { DifferenceMarks } from "./differences.js";
-import { guidesOf } from "./guides.js";
+import { DifferenceMarks, differencesOf } from "./differences.js";
+import { NAMES, createFigures } from "./figures.js";
+import { guidesOf, surelySameUntil } from "./guides.js";
 import { goToPlace, placeFields, readRuns } from "./link.js";
-import { Pair } from "./pair.js";
+import { Pair, findParting } from "./pair.js";
 import { leaveButton } from "../../run/panels/leave-button.js";
 
 /** How long the runs continue after their scenarios end, to show the effects of the last events. In virtual milliseconds. */
 const AFTER_MS = 300;
-/** The maximum length of a comparison, in virtual milliseconds. */
-const LENGTH_MS_MAX = 60_000;
-/** The default titles of the runs. */
-const NAMES = ["First run", "Second run"];
 
 export class ComparePage {
   #defaultOffer = new DefaultOffer();
@@ -43,6 +41,9 @@ export class ComparePage {
     this.host = host;
     /** Null while the runs load. @type {Pair | null} */
     this.pair = null;
+    /** The table and the dots, and the time up to which they count. @type {HTMLElement | null} */
+    this.figures = null;
+    this.counted_ms = 0;
     /** The query of the address that is shown. @type {string | null} */
     this.query = null;
     /** Counts the links that were opened. */
@@ -73,7 +74,7 @@ export class ComparePage {
     const marks = new DifferenceMarks(scene);
     // The keyboard must be able to scroll a long sentence.
     /** @type {HTMLElement} */ (scene.headline.parentElement).tabIndex = 0;
-    return { scene, title, results: /** @type {import("./details.js").Outcome} */ ([]) };
+    return { scene, title, setup: "", results: /** @type {import("./details.js").Outcome} */ ([]) };
   }
 
   /** Opens a link. Throws if it is invalid. @param {Route} route */
@@ -92,8 +93,9 @@ export class ComparePage {
     const [{ turns, sides }, { hash }] = [this, location];
     this.pair?.session.pause();
     this.pair = null;
-    const ends = scenarios.map(({ until_ms }) => Number(until_ms ?? 0) + AFTER_MS);
-    const end = Math.min(LENGTH_MS_MAX, Math.max(now_ms, ...ends));
+    const until = Math.max(now_ms, ...scenarios.map(({ until_ms }) => Number(until_ms ?? 0)));
+    let end = until + AFTER_MS;
+    const { protocol = "" } = scenarios[0];
     const isLeft = () => turns !== this.turns || location.hash !== hash;
     for (const [k, { scene }] of sides.entries()) {
       await simulateVisibly({ scenario: scenarios[k], end }, isLeft);
@@ -101,8 +103,9 @@ export class ComparePage {
       const wrong = await scene.open(scenarios[k], { ahead_ms: end, play: plays[k] });
       if (turns !== this.turns) return;
       if (wrong) throw new Error(wrong);
+      // A run that has reached the simulator's limit has said so.
+      if (protocol !== "custom") end = Math.min(end, Number(scene.player?.end));
     }
-    const { protocol = "" } = scenarios[0];
     // A user's code runs only on request. Without the ready scenarios, the headlines come from the trace.
     const lessons = protocol === "custom" ? [] : await lessonsOf(protocol).catch(console.warn);
     if (turns !== this.turns) return;
@@ -115,8 +118,16 @@ export class ComparePage {
       Object.assign(side, { title: scenarios[k].title || NAMES[k], results: resultsOf(session.director) });
       return session;
     });
+    const runs = sessions.map(({ player }) => player.simulation);
+    const same_ms = protocol === "custom" ? 0 : surelySameUntil(scenarios);
+    const parting = await workVisibly(findParting(runs, same_ms), isLeft);
+    if (parting === undefined) return;
+    differencesOf(sessions.map(({ player }) => player)).forEach((words, k) => (sides[k].setup = words));
+    this.counted_ms = Math.min(until, end);
+    this.figures =
+      protocol === "custom" ? null : createFigures(runs, this.counted_ms, (ms) => this.pauseAt(ms));
     const hasRecap = sides.map((_, k) => guides?.[k]?.isWhole === true);
-    const pair = (this.pair = new Pair(sessions, hasRecap, end, now_ms));
+    const pair = (this.pair = new Pair(sessions, hasRecap, end, now_ms, parting));
     this.query = route.query;
     this.#defaultOffer.show(scenarios, end, (others) => void this.open(others, now_ms, route, plays));
     const missing = goToPlace(pair, route);
@@ -138,6 +149,17 @@ export class ComparePage {
     );
     this.query = hash.slice(hash.indexOf("?") + 1);
     writeRoute(hash);
+  }
+
+  /** @param {number} ms */
+  pauseAt(ms) {
+    this.pair?.session.pause();
+    this.change(() => this.pair?.seek(ms));
+  }
+
+  async copyLink() {
+    this.change(() => this.pair?.session.pause());
+    if (await copyText(location.href)) notice("The link is copied. It opens both runs at this moment.");
   }
 
   /** What Back and Next do. @param {Pair} pair */
@@ -186,19 +208,24 @@ export class ComparePage {
 
   draw() {
     const { pair, sides } = this;
+    if (pair) this.figures?.style.setProperty("--now", String(Math.min(1, pair.clock.now / this.counted_ms)));
     const kinds = ["comparison", this.state.now.presents && "presented", pair?.steps.length && "guided"];
     render(
       html`<main class=${kinds.filter(Boolean).join(" ")}>
         <h1 class="hidden">Two runs side by side</h1>
         <div class="comparison-pair">
           ${sides.map(
-            ({ title, scene }) =>
+            ({ title, setup, scene }) =>
               html`<section>
-                <h2 title=${title}>${title}</h2>
+                <header>
+                  <h2 title=${title}>${title}</h2>
+                  <b title=${setup}>${setup}</b>
+                </header>
                 ${scene.host}
               </section>`,
           )}
         </div>
+        ${pair ? this.figures : nothing}
         <div class="comparison-bar">${pair ? this.drawBar(pair) : nothing}</div>
       </main>`,
       this.host,
@@ -241,10 +268,7 @@ export class ComparePage {
   /** @param {Pair} pair */
   drawTime(pair) {
     const { clock } = pair;
-    const seek = (/** @type {Event} */ event) => {
-      pair.session.pause();
-      this.change(() => pair.seek(Number(valueOf(event))));
-    };
+    const seek = (/** @type {Event} */ event) => this.pauseAt(Number(valueOf(event)));
     return html`<div class="comparison-time">
       <input
         type="range"
@@ -273,6 +297,7 @@ export class ComparePage {
     );
     return html`${pictures.length > 1 ? html`<div class="segments" role="group" aria-label="How the runs are shown">${buttons}</div>` : nothing}
       <button class="quiet" @click=${() => state.set({ presents: true })}>Present</button>
+      <button class="quiet" @click=${() => void this.copyLink()}>Copy link</button>
       ${menuButton("More", () => this.moreItems(pair), { kind: "quiet" })}`;
   }
 
@@ -280,17 +305,13 @@ export class ComparePage {
   moreItems(pair) {
     const { parting, players } = pair;
     const { showsSpeed } = this.state.now;
-    const toParting = () => {
-      pair.session.pause();
-      this.change(() => pair.seek(parting?.at_ms ?? 0));
-    };
     const openRun = async (/** @type {Player} */ player) => {
       pair.session.pause();
       location.hash = await momentAddress(player);
     };
     return [
       { label: DETAILS, run: () => openDetails(pair, this.sides) },
-      ...(parting ? [{ label: "Go to the first difference", run: toParting }] : []),
+      ...(parting ? [{ label: "Go to the first difference", run: () => this.pauseAt(parting.at_ms) }] : []),
       { label: "Speed", checked: showsSpeed, run: () => this.state.set({ showsSpeed: !showsSpeed }) },
       ...players.map((player, k) => ({
         label: `Open the ${NAMES[k].toLowerCase()}`,

@@ -1,6 +1,6 @@
 // Leads through two runs on one clock. It stops at each named step of either run, or else at each new headline.
 
-import { firstDifference } from "../../lib/search.js";
+import { firstWhere } from "../../lib/search.js";
 import { SAME_MS } from "../../run/player/player.js";
 import { Stepper } from "../../run/story/stepper.js";
 
@@ -8,6 +8,10 @@ import { Stepper } from "../../run/story/stepper.js";
 
 /** How long before the runs diverge a comparison without steps starts, in virtual milliseconds. */
 const BEFORE_MS = 15;
+/** How many events of two runs are compared at a time. */
+const CHUNK = 256;
+
+/** @typedef {{ position: number, at_ms: number, texts: string[] }} Parting */
 
 /**
  * A moment at which one run, or both, has a named step.
@@ -25,8 +29,9 @@ export class Pair extends Stepper {
    * @param {boolean[]} hasRecap for each run
    * @param {number} end in virtual milliseconds
    * @param {number} now_ms where to start if the runs are the same
+   * @param {Parting | null} parting
    */
-  constructor(sessions, hasRecap, end, now_ms) {
+  constructor(sessions, hasRecap, end, now_ms, parting) {
     const directors = sessions.map(({ director }) => director);
     super(directors[0].player, stopsOf(directors), { hasRecap: true, seek: (index) => this.seekStop(index) });
     this.sessions = sessions;
@@ -36,9 +41,9 @@ export class Pair extends Stepper {
     this.players = directors.map(({ player }) => player);
     this.hasRecap = hasRecap;
     this.end = end;
-    this.parting = partingOf(this.players);
+    this.parting = parting;
     /** Where a comparison without steps starts. */
-    this.start = Math.max(0, this.parting ? this.parting.at_ms - BEFORE_MS : now_ms);
+    this.start = Math.max(0, parting ? parting.at_ms - BEFORE_MS : now_ms);
     /** The times from which Next has gone to another headline. @type {number[]} */
     this.trail = [];
     /** Set while a playlist shows this comparison. @type {import("../../run/story/playlist-trail.js").PlaylistTrail | null} */
@@ -221,12 +226,25 @@ function stopsOf(directors) {
   }
 }
 
-/** Returns where two runs diverge and the next event of each, or null if they are the same. @param {Player[]} players */
-function partingOf(players) {
-  const [a, b] = players.map(({ simulation }) => simulation);
-  const position = firstDifference(a, b);
-  const events = [a, b].map((sim) => sim.trace(position, position + 1)[0]);
-  if (!events[0] && !events[1]) return null;
-  const at_ms = Math.min(...events.map((event) => event?.at_ms ?? Infinity));
-  return { position, at_ms, texts: events.map((event) => event?.text ?? "nothing more") };
+/**
+ * Finds where two runs diverge and the next event of each, or null if they are the same. Later events may be the same again.
+ * @param {Simulation[]} runs
+ * @param {number} same_ms they are known to be the same before this time
+ * @returns {import("../../run/player/slices.js").Work<Parting | null>}
+ */
+export function* findParting([a, b], same_ms) {
+  const length = Math.max(a.length, b.length);
+  const start = firstWhere(Math.min(a.length, b.length), (id) => a.trace(id, id + 1)[0].at_ms >= same_ms);
+  for (let from = start; from < length; from += CHUNK) {
+    const [left, right] = [a, b].map((run) => run.trace(from, from + CHUNK));
+    const longer = left.length < right.length ? right : left;
+    const k = longer.findIndex((_, place) => left[place]?.line !== right[place]?.line);
+    if (k >= 0) {
+      const events = [left.at(k), right.at(k)];
+      const at_ms = Math.min(...events.map((event) => event?.at_ms ?? Infinity));
+      return { position: from + k, at_ms, texts: events.map((event) => event?.text ?? "nothing more") };
+    }
+    yield from / length;
+  }
+  return null;
 }

@@ -1,5 +1,5 @@
 // What Back and Next do in the playground. After a recap, Next goes on to the variant without the rule, and then to the next scenario.
-// After a run that was built from a position, it returns there.
+// A scenario with a fix ends with its comparison instead. After a run that was built from a position, it returns there.
 
 import { wayBack } from "../../common/lesson/back.js";
 import { isInPlaylist } from "../../run/links/kept-playlists.js";
@@ -8,14 +8,14 @@ import { nextMove } from "../../run/panels/transport.js";
 /** @import { Move } from "../../run/panels/transport.js" */
 /**
  * @typedef {import("../../run/session/playground.js").Part<
- *   "director" | "guide" | "hasPrequel" | "next" | "openPrequel" | "openSequel" | "player" | "sequel" |
+ *   "director" | "fixHash" | "guide" | "hasPrequel" | "next" | "openPrequel" | "openSequel" | "player" | "sequel" |
  *   "step"
  * >} Session
  */
 
 /** @param {Session} session @returns {Move} */
 export function nextOf(session) {
-  const { director, player, guide, sequel } = session;
+  const { director, player, guide, sequel, fixHash } = session;
   const step = nextMove(guide, () => session.next());
   // A run without an end would hold a clicker for ever.
   if (isInPlaylist())
@@ -26,6 +26,7 @@ export function nextOf(session) {
     };
   const back = guide.isRecap && wayBack(director.lesson);
   if (back) return { ...back, isPossible: true };
+  if (fixHash) return { label: "Try the fix", isPossible: true, run: () => void (location.hash = fixHash) };
   return sequel ? { label: sequel.label, isPossible: true, run: () => session.openSequel() } : step;
 }
 

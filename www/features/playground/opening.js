@@ -25,7 +25,7 @@ import { openOwn } from "./own.js";
  * What opening an address needs beside the session of its protocol.
  * @typedef {object} Navigation
  * @property {() => boolean} isLeft whether the user has meanwhile gone to another page or protocol
- * @property {boolean} isReturn whether the browser's Back or Forward has returned to the address of the session's run
+ * @property {boolean} isChanged whether the user's changes from before a reload are going to replace the run
  * @property {(scenario: Scenario) => PlaygroundSession} sessionFor a link or a file may have a run of another protocol
  * @property {import("../../run/play/start.js").Start} [start] what "Play from here" has left for the own cluster
  * @property {boolean} isUsersLink whether a failure of the simulator has put the user's changed run into the address
@@ -39,8 +39,6 @@ export async function openRoute(session, route, navigation) {
   const { player, own, info } = session;
   const { isLeft } = navigation;
   const canResume = () => player.sim && !player.sim.isForgotten && !player.isOwn;
-  // Back finds the run as the user left it, but a link to the same address opens it as it was sent.
-  if (navigation.isReturn && !isInPlaylist() && canResume()) return session.resume();
   const namesNoRun = file === null && packed === null && lesson === null && counterexample === null;
   if (namesNoRun && situation !== null) return openSituation(session, route, isLeft);
   // One's own cluster needs no ready scenario. The gallery fetches them.
@@ -138,9 +136,10 @@ async function openCounterexample(session, mutant, isLeft) {
 }
 
 /** Opens the run or the lesson of a link. Returns an error message, or "". Throws if the link is damaged. @param {Route} route @param {Navigation} navigation */
-async function openLink(route, { isLeft, sessionFor, isUsersLink }) {
+async function openLink(route, { isLeft, sessionFor, isUsersLink, isChanged }) {
   const packed = route.run ?? "";
-  const shared = await unpackRun(packed);
+  const start = isChanged && { now_ms: 0, position: 0, ahead_ms: 0 };
+  const shared = { ...(await unpackRun(packed)), ...start };
   if ("lesson" in shared) {
     const lesson = await (await import("../../common/lesson/format.js")).lessonOfLink(shared, packed);
     if (isLeft()) return "";
@@ -232,13 +231,14 @@ export async function openOwnScenario(scenario, sessionFor, keep) {
 }
 
 /** Names the open run in the address. Otherwise a reload would show another one. @param {PlaygroundSession} session */
-async function writeRun(session) {
-  const { info, director, selection } = session;
+export async function writeRun(session) {
+  const { info, director, selection, player } = session;
+  if (player.isOwn) return void writeRoute(session.hash);
   const [visit, plain] = [currentVisit(), routeHash(info.name)];
   const hash = director.lesson
     ? withFields(plain, { ...lessonFields(director), view: selection.picture })
     : await session.link().catch(() => plain);
-  writeRoute(hash, { visit });
+  if (writeRoute(hash, { visit })) session.keepAddress(hash);
 }
 
 /**
@@ -251,7 +251,7 @@ async function writeRun(session) {
  */
 export function afterOpen(session, scenario, { lesson, rule = -1, ...how }, isExact, offer) {
   const protocol = session.info.name;
-  const reopen = (/** @type {Scenario[]} */ [other]) => void session.open(other, how);
+  const reopen = (/** @type {Scenario[]} */ [other]) => void session.open(other, { ...how, isVariant: true });
   if (!offer.show([{ ...scenario, protocol }], how.at_ms ?? 0, reopen) && !isExact)
     notice(
       `This version of Synod does not replay the link as it was: event ${how.position} is not at ${how.at_ms} ms here. What you see may differ from what was shared.`,

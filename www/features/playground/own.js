@@ -4,14 +4,12 @@ import { byId } from "../../lib/dom.js";
 import { notice } from "../../lib/notices.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { dropPageNotices } from "../../run/links/page-notice.js";
-import { showBranch } from "../../run/panels/branches.js";
 import { isPlaygroundShown } from "./layout.js";
 import { takePause } from "./reload.js";
 
 /**
  * @typedef {import("../../run/session/playground.js").Part<
- *   "deleteBranch" | "hash" | "info" | "link" | "markBranchEnd" | "openOwn" | "own" | "pause" | "player" |
- *   "renameBranch" | "showBranch" | "startAgain" | "view"
+ *   "hash" | "info" | "openOwn" | "own" | "player" | "showBranch" | "startAgain"
  * >} Session
  */
 
@@ -32,7 +30,7 @@ export function openOwn(session, start) {
   addEventListener("hashchange", () => shown.abort(), { signal: shown.signal });
   notice(
     `This ${start?.snapshot ? "run" : "position"} replaces your earlier ${TITLES[name]} cluster. That one is under More, Branches.`,
-    { actions: [{ label: "Bring it back", run: () => showBranch(session, replaced) }], signal: shown.signal },
+    { actions: [{ label: "Bring it back", run: () => session.showBranch(replaced) }], signal: shown.signal },
   );
 }
 

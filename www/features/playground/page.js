@@ -19,6 +19,7 @@
 //     layout.js     which panels are open, of the few that the user can close; and the presentation view
 //     input.js      the picture and its menus
 //     keys.js       the keyboard
+//     entries.js    the browser's Back
 //     opening.js    from an address or a file to a run, and back to the address
 
 import { byId, nothing, render } from "../../lib/dom.js";
@@ -28,9 +29,9 @@ import { listenForKeys } from "../../lib/keys.js";
 import { notice, noticeError } from "../../lib/notices.js";
 import { setWords } from "../../lib/terms.js";
 import { TITLES } from "../../run/catalog/titles.js";
-import { currentEntry, currentVisit, hasReturnedTo, writeRoute } from "../../run/links/address-bar.js";
+import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { pageAddress, routeHash, withFields } from "../../run/links/route.js";
-import { drawBranchName, fullWords, showBranch } from "../../run/panels/branches.js";
+import { drawBranchName, fullWords } from "../../run/panels/branches.js";
 import { DefaultOffer } from "../../run/panels/earlier-default.js";
 import { progressNotice, simulateVisibly } from "../../run/panels/progress.js";
 import { StepList } from "../../run/panels/step-list.js";
@@ -41,10 +42,11 @@ import { fitStory } from "../../run/stage/fit.js";
 import { protocolInfo } from "../../wasm/simulator.js";
 import { isFramed, keepOverReload } from "./reload.js";
 import { reportTrouble, takeOver } from "./failure.js";
+import { Entries, returnToRun } from "./entries.js";
 import { PlaygroundInput } from "./input.js";
 import { shortcuts } from "./keys.js";
 import { Layout, drawTabs, isPlaygroundShown } from "./layout.js";
-import { afterOpen, openOwnScenario, openRoute, writeStep } from "./opening.js";
+import { afterOpen, openOwnScenario, openRoute, writeRun, writeStep } from "./opening.js";
 import { LimitWarning } from "./own.js";
 import { drawAbout } from "./panels/about.js";
 import { EventList } from "./panels/events.js";
@@ -70,8 +72,7 @@ const PANEL_MS = 220;
 export class Playground {
   /** One for each protocol that the user has opened. @type {Map<string, PlaygroundSession>} */
   #sessions = new Map();
-  /** By protocol, the entry of the browser's history that shows its run. @type {Map<string, string | undefined>} */
-  #entries = new Map();
+  #entries = new Entries();
   /** When the panels were drawn, and for which version of the player. */
   #drawn = { at: 0, version: -1 };
   /** The words on screen. @type {Caption | null} */
@@ -105,7 +106,7 @@ export class Playground {
     );
     this.timeBar = new TimeBar(byId("timeline"), {
       seek: (ms) => this.session.pauseAt(ms),
-      show: (branch) => showBranch(this.session, branch),
+      show: (branch) => this.session.showBranch(branch),
       redraw,
     });
     this.events = new EventList(byId("events"), current, openEvent);
@@ -141,7 +142,11 @@ export class Playground {
   }
 
   async link() {
-    return withFields(pageAddress() + (await this.session.link()), this.side.fields);
+    return withFields(pageAddress() + (await this.session.link()), this.#linkFields);
+  }
+
+  get #linkFields() {
+    return { ...this.side.fields, clocks: this.spacetime.clocks };
   }
 
   // The commands that need more than the session.
@@ -157,7 +162,7 @@ export class Playground {
   share = () =>
     void openSharing(this.session, {
       save: this.save,
-      fields: this.side.fields,
+      fields: this.#linkFields,
       open: (scenario) => openOwnScenario(scenario, this.sessionFor, true),
     });
 
@@ -177,11 +182,11 @@ export class Playground {
 
   /** Opens a route whose protocol is loaded. If its run is invalid, returns an error message and keeps the current run. @param {Route} route @param {import("../../run/play/start.js").Start} [start] */
   async go(route, start) {
-    const [{ hash }, visit, entry] = [location, currentVisit(), currentEntry()];
-    const isReturn = hasReturnedTo(this.#entries.get(route.page));
-    this.#entries.delete(route.page);
+    const [{ hash }, visit] = [location, currentVisit()];
+    const bookmark = this.#entries.leave();
     if (Object.hasOwn(TITLES, route.page)) this.#switchTo(route.page);
     this.side.follow(route);
+    this.spacetime.follow(route);
     // The page drew nothing while another page was shown.
     this.redraw();
     const { session, sessionFor } = this;
@@ -189,17 +194,20 @@ export class Playground {
     const changed = session.comingSnapshot(this.#changesOf(hash, true));
     if (changed) await simulateVisibly(changed, isLeft);
     if (changed && isLeft()) return;
-    const error = await openRoute(session, route, {
+    const navigation = {
       isLeft,
-      isReturn,
       sessionFor,
       start,
       isUsersLink: this.#isUsersLink,
-    });
+      isChanged: Boolean(changed),
+    };
+    const open = () => openRoute(session, route, navigation);
+    // Back finds the run as the user left it, but a link to the same address opens it as it was sent.
+    const error = await (bookmark && !changed ? returnToRun(session, bookmark, open, isLeft) : open());
     if (!error && route.run !== null) this.#isUsersLink = false;
+    if (!error && visit === currentVisit()) this.#entries.arrive();
     if (session !== this.session) return error;
     if (!error) session.restoreChanges(this.#changesOf(hash));
-    if (!error && visit === currentVisit()) this.#entries.set(route.page, entry);
     if (route.list === "scenarios" && session.player.isOwn && writeRoute(session.hash, { visit }))
       openGallery(session);
     if (!error && visit === currentVisit() && route.side === "rust") this.side.showCode(route.code ?? "");
@@ -218,6 +226,7 @@ export class Playground {
   sessionFor = ({ protocol = "" }) => {
     if (Object.hasOwn(TITLES, protocol) && this.#switchTo(protocol)) {
       this.session.fetchLessons().catch(noticeError);
+      this.#entries.add();
       writeRoute(routeHash(protocol), { changesPage: isPlaygroundShown() });
     }
     return this.session;
@@ -248,7 +257,11 @@ export class Playground {
       isInterrupted: () => this.input.stage.isInUse(),
       onNotice: notice,
       onProgress: progressNotice(),
-      onOpen: (scenario, how, isExact) => afterOpen(session, scenario, how, isExact, this.#defaultOffer),
+      onOpen: (scenario, how, isExact) => {
+        if (!how.isVariant) this.#entries.add();
+        afterOpen(session, scenario, how, isExact, this.#defaultOffer);
+      },
+      onTurn: () => void (this.#entries.add() && writeRun(session)),
       onStep: () => {
         writeStep(session);
         this.side.showCode("");
@@ -286,6 +299,7 @@ export class Playground {
     layout.showPicture(session.selection.picture);
     if (!session.tick(realNow)) return;
     const { version, playing } = player;
+    this.#entries.note(session);
     session.updateCaption(realNow);
     const isNews = session.caption !== this.#caption && this.#drawCaption();
     const isDue = playing ? isNews || realNow - this.#drawn.at > PANEL_MS : version !== this.#drawn.version;
@@ -293,7 +307,10 @@ export class Playground {
       this.#drawn = { at: realNow, version };
       this.drawPanels();
     }
-    if (!playing || isDue) fitStory();
+    if (!playing || isDue) {
+      fitStory();
+      this.#entries.writePicture(session, this.spacetime.clocks);
+    }
     this.timeBar.draw(session, realNow, session.noReturn.result);
     const { picture, caption, selection } = session;
     const { presents } = layout.now;

@@ -3,7 +3,7 @@
 // A browser changes `location` at once, and dispatches `hashchange` in a later task. A page that wrote its own address in
 // between would undo the navigation.
 
-import { parseRoute } from "./route.js";
+import { parseRoute, routeHash, withFields } from "./route.js";
 
 /** Browsers refuse more than 100 or 200 changes in 10 to 30 seconds, which a held key can cause. */
 const RETRY_MS = 1000;
@@ -22,8 +22,10 @@ globalThis.addEventListener?.("hashchange", () => {
   seenHash = location.hash;
   visits++;
 });
-globalThis.navigation?.addEventListener("currententrychange", ({ navigationType }) => {
+globalThis.navigation?.addEventListener("currententrychange", ({ navigationType, from }) => {
   isTraversal = navigationType === "traverse";
+  // Two entries can show two runs at one address, such as a ready scenario and the user's change of it.
+  if (isTraversal && from.url === location.href) dispatchEvent(new HashChangeEvent("hashchange"));
 });
 
 /** A number that changes with each navigation. */
@@ -32,8 +34,8 @@ export const currentVisit = () => visits;
 /** Identifies the entry of the browser's history, also when Back returns to it. Undefined without the Navigation API. */
 export const currentEntry = () => globalThis.navigation?.currentEntry?.key;
 
-/** Whether the browser's Back or Forward has just returned to an entry. @param {string | undefined} entry */
-export const hasReturnedTo = (entry) => isTraversal && entry === currentEntry();
+/** Whether the browser's Back or Forward has just returned to the current entry. */
+export const hasReturned = () => isTraversal;
 
 /** Resolves once the router has seen the current address. */
 export const addressSeen = () =>
@@ -79,4 +81,12 @@ export function writeRoute(address, options = {}) {
     return false;
   };
   return attempt(RETRIES_MAX);
+}
+
+/** Changes some fields of the address, and keeps the others. "" removes a field. @param {Record<string, string>} fields */
+export function writeFields(fields) {
+  const { page, query } = parseRoute(location.hash);
+  const old = Object.fromEntries(new URLSearchParams(query));
+  if (Object.entries(fields).some(([name, value]) => value !== (old[name] ?? "")))
+    writeRoute(withFields(routeHash(page), { ...old, ...fields }));
 }

@@ -38,6 +38,7 @@ export function parseRoute(hash) {
     step: fields.get("step"), // the id or the number of a step
     part: fields.get("part"), // the number of an exercise's part, or "target"
     view: fields.get("view"), // the name of a picture
+    clocks: fields.get("clocks"), // "lamport" or "vector", in the timeline
     side: fields.get("side"), // the tab of the side column
     code: fields.get("code"), // the file and the function in the tab "Rust"
     title: fields.get("title"), // a title for the link's receiver

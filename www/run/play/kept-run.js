@@ -137,8 +137,8 @@ export class KeptRun {
     const { player, isOwn } = this;
     const ids = player.adopt(
       branches.map((branch, id) => {
-        const { name, scenario, end: end_ms, parent = -1, fork_ms = 0 } = branch;
-        const fields = readSnapshot(branch, player.info.name);
+        const { name, scenario, end: end_ms, now: left_ms, parent = -1, fork_ms = 0 } = branch;
+        const fields = { ...readSnapshot(branch, player.info.name), left_ms };
         return { ...fields, id, name, scenario, end_ms, fork_ms, isOwn, parent: parent < 0 ? null : parent };
       }),
     );
@@ -233,9 +233,9 @@ export class KeptRun {
     const { last, writer } = this;
     if (branches.length === 0) return null;
     const stored = branches.map((branch) => {
-      const { id, name, end_ms: end, fork_ms } = branch;
+      const { id, name, end_ms: end, left_ms: now = end, fork_ms } = branch;
       const parent = branches.findIndex((other) => other.id === branch.parent);
-      const snapshot = id === last?.id ? last.snapshot : snapshotOf({ branch, position: 0, now: end, end });
+      const snapshot = id === last?.id ? last.snapshot : snapshotOf({ branch, position: 0, now, end });
       return { ...snapshot, name, ...(parent >= 0 && { parent, fork_ms }) };
     });
     const shown = branches.findIndex(({ id }) => id === last?.id);

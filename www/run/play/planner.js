@@ -65,7 +65,7 @@ export class Planner {
     return { plan: planned.plan, items: [...(repair ? [repair] : []), ...turn, ...planned.items] };
   }
 
-  /** Returns further entries, if the script does not reach far enough past `ms`. @param {Player} player @param {number} ms */
+  /** Returns further entries, if the script does not reach far enough past `ms`. @param {Pick<Player, "branch" | "end">} player @param {number} ms */
   extend(player, ms) {
     const { plan } = player.branch;
     if (!plan || !(plan.traffic || plan.faults) || plan.to_ms >= ms + AHEAD_MS) return undefined;
@@ -73,7 +73,7 @@ export class Planner {
     return this.planUntil(player, { ...plan, to_ms: Math.max(plan.to_ms, player.end) }, ms + 2 * AHEAD_MS);
   }
 
-  /** @param {Player} player @param {Plan} plan @param {number} to_ms @returns {{ plan: Plan, items: Item[] }} */
+  /** @param {Pick<Player, "branch">} player @param {Plan} plan @param {number} to_ms @returns {{ plan: Plan, items: Item[] }} */
   planUntil({ branch }, plan, to_ms) {
     const { seed = 0, options = {} } = branch.scenario;
     const room = SCRIPT_MAX - ROOM - scriptOf(branch).length;

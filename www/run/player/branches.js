@@ -15,6 +15,7 @@
  * @property {Scenario} scenario
  * @property {number} fork_ms the time at which it diverged from its parent
  * @property {number} end_ms how far it has run
+ * @property {number} [left_ms] the time at which the user has left it
  * @property {number | null} parent
  * @property {boolean} touched whether the user has changed this run
  * @property {import("./script.js").Origin[]} [origins] who has made each entry of the script; by default the scenario

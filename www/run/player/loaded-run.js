@@ -333,9 +333,10 @@ export class LoadedRun {
     return this.keepers.some((keeper) => keeper.holds(branch));
   }
 
-  /** Records in the current branch how far it has run. */
+  /** Records in the current branch how far it has run, and where it stands. */
   remember() {
-    if (!this.dead) this.branch.end_ms = Math.max(this.branch.end_ms, this.end);
+    if (this.dead) return;
+    Object.assign(this.branch, { end_ms: Math.max(this.branch.end_ms, this.end), left_ms: this.now });
   }
 
   readMarks() {

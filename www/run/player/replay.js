@@ -1,5 +1,6 @@
 // Plays the script of a run again under other settings. Each gesture waits until the new run has caught up with what the
-// user saw, and all that follows it comes that much later.
+// user saw, and all that follows it comes that much later. Under traffic it does not wait for that: a slower run may never
+// catch up, and a comparison is fair only if each fault comes at the same time in both runs.
 
 import { firstWhere } from "../../lib/search.js";
 import { isRecord } from "../../lib/unchecked.js";
@@ -45,7 +46,8 @@ export function* replay({ info, branch, simulation, now, edits }, settings) {
   const items = itemsFrom(branch, 0);
   let [leftOut, delayNow, isDead, isDone] = [0, 0, false, false];
   try {
-    const run = new Rerun(new Translator(info, old, sim, meaning));
+    const isBusy = Boolean(scenario.clients?.count) || items.some(({ origin }) => origin === "traffic");
+    const run = new Rerun(new Translator(info, old, sim, meaning), isBusy);
     for (let first = 0, end = 1; first < items.length; first = end++) {
       while (items[end]?.origin.endsWith("gesture")) end++;
       const { entry, origin } = items[first];
@@ -85,9 +87,13 @@ class Rerun {
   delay = 0;
   actedAt = -1;
 
-  /** @param {Translator} translator */
-  constructor(translator) {
+  /**
+   * @param {Translator} translator
+   * @param {boolean} isBusy whether traffic or automatic clients run
+   */
+  constructor(translator, isBusy) {
     this.translator = translator;
+    this.isBusy = isBusy;
   }
 
   /** Adds a gesture, or one other entry. Returns whether all of it fits. @param {Item[]} items @param {number} first its index in the old script */
@@ -150,7 +156,7 @@ class Rerun {
     const { sim } = this.translator;
     let best = { position: 0, now: at_ms, misfits: Infinity, lacking: 0 };
     for (const now of this.visit(entry, at_ms)) {
-      const lacking = this.translator.lag();
+      const lacking = this.isBusy ? 0 : this.translator.lag();
       if (best.misfits === 0 && lacking >= best.lacking) continue;
       const misfits = translate().filter((each) => !each).length;
       if ((misfits - best.misfits || lacking - best.lacking) < 0)

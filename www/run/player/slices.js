@@ -3,7 +3,7 @@
 // Such work is a generator that yields the share which is done. The commands of a player stay plain calls: the work only
 // prepares what the next command needs. For example, `simulating` keeps its simulation, and `Player.load` then finds it.
 
-import { SLICE_MS, nextTask } from "../../lib/tasks.js";
+import { SLICE_MS } from "../../lib/tasks.js";
 import { errorKind, simulate } from "../../wasm/simulator.js";
 
 /** @template [T=void] @typedef {Generator<number, T | void>} Work */
@@ -48,6 +48,7 @@ export function* simulating(scenario, at_ms) {
   let sim;
   let isLeft = true;
   try {
+    if (simulated.get(JSON.stringify(scenario))?.now_ms === at_ms) return;
     yield* approach((sim = simulate(scenario.protocol ?? "", scenario)), at_ms);
     isLeft = false;
   } catch (error) {
@@ -71,13 +72,4 @@ export function takeSimulated(scenario) {
   const sim = simulated.get(key);
   simulated.delete(key);
   return sim;
-}
-
-/** `simulating`, in tasks of its own. @param {Scenario} scenario @param {number} at_ms @param {(share: number) => boolean} goesOn is asked after each slice */
-export async function simulateAhead(scenario, at_ms, goesOn) {
-  const work = simulating(scenario, at_ms);
-  for (let share; (share = workFor(work, SLICE_MS)) !== undefined;) {
-    await nextTask();
-    if (!goesOn(share)) work.return();
-  }
 }

@@ -78,7 +78,7 @@ export interface Keeper {
 export interface Planner {
   play: { replay?: Meaning };
   begin(player: Player, later: Item[], actions: Action[], switches?: Switches): Planned | undefined;
-  extend(player: Player, ms: number): Planned | undefined;
+  extend(player: Pick<Player, "branch" | "end">, ms: number): Planned | undefined;
 }
 
 type Planned = { plan: Plan; items: Item[] };

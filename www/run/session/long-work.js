@@ -58,16 +58,21 @@ export class LongWork {
       job.work.return();
       this.listener.onNotice("The replay is cancelled, because you have gone on with this run.");
     }
-    this.#isBehind = !this.#slice(catchingUp, SLICE_MS.later);
+    this.#isBehind = !this.#slice(catchingUp, SLICE_MS.later, "Preparing the picture");
     if (wasBehind) this.listener.onChange();
     return !wasBehind && !this.#isBehind;
   }
 
-  /** Returns whether the work is done. @param {Work} work @param {number} ms */
-  #slice(work, ms) {
+  /**
+   * Returns whether the work is done.
+   * @param {Work} work
+   * @param {number} ms
+   * @param {string} [words] if it is no simulation
+   */
+  #slice(work, ms, words) {
     const { onProgress, onChange } = this.listener;
     const share = this.player.attempt(() => workFor(work, onProgress ? ms : Infinity));
-    onProgress?.(share);
+    onProgress?.(share, words);
     if (share !== undefined) onChange();
     return share === undefined;
   }

@@ -4,15 +4,20 @@
 import { counted } from "../../lib/format.js";
 import { errorWords } from "../../lib/notices.js";
 import { fieldsOf } from "../../lib/unchecked.js";
+import { resizedSites } from "../catalog/sites.js";
 import { lessonFields } from "../links/place.js";
 import { ownHash, routeHash, withFields } from "../links/route.js";
 import { packRun } from "../links/share.js";
 import { TIMELINE, pictureName } from "../picture/paint.js";
 import { KeptRun } from "../play/kept-run.js";
 import { OwnCluster } from "../play/own-cluster.js";
+import { isByUser, itemsFrom, withItems } from "../player/script.js";
 import { playOf } from "../player/shared.js";
 import { restoreSnapshot } from "../player/snapshot.js";
-import { freeName } from "../player/branches.js";
+import { divergedAt, freeName, isWorkedOn, without } from "../player/branches.js";
+import { contains } from "../player/selector.js";
+import { scenarioOf } from "../story/director.js";
+import { fixOf } from "../story/rules.js";
 import { keptSpeed, prefersStillness } from "../player/pace.js";
 import { galleryOrder, lessonsOf } from "../story/lessons.js";
 import { differingSettings } from "../words/settings.js";
@@ -24,6 +29,9 @@ import { Session } from "./session.js";
 /** @typedef {{ href: string, label: string }} Link */
 /** A row of "Six ways to agree". @typedef {{ name: string, title: string, deeper: Link, cells: Record<string, { until_ms?: number, also?: Link }> }} Situation */
 /** What a panel needs of the session. @template {keyof PlaygroundSession} K @typedef {Readonly<Pick<PlaygroundSession, K>>} Part */
+
+/** A comparison goes on at least this long after the user's last action, to show its effect. In virtual milliseconds. */
+const EFFECT_MS = 1000;
 
 export class PlaygroundSession extends Session {
   /** The protocol's ready scenarios, once they have arrived. @type {Lesson[]} */
@@ -95,11 +103,6 @@ export class PlaygroundSession extends Session {
     this.showPicture(picture === TIMELINE ? this.#pictureBefore : TIMELINE);
   }
 
-  /** Replays the user's actions in a cluster of another size. @param {number} nodes */
-  resize(nodes) {
-    this.changeSetup({ nodes });
-  }
-
   /** Replays the user's actions with other nodes or sites. The run before remains as a branch. @param {import("./session.js").Settings} setup */
   changeSetup(setup) {
     this.report(this.perform({ options: {}, ...setup }));
@@ -127,9 +130,59 @@ export class PlaygroundSession extends Session {
     this.writable.adopt(branches);
   }
 
-  /** Records how far the current branch has run, so that it can be compared with others. */
-  markBranchEnd() {
-    this.writable.remember();
+  /**
+   * Returns two branches as runs that end at the same time. Each has its traffic and random faults up to there, also
+   * if the user has left it long before.
+   * @param {number[]} ids
+   */
+  runsToCompare(ids) {
+    const player = this.writable;
+    player.remember();
+    const pair = ids.map((id) => player.branches.find((branch) => branch.id === id) ?? player.branch);
+    const until_ms = Math.ceil(Math.max(...pair.map((branch) => lengthOf(branch, player.branches))));
+    return pair.map((branch) => {
+      const more = player.edits.planner?.extend({ branch, end: branch.end_ms }, until_ms)?.items ?? [];
+      const whole = more.length > 0 ? withItems(branch, 0, [...itemsFrom(branch, 0), ...more]) : branch;
+      return { ...branch, ...whole, scenario: { ...whole.scenario, until_ms } };
+    });
+  }
+
+  /** A branch of the same run opens at the current time. Any other has its own time, and its own scenario. @override @type {Session["showBranch"]} */
+  showBranch(id, onShown) {
+    const { branches, current, isOwn } = this.player;
+    const isOtherRun = divergedAt(branches, current, id) === null;
+    const { left_ms, end_ms = 0 } = branches.find((branch) => branch.id === id) ?? {};
+    return super.showBranch(id, () => {
+      if (isOtherRun) {
+        this.pauseAt(left_ms ?? end_ms);
+        this.#findLesson();
+        if (!isOwn || !this.player.isOwn) this.listener.onTurn?.();
+      }
+      onShown?.();
+    });
+  }
+
+  /** Gives the run the lesson that it comes from, if any. A stored branch has only its scenario, so the words must tell. */
+  #findLesson() {
+    const { scenario, touched, isOwn } = this.player;
+    const named = [this.director.lesson, ...this.lessons].find((it) => it?.scenario.title === scenario.title);
+    const rule = named?.rules.findIndex(({ then }) => then === scenario.about) ?? -1;
+    const { script, options } = named ? scenarioOf(named, rule) : {};
+    // A link may have the title, but another run. The steps would then lead through events that it lacks.
+    if (named && !isOwn && (touched || contains(scenario, { script, options }))) this.begin(named, rule);
+    else this.begin();
+  }
+
+  /**
+   * After a reload or a change of the branch, no edit remembers the action that has begun the branch. To take it back
+   * then means to return to the parent.
+   * @override
+   */
+  undo() {
+    const { branch, edits } = this.writable;
+    const last = branch.scenario.script?.[branch.origins?.lastIndexOf("user") ?? -1];
+    if (edits.done.length > 0 || branch.parent === null || !last || last.at_ms > branch.fork_ms) super.undo();
+    else this.showBranch(branch.parent, () => this.pauseAt(branch.fork_ms));
   }
 
   /** Returns a function that undoes it. @param {number} id */
@@ -224,7 +277,8 @@ export class PlaygroundSession extends Session {
     const { script = [], title = "Changed options" } = kept;
     const fitting = script.filter((entry) => fits(entry, nodes ?? 5));
     const before = this.player.branch;
-    const error = this.open({ ...kept, script: fitting, title }, { keep: true });
+    const sites = resizedSites(before.scenario, nodes ?? 5);
+    const error = this.open({ ...kept, sites, script: fitting, title }, { keep: true, isVariant: true });
     if (error) return error;
     const { branch, scenario } = this.player;
     // As a changed run, it outlasts a reload together with the one before. It still stops at the scenario's end.
@@ -334,6 +388,50 @@ export class PlaygroundSession extends Session {
     }
   }
 
+  // The browser's Back.
+
+  /** Where the user is, for `returnToRun`. */
+  get bookmark() {
+    const { player, director, selection } = this;
+    const { current: branch, playing, until } = player;
+    return {
+      branch,
+      playing,
+      until,
+      selection,
+      spot: director.spot,
+      lesson: director.lesson,
+      rule: director.rule,
+    };
+  }
+
+  /** Shows a run as it was left. If it is no branch any more, its address must have opened it again. @param {PlaygroundSession["bookmark"]} bookmark */
+  returnToRun({ branch, playing, until, selection, spot, lesson, rule }) {
+    const player = this.writable;
+    const { current } = player;
+    const finish = () => {
+      // The own cluster knows its place, and may have gone on at a later address.
+      if (!player.isOwn) this.returnTo(spot);
+      this.endAt(until);
+      this.showPicture(selection.picture);
+      this.setTrying(selection.isTrying);
+      if (playing) this.play();
+      else this.pause();
+    };
+    if (!player.branches.some(({ id, isOwn }) => id === branch && id !== current && !isOwn)) return finish();
+    this.pause();
+    this.showBranch(branch, () => {
+      if (!isWorkedOn(player.branches, current)) player.branches = without(player.branches, current);
+      this.begin(lesson ?? undefined, rule);
+      finish();
+    });
+  }
+
+  /** Tells "Your work" the address that opens the changed run. @param {string} hash */
+  keepAddress(hash) {
+    if (this.#changed?.last?.id === this.player.current) this.#changed.last.hash = hash;
+  }
+
   // Routes.
 
   /** The route that leads back to the run as it stands. */
@@ -380,12 +478,22 @@ export class PlaygroundSession extends Session {
   get sequel() {
     const { lesson, rule } = this.director;
     if (!lesson || lesson.source || !this.guide.isRecap) return undefined;
-    const following = lesson.rules[rule + 1];
+    // A scenario with a fix is about that alone.
+    const following = fixOf(lesson) < 0 ? lesson.rules[rule + 1] : undefined;
     if (following)
       return { lesson, rule: rule + 1, label: following.missing ? "Put the rule back" : "Break a rule" };
     const order = galleryOrder(this.lessons);
     const next = order[order.indexOf(lesson) + 1];
     return next && { lesson: next, rule: -1, label: "Next scenario" };
+  }
+
+  /** The route of the comparison with the fix, while the recap of a scenario that has one is shown; otherwise "". */
+  get fixHash() {
+    const { lesson, rule } = this.director;
+    const isAtEnd = this.guide.isRecap || (this.player.isOver && !this.player.touched);
+    if (!lesson || lesson.source || rule >= 0 || !isAtEnd || fixOf(lesson) < 0) return "";
+    const fields = { protocol: this.info.name, lesson: lesson.name, rule: String(fixOf(lesson) + 1) };
+    return routeHash("compare", fields);
   }
 
   openSequel() {
@@ -408,6 +516,21 @@ export class PlaygroundSession extends Session {
     this.openLesson(from.lesson, from.rule);
     this.goToStep(this.director.steps.length);
   }
+}
+
+/**
+ * How long a branch lasts in a comparison. A run in which somebody has played has no end of its own.
+ * @param {Branch} branch
+ * @param {Branch[]} branches
+ * @returns {number}
+ */
+function lengthOf(branch, branches) {
+  const { scenario, end_ms, origins, isOwn, fork_ms } = branch;
+  const acted = itemsFrom(branch, 0).findLast(isByUser)?.entry.at_ms ?? 0;
+  // Other settings have replayed the parent's script, so that is to be seen as far as there.
+  const parent = fork_ms === 0 && branches.find(({ id }) => id === branch.parent);
+  const own = origins || isOwn ? acted + EFFECT_MS : Number(scenario.until_ms ?? 0);
+  return Math.max(end_ms, own, parent ? lengthOf(parent, branches) : 0);
 }
 
 /** Whether an entry of a script can be read with that many nodes. @param {ScriptEntry} entry @param {number} nodes */

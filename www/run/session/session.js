@@ -45,7 +45,7 @@ import { LongWork } from "./long-work.js";
 /** @import { Place } from "../player/player.js" */
 /** @import { Stop as Step } from "../story/stepper.js" */
 
-/** @typedef {NonNullable<Parameters<Player["load"]>[1]> & { lesson?: Lesson, rule?: number }} OpenOptions */
+/** @typedef {NonNullable<Parameters<Player["load"]>[1]> & { lesson?: Lesson, rule?: number, isVariant?: boolean }} OpenOptions `isVariant`: it is the open run with other settings */
 /** @typedef {Parameters<Player["replayWith"]>[0]} Settings */
 
 /**
@@ -55,7 +55,8 @@ import { LongWork } from "./long-work.js";
  * @property {(scenario: Scenario, how: OpenOptions, isExact: boolean) => void} onOpen `open` has loaded a scenario
  * @property {() => void} onStep Back, Next or `goToStep` has arrived
  * @property {(isBranch: boolean) => void} onAct the user has acted. An action in the past begins a branch
- * @property {(share: number | undefined) => void} [onProgress] with it, long work takes several frames. Undefined ends it
+ * @property {() => void} [onTurn] `showBranch` has turned to a run that needs another address
+ * @property {(share: number | undefined, words?: string) => void} [onProgress] with it, long work takes several frames. Undefined ends it
  */
 /** @typedef {import("../player/player.js").Listener & SessionEvents} Listener */
 

@@ -163,9 +163,12 @@ export class Director {
   *catchingUp(needsAllFacts) {
     const { position, scenario } = this.player;
     if (position <= SMALL.events && Number(scenario.nodes) <= SMALL.nodes) return;
-    yield* fetchingFacts(this.player, this.view.readsOnly);
-    if (needsAllFacts) yield* fetchingFacts(this.player);
-    if (this.guide.found?.isRacing === false) yield* this.free.finder.covering();
+    const { readsOnly } = this.view;
+    const parts = [fetchingFacts(this.player, readsOnly)];
+    if (needsAllFacts && readsOnly) parts.push(fetchingFacts(this.player));
+    if (this.guide.found?.isRacing === false) parts.push(this.free.finder.covering());
+    // The user sees one count, which never starts again.
+    for (const [k, part] of parts.entries()) for (const share of part) yield (k + share) / parts.length;
   }
 
   /** Returns every stop of free play from the run's start to the current moment. */

@@ -29,6 +29,16 @@ export function without(scenario, { without: change, also = [], then = "" }) {
 }
 
 /**
+ * The index of the rule that cures a scenario's trouble, or -1: a missing rule that a user can put in by a setting.
+ * @param {Pick<Lesson, "rules">} lesson
+ */
+export const fixOf = ({ rules }) =>
+  rules.findIndex(
+    ({ missing, without: { script, sites, options } }) =>
+      missing && (!script || sites) && !("mutant" in Object(options)),
+  );
+
+/**
  * The scenario with a rule and without it. Where the rule is an option, both runs have the same faults.
  * @param {Scenario} scenario
  * @param {Rule} rule

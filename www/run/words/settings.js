@@ -16,7 +16,7 @@ export function differingSettings({ common, details }, scenarios) {
   );
   return scenarios.map((scenario) => [
     ...changed.map(({ option, path }) => `${option.label}: ${valueWords(option, valueAt(scenario, path))}`),
-    ...(differs(["sites"]) ? [sitesWords(valueAt(scenario, ["sites"]))] : []),
+    ...(differs(["sites"]) ? [sitesWords(scenario)] : []),
   ]);
 }
 
@@ -31,10 +31,10 @@ function valueWords({ kind, choices, unit }, value) {
   return numbers ? `${numbers} ${unit ?? ""}`.trim() : "none";
 }
 
-/** @param {any} sites */
-function sitesWords(sites = []) {
+/** @param {Scenario} scenario */
+function sitesWords({ sites = [] }) {
   if (sites.length < 2) return "Sites: 1";
-  const sizes = sites.map((/** @type {any} */ { nodes = [] }) => nodes.length).join(" + ");
-  const distances = sites.flatMap((/** @type {any} */ { distance_ms = {} }) => Object.values(distance_ms));
+  const sizes = sites.map(({ nodes = [] }) => nodes.length).join(" + ");
+  const distances = sites.flatMap(({ distance_ms = {} }) => Object.values(distance_ms));
   return `Sites: ${sites.length} (${sizes} nodes, up to ${Math.max(...distances)} ms apart)`;
 }

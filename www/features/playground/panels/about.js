@@ -16,7 +16,7 @@ import { switchesOf } from "./switches.js";
 /**
  * @typedef {import("../../../run/session/playground.js").Part<
  *   "act" | "caption" | "deleteBranch" | "director" | "fetchLessons" | "hash" | "info" | "keepScript" |
- *   "lessons" | "link" | "markBranchEnd" | "openLesson" | "openOwn" | "own" | "pause" | "player" |
+ *   "lessons" | "link" | "openLesson" | "openOwn" | "own" | "pause" | "player" |
  *   "renameBranch" | "runClients" | "setSwitch" | "showBranch" | "startAgain" | "view"
  * >} Session
  */

@@ -14,7 +14,7 @@ import { playFromHere } from "../position.js";
 import { breakableRules, openBreakRule } from "./break-rule.js";
 import { clockWords, factorWords } from "../../../run/player/pace.js";
 import { litLine } from "../../../run/panels/code.js";
-import { leftOutRule, ruleItems } from "./rules.js";
+import { compareRule, leftOutRule, ruleItems } from "./rules.js";
 import { switchesOf } from "./switches.js";
 import { openHistory } from "./verdict.js";
 import { drawSteps, drawTransport } from "../../../run/panels/transport.js";
@@ -22,9 +22,9 @@ import { leaveButton } from "../../../run/panels/leave-button.js";
 
 /**
  * @typedef {import("../../../run/session/playground.js").Part<
- *   "act" | "caption" | "deleteBranch" | "director" | "goToStep" | "guide" | "hasPrequel" | "hash" | "info"
- *   | "keepScript" | "link" | "markBranchEnd" | "next" | "noReturn" | "openLesson" | "openOwn" |
- *   "openPrequel" | "openSequel" | "own" | "pause" | "player" | "pseudocode" | "renameBranch" | "replay" |
+ *   "act" | "caption" | "director" | "fixHash" | "goToStep" | "guide" | "hasPrequel" | "hash" | "info"
+ *   | "keepScript" | "next" | "noReturn" | "openLesson" | "openOwn" |
+ *   "openPrequel" | "openSequel" | "own" | "pause" | "player" | "pseudocode" | "replay" |
  *   "runClients" | "selection" | "sequel" | "setSwitch" | "setTrying" | "showBranch" | "startAgain" | "step"
  *   | "togglePlay" | "undo" | "view"
  * >} Session
@@ -68,11 +68,16 @@ export function drawSlideNote(session) {
   return bug ? html`<span class="rule-left-out">${bug}</span>` : drawLitLine(session);
 }
 
-/** Returns what leads from a changed scenario back to its steps, or from a built run to its position. @param {Session} session */
+/** Returns the link beside the bar: from a changed scenario back to its steps, from a variant to its comparison, or from a built run to its position. @param {Session} session */
 function returnOf(session) {
   const { steps, guide, lastStep, lesson } = session.director;
   if (steps.length > guide.steps.length)
     return { label: "Back to the steps", run: () => session.goToStep(lastStep) };
+  // Next opens the fix.
+  if (session.fixHash && session.sequel)
+    return { label: session.sequel.label, run: () => session.openSequel() };
+  if (session.director.rule >= 0 && !session.player.touched)
+    return { label: "Compare", run: () => void compareRule(session) };
   // At the recap, Next leads there.
   return guide.isRecap ? undefined : wayBack(lesson);
 }
@@ -121,7 +126,7 @@ function drawTry(session) {
 /** @param {Session} session */
 function drawBreak(session) {
   if (!session.player.isOwn)
-    return ruleItems(session).length > 0
+    return ruleItems(session).length > 0 && !session.fixHash
       ? menuButton(BREAK, () => ruleItems(session), { id: "break" })
       : nothing;
   if (breakableRules(session.view).length === 0) return nothing;

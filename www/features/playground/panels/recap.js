@@ -7,7 +7,7 @@ import { leftOutRule, ruleButton } from "./rules.js";
 
 /**
  * @typedef {import("../../../run/session/playground.js").Part<
- *   "director" | "guide" | "info" | "lessons" | "openLesson" | "pause" | "play" | "player" | "seek" |
+ *   "director" | "fixHash" | "guide" | "info" | "lessons" | "openLesson" | "pause" | "play" | "player" | "seek" |
  *   "situation" | "view"
  * >} Session
  */
@@ -24,7 +24,8 @@ export function drawRecap(session) {
   const place = lessons.findIndex(({ name }) => name === director.lesson?.name);
   const { answer = "", rules = [] } = lessons[place] ?? {};
   const k = Math.max(0, director.rule);
-  const rule = rules[k];
+  // Next offers the fix, so no other rule distracts from it.
+  const rule = session.fixHash ? undefined : rules[k];
   const turned = director.rule >= 0 && rule;
   const order = galleryOrder(lessons);
   const next = isOver && place >= 0 && !turned ? order[order.indexOf(lessons[place]) + 1] : undefined;

@@ -6,9 +6,8 @@ import { tabAfterKey } from "../../../lib/keys.js";
 import { loadAdvice } from "../../../lib/single-file.js";
 import { recall, remember } from "../../../lib/session.js";
 import { SYSTEMS } from "../../../run/catalog/titles.js";
-import { writeRoute } from "../../../run/links/address-bar.js";
+import { writeFields } from "../../../run/links/address-bar.js";
 import { isInPlaylist } from "../../../run/links/kept-playlists.js";
-import { parseRoute, routeHash, withFields } from "../../../run/links/route.js";
 import { drawAllSteps } from "../../../run/panels/all-steps.js";
 import { drawCode, hasCode } from "../../../run/panels/code.js";
 import { clamp } from "../../../run/picture/geometry.js";
@@ -107,10 +106,8 @@ export class SideColumn {
   }
 
   #writeAddress() {
-    const { page, query } = parseRoute(location.hash);
-    const { side: _, code: __, ...others } = Object.fromEntries(new URLSearchParams(query));
     // A playlist recognises its moments by their addresses.
-    if (!isInPlaylist()) writeRoute(withFields(routeHash(page, others), this.fields));
+    if (!isInPlaylist()) writeFields(this.fields);
   }
 
   /** @param {string | null} name */

@@ -4,6 +4,7 @@ import { byId, html, nothing, render } from "../../../lib/dom.js";
 import { toggle } from "../../../lib/fields.js";
 import { duration } from "../../../lib/format.js";
 import { Store } from "../../../lib/store.js";
+import { TIMELINE } from "../../../run/picture/paint.js";
 import { LEGEND, markImage } from "../../../run/spacetime/marks.js";
 import { RunDiagram } from "../../../run/spacetime/run.js";
 
@@ -35,7 +36,17 @@ export class SpacetimePanel {
     this.diagram = new RunDiagram(byId("spacetime-diagram"), store, { go: openEvent, seek, redraw });
   }
 
-  /** Another protocol is  */
+  /** The kind of clocks that a link must name, or "". */
+  get clocks() {
+    return this.current().selection.picture === TIMELINE ? this.diagram.logicalTime.kind : "";
+  }
+
+  /** Shows the clocks that an address names. @param {Route} route */
+  follow({ clocks }) {
+    if (clocks === "lamport" || clocks === "vector") this.diagram.logicalTime.switchTo(clocks);
+  }
+
+  /** Another protocol is shown. */
   reset() {
     if (this.current().view.heartbeats === "") this.options.set({ quiet: false });
     this.diagram.reset();

@@ -1,0 +1,108 @@
+// What the clients of two runs have got: a table of figures, and for each run a dot for each request. Rust computes both.
+
+import { html, nothing, render, svg } from "../../lib/dom.js";
+import { duration, formatCount } from "../../lib/format.js";
+import { table } from "../../lib/table.js";
+
+/** A request, and its place in per cent of the chart. @typedef {{ call_ms: number, words: string, isAnswered: boolean, x: number, y: number }} Dot */
+
+/** What the runs are called where their titles have no room. */
+export const NAMES = ["First run", "Second run"];
+/** `Simulation.timings` has this many numbers for each request. The third is its status. */
+const NUMBERS = 6;
+const ANSWERED = 1;
+/** A chart has one dot in each cell of this grid at most. An hour of traffic would otherwise be 36,000 elements. */
+const GRID = { columns: 200, rows: 25 };
+/** The marks of unanswered requests have the top of a chart for themselves. In per cent. */
+const [MARKS_Y, SLOWEST_Y] = [6, 22];
+
+/**
+ * The rows of the table. It has counts and no shares: clients that wait ask less, so a share hides an outage.
+ * @param {RunReport["availability"][]} figures
+ */
+export function figureRows(figures) {
+  const time = (/** @type {number | undefined} */ ms) => (ms === undefined ? "none" : duration(ms));
+  return [
+    ["Requests answered", ...figures.map(({ answered }) => formatCount(answered))],
+    ["Median latency", ...figures.map(({ latency_ms }) => time(latency_ms?.p50))],
+    ["90th percentile", ...figures.map(({ latency_ms }) => time(latency_ms?.p90))],
+    ["Longest without an answer", ...figures.map(({ outage }) => time(outage?.length_ms))],
+  ];
+}
+
+/**
+ * @param {Float64Array} timings
+ * @param {number} until_ms the right edge
+ * @param {number} slowest_ms the latency at `SLOWEST_Y`
+ */
+export function dotsOf(timings, until_ms, slowest_ms) {
+  /** @type {Map<string, Dot>} */
+  const cells = new Map();
+  for (let k = 0; k < timings.length; k += NUMBERS) {
+    const [call_ms, end_ms, status] = timings.subarray(k, k + 3);
+    const isAnswered = status === ANSWERED;
+    const x = (100 * call_ms) / until_ms;
+    const y = isAnswered ? 100 - ((100 - SLOWEST_Y) * (end_ms - call_ms)) / slowest_ms : MARKS_Y;
+    const cell = `${Math.round((x * GRID.columns) / 100)} ${Math.round((y * GRID.rows) / 100)}`;
+    if (cells.has(cell)) continue;
+    const words = `At ${duration(call_ms)}: ${isAnswered ? `took ${duration(end_ms - call_ms)}` : "no answer"}`;
+    cells.set(cell, { call_ms, words, isAnswered, x, y });
+  }
+  return [...cells.values()];
+}
+
+/**
+ * Returns the element that shows all that, or nothing if nobody has asked.
+ * @param {Simulation[]} runs simulated up to `until_ms`
+ * @param {number} until_ms
+ * @param {(ms: number) => void} seek
+ */
+export function createFigures(runs, until_ms, seek) {
+  const figures = runs.map((run) => run.availability(until_ms));
+  if (figures.every(({ asked }) => asked === 0)) return null;
+  // Both charts have the same scales.
+  const slowest_ms = Math.max(1, ...figures.map(({ latency_ms }) => latency_ms?.max ?? 0));
+  const charts = runs.map((run, k) => {
+    const dots = dotsOf(run.timings(until_ms), until_ms, slowest_ms);
+    return html`<figure>
+      <figcaption>
+        ${NAMES[k]}: each request by time and
+        latency${dots.every((dot) => dot.isAnswered) ? nothing : html`; <b>×</b> no answer`}
+      </figcaption>
+      ${drawChart(dots, until_ms, slowest_ms, seek)}
+    </figure>`;
+  });
+  const host = Object.assign(document.createElement("div"), { className: "comparison-figures" });
+  const head = [`In ${duration(until_ms)}`, ...NAMES];
+  render([charts[0], table(figureRows(figures), { kind: "compare", head }), charts[1]], host);
+  return host;
+}
+
+/**
+ * A dot is small, so a click goes to the nearest one.
+ * @param {Dot[]} dots
+ * @param {number} until_ms
+ * @param {number} slowest_ms
+ * @param {(ms: number) => void} seek
+ */
+function drawChart(dots, until_ms, slowest_ms, seek) {
+  const click = (/** @type {MouseEvent} */ { currentTarget, clientX, clientY }) => {
+    const { left, top, width, height } = /** @type {Element} */ (currentTarget).getBoundingClientRect();
+    const distance = (/** @type {Dot} */ { x, y }) =>
+      Math.hypot(left + (x * width) / 100 - clientX, top + (y * height) / 100 - clientY);
+    if (dots.length > 0) seek(dots.reduce((a, b) => (distance(b) < distance(a) ? b : a)).call_ms);
+  };
+  const drawDot = (/** @type {Dot} */ { x, y, words, isAnswered }) =>
+    isAnswered
+      ? svg`<circle cx="${x}%" cy="${y}%" r="2.5"><title>${words}</title></circle>`
+      : svg`<text class="unanswered" x="${x}%" y="${y}%">×<title>${words}</title></text>`;
+  return html`<div class="comparison-chart" @click=${click}>
+    <svg role="img" aria-label="The latency of each request">
+      <line x2="100%" y1="${SLOWEST_Y}%" y2="${SLOWEST_Y}%" />
+      <text class="latency" x="-6" y="${SLOWEST_Y}%">${duration(slowest_ms)}</text>
+      <text class="latency" x="-6" y="100%">0</text>
+      <text class="time" x="100%" y="100%" dy="13">${duration(until_ms)}</text>
+      ${dots.map(drawDot)}
+    </svg>
+  </div>`;
+}
