@@ -3,8 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { compiledLibrary } from "../www/exercises/grader/python-library.js";
-import { exerciseFor, scenarioOf, textOf } from "../www/exercises/judge/format.js";
-import { readExercise } from "../www/exercises/judge/read.js";
+import { exerciseFor, readExercise, scenarioOf, textOf } from "../www/exercises/engine.js";
 import { runnerOf } from "../www/exercises/judge/runner.js";
 import { LANGUAGES, Program } from "../www/exercises/runtime/program.js";
 import { loadPython } from "../www/exercises/runtime/python.js";
@@ -28,7 +27,7 @@ const program = new Program();
 setProgram(program);
 const run = runnerOf(program);
 
-/** Plays the runs twice, and measures the second time, when the engine has compiled its hot code. @param {import("../www/exercises/judge/format.js").CodeScenario[]} scenarios */
+/** Plays the runs twice, and measures the second time, when the engine has compiled its hot code. @param {import("../www/exercises/engine.js").CodeScenario[]} scenarios */
 function stepsPerSecond(scenarios) {
   for (const scenario of scenarios) run(scenario);
   const start = process.cpuUsage();

@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { launchChromium } from "../tools/browser.js";
-import { textOf } from "../www/exercises/judge/format.js";
+import { textOf } from "../www/exercises/engine.js";
 
 /** @typedef {import("@playwright/test").Page} Page */
 

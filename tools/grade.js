@@ -3,22 +3,20 @@
 // `synod grade` (www/exercises/grader/command.js) grades a folder.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { repetitionOf } from "../www/exercises/judge/faults.js";
-import { exerciseFor } from "../www/exercises/judge/format.js";
-import { depthWords, isExtra, summaryOf } from "../www/exercises/judge/stages.js";
-import { readWorks } from "../www/exercises/workbench/work.js";
+import { depthWords, repetitionOf } from "../www/exercises/common/words.js";
+import { exerciseFor, isExtra, summaryOf } from "../www/exercises/engine.js";
+import { readWorks } from "../www/exercises/common/work.js";
 import { readCourse } from "../www/exercises/grader/command.js";
 import { languageOf, readText } from "../www/exercises/grader/files.js";
 import { requireWorks } from "../www/exercises/grader/neighbours.js";
 import { gradeAll, searchDepth } from "../www/exercises/grader/pool.js";
-import { exportedCodes } from "../www/exercises/workbench/exported.js";
+import { exportedCodes } from "../www/exercises/common/exported.js";
 import { counted } from "../www/lib/format.js";
 import { escapeControls } from "../www/lib/text.js";
-import { withPlaces } from "../www/exercises/runtime/bundle.js";
+import { withPlaces } from "../www/exercises/code/bundle.js";
 import { ROOT } from "../www/system/files.js";
 
-/** @import { Verdict } from "../www/exercises/judge/checks.js" */
-/** @import { Exercise, Language } from "../www/exercises/judge/format.js" */
+/** @import { Exercise, Language, Verdict } from "../www/exercises/engine.js" */
 
 /**
  * The works in a file, and a sentence for each thing in it that cannot be graded.

@@ -21,7 +21,7 @@ const ENTRY = "\0worker";
 /** The page's own code. The scripts of the exercises are read as text and must not change. */
 const MODULE = /^(?!exercises\/).*\.js$/;
 
-/** `unsafe-eval` is for the frame of the exercises (www/exercises/runtime/sandbox.js), where this policy holds too. */
+/** `unsafe-eval` is for the frame of the exercises (www/exercises/sandbox/sandbox.js), where this policy holds too. */
 const POLICY =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; style-src 'unsafe-inline';" +
   " connect-src blob:; img-src data: blob:; worker-src blob:; frame-src 'self' blob:; base-uri 'none'; form-action 'none'";

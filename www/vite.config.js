@@ -79,7 +79,12 @@ export function pageConfig(mode, folderOf) {
       reportCompressedSize: false,
       // The editors and the charts are large, and only their own pages fetch them.
       chunkSizeWarningLimit: 1000,
-      rolldownOptions: { output: fileNames("main.js"), checks: { bundlerTimings: false } },
+      rolldownOptions: {
+        output: fileNames("main.js"),
+        checks: { bundlerTimings: false },
+        // Loading the judge has no effect. So a page that only reads an exercise through engine.js does not get the search.
+        treeshake: { moduleSideEffects: [{ test: /www.exercises.judge./, sideEffects: false }] },
+      },
     },
     worker: {
       format: "es",

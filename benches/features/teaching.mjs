@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { textOf } from "../../www/exercises/judge/format.js";
+import { textOf } from "../../www/exercises/engine.js";
 import { analyse } from "../../www/package/node.js";
 import { packRun } from "../../www/run/links/share.js";
 import { openFile, pasteInto, save, shows } from "./actions.mjs";

@@ -1,7 +1,7 @@
 // Changes to our solution of `DistributedLockManager`.
 
 import { readFileSync } from "node:fs";
-import { withRaft } from "../../www/exercises/runtime/imports.js";
+import { withRaft } from "../../www/exercises/code/imports.js";
 import { changed } from "./class-variants.js";
 
 const SUBMITS = `return await self._submit("acquire", client_id, lock_id, timeout)`;

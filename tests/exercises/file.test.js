@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { readExercise } from "../../www/exercises/judge/read.js";
+import { readExercise } from "../../www/exercises/engine.js";
 
 const textAt = (path) => readFileSync(`www/content/exercises/${path}`, "utf8");
 const own = JSON.parse(textAt("own/exercise.json"));

@@ -140,7 +140,7 @@ test("shrinking tries plain names and values, and ends there", async () => {
   ]) {
     const { checks } = await exerciseOf(id);
     const { search } = checks.find((it) => it.deep && it.search && (!name || it.name === name));
-    const { setup, simplerSetups } = strategyOf(search);
+    const { setup, simplerSetups } = strategyOf({ search });
     const namesOf = ({ owners = [], locks = [], values = [] }) => [...owners, ...locks, ...values];
     const isPlain = (it) => namesOf(it).every((text) => /^[a-z]{3,}$/.test(text));
     const random = new Random(1);

@@ -6,7 +6,7 @@ import { resolve } from "node:path";
 import { compiledLibrary } from "../../www/exercises/grader/python-library.js";
 import { runCheck } from "../../www/exercises/judge/checks.js";
 import { exerciseFor } from "../../www/exercises/judge/format.js";
-import { readExercise } from "../../www/exercises/judge/read.js";
+import { readExercise } from "../../www/exercises/engine.js";
 import { runnerOf } from "../../www/exercises/judge/runner.js";
 import { withDepth } from "../../www/exercises/judge/stages.js";
 import { LANGUAGES, Program } from "../../www/exercises/runtime/program.js";

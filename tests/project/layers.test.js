@@ -32,12 +32,50 @@ const LAYERS = {
 
 /** The parts of a folder, lowest first. Each may use those before it. */
 const ORDERS = {
-  "run/": `clients.js frame.js groups.js stale-read.js source/ catalog/ words/ player/ picture/ controls/ ring/ story/ links/ play/
+  "run/": `clients.js frame.js groups.js sites.js stale-read.js source/ catalog/ words/ player/ picture/ controls/ ring/ story/ links/ play/
     session/ spacetime/ stage/ slides/ panels/ scene`,
   "features/editor/": `model/ restore/ storage/ tabs/ shared-text.js relay/ codemirror/ open-text.js panels/ panels/status/
     panels/preview/ panels/files/ panels/texts/ panels/share/ panels/comments/ panels/conflicts/ panels/history/
     panels/inside/ panels/people/ panels/headline/ page/ page.js editor.css`,
+  "exercises/": `code/ runtime/ judge/ NAME/ descriptors.js engine.js common/ sandbox/ pictures/ workbench/ grader/ workspace/`,
 };
+
+/** The engine behind exercises/engine.js. */
+const ENGINE = /^exercises\/(runtime\/|judge\/|NAME\/|descriptors\.js)/;
+/** These parts of the exercises need a browser. */
+const PAGE = /^exercises\/(sandbox|pictures|workbench)\//;
+
+/** The files above engine.js that may reach past it, and into which parts. */
+const PAST_THE_ENTRY = {
+  // The workers, and what starts and watches them.
+  "exercises/sandbox/nodes-worker.js": ENGINE,
+  "exercises/sandbox/tasks.d.ts": ENGINE,
+  "exercises/grader/worker.js": ENGINE,
+  "exercises/grader/subprocess.js": /runtime\/time-limit/,
+  "exercises/grader/watchdog.js": /runtime\/time-limit/,
+  // The playground loads these for a run with custom code, and needs no judge for that.
+  "exercises/sandbox/": /runtime\//,
+  "exercises/pictures/pbft.js": /runtime\/commands/,
+  // Only Node can read the runtime's Python from the disk.
+  "exercises/workspace/init.js": /runtime\/python-sources/,
+};
+
+/** Any other folder in www/exercises is an exercise, so a new one needs no entry here. Its picture is part of the page. */
+function placeOf(path) {
+  const [, name, rest] = /^exercises\/([^/]+)\/(.*)/.exec(path) ?? [];
+  if (!name || partsOf("exercises/").includes(`exercises/${name}/`)) return path;
+  return rest === "picture.js" ? `exercises/pictures/${name}.js` : `exercises/NAME/${rest}`;
+}
+
+/** What www/exercises demands beyond the order of its parts. */
+function keepsEngineApart(from, to) {
+  if (ENGINE.test(to) && !ENGINE.test(from) && from !== "exercises/engine.js")
+    return PAST_THE_ENTRY[longestStart(from, Object.keys(PAST_THE_ENTRY))]?.test(to) ?? false;
+  if (!from.startsWith("exercises/") || PAGE.test(from)) return true;
+  // All other parts run in Node. Those that run in a page too must not touch it.
+  if (PAGE.test(to) || /^lib\/(dom|dialog|notices|session|work\/)/.test(to)) return false;
+  return layerOf(from) !== "exercises/" || !/^(run|protocols)\//.test(to);
+}
 
 /**
  * types.d.ts is the interface of a protocol's view, and has a member for each folder of www/run that a protocol can extend.
@@ -50,7 +88,8 @@ const longestStart = (path, names) =>
   names.filter((name) => path.startsWith(name)).sort((a, b) => b.length - a.length)[0];
 const pageOf = (path) => /^(features|extras)\/[^/]+\//.exec(path)?.[0];
 
-function isAllowed(from, { to, via }) {
+function isAllowed(from, to, via) {
+  if (!keepsEngineApart(from, to)) return false;
   const [own, other] = [from, to].map(layerOf);
   // Rust generates these types.
   if (other === "pkg/" && via !== "code" && own !== "lib/") return true;
@@ -64,7 +103,7 @@ function isAllowed(from, { to, via }) {
 
 const upward = (path, text) =>
   dependenciesOf(path, text)
-    .filter((dependency) => !isAllowed(path, dependency))
+    .filter(({ to, via }) => !isAllowed(placeOf(path), placeOf(to), via))
     .map(({ to, via }) => `${path} must not use ${to} (${via})`);
 
 /** The files whose path and text pass a test. */
@@ -75,7 +114,11 @@ test("each file has its place in the layers", () => {
   const lacksPlace = (path) =>
     !layerOf(path) ||
     Object.keys(ORDERS).some((folder) => path.startsWith(folder) && !longestStart(path, partsOf(folder)));
-  assert.deepEqual(filesWhere(lacksPlace), [], "extend LAYERS or ORDERS");
+  assert.deepEqual(
+    filesWhere((path) => lacksPlace(placeOf(path))),
+    [],
+    "extend LAYERS or ORDERS",
+  );
 });
 
 test("no file depends on a higher layer, or on another page", () => {
@@ -94,6 +137,14 @@ test("each way to depend on a file is seen", () => {
     ["run/player/a.d.ts", "export type Draw = (...all: Drawing[]) => void;"],
     ["app/a.css", '@import "../extras/hunt/hunt.css";'],
     ["features/lab/a.js", 'import "../../extras/hunt/hunt.css";'],
+    ["exercises/judge/a.js", 'import mirror from "../mirror/index.js";'],
+    ["exercises/judge/a.js", 'import { html } from "../../lib/dom.js";'],
+    ["exercises/judge/a.js", 'import { pack } from "../../run/links/share.js";'],
+    ["exercises/mirror/index.js", 'import { mirror } from "./picture.js";'],
+    ["exercises/grader/a.js", 'import { partsOf } from "../workbench/parts.js";'],
+    ["exercises/workbench/a.js", 'import { RULES } from "../judge/judge.js";'],
+    ["exercises/sandbox/a.js", '/** @import { Check } from "../judge/format.js" */'],
+    ["extras/course/a.js", 'import raft from "../../exercises/raft/index.js";'],
     ["globals.d.ts", 'type Page = import("./features/lab/page.js").Page;'],
   ])
     assert.equal(upward(path, text).length, 1, text);
@@ -157,6 +208,22 @@ test("the map lists the folders of www/run in their order", () => {
     [...listed].map(([, name]) => name).reverse(),
     folders.map((part) => part.split("/")[1]),
   );
+});
+
+test("the map lists the parts of www/exercises in their order", () => {
+  const map = readFileSync("docs/internals/architecture.md", "utf8");
+  const listed = map
+    .split("\n## How an exercise is checked")[1]
+    .split("\n## ")[0]
+    .matchAll(/^- `(.*?)`/gm);
+  assert.deepEqual([...listed].map(([, name]) => `exercises/${name}`).reverse(), partsOf("exercises/"));
+});
+
+test("each exercise's descriptor is in the list", () => {
+  const listed = dependenciesOf("exercises/descriptors.js", SOURCES.get("exercises/descriptors.js"));
+  const isMissing = (path) =>
+    placeOf(path) === "exercises/NAME/index.js" && !listed.some(({ to }) => to === path);
+  assert.deepEqual(filesWhere(isMissing), []);
 });
 
 const isInEditor = (path) => path.startsWith("features/editor/");

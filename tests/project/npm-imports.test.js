@@ -7,7 +7,7 @@ import { test } from "node:test";
 const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
 /** Static imports, and dynamic ones outside comments. */
-const IMPORT = /^(?:import|export) [^;]*?from "([^"]+)";|^(?!\s*\/?\*).*\bawait import\("(\.[^"]+)"\)/gm;
+const IMPORT = /^(?:import|export) (?:[^;]*?from )?"([^"]+)";|^(?!\s*\/?\*).*\bawait import\("(\.[^"]+)"\)/gm;
 
 const packageOf = (specifier) => /^(@[^/]+\/)?[^/]+/.exec(specifier)[0];
 
@@ -25,6 +25,7 @@ test("the commands of the npm package import only its dependencies", () => {
       else if (!name.startsWith("node:") && !Object.hasOwn(dependencies, packageOf(name)))
         missing.push(`${file}: ${name}`);
     }
-  assert.ok(files.has("www/exercises/workbench/mark.js"), "The search reaches the grader's files");
+  assert.ok(files.has("www/exercises/common/mark.js"), "The search reaches the grader's files");
+  assert.ok(files.has("www/exercises/raft/index.js"), "The search reaches the exercises");
   assert.deepEqual(missing, []);
 });

@@ -2,11 +2,10 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { readExercise } from "../../www/exercises/judge/read.js";
-import { isExtra } from "../../www/exercises/judge/stages.js";
-import { Change, answerOf, changeStyles, judgeOf } from "../../www/exercises/workbench/change.js";
+import { isExtra, outcomesOf, readExercise } from "../../www/exercises/engine.js";
+import { Change, answerOf, changeStyles } from "../../www/exercises/workbench/change.js";
 import { partsOf } from "../../www/exercises/workbench/parts.js";
-import { styleOf, stylesOf } from "../../www/exercises/workbench/styles.js";
+import { styleOf, stylesOf } from "../../www/exercises/common/styles.js";
 import { repairLink } from "../../www/run/links/repair.js";
 import { changeHash, parseRoute } from "../../www/run/links/route.js";
 import { LONG_LINK, pack } from "../../www/run/links/share.js";
@@ -71,8 +70,7 @@ test("each extra of a judge names extra checks of its exercise", async () => {
   for (const exercise of await Promise.all(["clocks", "locks"].map(read)))
     for (const form of [exercise, exercise.classes]) {
       const extra = form.checks.filter((check) => isExtra(form, check)).map(({ name }) => name);
-      for (const name of Object.values(judgeOf(form).outcomes.extras).flat())
-        assert.ok(extra.includes(name), name);
+      for (const name of Object.values(outcomesOf(form).extras).flat()) assert.ok(extra.includes(name), name);
     }
 });
 

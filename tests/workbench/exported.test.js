@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { readExercise } from "../../www/exercises/judge/read.js";
+import { readExercise } from "../../www/exercises/engine.js";
 import { isExtra } from "../../www/exercises/judge/stages.js";
-import { storedResult } from "../../www/exercises/workbench/exported.js";
-import { markOf } from "../../www/exercises/workbench/mark.js";
-import { inStyle } from "../../www/exercises/workbench/styles.js";
+import { storedResult } from "../../www/exercises/common/exported.js";
+import { markOf } from "../../www/exercises/common/mark.js";
+import { inStyle } from "../../www/exercises/common/styles.js";
 
 const paxos = await readExercise("paxos", (path) => readFile(`www/content/exercises/${path}`));
 const resultOf = (python) => storedResult({ paxos: { python } }, paxos, "python");

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { markOf, verdictsOf } from "../../www/exercises/workbench/mark.js";
-import { assembled } from "../../www/exercises/workbench/own-raft.js";
-import { readWorks } from "../../www/exercises/workbench/work.js";
+import { markOf, verdictsOf } from "../../www/exercises/common/mark.js";
+import { assembled } from "../../www/exercises/common/own-raft.js";
+import { readWorks } from "../../www/exercises/common/work.js";
 
 const exercise = {
   id: "locks",

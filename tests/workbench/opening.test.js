@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { filesOf, readCode, worksIn } from "../../www/exercises/workbench/opened-files.js";
-import { lineInRaft, ownRaftFor } from "../../www/exercises/workbench/own-raft.js";
-import { joinFiles, splitFiles } from "../../www/exercises/runtime/bundle.js";
+import { assembled, lineInRaft } from "../../www/exercises/common/own-raft.js";
+import { joinFiles, splitFiles } from "../../www/exercises/code/bundle.js";
 
 const PAXOS = "from messages import Promise\nclass PaxosNode:\n    pass\n";
 const RAFT = "import messages\nclass RaftNode:\n    pass\n";
@@ -83,10 +83,11 @@ test("a Raft goes to its own exercise, and the lock manager's lines lead back in
     { name: "locks.py", code: LOCKS },
     { name: "extra.py", code: "z = 1" },
   ]);
-  const raft = ownRaftFor(edited, { workOn: () => ({ code: "# handlers", set_aside: stored }) });
+  const raftFor = (code, work) => assembled({ id: "locks" }, "python", code, { workOn: () => work }).raft;
+  const raft = raftFor(edited, { code: "# handlers", set_aside: stored });
   const lineOf = (code, text) => code.split("\n").indexOf(text) + 1;
   for (const text of ["class RaftNode:", "class Promise:"])
     assert.equal(lineInRaft(raft, edited, lineOf(raft.code, text)), lineOf(stored, text));
   assert.equal(lineInRaft(raft, edited, lineOf(raft.code, "z = 1")), null);
-  assert.deepEqual(ownRaftFor(LOCKS, { workOn: () => null }), { module: "raft", stored: "", code: LOCKS });
+  assert.deepEqual(raftFor(LOCKS, null), { module: "raft", stored: "", code: LOCKS });
 });

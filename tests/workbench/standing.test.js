@@ -1,7 +1,7 @@
 // When the page calls an exercise done, and what it says before that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { repetitionOf } from "../../www/exercises/judge/faults.js";
+import { repetitionOf } from "../../www/exercises/common/words.js";
 import { extraWords } from "../../www/exercises/workbench/covered.js";
 import { Grader } from "../../www/exercises/workbench/grader.js";
 import { standingOf } from "../../www/exercises/workbench/standing.js";

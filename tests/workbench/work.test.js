@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { WorkStore, keptCode } from "../../www/exercises/workbench/kept-code.js";
-import { markOf } from "../../www/exercises/workbench/mark.js";
+import { markOf } from "../../www/exercises/common/mark.js";
 import { starters } from "../../www/exercises/workbench/starters.js";
 import { answersOf } from "../../www/extras/course/progress.js";
 import { exportText, takeExport } from "../../www/lib/work/hand-in.js";

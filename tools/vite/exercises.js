@@ -43,7 +43,7 @@ function bundleNodesWorker(folder, collector) {
     name: "synod:simulator",
     resolveId: { filter: { id: /^\.\.\/pkg\// }, handler: (id) => resolve(folder, basename(id)) },
   };
-  return bundle(`www/exercises/judge/${NODES_WORKER}`, "esm", {
+  return bundle(`www/exercises/sandbox/${NODES_WORKER}`, "esm", {
     // Only Node starts Python with these. The worker gets Pyodide from the page.
     external: ["node:fs", "pyodide"],
     plugins: [simulator, pythonSources(), collector],

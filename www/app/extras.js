@@ -113,7 +113,7 @@ addKinds({
 });
 
 // A run whose nodes have a student's code.
-setOwnCodeLoader(() => import("../exercises/runtime/known.js"));
+setOwnCodeLoader(() => import("../exercises/sandbox/known.js"));
 OWN_VIEWS.custom = async (info) => (await import("../exercises/pictures/view.js")).exercisesView(info);
 
 /** The bar of playlists, once one has been presented. @type {typeof import("../extras/playlist/lecture.js") | undefined} */

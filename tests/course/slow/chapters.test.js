@@ -18,7 +18,7 @@ import { DataFile } from "../../../www/lib/data/file.js";
 import { answersOf, recordAnswer, stepsDone } from "../../../www/extras/course/progress.js";
 import { answersWithPuzzles } from "../../../www/extras/course/puzzle/solved.js";
 import { earlierWords, isFinished, standingWords } from "../../../www/extras/course/standing.js";
-import { readWorks } from "../../../www/exercises/workbench/work.js";
+import { readWorks } from "../../../www/exercises/common/work.js";
 import { exportText } from "../../../www/lib/work/hand-in.js";
 import { useStorage } from "../../released/samples.js";
 import "../../work/handed-in.js";

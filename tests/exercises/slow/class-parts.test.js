@@ -7,7 +7,7 @@ import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { beats, checkOfTarget } from "../../../www/exercises/judge/cost.js";
 import { outlineOf, partCommentsIn } from "../../../www/exercises/workbench/outline.js";
 import { linkedPart, partsOf } from "../../../www/exercises/workbench/parts.js";
-import { CLASSES } from "../../../www/exercises/runtime/classes.js";
+import { CLASSES } from "../../../www/exercises/code/classes.js";
 import { changed, classExercise, solvedUpTo } from "../class-variants.js";
 import { FASTER_CLASSES } from "../faster-classes.js";
 import { exerciseOf, run } from "../run.js";

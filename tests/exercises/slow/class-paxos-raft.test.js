@@ -4,7 +4,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
-import { classStarter, exerciseFor, textOf } from "../../../www/exercises/judge/format.js";
+import { classStarter } from "../../../www/exercises/common/styles.js";
+import { exerciseFor, textOf } from "../../../www/exercises/judge/format.js";
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { isExtra } from "../../../www/exercises/judge/stages.js";
 import { exerciseOf, forDesign, run, startPython } from "../run.js";

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { textOf } from "../../../www/exercises/judge/format.js";
-import { readExercise } from "../../../www/exercises/judge/read.js";
+import { readExercise } from "../../../www/exercises/engine.js";
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { isExtra } from "../../../www/exercises/judge/stages.js";
 import { parseExercise } from "../../../www/exercises/judge/validate.js";

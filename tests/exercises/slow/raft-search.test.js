@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { exerciseFor } from "../../../www/exercises/judge/format.js";
-import { readExercise } from "../../../www/exercises/judge/read.js";
+import { readExercise } from "../../../www/exercises/engine.js";
 import { Random } from "../../../www/exercises/judge/search/random.js";
 import { historyOf } from "../../../www/exercises/raft/adversary/history.js";
 import { exerciseOf, forDesign, run, startPython } from "../run.js";

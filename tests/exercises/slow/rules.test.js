@@ -7,7 +7,7 @@ import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { textOf } from "../../../www/exercises/judge/format.js";
 import { shrinkFailure } from "../../../www/exercises/judge/shrink.js";
 import { parseExercise } from "../../../www/exercises/judge/validate.js";
-import { readWorks } from "../../../www/exercises/workbench/work.js";
+import { readWorks } from "../../../www/exercises/common/work.js";
 import { checkAll, exerciseOf, run, startPython } from "../run.js";
 import { caseOf } from "../samples.js";
 import { withMistake } from "../wrong.js";

@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
 import { scenarioOf, textOf } from "../../../www/exercises/judge/format.js";
-import { readExercise } from "../../../www/exercises/judge/read.js";
+import { readExercise } from "../../../www/exercises/engine.js";
 import { stepsOf } from "../../../www/exercises/judge/rules/steps.js";
 import { Corpus } from "../../../www/exercises/judge/search/corpus.js";
 import { LiveRun } from "../../../www/exercises/judge/search/live-run.js";

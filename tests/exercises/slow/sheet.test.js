@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { isExtra } from "../../../www/exercises/judge/stages.js";
-import { CLASSES, classIn } from "../../../www/exercises/runtime/classes.js";
+import { CLASSES, classIn } from "../../../www/exercises/code/classes.js";
 import { outlineOf } from "../../../www/exercises/workbench/outline.js";
 import { partsOf } from "../../../www/exercises/workbench/parts.js";
 import { classExercise } from "../class-variants.js";

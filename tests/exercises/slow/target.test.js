@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { runCheck, seedsOf } from "../../../www/exercises/judge/checks.js";
-import { beats, checkOfTarget, meanCost } from "../../../www/exercises/judge/cost.js";
+import { runCheck } from "../../../www/exercises/judge/checks.js";
+import { beats, checkOfTarget, measure } from "../../../www/exercises/judge/cost.js";
 import { textOf } from "../../../www/exercises/judge/format.js";
 import { FASTER } from "../faster.js";
 import { checkAll, exerciseOf, run, startPython } from "../run.js";
@@ -14,11 +14,11 @@ const list = JSON.parse(readFileSync("www/content/exercises/index.json", "utf8")
 const changed = (code, changes) => changes.reduce((text, change) => withMistake(text, { change }), code);
 const failures = (verdicts) => verdicts.flatMap(({ failure }) => failure?.text ?? []);
 
-function costOf(exercise, language, code) {
-  const check = checkOfTarget(exercise.target);
-  const verdicts = seedsOf(check).map((seed) => runCheck(run, exercise, check, language, code, [seed]));
-  assert.deepEqual(failures(verdicts), []);
-  return meanCost(verdicts.map(({ cost }) => cost));
+async function costOf(exercise, language, code) {
+  const verdictOf = async (check, seed) => runCheck(run, exercise, check, language, code, [seed]);
+  const { cost, failure } = await measure(exercise.target, verdictOf);
+  assert.equal(failure?.text, undefined);
+  return cost;
 }
 
 for (const { id } of list.filter(({ id }) => id !== "own"))
@@ -28,8 +28,8 @@ for (const { id } of list.filter(({ id }) => id !== "own"))
       const exercise = await exerciseOf(id);
       const reference = textOf(exercise.source[language], "solution");
       const faster = changed(reference, FASTER[id][language]);
-      assert.equal(beats(costOf(exercise, language, reference), exercise.target), false);
-      assert.equal(beats(costOf(exercise, language, faster), exercise.target), true);
+      assert.equal(beats(await costOf(exercise, language, reference), exercise.target), false);
+      assert.equal(beats(await costOf(exercise, language, faster), exercise.target), true);
       assert.deepEqual(failures(checkAll(exercise, language, faster)), []);
     });
 
@@ -39,9 +39,9 @@ test("the cost counts messages between nodes, and the time until each answer", a
   const delays = { network: { latency_ms: [10, 10] }, clients: { latency_ms: [1, 1] } };
   const exercise = { ...echo, target: { ...echo.target, scenario: { ...scenario, ...delays } } };
   const reference = textOf(echo.source.javascript, "solution");
-  assert.deepEqual(costOf(exercise, "javascript", reference), { messages: 2, latency_ms: 22 });
+  assert.deepEqual(await costOf(exercise, "javascript", reference), { messages: 2, latency_ms: 22 });
   const noisy = changed(reference, [["send(node,", "broadcast({}); send(me, {}); send(node,"]]);
-  assert.equal(costOf(exercise, "javascript", noisy).messages, 4);
+  assert.equal((await costOf(exercise, "javascript", noisy)).messages, 4);
 });
 
 test("a run with a wrong answer has no cost", async () => {

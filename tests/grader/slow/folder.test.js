@@ -8,7 +8,7 @@ import { csvParse } from "d3-dsv";
 import { textOf } from "../../../www/exercises/judge/format.js";
 import { summaryOf } from "../../../www/exercises/judge/stages.js";
 import { csvOf } from "../../../www/exercises/grader/reports.js";
-import { CLASSES } from "../../../www/exercises/runtime/classes.js";
+import { CLASSES } from "../../../www/exercises/code/classes.js";
 import { GOOD, exerciseOf, exercises, exported, folderWith, root, rowsOf, synod } from "../handed-in.js";
 
 const summary = ({ student, exercise, problem }) => [student, exercise?.id, problem].join(" ").trim();

@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { textOf } from "../../../www/exercises/judge/format.js";
-import { readExercise } from "../../../www/exercises/judge/read.js";
-import { markOf } from "../../../www/exercises/workbench/mark.js";
+import { readExercise } from "../../../www/exercises/engine.js";
+import { markOf } from "../../../www/exercises/common/mark.js";
 
 const folder = mkdtempSync(join(tmpdir(), "synod-grade-"));
 after(() => rmSync(folder, { recursive: true }));

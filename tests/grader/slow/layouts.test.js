@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { requireWorks } from "../../../www/exercises/grader/neighbours.js";
-import { splitFiles } from "../../../www/exercises/runtime/bundle.js";
-import { classIn } from "../../../www/exercises/runtime/classes.js";
-import { starterWork } from "../../../www/exercises/workbench/styles.js";
+import { splitFiles } from "../../../www/exercises/code/bundle.js";
+import { classIn } from "../../../www/exercises/code/classes.js";
+import { starterWork } from "../../../www/exercises/common/styles.js";
 import {
   GOOD,
   exerciseOf,

@@ -30,6 +30,24 @@ test("the grader finds a teacher's exercise", () => {
   assert.equal(status, 0);
 });
 
+test("a descriptor and its line in the list give the checks a new monitor", () => {
+  const list = read("www/exercises/descriptors.js");
+  const grades = (names) => {
+    const listed = list.replace(/^\[/m, `import mirror from "./mirror/index.js";\n[${names}, `);
+    writeFileSync(join(root, "www/exercises/descriptors.js"), listed);
+    return grade();
+  };
+  mkdirSync(join(root, "www/exercises/mirror"));
+  writeFileSync(join(root, "www/exercises/mirror/index.js"), block("js"));
+  write("mirror/exercise.json", block("json").replace('"expect": {', '"expect": { "monitor": "mirror",'));
+  assert.match(grade().stderr, /at checks.*monitor: Expected one of/);
+  assert.match(grades("mirror, mirror").stderr, /Two exercises define “mirror”/);
+  assert.match(grades("mirror").stdout, /1 of 1 checks pass/);
+  write("mirror/solution.py", block("python").replace(/broadcast.*/, "pass"));
+  assert.match(grade().stdout, /Broken rule: Every write is passed on\. Node 0 sent nothing\./);
+  write("mirror/solution.py", block("python"));
+});
+
 test("the page lists each exercise once, also if the teacher's list repeats ours", () => {
   write("index.json", JSON.stringify([...ours, mirror]));
   const { status, stderr } = node(...BUILD_PAGE);

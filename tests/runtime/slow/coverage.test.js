@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { asLibrary } from "../../../www/exercises/runtime/library.js";
+import { asLibrary } from "../../../www/exercises/code/library.js";
 import { Program } from "../../../www/exercises/runtime/program.js";
 import { startPython } from "../../exercises/run.js";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { asLibrary } from "../../../www/exercises/runtime/library.js";
+import { asLibrary } from "../../../www/exercises/code/library.js";
 import { statesOf } from "../python-run.js";
 
 const CODE = {

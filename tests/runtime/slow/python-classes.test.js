@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { classIn } from "../../../www/exercises/runtime/classes.js";
+import { classIn } from "../../../www/exercises/code/classes.js";
 import { run, runTraced, startPython } from "../../exercises/run.js";
 
 await startPython();

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { joinFiles, locate, splitFiles, withPlaces } from "../../../www/exercises/runtime/bundle.js";
-import { CLASSES, classIn, classesIn, driving } from "../../../www/exercises/runtime/classes.js";
-import { importedBy, missingRaft, withRaft } from "../../../www/exercises/runtime/imports.js";
-import { readNotebook } from "../../../www/exercises/runtime/notebook.js";
+import { joinFiles, locate, splitFiles, withPlaces } from "../../../www/exercises/code/bundle.js";
+import { CLASSES, classIn, classesIn, driving } from "../../../www/exercises/code/classes.js";
+import { importedBy, missingRaft, withRaft } from "../../../www/exercises/code/imports.js";
+import { readNotebook } from "../../../www/exercises/code/notebook.js";
 import { run, startPython } from "../../exercises/run.js";
 
 await startPython();

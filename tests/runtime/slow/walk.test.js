@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fieldRows, localRows, overCalls } from "../../../www/exercises/workbench/walk/moves.js";
-import { joinFiles } from "../../../www/exercises/runtime/bundle.js";
+import { joinFiles } from "../../../www/exercises/code/bundle.js";
 import { Program } from "../../../www/exercises/runtime/program.js";
 import { walkStep } from "../../../www/exercises/runtime/walk/index.js";
 import { run, setProgram } from "../../../www/wasm/nodes.js";

@@ -1,4 +1,4 @@
-import { workIn } from "../../../www/exercises/workbench/work.js";
+import { workIn } from "../../../www/exercises/common/work.js";
 
 export const sample = (n) => ({ id: "echo javascript", value: workIn({ code: `// version ${n}` }) });
 

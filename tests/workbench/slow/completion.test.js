@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { suppliedTo } from "../../../www/exercises/workbench/api.js";
 import { complete } from "../../../www/exercises/workbench/completion.js";
 import RUNTIME from "../../../www/exercises/runtime/python-sources.js";
-import { CLASSES } from "../../../www/exercises/runtime/classes.js";
+import { CLASSES } from "../../../www/exercises/code/classes.js";
 
 /** The options at the bar in the code, by name. */
 function offered(text, language = python) {

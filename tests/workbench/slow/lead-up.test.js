@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { storyOf } from "../../../www/exercises/workbench/failure-stops.js";
-import { printsOf } from "../../../www/exercises/workbench/walk/prints.js";
+import { printsOf } from "../../../www/exercises/common/prints.js";
 import { actingNode, answeringStep, neighbourStep } from "../../../www/exercises/workbench/walk/steps.js";
 import { startPython } from "../../exercises/run.js";
 import { checkAt, staged, textsIn } from "../stage.js";

@@ -35,12 +35,12 @@ const BUILDS = `synod-builds ${worker.registration.scope}`;
 const LANES = 6;
 /** On a first visit these can wait: all pages' code and the editor are on the device within a second or so, and work from then on. */
 const CAN_WAIT = /^pkg\/(?!text)|^src\/|^nodes-worker\.js$|\.json$/;
-/** Python is large, so it is stored only when a page has used it (www/exercises/runtime/python-files.js). */
+/** Python is large, so it is stored only when a page has used it (www/exercises/sandbox/python-files.js). */
 const isPython = (/** @type {string} */ path) => path.startsWith("python/");
 const PYTHON_PATHS = Object.keys(files).filter(isPython);
 const PAGE_PATHS = Object.keys(files).filter((path) => !isPython(path));
 
-/** Where the code of somebody's nodes runs (www/exercises/runtime/sandbox.js). */
+/** Where the code of somebody's nodes runs (www/exercises/sandbox/sandbox.js). */
 const SANDBOX = "sandbox.html";
 
 /** Where ./build.sh serve has the bundled files (tools/vite/service-worker.js). */

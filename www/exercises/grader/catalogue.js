@@ -6,7 +6,7 @@ import { listExercises } from "../../system/exercise-files.js";
 import { loadExercise } from "./exercises.js";
 
 export class Catalogue {
-  /** @type {Map<string, Promise<import("../judge/format.js").Exercise>>} */
+  /** @type {Map<string, Promise<import("../engine.js").Exercise>>} */
   #exercises = new Map();
 
   /** @param {string} [folder] one more folder of exercises */

@@ -1,7 +1,7 @@
 // `npx synod grade`: grades a folder or an archive of submissions. docs/guides/grade.md describes it.
 import { accessSync, constants, existsSync, lstatSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { summaryOf } from "../judge/stages.js";
+import { summaryOf } from "../engine.js";
 import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
 import { checkOutput } from "../../system/output.js";

@@ -1,18 +1,18 @@
 // Turns one file that a student hands in into code, whatever form it has.
 import { decodeHTMLStrict } from "entities/decode";
 import { encodingProblem, lossyText, withUnixLines } from "../../lib/encoding.js";
-import { splitFiles } from "../runtime/bundle.js";
-import { classesIn, hasHandlers } from "../runtime/classes.js";
-import { withoutComments } from "../runtime/comments.js";
-import { asPython, readNotebook } from "../runtime/notebook.js";
+import { splitFiles } from "../code/bundle.js";
+import { classesIn, hasHandlers } from "../code/classes.js";
+import { withoutComments } from "../code/comments.js";
+import { asPython, readNotebook } from "../code/notebook.js";
 import { languageOf } from "./files.js";
 
-/** @typedef {import("../runtime/bundle.js").SourceFile} SourceFile */
+/** @typedef {import("../code/bundle.js").SourceFile} SourceFile */
 /**
  * What a file holds: code, an export, or nothing to grade.
  * @typedef {object} Contents
  * @property {SourceFile[]} [sources] its own code, and then any further files in it, with names relative to its folder
- * @property {import("../judge/format.js").Language} [language]
+ * @property {import("../engine.js").Language} [language]
  * @property {boolean} [isPasted] the code comes from a text or from online text, so its layout may have suffered
  * @property {string} [exported] the text of an export, or of a backup
  * @property {string} [problem]

@@ -1,6 +1,6 @@
 // Reads an exercise from the checkout.
 import { exerciseFile } from "../../system/exercise-files.js";
-import { readExercise } from "../judge/read.js";
+import { readExercise } from "../engine.js";
 import { readBytes } from "./files.js";
 
 /** Throws an error with the place of the first mistake. @param {string} root @param {string} id @param {string} [extra] */

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { extname } from "node:path";
 import { decodeText, withUnixLines } from "../../lib/encoding.js";
 
-/** @import { Language } from "../judge/format.js" */
+/** @import { Language } from "../engine.js" */
 
 /** @type {Record<string, Language>} */
 const LANGUAGES = { ".py": "python", ".js": "javascript" };

@@ -1,14 +1,13 @@
 // Grades one student's works within the memory and the time that Gradescope gives, and writes its results.json.
-import { repetitionOf } from "../judge/faults.js";
-import { inStages, isExtra, mayRun, notRun, summaryOf, undecided } from "../judge/stages.js";
+import { repetitionOf } from "../common/words.js";
+import { inStages, isExtra, mayRun, notRun, summaryOf, undecided } from "../engine.js";
 import { version } from "../../system/files.js";
 import { jsonFormat } from "../../system/output.js";
 import { DEADLINE_SECONDS } from "./limits.js";
 import { Grader } from "./pool.js";
 import { WAITS, checksOf, coverageWords, markOf, noteOf, printable, takeVerdicts } from "./results.js";
 
-/** @import { Check, Exercise } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
+/** @import { Check, Exercise, Verdict } from "../engine.js" */
 /** @typedef {import("./submissions.js").Row} Row */
 /** @typedef {Row & import("./pool.js").Work} WorkRow */
 

@@ -1,8 +1,8 @@
 // Reads one file of code on a disk, with the modules beside it that it imports.
 import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { classIn } from "../runtime/classes.js";
-import { missingRaft } from "../runtime/imports.js";
+import { classIn } from "../code/classes.js";
+import { missingRaft } from "../code/imports.js";
 import { contentsOf, refusalOf } from "./contents.js";
 import { isJunk, isSupplied, problemOf } from "./entries.js";
 import { chooseWorks, worksIn } from "./works.js";

@@ -1,18 +1,15 @@
 // Grades works on all cores. Each core has an examiner, and a recorder that runs the code of one file only.
 import { availableParallelism } from "node:os";
-import { relayCheck, unfinished } from "../judge/relay.js";
-import { inStages, isExtra, mayRun, notRun, undecided, withDepth } from "../judge/stages.js";
-import { inLanguage } from "../judge/values.js";
+import { inLanguage, relayCheck, undecided, unfinished } from "../engine.js";
+import { inStages, isExtra, mayRun, notRun, withDepth } from "../engine.js";
 import { WORK_SECONDS } from "./limits.js";
 import { Interrupted, Stopped, Subprocess } from "./subprocess.js";
 import { afterWorking } from "./watchdog.js";
 
-/** @import { Check, CodeScenario, Exercise, Language } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
-/** @import { Failure } from "../judge/judge.js" */
+/** @import { Check, CodeScenario, Exercise, Failure, Language, Verdict } from "../engine.js" */
 
 /** The code for one exercise, and the file that it came from. @typedef {{ file: string, exercise: Exercise, language: Language, code: string }} Work */
-/** @typedef {import("../judge/relay.js").Sides} Sides */
+/** @typedef {import("../engine.js").Sides} Sides */
 /**
  * @typedef {object} Limits
  * @property {number} [seconds] the time for all checks of one work. Those that it ends are undecided
@@ -26,7 +23,7 @@ import { afterWorking } from "./watchdog.js";
  * @property {boolean} [extras] whether to run the extra checks; true by default
  * @property {AbortSignal} [signal] ends the grading after the run in progress
  * @property {(verdict: Verdict) => unknown} [onVerdict] the next check waits for it
- * @property {(progress: import("../judge/checks.js").Progress) => void} [onProgress]
+ * @property {(progress: import("../engine.js").Progress) => void} [onProgress]
  */
 
 /** The share of their budgets that the deep searches get. */
@@ -137,7 +134,7 @@ export class Grader {
   /**
    * Runs a scenario, and returns the states of its nodes. The first one is the root.
    * @param {Scenario} scenario @param {Language} language
-   * @returns {Promise<Pick<import("../runtime/tree.js").State, "before" | "input" | "commands" | "dead">[]>}
+   * @returns {Promise<Pick<import("../engine.js").State, "before" | "input" | "commands" | "dead">[]>}
    */
   async statesOf(scenario, language) {
     const ask = async () => {
@@ -184,7 +181,7 @@ export class Grader {
   }
 
   /**
-   * @param {import("../judge/examiner.js").Attempt} attempt
+   * @param {import("../engine.js").Attempt} attempt
    * @param {Pick<GradeOptions, "signal" | "onProgress"> & { late: AbortSignal }} options
    */
   async #check(attempt, { late, signal, onProgress }) {

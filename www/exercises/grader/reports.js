@@ -2,7 +2,7 @@
 import { counted } from "../../lib/format.js";
 import { version } from "../../system/files.js";
 import { textFormat } from "../../system/output.js";
-import { locate } from "../runtime/bundle.js";
+import { locate } from "../code/bundle.js";
 import { checksOf, figuresOf, gapOf, markOf, noteOf, printable, resultOf } from "./results.js";
 
 /** @typedef {import("./submissions.js").Row} Row */

@@ -1,11 +1,11 @@
 // What the verdicts of a row come to. All reports take their words and figures from here.
-import { syntaxErrorOf } from "../judge/faults.js";
-import { depthWords, isExtra, summaryOf, undecided, undecidedWords } from "../judge/stages.js";
+import { depthWords, syntaxErrorOf, undecidedWords } from "../common/words.js";
+import { isExtra, summaryOf, undecided } from "../engine.js";
 import { counted } from "../../lib/format.js";
 import { escapeControls } from "../../lib/text.js";
-import { withPlaces } from "../runtime/bundle.js";
+import { withPlaces } from "../code/bundle.js";
 
-/** @import { Exercise } from "../judge/format.js" */
+/** @import { Exercise } from "../engine.js" */
 /** @typedef {import("./submissions.js").Row} Row */
 
 export const WAITS = "This check runs once the quick checks pass.";
@@ -20,7 +20,7 @@ export const printable = (text, length) =>
 
 /**
  * Gives a row its verdicts. If they only show that the code cannot be loaded, the row gets that as its problem.
- * @param {Row} row @param {import("../judge/checks.js").Verdict[]} verdicts
+ * @param {Row} row @param {import("../engine.js").Verdict[]} verdicts
  */
 export function takeVerdicts(row, verdicts) {
   const [problem] = checksOf({ ...row, verdicts }).flatMap(({ verdict, failure, isExtra }) => {

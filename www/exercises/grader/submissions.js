@@ -8,7 +8,7 @@ import { CODE_FILES_MAX, LAYOUTS, stemOf, submissionsIn } from "./layouts.js";
 import { worksOfFile } from "./neighbours.js";
 import { chooseWorks, worksIn } from "./works.js";
 
-/** @import { Exercise, Language } from "../judge/format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 
 /**
  * A row of the table. It has either code and an exercise, or a problem.
@@ -27,7 +27,7 @@ import { chooseWorks, worksIn } from "./works.js";
  * @property {boolean} [isMinor] the file is no work, and the student has one; it does not change the exit code
  * @property {boolean} [isMissing] the student has handed in nothing for this exercise
  * @property {string[]} [more] further files with the same problem
- * @property {import("../judge/checks.js").Verdict[]} [verdicts]
+ * @property {import("../engine.js").Verdict[]} [verdicts]
  * @property {number} [depth] the share of the deep search, if SYNOD_DEPTH has cut it
  */
 /** @typedef {import("./works.js").Course} Course */

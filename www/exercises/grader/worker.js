@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, readSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import "../descriptors.js";
 import { examine } from "../judge/examiner.js";
 import { harmAfter } from "../judge/harm.js";
 import { record } from "../judge/recorder.js";

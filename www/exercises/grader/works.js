@@ -1,20 +1,20 @@
 // Finds the works in one student's files: which file solves which exercise, and which modules belong to it.
 // A work is one student's code for one exercise. Users read it as a "submission".
 import { posix } from "node:path";
-import { exerciseFor } from "../judge/format.js";
-import { TEST_FILE, byFunctions, recognise, sharesFunctions } from "../judge/recognise.js";
-import { exportedCodes } from "../workbench/exported.js";
-import { codesOf, readWorks } from "../workbench/work.js";
-import { joinFiles } from "../runtime/bundle.js";
-import { CLASSES, classIn, classesIn, driving } from "../runtime/classes.js";
-import { Modules, missingRaft, withRaft } from "../runtime/imports.js";
+import { exerciseFor } from "../engine.js";
+import { TEST_FILE, byFunctions, recognise, sharesFunctions } from "../common/recognise.js";
+import { exportedCodes } from "../common/exported.js";
+import { codesOf, readWorks } from "../common/work.js";
+import { joinFiles } from "../code/bundle.js";
+import { CLASSES, classIn, classesIn, driving } from "../code/classes.js";
+import { Modules, missingRaft, withRaft } from "../code/imports.js";
 import { CODE_MB_MAX } from "./contents.js";
 
-/** @import { Exercise, Language } from "../judge/format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 
 /** `wanted` has the exercises that the teacher has named, if any. @typedef {{ exercises: Exercise[], wanted: Exercise[] }} Course */
 /** @typedef {import("./layouts.js").OwnFile} OwnFile */
-/** A module, and the file that holds it. @typedef {import("../runtime/bundle.js").SourceFile & { file: string }} Source */
+/** A module, and the file that holds it. @typedef {import("../code/bundle.js").SourceFile & { file: string }} Source */
 /**
  * @typedef {object} Found
  * @property {string} file

@@ -3,6 +3,7 @@
 import { fieldsOf } from "../../lib/unchecked.js";
 import { stepsOf } from "./rules/steps.js";
 
+/** @import { Verdict } from "./checks.js" */
 /** @import { Check } from "./format.js" */
 
 /**
@@ -48,11 +49,23 @@ export function costOf({ states, history }, scenario) {
   };
 }
 
-/** The mean of several runs, with the one decimal that the page shows. @param {Cost[]} costs @returns {Cost} */
-export function meanCost(costs) {
+/**
+ * The mean cost of the target's runs, with the one decimal that the page shows. There is none if a run fails or is given up.
+ * @param {Target} target
+ * @param {(check: Check, seed: number) => Promise<Verdict | null>} verdictOf runs a check's seeds from that one on
+ * @returns {Promise<Pick<Verdict, "cost" | "failure">>}
+ */
+export async function measure(target, verdictOf) {
+  /** @type {Cost[]} */
+  const costs = [];
+  for (let seed = 1; seed <= (target.seeds ?? 1); seed++) {
+    const verdict = await verdictOf({ ...checkOfTarget(target), seeds: seed }, seed);
+    if (!verdict?.cost) return verdict ?? {};
+    costs.push(verdict.cost);
+  }
   const rounded = (/** @type {keyof Cost} */ figure) =>
     Number(mean(costs.map((it) => it[figure])).toFixed(1));
-  return { messages: rounded("messages"), latency_ms: rounded("latency_ms") };
+  return { cost: { messages: rounded("messages"), latency_ms: rounded("latency_ms") } };
 }
 
 /** @param {Cost} cost @param {Target} target */

@@ -19,7 +19,7 @@
 // - No code runs here but the exercise's own test nodes.
 
 import { startJavascript } from "../runtime/javascript.js";
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { LANGUAGES } from "../runtime/program.js";
 import { lifeName } from "./recorder.js";
 import { runnerOf } from "./runner.js";

@@ -3,9 +3,9 @@
 
 import { generate } from "./generators/index.js";
 import { withoutWaits } from "./search/waits.js";
-import { classIn } from "../runtime/classes.js";
+import { classIn } from "../code/classes.js";
 
-/** @typedef {"javascript" | "python"} Language */
+/** @typedef {import("../code/options.js").Language} Language */
 /** @typedef {Scenario & { script: ScriptEntry[], until_ms: number }} CodeScenario */
 
 /**
@@ -55,6 +55,19 @@ import { classIn } from "../runtime/classes.js";
  * @property {number[][]} [same] groups of requests that have the same answer
  */
 /**
+ * The text of one part in exercise.json.
+ * @typedef {object} Task
+ * @property {string} title
+ * @property {string} why the problem that the part solves
+ * @property {string} what what the code must achieve
+ * @property {string[]} hints
+ * @property {string[]} [methods] the part's functions, also those that only another starter has; by default, those
+ *   with the part's comment
+ * @property {number[]} [matches] in a class, the parts of the handlers whose links open this part
+ * @property {string[]} [shows] further functions that the editor leaves unfolded
+ * @property {boolean} [extra] whether the exercise is done without this part
+ */
+/**
  * @typedef {object} Exercise
  * @property {string} id the name of its folder
  * @property {string} title
@@ -62,7 +75,7 @@ import { classIn } from "../runtime/classes.js";
  * @property {{ label: string, chapter: string, step: string }} [reading] a section of the course that prepares for it
  * @property {string[]} text paragraphs
  * @property {string[]} hints those of an exercise without tasks
- * @property {import("../workbench/parts.js").Task[]} [tasks] the text of each part
+ * @property {Task[]} [tasks] the text of each part
  * @property {import("./cost.js").Target} [target]
  * @property {Check[]} checks
  * @property {{ text: string, checks: string[] }[]} [requirements] what a solution must do, each with its checks
@@ -105,9 +118,6 @@ import { classIn } from "../runtime/classes.js";
  */
 export const exerciseFor = (exercise, language, code) =>
   exercise.classes && language === "python" && classIn(code) === exercise.class ? exercise.classes : exercise;
-
-/** The starter with a Python class; null if the exercise has none. @param {Exercise} exercise */
-export const classStarter = ({ classes }) => (classes ? textOf(classes.source.python, "starter") : null);
 
 /** The line that begins a section of a source file. */
 export const MARK = /^\s*(?:\/\/|#) ---- (solution|starter|machine|library|end)\s*$/;

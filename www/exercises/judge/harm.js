@@ -1,6 +1,6 @@
 // Looks for the harm after a script has broken a rule. A search does that for its own plans (search/search.js).
 
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { SEQUEL_STEPS, sequelSeeds } from "./search/sequels.js";
 import { judgeRun } from "./trial.js";
 

@@ -44,6 +44,7 @@ export const RULES = {
   key_value: "A read returns the latest write, in one order of all requests.",
   prefixes: "All nodes execute the requests in the same order.",
   answered: "Every request gets an answer.",
+  served: "Once the faults have ended, a request gets an answer.",
 };
 
 /** @type {Omit<Symptom, "at_ms">} */

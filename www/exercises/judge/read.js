@@ -2,8 +2,8 @@
 
 import { placeWords } from "../../lib/data/file.js";
 import { decodeText, withUnixLines } from "../../lib/encoding.js";
-import { withoutComments } from "../runtime/comments.js";
-import { asLibrary } from "../runtime/library.js";
+import { withoutComments } from "../code/comments.js";
+import { asLibrary } from "../code/library.js";
 import { MARK, monitorOf, textOf } from "./format.js";
 import { RETIRED, generate } from "./generators/index.js";
 import { clusterOf, freshPlan } from "./search/plan.js";
@@ -69,7 +69,7 @@ async function withCode(id, file, sources, open) {
   const checks = [...file.checks, ...huntChecks(file)].map((check) => completed(check, file));
   const names = checks.flatMap(({ scenario, search }) => [
     ...Object.values(scenario.parts ?? {}),
-    ...((search && strategyOf(search, file.hunt).testNodes) || []),
+    ...((search && strategyOf({ search }, file.hunt).testNodes) || []),
   ]);
   const languages = Object.keys(sources);
   /** @param {string[]} all @param {(name: string) => Promise<{ text: string }>} fileOf @returns {Promise<Record<string, string>>} */
@@ -117,7 +117,7 @@ function completed(check, file) {
     );
   if (check.generate) return { ...check, scenario: generate(check.generate, 1) };
   if (!check.search) return check;
-  const strategy = strategyOf(check.search, hunt);
+  const strategy = strategyOf(check, hunt);
   const prefixes = check.search === HUNT && hunt && "property" in hunt && hunt.property === "prefixes";
   const expect = { ...check.expect, ...(prefixes && { prefixes }) };
   return { ...check, expect, scenario: clusterOf(strategy, freshPlan(strategy, new Random(1), 0)) };

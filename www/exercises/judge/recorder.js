@@ -2,7 +2,7 @@
 // change this worker or process, so a record holds no verdict.
 
 import { areFrozen, freezeBuiltIns } from "../runtime/built-ins.js";
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { traceLife } from "./rules/line.js";
 import { coveredBy, runnerOf } from "./runner.js";
 

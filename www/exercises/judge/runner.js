@@ -1,6 +1,6 @@
 // Runs scenarios in the simulator, either as they are written or with an adversary that plays them live.
 
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { run } from "../../wasm/nodes.js";
 import { FLOOD } from "./judge.js";
 import { LiveRun } from "./search/live-run.js";
@@ -10,13 +10,13 @@ import { playWithSequel } from "./search/sequels.js";
 import { strategyOf } from "./search/strategies.js";
 import { playScript } from "./search/waits.js";
 
-/** @import { CodeScenario, Exercise } from "./format.js" */
+/** @import { Check, CodeScenario, Exercise } from "./format.js" */
 /** @typedef {import("../runtime/program.js").Program} Program */
 /**
  * How to play a scenario live. Without a plan, it is a script that waits for conditions.
- * `sequel` is the seed of a sequel that takes over at a broken rule. With `heals`, a wait in vain counts only after the faults.
- * `waived` is that of the check.
- * @typedef {{ monitor?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number, heals?: boolean, waived?: string[] }} Play
+ * `sequel` is the seed of a sequel that takes over at a broken rule. `judges` and `waived` are those of the check.
+ * If it judges progress, a wait in vain counts only after the faults.
+ * @typedef {{ monitor?: string, search?: string, hunt?: Exercise["hunt"], plan?: import("./search/plan.js").Plan, sequel?: number, judges?: Check["judges"], waived?: string[] }} Play
  */
 /** What a run has reached of the learner's code, and the lines that could run. @typedef {{ branches: number[], lines: number[], runnable: number[] }} Covered */
 /**
@@ -69,21 +69,21 @@ export const coveredBy = (program) => ({ ...program.covered(), runnable: program
 function playLive(
   program,
   scenario,
-  { monitor, search, hunt, plan, heals, waived = [], sequel = plan?.sequel },
+  { monitor, search, hunt, plan, judges, waived = [], sequel = plan?.sequel },
 ) {
   const live = new LiveRun(program, scenario, monitor);
-  live.seeksStall = Boolean(heals);
+  live.seeksStall = judges === "progress";
   live.waived = waived;
   try {
     /** @type {number[]} */
     const ends = [];
     const play = () =>
-      plan ? playPlan(live, strategyOf(String(search), hunt), plan, ends) : playScript(live, scenario);
+      plan ? playPlan(live, strategyOf({ search, judges }, hunt), plan, ends) : playScript(live, scenario);
     const trouble = troubleOf(
       live,
       sequel ? () => playWithSequel(live, play, String(monitor), sequel) : play,
     );
-    if (heals && live.symptom?.kind === "progress") troubleOf(live, () => live.heal());
+    if (live.seeksStall && live.symptom?.kind === "progress") troubleOf(live, () => live.heal());
     const { report, scenario: plain } = live.end();
     const { symptom, reached, figures } = live;
     return { ...report, played: { scenario: plain, symptom, reached, ends, figures, trouble } };

@@ -3,7 +3,7 @@
 // learner's mistake. The seed stays the same. Randomness is keyed, so removing an entry does not change the other random
 // choices.
 
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { seedsOf } from "./checks.js";
 import { draftOf, textOf } from "./format.js";
 import { harmAfter } from "./harm.js";

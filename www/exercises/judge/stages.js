@@ -1,7 +1,5 @@
 // The stages of an exercise's checks: quick ones, deep ones, and those of extra parts. Also what their verdicts add up to.
 
-import { counted } from "../../lib/format.js";
-
 /** @import { Check, Exercise } from "./format.js" */
 /** @import { Verdict } from "./checks.js" */
 
@@ -43,16 +41,6 @@ export function notRun(exercise, check, verdicts) {
   const atBest = verdicts.map((it) => ({ ...it, passed: !it.failure }));
   return why && mayRun(exercise, check, atBest) ? undecided(check, why) : skipped(check);
 }
-
-/** Says why some checks have no result, or returns "". @param {Verdict[]} verdicts @param {string} [noun] */
-export function undecidedWords(verdicts, noun = "check") {
-  const open = verdicts.filter((it) => it.undecided);
-  if (open.length === 0) return "";
-  return `${open[0].undecided} So ${counted(open.length, noun)} ${open.length === 1 ? "has" : "have"} no result.`;
-}
-
-/** @param {number} depth below 1 */
-export const depthWords = (depth) => `SYNOD_DEPTH has cut the deep search to ${depth} of its usual length.`;
 
 /** Scales the budgets of an exercise's searches. @param {Exercise} exercise @param {number} depth 1 leaves them as they are @returns {Exercise} */
 export function withDepth(exercise, depth) {

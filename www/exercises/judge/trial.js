@@ -1,7 +1,7 @@
 // Runs and judges one run of a check. The caller provides the simulator, because this module runs both in a worker and in
 // Node.
 
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { costOf } from "./cost.js";
 import { draftOf, textOf } from "./format.js";
 import { FLOOD, failureOf, lockFigures } from "./judge.js";
@@ -57,7 +57,7 @@ const TAIL_MS = 30;
 export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !plan }) {
   const { exercise, check, language, code } = attempt;
   const { hunt } = exercise;
-  const planned = plan && { scenario: clusterOf(strategyOf(String(check.search), hunt), plan) };
+  const planned = plan && { scenario: clusterOf(strategyOf(check, hunt), plan) };
   const draft = draftOf(exercise, { ...check, ...planned }, language, code, plan?.seed ?? seed);
   const { report, scenario, failure, harm, reached, isUndecided } =
     check.judges && plan
@@ -95,16 +95,10 @@ export function runTrial(run, attempt, { seed = 1, plan, isFirst, explains = !pl
  */
 function judgeOutcome(run, draft, attempt, plan) {
   const { exercise, check, language } = attempt;
-  const heals = check.judges === "progress";
+  const { search, judges, waived } = check;
+  const heals = judges === "progress";
   const hasSequel = !heals && plan.seed % 3 > 0 && sequelSeeds(check.expect.monitor).length > 0;
-  const play = {
-    search: check.search,
-    hunt: exercise.hunt,
-    plan,
-    heals,
-    waived: check.waived,
-    ...(hasSequel && { sequel: plan.seed }),
-  };
+  const play = { search, judges, waived, hunt: exercise.hunt, plan, ...(hasSequel && { sequel: plan.seed }) };
   const { failure, symptom, ...judged } = judgeRun(run, draft, check, {
     play,
     reference: referenceOf(attempt),

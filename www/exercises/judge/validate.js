@@ -3,7 +3,7 @@
 import { DataFile } from "../../lib/data/file.js";
 import { Mistake, anything, fields, flag, listOf, object, oneOf } from "../../lib/data/shapes.js";
 import { amount, positive, positiveWhole, requireUnique, formerly, shape } from "../../lib/data/shapes.js";
-import { CLASSES } from "../runtime/classes.js";
+import { CLASSES } from "../code/classes.js";
 import { GENERATORS, RETIRED } from "./generators/index.js";
 import { MONITORS } from "./rules/index.js";
 import { ACTIVE, READ_MS } from "./search/hunt.js";
@@ -17,12 +17,17 @@ import { HUNT, STRATEGIES } from "./search/strategies.js";
 const text = shape("a text", (value) => typeof value === "string");
 const list = listOf(anything);
 const model = oneOf("consensus", "key_value");
+/**
+ * Reads the names only when it checks a value, because the descriptors fill their tables after this module has loaded.
+ * @type {(table: object) => Shape}
+ */
+const nameIn = (table) => (value, path) => oneOf(...Object.keys(table))(value, path);
 
 const expect = fields(
   {},
   {
     ...{ results: list, same: listOf(list), figures: oneOf("locks") },
-    monitor: formerly("rules", oneOf(...Object.keys(MONITORS))),
+    monitor: formerly("rules", nameIn(MONITORS)),
     ...{ extra_fields: flag, responds: flag, linearizable: flag, answered: flag, prefixes: flag },
     ...{ busy: positiveWhole, longest: positiveWhole, messages: positiveWhole },
   },
@@ -56,7 +61,7 @@ const exerciseFields = fields(
     tasks: listOf(task),
     requirements: listOf(fields({ text, checks: listOf(text, 1) }, { run: text, code: text, note: text })),
     target,
-    class: oneOf(...Object.keys(CLASSES)),
+    class: nameIn(CLASSES),
   },
 );
 
@@ -131,11 +136,6 @@ function requestHunt(value, path) {
     throw new Mistake([...path, "answers"], "Give one answer for each request.");
 }
 
-/** @param {any} value @param {Path} path */
-function generator(value, path) {
-  if (!Object.hasOwn(RETIRED, value)) oneOf(...Object.keys(GENERATORS))(value, path);
-}
-
 /** @param {Check} value @param {Path} path */
 function check(value, path) {
   object(value, path);
@@ -144,7 +144,7 @@ function check(value, path) {
     "search" in value
       ? { search: oneOf(HUNT, ...Object.keys(STRATEGIES)) }
       : "generate" in value
-        ? { generate: generator }
+        ? { generate: Object.hasOwn(RETIRED, String(value.generate)) ? text : nameIn(GENERATORS) }
         : { scenario };
   /** @type {Record<string, Shape>} */
   const counts = "search" in value ? { steps: positiveWhole, runs: positiveWhole } : { seeds: positiveWhole };

@@ -7,7 +7,7 @@ import { ordinal } from "../../protocols/locks/client-cards.js";
 import { drawGraph } from "../../protocols/locks/waits-picture.js";
 import { ROLES, raft } from "../raft/picture.js";
 import { messagesOf, requestsOf } from "../pictures/traffic.js";
-import { isCount, isDictOf, isListOf, valueText } from "../pictures/values.js";
+import { isCount, isDictOf, isListOf, valueText, withItems, withValues } from "../pictures/values.js";
 
 /** @typedef {import("../pictures/types").Json} Json */
 /** @typedef {import("../pictures/types").Cluster<State>} Cluster */
@@ -51,6 +51,33 @@ export const locks = {
       })),
       silences: new Map(times.map(([owner, at_ms]) => [owner, Math.round(clock - at_ms)])),
     };
+  },
+  asHandlers: ({ role, term, locks, lock_queues }) => ({
+    role,
+    term,
+    locks: withValues(locks, (lock) => ({ ...lock, owner: lock === null ? null : lock.holder })),
+    queues: withValues(lock_queues, (queue) =>
+      withItems(queue, (one) => ({ owner: one?.client_id ?? [one].flat()[0] })),
+    ),
+  }),
+  turnOf(before, { role, locks }) {
+    const holdersOf = (/** @type {Json[]} */ all) => new Map(all.map(({ name, holder }) => [name, holder]));
+    const [old, now] = [holdersOf(before.locks), holdersOf(locks)];
+    const lock = [...old.keys(), ...now.keys()].find(
+      (name) => (old.get(name) ?? null) !== (now.get(name) ?? null),
+    );
+    // The followers only repeat what the leader has done.
+    if (lock === undefined || role !== "leader") return undefined;
+    if (now.get(lock) == null) {
+      const owner = valueText(old.get(lock));
+      return {
+        action: `ended the grant of ${lock} to ${owner}`,
+        name: `${lock} is free`,
+        about: [lock, owner],
+      };
+    }
+    const owner = valueText(now.get(lock));
+    return { action: `granted ${lock} to ${owner}`, name: `${lock} to ${owner}`, about: [lock, owner] };
   },
   draw(drawing, cluster) {
     const { moment, states } = cluster;

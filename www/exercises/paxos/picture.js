@@ -62,6 +62,12 @@ function tonesOf(moment) {
 /** @param {Moment} moment @param {string | null} [ballot] */
 const colourIn = (moment, ballot = null) => colourOf(moment.memo(tonesOf).get(ballot) ?? 0);
 
+/**
+ * A saved tuple is an object with its items.
+ * @param {import("../pictures/types").Json} value
+ */
+const unwrapped = (value) => (value?.$ === "tuple" ? value.items : value);
+
 /** @type {import("../pictures/types").ExercisePicture<State>} */
 export const paxos = {
   title: "Quorums",
@@ -74,6 +80,15 @@ export const paxos = {
       decided: chosen?.value === undefined ? null : valueText(chosen.value),
       proposal: readProposal(proposal, nodes),
     };
+  },
+  asHandlers: ({ promised_proposal: promised, accepted_proposal: accepted }) => ({
+    promised: promised === null ? 0 : unwrapped(promised),
+    accepted: accepted && { ballot: unwrapped(accepted.number), value: accepted.value },
+  }),
+  turnOf(before, { accepted }) {
+    if (!accepted || JSON.stringify(before.accepted) === JSON.stringify(accepted)) return undefined;
+    const { value, ballot } = accepted;
+    return { action: `accepted ${value} in ballot ${ballot}`, name: `${value} in ${ballot}`, about: [value] };
   },
   draw(drawing, seen) {
     const cluster = withProposals(seen);

@@ -73,6 +73,15 @@ export const pbft = {
     const names = Array.from({ length: executed + 1 }, (_, number) => nameOf(committed[number]));
     return { view, changing: changing === true, proposals, executed, committed: names };
   },
+  asHandlers: ({ view, is_primary, text }) => ({ view, is_primary, text, proposals: {} }),
+  turnOf(before, { view, changing, text = "", executed, committed }) {
+    if (executed > before.executed || text.length > (before.text ?? "").length) {
+      const request = executed > 0 ? committed[executed] : valueText(text.slice((before.text ?? "").length));
+      return { action: `executed ${request}`, name: `${request} executed`, about: [request] };
+    }
+    if (changing || (view === before.view && !before.changing)) return undefined;
+    return { action: `entered view ${view}`, name: `View ${view}`, about: [`view ${view}`] };
+  },
   draw(drawing, cluster) {
     const { moment, states } = cluster;
     const all = moment.nodes.map(({ id }) => states.get(id));

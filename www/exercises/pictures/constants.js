@@ -3,7 +3,7 @@
 /**
  * Whether the code never gives a top-level name another value. A list or dict can still change, so it counts only if
  * its name is in capitals.
- * @param {import("../runtime/options.js").NodeProgram} program
+ * @param {import("../code/options.js").NodeProgram} program
  * @param {string} name
  * @param {unknown} value
  */

@@ -13,6 +13,21 @@ export interface Cluster<State> {
   label(message: MessageDetail): MessageLabel;
 }
 
+/** A change of a node that decides how a run goes on. */
+export interface Turn {
+  /** Follows "Node 1 has". Nodes with the same action share one stop. */
+  action: string;
+  /** In a few words. */
+  name: string;
+  /** The values that it concerns, as a failure would quote them. */
+  about: string[];
+}
+
+/** Makes a reader that takes a node after each of its steps, in order, and tells the protocol's turns. */
+export type TurnReader = (
+  scenario: Scenario,
+) => ((node: NodeDetail, hasStarted: boolean) => Turn | undefined) | undefined;
+
 /** The picture of one exercise. */
 export interface ExercisePicture<State = any> {
   /** The label of its button. */
@@ -23,6 +38,10 @@ export interface ExercisePicture<State = any> {
   colourOfNode?: (node: number) => Colour;
   /** Reads a node's variables, or what a crashed node has saved. Returns null if they have another shape. */
   read(variables: Json, nodes: number): State | null;
+  /** Gives the fields of the Python class the names and forms that `read` expects, unless its driver does that. */
+  asHandlers?: (fields: Json) => Json;
+  /** What a step has changed in a node, if that decides how the run goes on. It gets the states from `read`. */
+  turnOf?: (before: Json, after: Json) => Turn | undefined;
   draw(drawing: Drawing, cluster: Cluster<State>): void;
   /** The words for a client's request. Returns nothing for the default words. */
   request?(op: Json): string | undefined;

@@ -35,3 +35,16 @@ export function nodesIn(value, nodes) {
   if (!isListOf(keys, (key) => nodeIn(key, nodes) >= 0)) return null;
   return [...new Set(keys.map((key) => nodeIn(key, nodes)))];
 }
+
+/**
+ * @param {Json} dict
+ * @param {(value: Json) => Json} change
+ */
+export const withValues = (dict, change) =>
+  isRecord(dict) && Object.fromEntries(Object.entries(dict).map(([key, value]) => [key, change(value)]));
+
+/**
+ * @param {Json} list
+ * @param {(item: Json) => Json} change
+ */
+export const withItems = (list, change) => (Array.isArray(list) ? list.map(change) : null);

@@ -1,7 +1,7 @@
 // The picture "Variables": a row for each node, with the variables that its latest step has changed, and those that matter most.
 
 import { isRecord } from "../../lib/unchecked.js";
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 import { briefWords } from "../../protocols/default/contents.js";
 import { clusterPicture } from "../../protocols/default/picture.js";
 import { isConstant } from "./constants.js";

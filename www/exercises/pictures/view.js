@@ -1,22 +1,19 @@
 // The view of nodes with code of their own. The code of an exercise gets its protocol's picture, beside the default cards.
-// The names of the starter's functions select the picture, so links have it too. It reads the starter's variables, or a class's fields
-// (classes.js). If those have another shape, the picture "Variables" takes its place.
+// The names of the starter's functions select the picture, so links have it too. It reads the starter's variables, or a class's fields.
+// If those have another shape, the picture "Variables" takes its place.
 
 import { capital } from "../../lib/format.js";
 import { isRecord } from "../../lib/unchecked.js";
-import { CLASSES, classIn } from "../runtime/classes.js";
-import { isSuppliedNotice } from "../runtime/notice.js";
-import { programsOf } from "../runtime/options.js";
+import { CLASSES, classIn, isSuppliedNotice } from "../code/classes.js";
+import { programsOf } from "../code/options.js";
 import { messageLabel } from "../../protocols/default/contents.js";
 import { defaultView } from "../../protocols/default/view.js";
-import { AS_HANDLERS } from "./classes.js";
 import { clocks } from "../clocks/picture.js";
 import { locks } from "../locks/picture.js";
 import { paxos } from "../paxos/picture.js";
 import { pbft } from "../pbft/picture.js";
 import { raft } from "../raft/picture.js";
 import { text } from "../text/picture.js";
-import { TURNS } from "./turns.js";
 import { valueText } from "./values.js";
 import { variablesPicture } from "./variables.js";
 
@@ -40,7 +37,7 @@ function exerciseOf(options) {
   return (last = {
     code,
     picture: EXERCISES[driver] ?? Object.values(EXERCISES).find(fits),
-    asHandlers: AS_HANDLERS[driver],
+    asHandlers: EXERCISES[driver]?.asHandlers,
   });
 }
 
@@ -135,10 +132,10 @@ function mainVariables(variables, { options, nodes }) {
   return names;
 }
 
-/** @type {import("./turns.js").TurnReader} */
+/** @type {import("./types").TurnReader} */
 function turnReader(scenario) {
   const { picture, asHandlers } = exerciseOf(scenario.options ?? {});
-  const turnOf = TURNS[Object.keys(EXERCISES).find((name) => EXERCISES[name] === picture) ?? ""];
+  const turnOf = picture?.turnOf;
   if (!picture || !turnOf) return undefined;
   const testNodes = programsOf(scenario).map(({ node }) => node);
   const states = new Map();

@@ -6,7 +6,7 @@ import { discOf, rowsOf } from "../../protocols/raft/picture-cluster.js";
 import { Scene, areSame } from "../../protocols/raft/scene.js";
 import { showsValues } from "../../protocols/raft/values.js";
 import { drawCluster } from "../pictures/ring.js";
-import { isCount, isListOf, nodeIn, nodesIn, valueText } from "../pictures/values.js";
+import { isCount, isListOf, nodeIn, nodesIn, valueText, withItems } from "../pictures/values.js";
 
 /** @typedef {import("../pictures/types").Json} Json */
 /** @typedef {import("../pictures/types").Cluster<State>} Cluster */
@@ -50,6 +50,40 @@ export const raft = {
   // With these requests, a check sets up the run of a class.
   request: ({ timeout, preset, status }) =>
     timeout ? "Start an election" : preset ? "Set term and log" : status ? "Status" : undefined,
+  asHandlers: ({ state, current_term, voted_for, log, commit_index }) => ({
+    role: typeof state === "string" ? state.toLowerCase() : state,
+    term: current_term,
+    voted_for,
+    // An entry of term 0 only stands for the start of the log.
+    entries: withItems(log, (entry) => ({
+      term: entry?.term,
+      op: entry?.command?.op ?? entry?.command,
+    }))?.slice(log[0]?.term === 0 ? 1 : 0),
+    commit: commit_index,
+  }),
+  turnOf(before, { role, term, commit, entries }) {
+    const about = [`term ${term}`];
+    if (role === "leader" && before.role !== "leader")
+      return { action: `become the leader of term ${term}`, name: `Leader of term ${term}`, about };
+    const lost = before.entries.find(
+      (/** @type {Json} */ old, /** @type {number} */ k) => old.term !== entries[k]?.term,
+    );
+    if (lost) {
+      const entry = `entry ${lost.index}`;
+      return {
+        action: `given up ${entry} of term ${lost.term}`,
+        name: `Entry ${lost.index} lost`,
+        about: [entry],
+      };
+    }
+    if (role !== "leader" || commit <= before.commit) return undefined;
+    const entry = `entry ${commit}`;
+    return {
+      action: `committed ${entry} in term ${term}`,
+      name: `Entry ${commit} committed`,
+      about: [entry, ...about],
+    };
+  },
   draw(drawing, cluster) {
     const scene = new LearnerScene(asRaft(cluster));
     const named = /\bentry (\d+)/i.exec(cluster.moment.mark.focus?.failure ?? "");

@@ -1,6 +1,6 @@
 // Which branches and lines of a learner's code a run reaches. python/coverage.py watches Python, and marks.js JavaScript.
 
-import { splitLibrary } from "./library.js";
+import { splitLibrary } from "../code/library.js";
 
 /** @param {Set<number>} numbers */
 const sorted = (numbers) => [...numbers].sort((a, b) => a - b);

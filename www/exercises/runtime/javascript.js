@@ -4,7 +4,7 @@ import { formatCount } from "../../lib/format.js";
 import { RealFunction, areFrozen, hostGlobalsIn, useAdditions } from "./built-ins.js";
 import { Commands, DIGEST_SIGNER, collectionsAsArrays, toJson } from "./commands.js";
 import { REACHED, ROUND, cached, endsEarly, syntaxErrorLine, prepare } from "./guard.js";
-import { splitLibrary } from "./library.js";
+import { splitLibrary } from "../code/library.js";
 import { holdsMoreThan } from "./limits.js";
 import { withMarks } from "./marks.js";
 import { LoopTimer, UNFINISHED } from "./time-limit.js";

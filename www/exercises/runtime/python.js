@@ -1,9 +1,9 @@
 // Nodes written in Python, which CPython runs. All nodes share one interpreter; each has variables of its own.
 
-import { CLASSES, classIn } from "./classes.js";
+import { CLASSES, classIn } from "../code/classes.js";
 import { Commands, DIGEST_SIGNER, toJson, withinLimit } from "./commands.js";
 import { cached } from "./guard.js";
-import { splitLibrary } from "./library.js";
+import { splitLibrary } from "../code/library.js";
 import { withAdvice, withoutAddresses } from "./python-errors.js";
 import { launchInstalled, startRuntime } from "./python-interpreter.js";
 import { LoopTimer } from "./time-limit.js";

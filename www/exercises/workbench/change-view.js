@@ -7,15 +7,15 @@ import { CODE_DECLINED, errorWords, notice } from "../../lib/notices.js";
 import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { changeHash, pageAddress, routeHash } from "../../run/links/route.js";
 import { LONG_LINK } from "../../run/links/share.js";
-import { textOf } from "../judge/format.js";
-import { confirmCode, trustCode } from "../runtime/trust.js";
-import { Change, changeStyles, judgeOf } from "./change.js";
+import { outcomesOf, textOf } from "../engine.js";
+import { confirmCode, trustCode } from "../sandbox/trust.js";
+import { Change, changeStyles } from "./change.js";
 import { drawLink } from "./homework.js";
 import { keptChanges } from "./kept-changes.js";
-import { verdictsOf } from "./mark.js";
-import { assembled } from "./own-raft.js";
+import { verdictsOf } from "../common/mark.js";
+import { assembled } from "../common/own-raft.js";
 import { diffView } from "./solution.js";
-import { hasSolution, languageOf, styleOf } from "./styles.js";
+import { hasSolution, languageOf, styleOf } from "../common/styles.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
@@ -23,7 +23,7 @@ import { hasSolution, languageOf, styleOf } from "./styles.js";
  *   "showChange" | "style" | "whole"
  * >} Workbench
  */
-/** @import { Check, Exercise } from "../judge/format.js" */
+/** @import { Check, Exercise } from "../engine.js" */
 
 /**
  * Code is trusted as that of a run. The base runs too.
@@ -149,7 +149,7 @@ function finishedWork({ original, form, language }, { shelf }) {
 /**
  * Begins a change from finished code. First it runs the extra checks that decide what the search may demand.
  * @param {Change} change the one that is open
- * @param {{ code: string, verdicts: import("../judge/checks.js").Verdict[] }} finished
+ * @param {{ code: string, verdicts: import("../engine.js").Verdict[] }} finished
  * @param {Workbench} workbench
  */
 async function beginFrom(change, { code, verdicts }, workbench) {
@@ -177,7 +177,7 @@ function drawStart(change, workbench) {
   return html`<div class="exercise-card exercise-ideas">
     <h3>Nothing is changed yet. You could try:</h3>
     <ul>
-      ${(judgeOf(form).outcomes?.ideas ?? IDEAS).map((idea) => html`<li>${idea}</li>`)}
+      ${(outcomesOf(form)?.ideas ?? IDEAS).map((idea) => html`<li>${idea}</li>`)}
     </ul>
     ${base ? html`<button @click=${toSolution}>Begin from Synod's code</button>` : nothing}
     ${finished ? html`<button ?disabled=${change.isLeaving} @click=${() => void beginFrom(change, finished, workbench)}>${change.isLeaving ? "Running the extra checks…" : "Begin from your own code"}</button>` : nothing}

@@ -5,105 +5,22 @@ import { counted, megabytes } from "../../lib/format.js";
 import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { pack, unpack } from "../../run/links/share.js";
-import { textOf } from "../judge/format.js";
-import { outcomeSearch, outcomesOf } from "../judge/search/outcomes.js";
-import { HUNT } from "../judge/search/strategies.js";
+import { forOutcomes, outcomesOf, textOf, waivedExtras } from "../engine.js";
 import { baseIn, keptChanges } from "./kept-changes.js";
 import { CODE_BYTES_MAX } from "./opened-files.js";
-import { hasSolution, languageOf, stylesOf } from "./styles.js";
+import { hasSolution, languageOf, stylesOf } from "../common/styles.js";
 
-/** @import { Check, Exercise, Language } from "../judge/format.js" */
-/** @typedef {import("./styles.js").Style} Style */
+/** @import { Exercise } from "../engine.js" */
+/** @typedef {import("../common/styles.js").Style} Style */
 
-/**
- * A learner's finished code, from which a change begins. `waived` names the extras that this code lacks. They are decided
- * once, so a change that deletes an extra is still judged by it.
- * @typedef {{ code: string, waived: string[] }} Base
- */
-
-/** The search for a stall comes first, and has at least so many steps. */
-const STALL_STEPS = 3000;
-
-/**
- * The searches of a form that count, and how to judge their system.
- * @param {Exercise} form
- */
-export function judgeOf({ checks, hunt }) {
-  const own = checks.filter(({ deep, steps, extra, search }) => deep && steps && (!extra || search === HUNT));
-  return { own, outcomes: own.length > 0 ? outcomesOf(String(own[0].search), hunt) : undefined };
-}
-
-/**
- * The extras of which some code fails a check.
- * @param {Exercise} form
- * @param {(check: Check) => unknown} passes
- */
-export async function waivedExtras(form, passes) {
-  /** @type {string[]} */
-  const waived = [];
-  for (const [extra, names] of Object.entries(judgeOf(form).outcomes?.extras ?? {}))
-    for (const check of form.checks.filter(({ name }) => names.includes(name)))
-      if (!waived.includes(extra) && !(await passes(check))) waived.push(extra);
-  return waived;
-}
-
-/**
- * The searches that judge only outcomes, in place of a form's checks. There are none if no judge knows the system.
- * @param {Exercise} form
- * @param {string[]} [waived]
- * @returns {Check[]}
- */
-function outcomeChecks(form, waived) {
-  const { own, outcomes } = judgeOf(form);
-  if (!outcomes) return [];
-  const { promises, strategy, keepsRules, depth = 1, stallShare = 0 } = outcomes;
-  const total = own.reduce((sum, { steps = 0 }) => sum + steps, 0);
-  const search = outcomeSearch(String(own[0].search));
-  const whole = {
-    name: "Any faults",
-    demands: promises.join(" "),
-    search,
-    ...(!keepsRules && { expect: {} }),
-  };
-  const searches = strategy ? [{ ...own[0], ...whole, steps: (1 - stallShare) * total }] : own;
-  const stalling = searches.find((it) => it.search?.endsWith("progress"));
-  const steps = Math.max(STALL_STEPS, stallShare * total);
-  return [
-    { ...(stalling ?? searches[0]), name: "Faults that end", judges: "progress", steps },
-    ...searches
-      .filter((it) => it !== stalling)
-      .map((it) => ({ ...it, judges: "safety", steps: depth * Number(it.steps) })),
-  ].map((check) => /** @type {Check} */ ({ ...check, promises, waived, extra: false }));
-}
+/** @typedef {import("../engine.js").Base} Base */
 
 /** Whether a form of an exercise has working code, and a judge for a change of it. @param {Exercise} form */
-export const canChange = (form) => hasSolution(form, "python") && outcomeChecks(form).length > 0;
+export const canChange = (form) => hasSolution(form, "python") && outcomesOf(form) !== undefined;
 
 /** The styles in which a rule can be changed, with their labels. @param {Exercise} exercise */
 export const changeStyles = (exercise) =>
   stylesOf(exercise).filter(([style]) => canChange((style === "class" && exercise.classes) || exercise));
-
-/**
- * The base takes the place of the solution, because a stall counts only in a run which that finishes.
- * @param {Exercise} exercise
- * @param {Language} language
- * @param {Base | null} base
- * @returns {Exercise}
- */
-function forOutcomes(exercise, language, base) {
-  const checks = outcomeChecks(exercise, base?.waived);
-  const classes = exercise.classes && forOutcomes(exercise.classes, language, base);
-  const source = { ...exercise.source, ...(base && { [language]: base.code }) };
-  return {
-    ...exercise,
-    tasks: undefined,
-    target: undefined,
-    requirements: undefined,
-    source,
-    checks,
-    classes,
-  };
-}
 
 /** @param {string} code */
 function checkSize(code) {
@@ -133,7 +50,7 @@ export class Change {
     /** The form of the exercise, with the checks that grade. */
     this.form = form ?? exercise;
     this.working = this.base?.code ?? textOf(this.form.source[this.language], "solution");
-    /** @type {import("./work.js").Work} */
+    /** @type {import("../common/work.js").Work} */
     this.work = {
       code: code ?? kept?.code ?? this.working,
       hints: 0,
@@ -206,7 +123,7 @@ const styleIn = (exercise, name) => changeStyles(exercise).find(([style]) => sty
 
 /**
  * The answer so far, and the verdict whose run shows it. A wrong answer weighs more than a stall.
- * @param {import("../judge/checks.js").Verdict[]} verdicts
+ * @param {import("../engine.js").Verdict[]} verdicts
  */
 export function answerOf(verdicts) {
   const failed =

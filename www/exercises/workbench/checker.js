@@ -1,7 +1,7 @@
 // Runs checks in sandboxes of its own.
 
-import { Sandbox, Stopped } from "../runtime/sandbox.js";
-import { relayCheck, unfinished } from "../judge/relay.js";
+import { Sandbox, Stopped } from "../sandbox/sandbox.js";
+import { relayCheck, unfinished } from "../engine.js";
 
 /** Ends a check whose code the learner has edited meanwhile. */
 class Outdated extends Error {}
@@ -17,15 +17,15 @@ export class Checker {
 
   /**
    * Returns null if the check ceases to be wanted. It then ends after the run in progress.
-   * @param {import("../judge/examiner.js").Attempt} attempt
+   * @param {import("../engine.js").Attempt} attempt
    * @param {() => boolean} isWanted
    * @param {Parameters<typeof relayCheck>[3] & { seed?: number }} [options] `seed` is the first one to run
-   * @returns {Promise<import("../judge/checks.js").Verdict | null>}
+   * @returns {Promise<import("../engine.js").Verdict | null>}
    */
   async run(attempt, isWanted, { seed, ...options } = {}) {
     const { check, language } = attempt;
     const sandbox = this.sandboxes[language];
-    /** @type {import("../judge/relay.js").Sides} */
+    /** @type {import("../engine.js").Sides} */
     const sides = {
       examine: (given) => this.examiner.ask("examine", given),
       record: async (question) => {

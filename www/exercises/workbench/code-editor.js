@@ -161,7 +161,7 @@ export class CodeEditor {
     return this.view.state.doc.toString();
   }
 
-  /** @param {string} code @param {import("../judge/format.js").Language} language */
+  /** @param {string} code @param {import("../engine.js").Language} language */
   show(code, language) {
     const indent = indentUnit.of(language === "python" ? "    " : "  ");
     // The editor appears with its first code, which would replace what was typed before.
@@ -180,7 +180,7 @@ export class CodeEditor {
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: code } });
   }
 
-  /** Shows a failure on its line. @param {import("../judge/judge.js").Failure} [failure] */
+  /** Shows a failure on its line. @param {import("../engine.js").Failure} [failure] */
   mark(failure) {
     const { state } = this.view;
     const line = failure?.line ?? 0;

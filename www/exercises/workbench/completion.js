@@ -4,7 +4,7 @@ import { autocompletion } from "@codemirror/autocomplete";
 import { localCompletionSource as javascriptNames } from "@codemirror/lang-javascript";
 import { localCompletionSource as pythonNames, pythonLanguage } from "@codemirror/lang-python";
 import { syntaxTree } from "@codemirror/language";
-import { classIn } from "../runtime/classes.js";
+import { classIn } from "../code/classes.js";
 import { suppliedTo } from "./api.js";
 
 /** @typedef {import("@codemirror/autocomplete").Completion & { help?: string }} Completion */

@@ -2,11 +2,11 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { counted } from "../../lib/format.js";
-import { lineInRaft } from "./own-raft.js";
-import { isExtra, linesNotRun, summaryOf } from "../judge/stages.js";
+import { lineInRaft } from "../common/own-raft.js";
+import { isExtra, linesNotRun, summaryOf } from "../engine.js";
 
 /** @typedef {import("./workbench.js").Part<"goTo" | "grader" | "hunter" | "raft" | "work">} Workbench */
-/** @import { Exercise } from "../judge/format.js" */
+/** @import { Exercise } from "../engine.js" */
 /** @typedef {import("./outline.js").Lines} Lines */
 
 /** More links than this would hide the rest. The editor marks all lines. */

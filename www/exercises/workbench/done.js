@@ -4,12 +4,12 @@ import { CircleCheck } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
 import { changeHash, routeHash } from "../../run/links/route.js";
-import { MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
+import { MISSES_TITLE, noMistakeIn } from "../common/words.js";
 import { canChange } from "./change.js";
 import { drawTool } from "./task.js";
 
 /** @typedef {import("./workbench.js").Part<"grader" | "host" | "list" | "panes">} Workbench */
-/** @import { Exercise } from "../judge/format.js" */
+/** @import { Exercise } from "../engine.js" */
 
 /**
  * @param {Exercise} exercise

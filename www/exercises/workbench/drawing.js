@@ -3,7 +3,7 @@
 import { Share2 } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { icon } from "../../lib/icons.js";
-import { programsOf } from "../runtime/options.js";
+import { programsOf } from "../code/options.js";
 
 /**
  * The caption of a run: its check and its test nodes.

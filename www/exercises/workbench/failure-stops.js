@@ -2,14 +2,13 @@
 // A stop's `mark.focus.failure` has its words, so that the picture can keep in sight what they name.
 
 import { capital } from "../../lib/format.js";
-import { formatValue } from "../judge/judge.js";
+import { formatValue, isEqual } from "../engine.js";
 import { LeadUp, SAME_MS } from "./lead-up.js";
-import { isEqual } from "../judge/rules/monitor.js";
 
 /** @import { Session } from "../../run/session/session.js" */
-/** @import { Failure } from "../judge/judge.js" */
+/** @import { Failure } from "../engine.js" */
 /** @typedef {import("../../run/story/stepper.js").Stop} Stop */
-/** @typedef {import("../judge/rules/index.js").BrokenStep} BrokenStep */
+/** @typedef {import("../engine.js").BrokenStep} BrokenStep */
 
 /** The kind of event in which a node takes each kind of input. */
 const EVENTS = { start: "boot", message: "deliver", request: "deliver", timer: "fire" };

@@ -1,10 +1,9 @@
 // Loads an exercise into the page.
 
-import { readExercise } from "../judge/read.js";
-import { withDepth } from "../judge/stages.js";
-import { fetched } from "../runtime/python-files.js";
+import { readExercise, withDepth } from "../engine.js";
+import { fetched } from "../sandbox/python-files.js";
 import { starters } from "./starters.js";
-import { starterWork, stylesOf } from "./styles.js";
+import { starterWork, stylesOf } from "../common/styles.js";
 
 /** @param {string} path below the folder of exercises */
 export const fetchFile = async (path) =>

@@ -19,7 +19,7 @@ export const KINDS = [
   },
 ];
 
-/** By the end of a file's name. @type {Record<string, import("../judge/format.js").Language>} */
+/** By the end of a file's name. @type {Record<string, import("../engine.js").Language>} */
 export const LANGUAGES = {
   py: "python",
   pyw: "python",

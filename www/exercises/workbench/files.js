@@ -9,13 +9,13 @@ import { lastExport, mayBeDeleted, timeWords } from "../../lib/persistence.js";
 import { handIn, takeExport } from "../../lib/work/hand-in.js";
 import { originWords } from "../../lib/work/shelf.js";
 import { parseRoute, routeHash } from "../../run/links/route.js";
-import { classIn } from "../runtime/classes.js";
+import { classIn } from "../code/classes.js";
 import { STYLE_NAMES, keptCode, markFor } from "./kept-code.js";
 import { filesOf, readCode, worksIn } from "./opened-files.js";
 import { offerOwnEditor } from "./own-editor.js";
-import { TEST_FILE, recognise } from "../judge/recognise.js";
-import { inStyle, starterWork, styleOf } from "./styles.js";
-import { LANGUAGES } from "./work.js";
+import { TEST_FILE, recognise } from "../common/recognise.js";
+import { inStyle, starterWork, styleOf } from "../common/styles.js";
+import { LANGUAGES } from "../common/work.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
@@ -23,7 +23,7 @@ import { LANGUAGES } from "./work.js";
  *   "shelf" | "turn" | "visit" | "wanted" | "whole" | "work"
  * >} Workbench
  */
-/** @import { Exercise, Language } from "../judge/format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 /** @typedef {import("./opened-files.js").CodeFile} CodeFile */
 
 export class Files {

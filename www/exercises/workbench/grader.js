@@ -3,14 +3,10 @@
 
 import { Checker } from "./checker.js";
 import { inRunningOrder } from "./parts.js";
-import { hasPlaces } from "../judge/rules/places.js";
-import { syntaxErrorOf } from "../judge/faults.js";
-import { isExtra } from "../judge/stages.js";
-import { inLanguage } from "../judge/values.js";
+import { hasPlaces, inLanguage, isExtra } from "../engine.js";
+import { syntaxErrorOf } from "../common/words.js";
 
-/** @import { Check, Exercise, Language } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
-/** @import { Failure } from "../judge/judge.js" */
+/** @import { Check, Exercise, Failure, Language, Verdict } from "../engine.js" */
 
 /** How long newer code waits for a run of older code, in milliseconds. Stopping that run means starting Python again. */
 const OUTDATED_MS = 3000;

@@ -1,21 +1,16 @@
 // Chooses the part that the page shows. The part follows the checks, but never moves away while the learner works on it.
 
-import { textOf } from "../judge/format.js";
+import { isExtra, isHunt, textOf } from "../engine.js";
 import { outlineOf } from "./outline.js";
 import { firstOpenPart, partsOf } from "./parts.js";
-import { HUNT } from "../judge/search/strategies.js";
-import { isExtra } from "../judge/stages.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
  *   "editor" | "exercise" | "grader" | "help" | "language" | "work"
  * >} Workbench
  */
-/** @import { Check, Exercise } from "../judge/format.js" */
+/** @import { Check, Exercise } from "../engine.js" */
 /** @typedef {import("./parts.js").Part} Part */
-
-/** A hunt that earns no marks is extra, but what it finds is a real fault. @param {Check} check */
-export const isHunt = ({ search }) => search === HUNT;
 
 export class Guide {
   /** @type {Part[]} */

@@ -1,14 +1,14 @@
 // Draws the help beside the editor: the hints of the current part one by one, and then its solution.
 
 import { html, nothing } from "../../lib/dom.js";
-import { textOf } from "../judge/format.js";
+import { textOf } from "../engine.js";
 import { codeOfPart } from "./outline.js";
 import { solutionView } from "./solution.js";
-import { hasSolution } from "./styles.js";
+import { hasSolution } from "../common/styles.js";
 import { paragraphs, titleOf } from "./task.js";
 
 /** @typedef {import("./workbench.js").Part<"change" | "goOn" | "guide" | "help" | "language" | "work">} Workbench */
-/** @import { Exercise } from "../judge/format.js" */
+/** @import { Exercise } from "../engine.js" */
 
 /** Both styles of Python share one work, but have different parts. @param {Exercise} exercise @param {{ number: number }} part */
 const hintKey = ({ isClass }, { number }) => (isClass ? `class ${number}` : number);

@@ -1,10 +1,9 @@
 // Runs the deep checks once the quick ones pass. It has sandboxes of its own, so that the quick checks never wait for it.
 
 import { Checker } from "./checker.js";
-import { isExtra, mayRun } from "../judge/stages.js";
+import { isExtra, mayRun } from "../engine.js";
 
-/** @import { Check, Exercise } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
+/** @import { Check, Exercise, Verdict } from "../engine.js" */
 
 /** How long a run of older code may go on, in milliseconds. Stopping it means starting Python again. */
 const OUTDATED_MS = 1500;

@@ -5,15 +5,15 @@ import { recall, remember } from "../../lib/session.js";
 import { fieldsOf } from "../../lib/unchecked.js";
 import { Shelf, earlierId } from "../../lib/work/shelf.js";
 import { routeHash } from "../../run/links/route.js";
-import { CLASSES, classIn } from "../runtime/classes.js";
-import { fetched } from "../runtime/python-files.js";
-import { CHECKS_VERSION, isMarkOf } from "./mark.js";
-import { assembled } from "./own-raft.js";
+import { CLASSES, classIn } from "../code/classes.js";
+import { fetched } from "../sandbox/python-files.js";
+import { CHECKS_VERSION, isMarkOf } from "../common/mark.js";
+import { assembled } from "../common/own-raft.js";
 import { isWritten, starters } from "./starters.js";
-import { LANGUAGES, codesOf, readWorks, workIn } from "./work.js";
+import { LANGUAGES, codesOf, readWorks, workIn } from "../common/work.js";
 
-/** @import { Work, Works } from "./work.js" */
-/** @import { Language } from "../judge/format.js" */
+/** @import { Work, Works } from "../common/work.js" */
+/** @import { Language } from "../engine.js" */
 
 const [OLD_WORKS, OLD_EARLIER] = ["synod.exercises", "synod.exercises-earlier"];
 const oldFields = (/** @type {string} */ key) => fieldsOf(recall(key, "localStorage"));

@@ -3,7 +3,7 @@
 
 import { capital, counted, duration, nodesListed } from "../../lib/format.js";
 import { NEITHER, FUTURE, conesOf } from "../../run/spacetime/cones.js";
-import { formatValue } from "../judge/judge.js";
+import { formatValue } from "../engine.js";
 import { isStep } from "./walk/steps.js";
 
 /** @typedef {import("../../run/story/stepper.js").Stop} Stop */
@@ -32,7 +32,7 @@ export class LeadUp {
   /**
    * Moves the player.
    * @param {import("../../run/session/session.js").Session} session it has simulated the whole run
-   * @param {import("../judge/judge.js").Failure} failure
+   * @param {import("../engine.js").Failure} failure
    * @param {number} failed the position of the failure's stop
    * @param {number} end the position of the last stop
    */
@@ -104,9 +104,9 @@ export class LeadUp {
   /** Nodes that do the same at about the same time share the stop of the last of them. @returns {Candidate[]} */
   turns() {
     const { player, view, events } = this;
-    const turnOf = /** @type {{ turnReader?: import("../pictures/turns.js").TurnReader }} */ (
-      view
-    ).turnReader?.(player.scenario);
+    const turnOf = /** @type {{ turnReader?: import("../pictures/types").TurnReader }} */ (view).turnReader?.(
+      player.scenario,
+    );
     /** @type {Map<string, Candidate & { nodes: number[] }>} */
     const byAction = new Map();
     for (const event of turnOf ? events.slice(-EVENTS_MAX).filter(isStep) : []) {

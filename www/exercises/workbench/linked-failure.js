@@ -3,19 +3,19 @@
 
 import { errorWords, notice } from "../../lib/notices.js";
 import { fieldsOf } from "../../lib/unchecked.js";
-import { programsOf } from "../runtime/options.js";
-import { confirmCode } from "../runtime/trust.js";
+import { programsOf } from "../code/options.js";
+import { confirmCode } from "../sandbox/trust.js";
 import { currentVisit, writeRoute } from "../../run/links/address-bar.js";
 import { routeHash } from "../../run/links/route.js";
 import { unpack, unpackRun } from "../../run/links/share.js";
-import { exerciseFor } from "../judge/format.js";
+import { exerciseFor } from "../engine.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
  *   "files" | "list" | "open" | "panel" | "read" | "showCheck" | "want" | "wanted"
  * >} Workbench
  */
-/** @import { CodeScenario, Language } from "../judge/format.js" */
+/** @import { CodeScenario, Language } from "../engine.js" */
 
 /** @param {Workbench} workbench @param {Route} route */
 export async function openLinkedFailure(workbench, route) {
@@ -59,7 +59,7 @@ async function readLink(workbench, route) {
   const { checks, library } = exerciseFor(whole, language, code);
   const check = checks.find(({ name }) => name === about.check);
   if (!check || program.code !== code + library[language]) return null;
-  const failure = /** @type {import("../judge/judge.js").Failure} */ (about.failure);
+  const failure = /** @type {import("../engine.js").Failure} */ (about.failure);
   const place = failure.places?.[Number(new URLSearchParams(route.query).get("look")) - 1];
   return {
     whole,

@@ -6,11 +6,10 @@ import { capital } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { preference } from "../../lib/preferences.js";
 import { routeHash } from "../../run/links/route.js";
-import { fetched } from "../runtime/python-files.js";
-import { WorkStore } from "./kept-code.js";
-import { verdictsOf } from "./mark.js";
-import { assembled } from "./own-raft.js";
-import { LANGUAGE } from "./work.js";
+import { WorkStore, exercises } from "./kept-code.js";
+import { verdictsOf } from "../common/mark.js";
+import { assembled } from "../common/own-raft.js";
+import { LANGUAGE } from "../common/work.js";
 import "./list.css";
 
 /** An entry of index.json. @typedef {{ id: string, title: string, about?: string, group?: string, class?: string }} Listed */
@@ -37,8 +36,7 @@ export class ExerciseListPage {
   }
 
   async go() {
-    /** @type {Listed[]} */
-    const list = await (await fetched("exercises/index.json")).json();
+    const list = await exercises();
     const states = new Map(
       await Promise.all(list.map(async (it) => /** @type {const} */ ([it.id, await stateOf(it)]))),
     );
@@ -75,7 +73,7 @@ export class ExerciseListPage {
  */
 async function stateOf(entry) {
   const shelf = new WorkStore();
-  const works = /** @type {[import("../judge/format.js").Language, import("./work.js").Work][]} */ (
+  const works = /** @type {[import("../engine.js").Language, import("../common/work.js").Work][]} */ (
     Object.entries(shelf.works[entry.id] ?? {})
   );
   if (!works.some(([, { mark }]) => mark)) return works.length > 0 ? "begun" : "new";

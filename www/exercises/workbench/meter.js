@@ -1,9 +1,7 @@
 // Measures code that passes the quick checks, and the reference solution in the same runs. It draws both beside the target.
 
 import { html, nothing } from "../../lib/dom.js";
-import { seedsOf } from "../judge/checks.js";
-import { beats, checkOfTarget, meanCost } from "../judge/cost.js";
-import { scenarioOf, textOf } from "../judge/format.js";
+import { beats, checkOfTarget, measure, scenarioOf, textOf } from "../engine.js";
 import { standingOf } from "./standing.js";
 
 /**
@@ -11,7 +9,7 @@ import { standingOf } from "./standing.js";
  *   "code" | "draw" | "exercise" | "grader" | "hunter" | "language" | "panel"
  * >} Workbench
  */
-/** @typedef {import("../judge/cost.js").Cost} Cost */
+/** @typedef {import("../engine.js").Cost} Cost */
 
 /** @type {[figure: keyof Cost, name: string, unit: string][]} */
 const ROWS = [
@@ -63,21 +61,15 @@ export class Meter {
   async costOf(code, turn) {
     const { exercise, language, grader } = this.workbench;
     if (!exercise?.target) return null;
-    const check = checkOfTarget(exercise.target);
-    const costs = [];
-    for (const seed of seedsOf(check)) {
-      const verdict = await grader.check(turn, exercise, { ...check, seeds: seed }, language, code, seed);
-      if (turn !== grader.turn || !verdict) return null;
-      if (!verdict.cost) {
-        this.errorText = `The measured run fails. ${verdict.failure?.text}`;
-        return null;
-      }
-      costs.push(verdict.cost);
-    }
-    return meanCost(costs);
+    const { cost, failure } = await measure(exercise.target, (check, seed) =>
+      grader.check(turn, exercise, check, language, code, seed),
+    );
+    if (turn !== grader.turn) return null;
+    if (failure) this.errorText = `The measured run fails. ${failure.text}`;
+    return cost ?? null;
   }
 
-  /** @param {import("../judge/cost.js").Target} target @param {import("./standing.js").Phase} phase */
+  /** @param {import("../engine.js").Target} target @param {import("./standing.js").Phase} phase */
   statusWords(target, phase) {
     if (phase === "fails") return "The target counts once all checks pass.";
     if (!this.own) return this.errorText || "Measuring…";
@@ -88,7 +80,7 @@ export class Meter {
       : "These figures count once the deep search has found no fault.";
   }
 
-  /** @param {import("../judge/cost.js").Target} target */
+  /** @param {import("../engine.js").Target} target */
   watch(target) {
     const { exercise, language, code, panel } = this.workbench;
     if (!exercise) return;
@@ -96,7 +88,7 @@ export class Meter {
     void panel.show("Measured run", async () => ({ scenario }));
   }
 
-  /** @param {import("../judge/cost.js").Target} target @param {import("./standing.js").Phase} phase */
+  /** @param {import("../engine.js").Target} target @param {import("./standing.js").Phase} phase */
   draw(target, phase) {
     const { below } = target;
     const { own, errorText } = this;

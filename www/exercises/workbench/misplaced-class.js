@@ -1,14 +1,14 @@
 // Offers to move a Python class that was pasted into another exercise, or into the JavaScript editor.
 
 import { notice, noticeError } from "../../lib/notices.js";
-import { CLASSES, classIn } from "../runtime/classes.js";
+import { CLASSES, classIn } from "../code/classes.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
  *   "exercise" | "files" | "keep" | "language" | "list" | "read" | "visit" | "work"
  * >} Workbench
  */
-/** @typedef {import("./work.js").Work} Work */
+/** @typedef {import("../common/work.js").Work} Work */
 
 /** JavaScript can have a class of the same name. @param {string} code */
 const pythonClassIn = (code) => (/^\s+def /m.test(code) ? classIn(code) : null);

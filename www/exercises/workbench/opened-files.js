@@ -2,15 +2,15 @@
 
 import { decodeText, withUnixLines } from "../../lib/encoding.js";
 import { megabytes } from "../../lib/format.js";
-import { joinFiles, splitFiles } from "../runtime/bundle.js";
-import { CLASSES, classIn, classesIn } from "../runtime/classes.js";
-import { withoutComments } from "../runtime/comments.js";
-import { importedBy, missingRaft } from "../runtime/imports.js";
-import { readNotebook } from "../runtime/notebook.js";
+import { joinFiles, splitFiles } from "../code/bundle.js";
+import { CLASSES, classIn, classesIn } from "../code/classes.js";
+import { withoutComments } from "../code/comments.js";
+import { importedBy, missingRaft } from "../code/imports.js";
+import { readNotebook } from "../code/notebook.js";
 import { LANGUAGES } from "./file-kinds.js";
 
-/** @import { Language } from "../judge/format.js" */
-/** @typedef {import("../runtime/bundle.js").SourceFile} SourceFile */
+/** @import { Language } from "../engine.js" */
+/** @typedef {import("../code/bundle.js").SourceFile} SourceFile */
 /** @typedef {SourceFile & { language: Language }} CodeFile */
 /** `names` are those of the opened files in it. @typedef {{ id: string, language: Language, code: string, names: string[] }} OpenedWork */
 

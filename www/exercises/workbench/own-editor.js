@@ -4,7 +4,7 @@ import { drawCommand } from "../../lib/command.js";
 import { openDialog } from "../../lib/dialog.js";
 import { html, saveFile } from "../../lib/dom.js";
 import { resultsFile } from "../../lib/results.js";
-import { RAFT } from "./own-raft.js";
+import { RAFT } from "../common/own-raft.js";
 
 /** @typedef {import("./workbench.js").Part<"exercise" | "language" | "raft" | "work">} Workbench */
 

@@ -6,7 +6,7 @@ import { changeStyles } from "./change.js";
 import { drawChange, drawChangeTask } from "./change-view.js";
 import { drawRequirements } from "./requirements.js";
 import { drawResults, drawStatus } from "./results.js";
-import { stylesOf } from "./styles.js";
+import { stylesOf } from "../common/styles.js";
 import { drawSyntaxError } from "./syntax-error.js";
 import { drawAbout, drawExerciseMenu, drawSteps, drawTask } from "./task.js";
 import { notice } from "../../lib/notices.js";
@@ -17,8 +17,8 @@ import "./code-editor.css";
 import "./stage.css";
 import "./walk/walk.css";
 
-/** @import { Exercise } from "../judge/format.js" */
-/** @import { Style } from "./styles.js" */
+/** @import { Exercise } from "../engine.js" */
+/** @import { Style } from "../common/styles.js" */
 
 export class ExercisesPage {
   /** @param {HTMLElement} host */

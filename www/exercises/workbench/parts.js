@@ -1,22 +1,9 @@
 // Divides an exercise into the parts that the page shows one at a time.
 
-import { isExtra } from "../judge/stages.js";
+import { isExtra } from "../engine.js";
 
-/** @import { Check, Exercise } from "../judge/format.js" */
+/** @import { Check, Exercise, Task } from "../engine.js" */
 
-/**
- * The text of one part in exercise.json.
- * @typedef {object} Task
- * @property {string} title
- * @property {string} why the problem that the part solves
- * @property {string} what what the code must achieve
- * @property {string[]} hints
- * @property {string[]} [methods] the part's functions, also those that only another starter has; by default, those
- *   with the part's comment
- * @property {number[]} [matches] in a class, the parts of the handlers whose links open this part
- * @property {string[]} [shows] further functions that the editor leaves unfolded
- * @property {boolean} [extra] whether the exercise is done without this part
- */
 /**
  * The target comes after the last task, and has all checks that are not extra.
  * @typedef {Task & { number: number, checks: Check[], isTarget?: boolean }} Part

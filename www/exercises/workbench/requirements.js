@@ -2,11 +2,11 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { drawMark } from "./results.js";
-import { requirementsOf } from "../judge/stages.js";
+import { requirementsOf } from "../engine.js";
 import { withCode } from "./task.js";
 
 /** @typedef {import("./workbench.js").Part<"grader" | "showCheck">} Workbench */
-/** @import { Check, Exercise } from "../judge/format.js" */
+/** @import { Check, Exercise } from "../engine.js" */
 
 /** @param {Exercise} exercise @param {Workbench} workbench */
 export function drawRequirements(exercise, workbench) {

@@ -4,16 +4,14 @@ import { CircleCheck, CircleX, Hourglass } from "lucide";
 import { html, nothing } from "../../lib/dom.js";
 import { capital, counted } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
-import { withPlaces } from "../runtime/bundle.js";
+import { withPlaces } from "../code/bundle.js";
 import { answerOf } from "./change.js";
 import { drawCoverage } from "./covered.js";
 import { drawDone } from "./done.js";
-import { repetitionOf } from "../judge/faults.js";
-import { mayRun } from "../judge/stages.js";
-import { hasSolution } from "./styles.js";
-import { isHunt } from "./guide.js";
+import { repetitionOf } from "../common/words.js";
+import { isHunt, mayRun } from "../engine.js";
+import { hasSolution } from "../common/styles.js";
 import { drawHelp } from "./help.js";
-import { drawOwnRaft } from "./own-raft.js";
 import { standingOf } from "./standing.js";
 import { drawPlaces } from "./what-ran.js";
 
@@ -23,7 +21,7 @@ import { drawPlaces } from "./what-ran.js";
  *   "language" | "lineWords" | "list" | "meter" | "openRaft" | "panel" | "panes" | "raft" | "work"
  * >} Workbench
  */
-/** @import { Check, Exercise } from "../judge/format.js" */
+/** @import { Check, Exercise } from "../engine.js" */
 
 /** @param {boolean | undefined} passed undefined for a check without a verdict */
 export function drawMark(passed) {
@@ -55,7 +53,7 @@ export function drawStatus(exercise, { grader, hunter, panes, change }) {
 
 /**
  * Sets apart the broken rule, what the nodes did, and what came later.
- * @param {import("../judge/judge.js").Failure} failure
+ * @param {import("../engine.js").Failure} failure
  * @param {string} code
  */
 function drawFailure({ text, rule }, code) {
@@ -147,7 +145,7 @@ function drawAnswer({ checks }, workbench) {
   const { kind, text = "" } = failed?.failure ?? {};
   const isOver = verdicts.length === checks.length || kind === "answer";
   const stall = kind === "progress" ? " All faults had ended, and the unchanged code finishes this run." : "";
-  const harm = (/** @type {import("../judge/checks.js").Verdict} */ { name }) =>
+  const harm = (/** @type {import("../engine.js").Verdict} */ { name }) =>
     html`<div class="exercise-card first-failure">
       <h3>${words}</h3>
       <p class="failure bad">
@@ -207,4 +205,23 @@ export function drawResults(exercise, workbench) {
           </ol>`
         : nothing
     }`;
+}
+
+/**
+ * Says which Raft the lock manager runs on.
+ * @param {import("../common/own-raft.js").OwnRaft | null} raft
+ * @param {() => void} open opens the student's class
+ */
+function drawOwnRaft(raft, open) {
+  if (!raft) return nothing;
+  const link = (/** @type {string} */ label) => html`<button class="link" @click=${open}>${label}</button>`;
+  if (raft.stored)
+    return html`<p class="exercise-raft">
+      <code>${raft.module}</code> is your own <code>RaftNode</code>: the checks run on it.
+      ${link("Open your Raft")}
+    </p>`;
+  return html`<p class="exercise-raft lacking">
+    Your code imports <code>${raft.module}</code>, but this browser has no <code>RaftNode</code> of yours. The
+    checks run on Synod's Raft instead. Open your file here, or ${link("write the class")}.
+  </p>`;
 }

@@ -4,8 +4,8 @@ import { openDialog } from "../../lib/dialog.js";
 import { html, nothing, saveFile } from "../../lib/dom.js";
 import { fileName } from "../../lib/format.js";
 import { errorWords, notice } from "../../lib/notices.js";
-import { withPlaces } from "../runtime/bundle.js";
-import { programsOf } from "../runtime/options.js";
+import { withPlaces } from "../code/bundle.js";
+import { programsOf } from "../code/options.js";
 import { pageAddress } from "../../run/links/route.js";
 import { drawPictureChoice } from "../../run/panels/picture-choice.js";
 import { TIMELINE } from "../../run/picture/paint.js";
@@ -17,7 +17,7 @@ import {
   drawRunActions,
   drawWaiting,
 } from "./drawing.js";
-import { exerciseFor, scenarioOf } from "../judge/format.js";
+import { exerciseFor, scenarioOf } from "../engine.js";
 import { Stage } from "./stage.js";
 import { PrintsList } from "./walk/prints-list.js";
 import { WalkPanel } from "./walk/walk-panel.js";
@@ -28,8 +28,7 @@ import { WalkPanel } from "./walk/walk-panel.js";
  *   | "showRun" | "work"
  * >} Workbench
  */
-/** @import { Verdict } from "../judge/checks.js" */
-/** @import { Failure } from "../judge/judge.js" */
+/** @import { Failure, Verdict } from "../engine.js" */
 
 export class StagePanel {
   /** Counts the requests for a run. The stage shows only the last one. */

@@ -3,8 +3,8 @@
 import { drawSoon, drawWithin } from "../../lib/frames.js";
 import { listenForKeys } from "../../lib/keys.js";
 import { once } from "../../lib/once.js";
-import { programsOf } from "../runtime/options.js";
-import { trustCode } from "../runtime/trust.js";
+import { programsOf } from "../code/options.js";
+import { trustCode } from "../sandbox/trust.js";
 import { routeHash, withFields } from "../../run/links/route.js";
 import { packRun } from "../../run/links/share.js";
 import { TIMELINE, pictureName } from "../../run/picture/paint.js";
@@ -17,7 +17,7 @@ import { stopsOf, storyOf } from "./failure-stops.js";
 import { SAME_MS } from "./lead-up.js";
 import { actingNode, isStep } from "./walk/steps.js";
 
-/** @import { CodeScenario } from "../judge/format.js" */
+/** @import { CodeScenario } from "../engine.js" */
 
 /** How often the editor and the panels follow the run, in milliseconds. */
 const UPDATE_MS = 150;
@@ -191,7 +191,7 @@ export class Stage {
   /**
    * Plays a run. A failing run plays from its first request or fault, and stops at the failure.
    * @param {CodeScenario} scenario
-   * @param {import("../judge/judge.js").Failure} [failure]
+   * @param {import("../engine.js").Failure} [failure]
    * @param {boolean} [isLong] whether the run comes from a search or a link. It then begins at the first step that matters
    */
   async play(scenario, failure, isLong = false) {

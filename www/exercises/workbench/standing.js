@@ -2,13 +2,13 @@
 
 import { answerOf } from "./change.js";
 import { counted } from "../../lib/format.js";
-import { isExtra } from "../judge/stages.js";
+import { isExtra } from "../engine.js";
 
 /** @typedef {"checking" | "fails" | "searching" | "stopped" | "done"} Phase */
 
 /**
  * Extra parts do not count, and a running check does not count as failed.
- * @param {import("../judge/format.js").Exercise} exercise
+ * @param {import("../engine.js").Exercise} exercise
  * @param {import("./grader.js").Grader} grader
  * @param {{ isBusy: boolean }} hunter
  * @returns {{ phase: Phase, words: string }}

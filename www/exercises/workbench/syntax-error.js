@@ -2,8 +2,8 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { capital } from "../../lib/format.js";
-import { syntaxErrorOf } from "../judge/faults.js";
-import { withPlaces } from "../runtime/bundle.js";
+import { syntaxErrorOf } from "../common/words.js";
+import { withPlaces } from "../code/bundle.js";
 import { drawHelp } from "./help.js";
 import { drawMark } from "./results.js";
 
@@ -14,8 +14,8 @@ import { drawMark } from "./results.js";
  */
 
 /**
- * @param {import("../judge/judge.js").Failure} failure
- * @param {import("../judge/format.js").Exercise} exercise
+ * @param {import("../engine.js").Failure} failure
+ * @param {import("../engine.js").Exercise} exercise
  * @param {Workbench} workbench
  */
 export function drawSyntaxError(failure, exercise, workbench) {

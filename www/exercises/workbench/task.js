@@ -6,7 +6,7 @@ import { icon } from "../../lib/icons.js";
 import { menuButton } from "../../lib/menu.js";
 import { PROTOCOLS } from "../../run/catalog/titles.js";
 import { routeHash } from "../../run/links/route.js";
-import { MISSES, MISSES_TITLE } from "../judge/misses.js";
+import { MISSES, MISSES_TITLE } from "../common/words.js";
 import { CALLS, HANDLERS, PYTHON_NOTES } from "./api.js";
 import { openHomework } from "./homework.js";
 import { groupsOf } from "./list.js";
@@ -17,7 +17,7 @@ import { partCommentsIn } from "./outline.js";
  *   "change" | "choose" | "editor" | "exercise" | "guide" | "list" | "meter" | "work"
  * >} Workbench
  */
-/** @import { Exercise, Language } from "../judge/format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 /** @typedef {import("./parts.js").Part} Part */
 
 const TEST_LINES =

@@ -2,7 +2,7 @@
 
 import { html, nothing } from "../../lib/dom.js";
 import { errorWords } from "../../lib/notices.js";
-import { withPlaces } from "../runtime/bundle.js";
+import { withPlaces } from "../code/bundle.js";
 
 /**
  * @typedef {import("./workbench.js").Part<
@@ -15,7 +15,7 @@ export class TestLines {
   exist = false;
   /** The code whose lines were sought last. */
   sought = "";
-  /** What they print; null while they run. @type {{ code: string, result: ReturnType<typeof import("../runtime/by-hand.js").runByHand> | null } | null} */
+  /** What they print; null while they run. @type {{ code: string, result: import("../engine.js").RunByHand | null } | null} */
   output = null;
 
   /** @param {Workbench} workbench */

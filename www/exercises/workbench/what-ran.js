@@ -4,11 +4,11 @@ import { html, nothing } from "../../lib/dom.js";
 import { counted, inMs } from "../../lib/format.js";
 
 /** @typedef {import("./workbench.js").Part<"lineWords" | "panel">} Workbench */
-/** @typedef {import("../judge/rules/places.js").Place} Place */
+/** @typedef {import("../engine.js").Place} Place */
 
 /**
  * The list arrives after the verdict. So it stands last in its check, and scrolls by itself: the check's sentences stay in view.
- * @param {import("../judge/checks.js").Verdict} verdict
+ * @param {import("../engine.js").Verdict} verdict
  * @param {Workbench} workbench
  */
 export function drawPlaces(verdict, workbench) {

@@ -21,8 +21,8 @@ import { Change } from "./change.js";
 import { openChange } from "./change-view.js";
 import { unreachedLines } from "./covered.js";
 import { Files } from "./files.js";
-import { syntaxErrorOf } from "../judge/faults.js";
-import { exerciseFor } from "../judge/format.js";
+import { syntaxErrorOf } from "../common/words.js";
+import { exerciseFor } from "../engine.js";
 import { Grader } from "./grader.js";
 import { Guide } from "./guide.js";
 import { openHomework } from "./homework.js";
@@ -30,28 +30,28 @@ import { Hunter } from "./hunter.js";
 import { keptChanges } from "./kept-changes.js";
 import { WorkStore, keptCode } from "./kept-code.js";
 import { openLinkedFailure } from "./linked-failure.js";
-import { markOf, verdictsOf } from "./mark.js";
+import { markOf, verdictsOf } from "../common/mark.js";
 import { Meter } from "./meter.js";
 import { MisplacedClass } from "./misplaced-class.js";
-import { RAFT, assembled, lineInRaft } from "./own-raft.js";
+import { RAFT, assembled, lineInRaft } from "../common/own-raft.js";
 import { Panes } from "./panes.js";
 import { linkedPart } from "./parts.js";
 import { fetchExercise, fetchFile } from "./fetch-exercise.js";
 import { StagePanel } from "./stage-panel.js";
 import { standingOf } from "./standing.js";
 import { isWritten } from "./starters.js";
-import { hasSolution, inStyle, isStarter, languageOf, starterWork, styleOf } from "./styles.js";
+import { hasSolution, inStyle, isStarter, languageOf, starterWork, styleOf } from "../common/styles.js";
 import { TestLines } from "./test-lines.js";
-import { LANGUAGE, LANGUAGES, codesOf } from "./work.js";
-import { describePlace, locate, withPlaces } from "../runtime/bundle.js";
+import { LANGUAGE, LANGUAGES, codesOf } from "../common/work.js";
+import { describePlace, locate, withPlaces } from "../code/bundle.js";
 import { decodeText } from "../../lib/encoding.js";
 import { errorWords, notice } from "../../lib/notices.js";
 import { writeRoute } from "../../run/links/address-bar.js";
 import { onRoute, routeHash } from "../../run/links/route.js";
 
-/** @import { Check, Exercise, Language } from "../judge/format.js" */
-/** @typedef {import("./work.js").Work} Work */
-/** @typedef {import("./styles.js").Style} Style */
+/** @import { Check, Exercise, Language } from "../engine.js" */
+/** @typedef {import("../common/work.js").Work} Work */
+/** @typedef {import("../common/styles.js").Style} Style */
 
 /** The pause in typing after which the checks run, in milliseconds. */
 const PAUSE_MS = 250;
@@ -90,7 +90,7 @@ export class Workbench {
     this.change = null;
     /** The text that runs: the code in the editor, and the learner's Raft if that code imports it. */
     this.code = "";
-    /** @type {import("./own-raft.js").OwnRaft | null} */
+    /** @type {import("../common/own-raft.js").OwnRaft | null} */
     this.raft = null;
     /** The ID of the exercise that the learner chose last. */
     this.wanted = "";

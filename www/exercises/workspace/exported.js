@@ -1,10 +1,10 @@
 // Turns the work in an export of the page into the files of a student's folder.
 import { existsSync } from "node:fs";
-import { isStarter } from "../workbench/styles.js";
-import { readWorks } from "../workbench/work.js";
+import { isStarter } from "../common/styles.js";
+import { readWorks } from "../common/work.js";
 import { readText } from "../grader/files.js";
 import { escapeControls } from "../../lib/text.js";
-import { splitFiles } from "../runtime/bundle.js";
+import { splitFiles } from "../code/bundle.js";
 
 /** An export may come from somebody else, so a module's path must stay inside the folder. */
 const MODULE_PATH = /^(?:[\p{ID_Continue}-]+\/)*[\p{ID_Continue}-]+\.py$/u;
@@ -30,7 +30,7 @@ export async function exportedFiles(path, catalogue) {
   }
 }
 
-/** @param {string} id @param {import("../workbench/work.js").Works[string]} work @returns {Record<string, string>} */
+/** @param {string} id @param {import("../common/work.js").Works[string]} work @returns {Record<string, string>} */
 function filesOf(id, { python, javascript }) {
   const files = (python ? splitFiles(python.code).files : []).map(({ name, code }, place) => {
     const path = place === 0 ? `${id}.py` : name.replace(/\.\w+$/, ".py");

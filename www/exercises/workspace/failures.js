@@ -1,8 +1,8 @@
 // Gathers what helps with a failure: the prints of its run, a link that plays it, and a recording for the debugger.
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { hasPlaces } from "../judge/rules/places.js";
-import { withPlaces } from "../runtime/bundle.js";
+import { hasPlaces } from "../engine.js";
+import { withPlaces } from "../code/bundle.js";
 import { routeTo, shortPathOf } from "./links.js";
 import { PYTHON, quoted } from "./options.js";
 import { REPLAY_SCRIPT, printsIn, recordingOf, stepsUpTo } from "./recording.js";
@@ -11,14 +11,13 @@ import { shownPath } from "./source.js";
 import { storeIn, writeStored } from "./store.js";
 import { textOfLine } from "./terminal.js";
 
-/** @import { Verdict } from "../judge/checks.js" */
-/** @import { Failure } from "../judge/judge.js" */
+/** @import { Failure, Verdict } from "../engine.js" */
 /** @typedef {import("./source.js").Source} Source */
 /**
  * @typedef {object} Details
  * @property {string} text the failure's whole text, whose lines are those of the files
  * @property {number | null} line of the whole work
- * @property {(import("../judge/rules/places.js").Place & { link?: string })[]} [places]
+ * @property {(import("../engine.js").Place & { link?: string })[]} [places]
  * @property {import("./report.js").Print[]} prints
  * @property {string} [printsFile] has all prints, if they are too many to show
  * @property {string} [link]

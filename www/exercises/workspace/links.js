@@ -12,8 +12,7 @@ import { wantedPort } from "../../system/listen.js";
 import { serveFolder } from "../../system/serve.js";
 import { readStored, writeStored } from "./store.js";
 
-/** @import { CodeScenario } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
+/** @import { CodeScenario, Verdict } from "../engine.js" */
 
 /** The run goes on for this long after its failure, in virtual milliseconds. */
 const AFTER_MS = 1;
@@ -27,7 +26,7 @@ const UNKNOWN =
  * The part of a link from "#" on. The workbench opens it (workbench/linked-failure.js). A page that lacks the
  * exercise plays only the run: from its start, up to the failure.
  * @param {import("./source.js").Source} source @param {Verdict & { scenario: CodeScenario }} verdict
- * @param {Omit<import("../judge/judge.js").Failure, "places"> & { places?: object[] }} failure
+ * @param {Omit<import("../engine.js").Failure, "places"> & { places?: object[] }} failure
  * @param {string} text that of the failure
  */
 export async function routeTo({ exercise, code }, { name, scenario }, failure, text) {

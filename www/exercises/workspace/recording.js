@@ -1,17 +1,16 @@
 // Takes from a failing run what the learner needs: their prints, and the inputs that python/synod/plain/replay.py replays.
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { StepReader } from "../judge/rules/steps.js";
-import { loggedIn, printsOf } from "../workbench/walk/prints.js";
-import { splitFiles } from "../runtime/bundle.js";
-import { CLASSES, classIn } from "../runtime/classes.js";
-import { splitLibrary } from "../runtime/library.js";
-import { programsOf } from "../runtime/options.js";
+import { StepReader } from "../engine.js";
+import { loggedIn, printsOf } from "../common/prints.js";
+import { splitFiles } from "../code/bundle.js";
+import { CLASSES, classIn } from "../code/classes.js";
+import { splitLibrary } from "../code/library.js";
+import { programsOf } from "../code/options.js";
 
-/** @import { CodeScenario } from "../judge/format.js" */
-/** @import { Failure } from "../judge/judge.js" */
+/** @import { CodeScenario, Failure } from "../engine.js" */
 
-/** @typedef {Pick<import("../runtime/tree.js").State, "before" | "input" | "commands" | "dead">} State */
+/** @typedef {Pick<import("../engine.js").State, "before" | "input" | "commands" | "dead">} State */
 /** @typedef {State & { node: number, at_ms: number }} Step `at_ms` is the time of the run, and `input.now` that of the node's clock */
 /** @typedef {import("./source.js").Source} Source */
 

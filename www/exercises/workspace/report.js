@@ -1,15 +1,14 @@
 // The lines that tell a learner about checks, failures and success.
-import { syntaxErrorOf } from "../judge/faults.js";
-import { MISSES, MISSES_TITLE, noMistakeIn } from "../judge/misses.js";
-import { depthWords, isExtra, requirementsOf, summaryOf, undecidedWords } from "../judge/stages.js";
+import { MISSES, MISSES_TITLE, noMistakeIn } from "../common/words.js";
+import { depthWords, syntaxErrorOf, undecidedWords } from "../common/words.js";
+import { isExtra, requirementsOf, summaryOf } from "../engine.js";
 import { counted, inMs, listed } from "../../lib/format.js";
 
-/** @import { Check, Exercise } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
+/** @import { Check, Exercise, Verdict } from "../engine.js" */
 /** @typedef {import("./terminal.js").Line} Line */
 /** @typedef {import("./source.js").Source} Source */
 /** @typedef {import("./failures.js").Details} Details */
-/** @typedef {import("../workbench/walk/prints.js").Print} Print */
+/** @typedef {import("../common/prints.js").Print} Print */
 
 /** A failure shows so many of its prints. */
 export const PRINTS_MAX = 20;

@@ -1,13 +1,12 @@
 // Grades one work once, and prints each verdict as it comes.
-import { repetitionOf, syntaxErrorOf, unwrittenIn } from "../judge/faults.js";
-import { isExtra, skipped, undecidedWords } from "../judge/stages.js";
-import { withPlaces } from "../runtime/bundle.js";
+import { repetitionOf, syntaxErrorOf, undecidedWords, unwrittenIn } from "../common/words.js";
+import { isExtra, skipped } from "../engine.js";
+import { withPlaces } from "../code/bundle.js";
 import { Failures } from "./failures.js";
 import { failureLines, headingOf, resultOf, summaryLines, verdictLine } from "./report.js";
 import { textOfLine } from "./terminal.js";
 
-/** @import { Check, Exercise } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
+/** @import { Check, Exercise, Verdict } from "../engine.js" */
 /** @typedef {import("./source.js").Source} Source */
 /** @typedef {import("./terminal.js").Terminal} Terminal */
 /**

@@ -3,9 +3,9 @@ import { join, relative, resolve } from "node:path";
 import { lossyText, withUnixLines } from "../../lib/encoding.js";
 import { readBytes } from "../grader/files.js";
 import { requireWorks } from "../grader/neighbours.js";
-import { locate, splitFiles } from "../runtime/bundle.js";
+import { locate, splitFiles } from "../code/bundle.js";
 
-/** @import { Exercise } from "../judge/format.js" */
+/** @import { Exercise } from "../engine.js" */
 /** @typedef {import("../grader/works.js").Course} Course */
 
 /** A path as a learner would type it here. @param {string} path */

@@ -1,8 +1,9 @@
 // Prepares a starter for an editor: it imports the names that Synod supplies.
 import { readFileSync } from "node:fs";
-import { classStarter, textOf } from "../judge/format.js";
-import { splitLibrary } from "../runtime/library.js";
-import { withoutStrings } from "../runtime/python-text.js";
+import { classStarter } from "../common/styles.js";
+import { textOf } from "../engine.js";
+import { splitLibrary } from "../code/library.js";
+import { withoutStrings } from "../code/python-text.js";
 
 const STUB = readFileSync(new URL("python/synod/__init__.pyi", import.meta.url), "utf8");
 const [FOR_CLASSES, FOR_HANDLERS] = STUB.split(/^# For (?:a class|handlers|the lock.*)\.$/m)
@@ -12,7 +13,7 @@ const PBFT = "class PBFTNode:";
 
 /**
  * Imports the supplied names that the solution uses, so that the editor has them at hand.
- * @param {import("../judge/format.js").Exercise} exercise
+ * @param {import("../engine.js").Exercise} exercise
  * @param {boolean} withHandlers whether to take handlers also where there is a class
  */
 export function starterFile(exercise, withHandlers) {

@@ -3,7 +3,7 @@
 import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { textOf } from "../judge/format.js";
+import { textOf } from "../engine.js";
 import { gradeRound } from "./round.js";
 import { readSources, shownPath } from "./source.js";
 

@@ -1,6 +1,6 @@
 // Shows a learner's export to a teacher.
 
-import { LANGUAGES, readWorks } from "../../exercises/workbench/work.js";
+import { LANGUAGES, readWorks } from "../../exercises/common/work.js";
 import { html, nothing } from "../../lib/dom.js";
 import { fieldsOf, isInteger } from "../../lib/unchecked.js";
 import { answersOf } from "./progress.js";
@@ -46,7 +46,7 @@ export async function exercisesIn(value) {
   // A reader of the course needs none of this.
   const { exercises } = await import("../../exercises/workbench/kept-code.js");
   const { fetchExercise } = await import("../../exercises/workbench/fetch-exercise.js");
-  const { storedResult } = await import("../../exercises/workbench/exported.js");
+  const { storedResult } = await import("../../exercises/common/exported.js");
   const ids = (await exercises()).map(({ id }) => id);
   const { works, left } = readWorks(JSON.stringify(value), ids);
   const results = (await Promise.all(Object.keys(works).map(fetchExercise))).flatMap((exercise) =>

@@ -138,6 +138,9 @@ export const CLOCKS_LARGE_RUNS = {
     { nodes: 3, size: 40, idles: true },
     { nodes: 3, size: 300 },
   ]),
+};
+
+export const CLOCKS_CLASS_LARGE_RUNS = {
   "clocks-class-nodes": largeRun(crowd, ClassStores, [
     { nodes: 3, size: 13 },
     { nodes: 3, size: 24, resolver: "union" },

@@ -1,32 +1,12 @@
 // The generators that a check can name. Each makes another scenario for each seed.
 
-import { clocksCompare, clocksStore } from "../../clocks/generator.js";
-import { paxosAcceptor, paxosProposer } from "../../paxos/generator.js";
-import { paxosClassAcceptor, paxosClassMajority } from "../../paxos/class-generator.js";
-import { pbftViews, pbftVotes } from "../../pbft/generator.js";
-import { PBFT_CLASS_GENERATORS } from "../../pbft/class-generator.js";
-import { raftCluster, raftFollower, raftLeader, raftLongLog, raftVoter } from "../../raft/generator.js";
 import { Script } from "./script.js";
-import { documentGaps } from "../../text/generator.js";
 
-/** @type {Record<string, (script: Script) => import("../format.js").CheckScenario>} */
-export const GENERATORS = {
-  "paxos-acceptor": paxosAcceptor,
-  "paxos-proposer": paxosProposer,
-  "paxos-class-acceptor": paxosClassAcceptor,
-  "paxos-class-majority": paxosClassMajority,
-  "raft-voter": raftVoter,
-  "raft-follower": raftFollower,
-  "raft-leader": raftLeader,
-  "raft-long-log": raftLongLog,
-  "raft-cluster": raftCluster,
-  "pbft-votes": pbftVotes,
-  "pbft-views": pbftViews,
-  ...PBFT_CLASS_GENERATORS,
-  "clocks-compare": clocksCompare,
-  "clocks-store": clocksStore,
-  "document-gaps": documentGaps,
-};
+/**
+ * The exercises' descriptors add them (../descriptor.js).
+ * @type {Record<string, (script: Script) => import("../format.js").CheckScenario>}
+ */
+export const GENERATORS = {};
 
 /** Generators of earlier releases, which a teacher's exercise may name. Each now stands for a search with this strategy. @type {Record<string, string>} */
 export const RETIRED = {

@@ -1,22 +1,10 @@
 // Judges every step of a run by the rules of a protocol, and describes the first broken rule.
 
 import { formatValue } from "../judge.js";
-import { watchClocksClass, watchClocksClassClients } from "../../clocks/monitor/class.js";
-import { watchClocks } from "../../clocks/monitor/index.js";
 import { lineOf, lineSentence } from "./line.js";
-import { watchLocks } from "../../locks/monitor/index.js";
-import { watchLocksClass } from "../../locks/monitor/class.js";
 import { BrokenRule } from "./monitor.js";
 import { wrongOutput } from "./output.js";
-import { watchPaxos } from "../../paxos/monitor/index.js";
-import { watchPaxosClass } from "../../paxos/monitor/class.js";
-import { watchPbft } from "../../pbft/monitor/index.js";
-import { watchPbftClass } from "../../pbft/monitor/class.js";
-import { watchRaft } from "../../raft/monitor/index.js";
-import { watchRaftClass } from "../../raft/monitor/class.js";
 import { stepsOf } from "./steps.js";
-import { watchTextClass } from "../../text/monitor/class.js";
-import { watchText } from "../../text/monitor/index.js";
 
 /** @typedef {import("./steps.js").Step} Step */
 /**
@@ -27,22 +15,11 @@ import { watchText } from "../../text/monitor/index.js";
  * @property {import("./output.js").Output} [output] the message or reply that breaks the rule
  */
 
-/** The monitors that a check can name. @type {Record<string, import("./monitor.js").Monitor>} */
-export const MONITORS = {
-  paxos: watchPaxos,
-  "paxos-class": watchPaxosClass,
-  raft: watchRaft,
-  "raft-class": watchRaftClass,
-  pbft: watchPbft,
-  "pbft-class": watchPbftClass,
-  clocks: watchClocks,
-  "clocks-class": watchClocksClass,
-  "clocks-class-clients": watchClocksClassClients,
-  text: watchText,
-  "text-class": watchTextClass,
-  locks: watchLocks,
-  "locks-class": watchLocksClass,
-};
+/**
+ * The monitors that a check can name. The exercises' descriptors add them (../descriptor.js).
+ * @type {Record<string, import("./monitor.js").Monitor>}
+ */
+export const MONITORS = {};
 
 /** A broken rule, and the step that has shown it. @typedef {{ broken: BrokenRule, last: Step }} Breach */
 

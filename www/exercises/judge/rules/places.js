@@ -4,8 +4,8 @@
 // rule. So the list covers all nodes and the whole run, and folds what is long. These steps stay unfolded: the clients' last
 // calls, the step of the failure's line, the last step, and the last step in which each method ran.
 
-import { splitLibrary } from "../../runtime/library.js";
-import { programsOf } from "../../runtime/options.js";
+import { splitLibrary } from "../../code/library.js";
+import { programsOf } from "../../code/options.js";
 import { CallList } from "../../runtime/walk/calls.js";
 import { handleFollowed, startFollowed, styleOf } from "../../runtime/walk/index.js";
 import { commandEffect, inputWords } from "../../runtime/walk/words.js";

@@ -1,6 +1,6 @@
 // Turns the states of a run into steps: the input that a learner's node received, and what the node did.
 
-import { programsOf } from "../../runtime/options.js";
+import { programsOf } from "../../code/options.js";
 
 /** @typedef {import("../../runtime/tree.js").State} State */
 /** A value from a learner's node. It can have any form. @typedef {ReturnType<typeof JSON.parse>} Json */

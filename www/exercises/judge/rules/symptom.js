@@ -1,7 +1,7 @@
 // Turns what clients have seen into a failure that names a rule and a line.
 
 import { floodError } from "../../runtime/limits.js";
-import { programsOf } from "../../runtime/options.js";
+import { programsOf } from "../../code/options.js";
 import { lineOf, lineSentence } from "./line.js";
 import { StepReader } from "./steps.js";
 import { arrivalOf, isOf, whoWaits } from "./waiting.js";

@@ -1,16 +1,13 @@
-// What "Change a rule" looks for in each system, and with which searches. All forms and languages of a system share both.
+// The checks of "Change a rule". They judge only what comes of a run, by the `outcomes` in their system's descriptor.
 //
 // The checks that grade demand the unchanged rules, and their adversaries use these rules to infer what a node knows.
 // A safe change can mislead them. So a system gets a strategy of its own here, unless its adversary infers nothing that
 // a verdict rests on. No check that grades can name these strategies.
 
-import { clocksOutcomes } from "../../clocks/adversary/outcomes.js";
-import { lockOutcomes, lockPromises } from "../../locks/adversary/outcomes.js";
-import { ONCE, pbftOutcomes } from "../../pbft/adversary/outcomes.js";
-import { RAFT_PROMISES, raftTurns } from "../../raft/adversary/turns.js";
-import { TEXT_PROMISES, textOutcomes } from "../../text/adversary/outcomes.js";
 import { RULES } from "../judge.js";
-import { PROMISES } from "./replicas.js";
+import { HUNT, OUTCOMES } from "./strategies.js";
+
+/** @import { Check, Exercise, Language } from "../format.js" */
 
 /**
  * @typedef {object} Outcomes
@@ -18,76 +15,97 @@ import { PROMISES } from "./replicas.js";
  * @property {import("./plan.js").Strategy} [strategy] by default, those of the exercise's checks
  * @property {boolean} [keepsRules] whether that strategy still gets the monitor, whose broken rules lead the search
  * @property {number} [depth] scales the steps of those checks, if a harm is much rarer than its broken rule
+ * @property {string} [stallSearch] the strategy among those checks that looks for a stall; by default, the first one
  * @property {number} [stallShare] the share of the steps in which it looks for a stall, if that takes more than a few runs
  * @property {Record<string, string[]>} [extras] what the strategy demands beyond the marks, each with the extra checks that
  *   test it. A change of code that fails one of those checks waives the extra
  * @property {string[]} [ideas] changes to try. They name rules, so they fit a learner's own code too
  */
 
-const SERVED = "Once the faults have ended, a request gets an answer.";
+/**
+ * A learner's finished code, from which a change begins. `waived` names the extras that this code lacks. They are decided
+ * once, so a change that deletes an extra is still judged by it.
+ * @typedef {{ code: string, waived: string[] }} Base
+ */
 
-/** By the first word of the strategies' names. @type {Record<string, (isClass: boolean) => Outcomes>} */
-const SYSTEMS = {
-  paxos: () => ({
-    promises: [RULES.consensus, SERVED],
-    depth: 2,
-    ideas: [
-      "Let half of the nodes be a quorum.",
-      "Let a proposer ignore the values in its promises.",
-      "Let an acceptor accept only the very ballot that it has promised.",
-    ],
-  }),
-  raft: () => ({
-    promises: [...RAFT_PROMISES, RULES.key_value, SERVED],
-    strategy: raftTurns,
-    ideas: [
-      "Vote without comparing the logs.",
-      "Let a leader commit an entry of an older term by counting its copies.",
-      "After a refused append, send the whole log.",
-    ],
-  }),
-  pbft: (isClass) => ({
-    // The driver of the class executes the requests itself.
-    promises: [RULES.prefixes, ...(isClass ? [] : [ONCE]), SERVED],
-    strategy: pbftOutcomes(isClass),
-    keepsRules: true,
-    ideas: ["Let f + 1 votes be a quorum.", "Let a new view drop the prepared requests."],
-  }),
-  clocks: (isClass) => ({
-    promises: Object.values(PROMISES),
-    strategy: clocksOutcomes(isClass),
-    extras: { clients: [isClass ? "Two clients at one node" : "Two named clients", "Any clients"] },
-    ideas: ["Keep only one of two concurrent versions.", "Let a write ignore its client's context."],
-  }),
-  text: () => ({
-    promises: TEXT_PROMISES,
-    strategy: textOutcomes,
-    ideas: ["Remove an erased letter from the list at once.", "Apply an edit again when it arrives twice."],
-  }),
-  locks: (isClass) => ({
-    promises: lockPromises(isClass),
-    strategy: lockOutcomes(isClass),
-    stallShare: 0.7,
-    extras: {
-      heartbeats: ["Heartbeats"],
-      ...(!isClass && { grants: ["A grant closes a cycle", "Any grants"] }),
-    },
-    ideas: ["Let any client release a lock.", "Serve the last waiter first.", "Do not look for deadlocks."],
-  }),
-};
+/** The search for a stall comes first, and has at least so many steps. */
+const STALL_STEPS = 3000;
 
 /**
- * Returns nothing if no judge knows what the system promises.
- * @param {string} search the name of one of the system's strategies
- * @param {import("../format.js").Exercise["hunt"]} [hunt]
+ * The searches of a form that count.
+ * @param {Exercise} form
+ */
+const searchesOf = ({ checks }) =>
+  checks.filter(({ deep, steps, extra, search }) => deep && steps && (!extra || search === HUNT));
+
+/**
+ * What the system of a form promises. Returns nothing if no judge knows that, and then no rule can be changed.
+ * @param {Exercise} form
  * @returns {Outcomes | undefined}
  */
-export function outcomesOf(search, hunt) {
-  const [system, form] = search.split("-");
-  if (Object.hasOwn(SYSTEMS, system)) return SYSTEMS[system](form === "class");
-  if (hunt && "model" in hunt) return { promises: [RULES[hunt.model], SERVED] };
-  return hunt && hunt.property !== "no_errors" ? { promises: [hunt.demands, SERVED] } : undefined;
+export function outcomesOf(form) {
+  const { hunt } = form;
+  const search = searchesOf(form)[0]?.search;
+  if (!search) return undefined;
+  if (OUTCOMES[search] || !hunt) return OUTCOMES[search];
+  if ("model" in hunt) return { promises: [RULES[hunt.model], RULES.served] };
+  return hunt.property === "no_errors" ? undefined : { promises: [hunt.demands, RULES.served] };
 }
 
-/** The name under which a form's search runs the system's strategy for outcomes. @param {string} search */
-export const outcomeSearch = (search) => `${/^\w+(-class)?/.exec(search)?.[0]}-outcomes`;
+/**
+ * The extras of which some code fails a check.
+ * @param {Exercise} form
+ * @param {(check: Check) => unknown} passes
+ */
+export async function waivedExtras(form, passes) {
+  /** @type {string[]} */
+  const waived = [];
+  for (const [extra, names] of Object.entries(outcomesOf(form)?.extras ?? {}))
+    for (const check of form.checks.filter(({ name }) => names.includes(name)))
+      if (!waived.includes(extra) && !(await passes(check))) waived.push(extra);
+  return waived;
+}
+
+/**
+ * The searches that judge only outcomes, in place of a form's checks. There are none if no judge knows the system.
+ * @param {Exercise} form
+ * @param {string[]} [waived]
+ * @returns {Check[]}
+ */
+function outcomeChecks(form, waived) {
+  const outcomes = outcomesOf(form);
+  if (!outcomes) return [];
+  const { promises, strategy, keepsRules, depth = 1, stallSearch, stallShare = 0 } = outcomes;
+  const own = searchesOf(form);
+  const total = own.reduce((sum, { steps = 0 }) => sum + steps, 0);
+  const whole = { name: "Any faults", demands: promises.join(" "), ...(!keepsRules && { expect: {} }) };
+  const searches = strategy ? [{ ...own[0], ...whole, steps: (1 - stallShare) * total }] : own;
+  const stalling = searches.find((it) => it.search === stallSearch);
+  const steps = Math.max(STALL_STEPS, stallShare * total);
+  return [
+    { ...(stalling ?? searches[0]), name: "Faults that end", judges: "progress", steps },
+    ...searches
+      .filter((it) => it !== stalling)
+      .map((it) => ({ ...it, judges: "safety", steps: depth * Number(it.steps) })),
+  ].map((check) => /** @type {Check} */ ({ ...check, promises, waived, extra: false }));
+}
+
+/**
+ * An exercise with those searches as its checks. The base takes the place of the solution, because a stall
+ * counts only in a run which that finishes.
+ * @param {Exercise} exercise
+ * @param {Language} language
+ * @param {Base | null} base
+ * @returns {Exercise}
+ */
+export function forOutcomes(exercise, language, base) {
+  return {
+    ...exercise,
+    tasks: undefined,
+    target: undefined,
+    requirements: undefined,
+    source: { ...exercise.source, ...(base && { [language]: base.code }) },
+    checks: outcomeChecks(exercise, base?.waived),
+    classes: exercise.classes && forOutcomes(exercise.classes, language, base),
+  };
+}

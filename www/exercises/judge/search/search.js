@@ -47,7 +47,7 @@ const SHRINK_RUNS_MAX = 200;
  * @returns {Procedure<{ find: Find | null, reached: string[], missed: string[] }>}
  */
 export function* search({ exercise, check }, seed, tally, { shrinks = true, onProgress, onFind }) {
-  const strategy = strategyOf(String(check.search), exercise.hunt);
+  const strategy = strategyOf(check, exercise.hunt);
   const { harmSetup, outcomeSetup = harmSetup } = strategy;
   const setups = check.judges && harmSetup && outcomeSetup && [strategy.setup, harmSetup, outcomeSetup];
   /** @type {typeof strategy.setup} */

@@ -1,9 +1,6 @@
 // A sequel takes over a run at its broken rule, and tries to turn that into harm. Left alone, the next messages often
 // repair the damage. A sequel knows the protocol, and nothing of the mistake.
 
-import { locksSequel } from "../../locks/adversary/sequel.js";
-import { paxosSequel } from "../../paxos/adversary/sequel.js";
-import { raftSequel } from "../../raft/adversary/sequel.js";
 import { Random } from "./random.js";
 import { RunEnded } from "./run-ended.js";
 
@@ -13,14 +10,11 @@ import { RunEnded } from "./run-ended.js";
  * @typedef {(run: LiveRun, culprit: number) => string | void} Sequel
  */
 
-/** By the names of the monitors. @type {Record<string, Sequel>} */
-const SEQUELS = {
-  paxos: paxosSequel,
-  "paxos-class": paxosSequel,
-  raft: raftSequel,
-  "raft-class": raftSequel,
-  "locks-class": locksSequel,
-};
+/**
+ * By the names of the monitors. The exercises' descriptors add them (../descriptor.js).
+ * @type {Record<string, Sequel>}
+ */
+export const SEQUELS = {};
 
 /** One failing run gets so many sequels, within so many steps. */
 const TRIES = 6;

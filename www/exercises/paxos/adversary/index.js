@@ -178,6 +178,10 @@ export const PAXOS_STRATEGIES = {
   "paxos-progress": rounds(handlers, false, true),
   "paxos-many-ballots": paxosManyBallots(handlers),
   "paxos-many-nodes": paxosManyNodes(handlers),
+};
+
+/** @type {Record<string, Strategy>} */
+export const PAXOS_CLASS_STRATEGIES = {
   "paxos-class": rounds(classes, true),
   "paxos-class-progress": rounds(classes, true, true),
   "paxos-class-many-ballots": paxosManyBallots(classes),

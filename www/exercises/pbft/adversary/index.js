@@ -218,6 +218,10 @@ const stories = (player, setups) => ({
 export const PBFT_STRATEGIES = {
   pbft: search("handlers"),
   "pbft-large": stories(played("handlers"), LARGE),
+};
+
+/** @type {Record<string, Strategy>} */
+export const PBFT_CLASS_STRATEGIES = {
   "pbft-class": search("class"),
   "pbft-class-large": stories(played("class"), LARGE),
   "pbft-class-histories": stories(

@@ -1,7 +1,7 @@
 // The adversary of a PBFT whose rules were changed. It has one more move: a lying primary gives a second number to a
 // request that has one. The usual judge compares the nodes' texts with each other, and this one with the requests.
 
-import { PBFT_STRATEGIES } from "./index.js";
+import { PBFT_CLASS_STRATEGIES, PBFT_STRATEGIES } from "./index.js";
 import { PLAIN } from "./stories.js";
 
 /** @import { Adversary } from "./adversary.js" */
@@ -47,7 +47,7 @@ function judgeTexts({ run }) {
  * @returns {import("../../judge/search/plan.js").Strategy}
  */
 export function pbftOutcomes(isClass) {
-  const usual = PBFT_STRATEGIES[isClass ? "pbft-class" : "pbft"];
+  const usual = isClass ? PBFT_CLASS_STRATEGIES["pbft-class"] : PBFT_STRATEGIES.pbft;
   return {
     ...usual,
     setup: (random, index) => ({ ...usual.setup(random, index), ...(index % 13 === 6 && LONE_COMMIT) }),

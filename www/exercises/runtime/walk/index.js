@@ -1,8 +1,8 @@
 // Computes a walk through the lines of one step. It starts another copy of the node and replays its inputs, and traces only
 // the last one. So ordinary runs pay nothing, and a walk cannot change a run.
 
-import { classIn } from "../classes.js";
-import { splitLibrary } from "../library.js";
+import { classIn } from "../../code/classes.js";
+import { splitLibrary } from "../../code/library.js";
 import { LANGUAGES } from "../program.js";
 import { startInstrumented } from "./javascript-tracer.js";
 import { Walker } from "./walker.js";

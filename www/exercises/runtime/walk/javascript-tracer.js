@@ -1,7 +1,7 @@
 // Passes what instrumented JavaScript reports (instrument.js) to a walker.
 
 import { startJavascript } from "../javascript.js";
-import { splitLibrary } from "../library.js";
+import { splitLibrary } from "../../code/library.js";
 import { WALK, instrument } from "./instrument.js";
 import { copyOf } from "./javascript-values.js";
 

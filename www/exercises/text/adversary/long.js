@@ -356,6 +356,9 @@ export const LONG_TEXTS = {
   "text-typing": strategyFor(TYPING, false),
   "text-merging": strategyFor(MERGING, false),
   "text-start": strategyFor([typing(0, () => 0, 1100, 40)], false, 1),
+};
+
+export const LONG_CLASS_TEXTS = {
   "text-class-typing": strategyFor(TYPING, true),
   "text-class-merging": strategyFor(MERGING.toSpliced(2, 0, CROWD), true),
 };

@@ -1,6 +1,6 @@
 // Chooses places in a walk, and orders what it shows there.
 
-/** @import { Change, WalkedLine } from "../../runtime/walk/types" */
+/** @import { Change, WalkedLine } from "../../engine.js" */
 /** A variable or a change. `isNew`: whether the current statement has made the change. @typedef {Change & { isChange?: boolean, isNew?: boolean }} Row */
 
 /** The index of the last statement that has a line, or else 0. @param {WalkedLine[]} lines @param {number} [wanted] */

@@ -3,10 +3,10 @@
 import { html, nothing } from "../../../lib/dom.js";
 import { counted } from "../../../lib/format.js";
 import { firstWhere } from "../../../lib/search.js";
-import { printsOf } from "./prints.js";
+import { printsOf } from "../../common/prints.js";
 import { isStep } from "./steps.js";
 
-/** @typedef {import("./prints.js").Print & { step: number }} StepPrint `step` is the event in which the node took its input */
+/** @typedef {import("../../common/prints.js").Print & { step: number }} StepPrint `step` is the event in which the node took its input */
 
 /** The list holds so many prints before the current moment, and as many after it. */
 const AROUND = 100;

@@ -5,13 +5,13 @@ import { html, nothing, valueOf } from "../../../lib/dom.js";
 import { counted } from "../../../lib/format.js";
 import { icon } from "../../../lib/icons.js";
 import { errorWords } from "../../../lib/notices.js";
-import { withPlaces } from "../../runtime/bundle.js";
-import { programsOf } from "../../runtime/options.js";
+import { withPlaces } from "../../code/bundle.js";
+import { programsOf } from "../../code/options.js";
 import { iconButton } from "../drawing.js";
 import { fieldRows, indexOfLine, localRows, overCalls } from "./moves.js";
 import { answeringStep, neighbourStep } from "./steps.js";
 
-/** @import { Walk, WalkedLine } from "../../runtime/walk/types" */
+/** @import { Walk, WalkedLine } from "../../engine.js" */
 
 /** A longer text may not fit its room. */
 const SHORT_MAX = 40;
@@ -80,7 +80,7 @@ export class WalkPanel {
     this.show(null, "Replaying the step…");
     try {
       const walk =
-        (await /** @type {import("../../runtime/walk/types").WalkedRun} */ (simulation).walk?.(node)) ?? null;
+        (await /** @type {import("../../engine.js").WalkedRun} */ (simulation).walk?.(node)) ?? null;
       if (key === this.key) this.show(walk, walk ? "" : `Node ${node} is down.`);
     } catch (error) {
       if (key === this.key) this.show(null, `This step cannot be replayed. ${errorWords(error)}`);

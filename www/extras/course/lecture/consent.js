@@ -1,7 +1,7 @@
 // Asks a student whether the lecturer's code may run. The question ends when the lecturer moves on.
 
 import { CODE_DECLINED } from "../../../lib/notices.js";
-import { codeOf, confirmCode } from "../../../exercises/runtime/trust.js";
+import { codeOf, confirmCode } from "../../../exercises/sandbox/trust.js";
 
 export class Consent {
   /** The code that the student has refused to run. @type {string | null} */

@@ -4,7 +4,7 @@ import { CODE_DECLINED } from "../../lib/notices.js";
 import { html, render } from "../../lib/dom.js";
 import { recall, remember } from "../../lib/session.js";
 import { hashOf } from "../../lib/text.js";
-import { programsOf } from "./options.js";
+import { programsOf } from "../code/options.js";
 import "./trust.css";
 
 const KEY = "synod.own-code";

@@ -1,9 +1,9 @@
 // The ways in which a learner can write an exercise. Python has two, handlers and a class, and the code shows which it is.
 
-import { driving } from "../runtime/classes.js";
-import { classStarter, exerciseFor, textOf } from "../judge/format.js";
+import { driving } from "../code/classes.js";
+import { exerciseFor, textOf } from "../engine.js";
 
-/** @import { Exercise, Language } from "../judge/format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 
 /** @typedef {Language | "class"} Style */
 /** @typedef {import("./work.js").Work} Work */
@@ -25,6 +25,9 @@ export const styleOf = (exercise, language, code) =>
 /** Whether the starter leaves something to write. @param {Exercise} exercise @param {Language} language */
 export const hasSolution = ({ source }, language) =>
   textOf(source[language], "solution") !== textOf(source[language], "starter");
+
+/** The starter with a Python class; null if the exercise has none. @param {Exercise} exercise */
+export const classStarter = ({ classes }) => (classes ? textOf(classes.source.python, "starter") : null);
 
 /** @param {Exercise} exercise @param {Style} style @returns {Work} */
 export function starterWork(exercise, style) {

@@ -1,8 +1,8 @@
 // Finds the exercise that a loose file of code belongs to.
 
-import { CLASSES, classIn } from "../runtime/classes.js";
+import { CLASSES, classIn } from "../code/classes.js";
 
-/** @import { Exercise, Language } from "./format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 
 export const TEST_FILE = /(^|\/)(test_[^/]*|tests?|conftest|[^/]*[._]tests?)\.\w+$/i;
 /** The top-level functions of Python and JavaScript. */

@@ -5,8 +5,7 @@
 import { anything, fields, listOf, text, whole } from "../../lib/data/shapes.js";
 import { hashOf } from "../../lib/text.js";
 
-/** @import { Check, Exercise } from "../judge/format.js" */
-/** @import { Verdict } from "../judge/checks.js" */
+/** @import { Check, Exercise, Verdict } from "../engine.js" */
 
 /**
  * @typedef {object} Mark

@@ -2,15 +2,14 @@
 
 import { withUnixLines } from "../../lib/encoding.js";
 import { counted } from "../../lib/format.js";
-import { exerciseFor } from "../judge/format.js";
-import { summaryOf } from "../judge/stages.js";
-import { CLASSES, classesIn, driving } from "../runtime/classes.js";
-import { withRaft } from "../runtime/imports.js";
+import { exerciseFor, summaryOf } from "../engine.js";
+import { CLASSES, classesIn, driving } from "../code/classes.js";
+import { withRaft } from "../code/imports.js";
 import { isMarkOf, verdictsOf } from "./mark.js";
 import { isStarter } from "./styles.js";
 import { codesOf } from "./work.js";
 
-/** @import { Exercise, Language } from "../judge/format.js" */
+/** @import { Exercise, Language } from "../engine.js" */
 /** @import { Work, Works } from "./work.js" */
 
 /**

@@ -4,7 +4,7 @@ import { fieldsOf, isRecord } from "../../lib/unchecked.js";
 import { FILE_VERSION } from "../../lib/results.js";
 import { CHECKS_VERSION, markIn } from "./mark.js";
 
-/** @import { Language } from "../judge/format.js" */
+/** @import { Language } from "../engine.js" */
 
 /**
  * The work on one exercise in one language.

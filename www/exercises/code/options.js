@@ -1,5 +1,6 @@
 // The options of a scenario whose nodes run their own code: see docs/reference/custom-nodes.md.
 
+/** @typedef {"javascript" | "python"} Language */
 /** @typedef {{ language?: string, code?: string, node?: number }} NodeProgram */
 
 /**

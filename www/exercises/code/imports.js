@@ -52,7 +52,7 @@ export class Modules {
   }
 
   /**
-   * Follows the rule of `Work._locate` in python/work.py. Students run their code from all kinds of folders, so a module is
+   * Follows the rule of `Work._locate` in runtime/python/work.py. Students run their code from all kinds of folders, so a module is
    * sought from the importer's folder upwards, then below any folder, and then without its first packages.
    * @param {string} module
    * @param {string} importer the name of a file

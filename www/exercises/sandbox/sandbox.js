@@ -8,12 +8,12 @@
 // `watch` then removes the frame, each pending task fails with `Stopped`, and the next task starts a new worker.
 //
 // The worker has a simulator of its own, because a run has too many messages to cross between threads for each. It sends the page the
-// states of the nodes (tree.js), from which the page plays the run. When a user acts, time stands still until the worker has answered.
+// states of the nodes (../runtime/tree.js), from which the page plays the run. When a user acts, time stands still until the worker has answered.
 
 import { NOT_STARTED, openWithoutOrigin } from "../../lib/sandbox-frame.js";
 import { loadAdvice } from "../../lib/single-file.js";
 import { fetched, keepPythonOffline, pythonFiles } from "./python-files.js";
-import { ENDLESS, TICK_MS, TimeLimit, silenceLimit } from "./time-limit.js";
+import { ENDLESS, TICK_MS, TimeLimit, silenceLimit } from "../runtime/time-limit.js";
 
 /** @typedef {import("./tasks").Tasks} Tasks */
 
@@ -122,8 +122,8 @@ export class Sandbox {
   async open() {
     this.lives++;
     const [source, simulator] = await Promise.all([
-      fetchText("nodes-worker.js"),
-      fetchBytes("pkg/custom_bg.wasm"),
+      fetched("nodes-worker.js").then((it) => it.text()),
+      fetched("pkg/custom_bg.wasm").then((it) => it.arrayBuffer()),
     ]);
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => this.hear(data);
@@ -173,6 +173,3 @@ export class Sandbox {
     return this.port !== null && this.pythonSince === this.lives;
   }
 }
-
-const fetchText = async (/** @type {string} */ path) => (await fetched(path)).text();
-const fetchBytes = async (/** @type {string} */ path) => (await fetched(path)).arrayBuffer();

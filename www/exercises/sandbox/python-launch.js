@@ -4,7 +4,7 @@ const FOLDER = "https://python.invalid/";
 
 /**
  * @param {Parameters<import("./tasks").Tasks["load"]>[0]} given
- * @returns {import("./python-interpreter.js").Launch}
+ * @returns {import("../runtime/python-interpreter.js").Launch}
  */
 export const launchFrom =
   ({ files, lock }) =>

@@ -1,5 +1,5 @@
 // A work of several Python files is one text, so links, scenarios and exports need no other format. The main file comes first,
-// and a comment begins each further file. Lines count through the whole text. python/files.py reads the same comments.
+// and a comment begins each further file. Lines count through the whole text. runtime/python/files.py reads the same comments.
 // `# ---- synod file: messages.py` begins a module. `cell: 3 of hw.ipynb` begins a notebook's cell, in which any failing statement is
 // skipped. At the end, `main: PATH` names the main file, and `class: PaxosNode` the class to drive.
 

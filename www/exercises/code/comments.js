@@ -3,7 +3,7 @@
 import { parser } from "@lezer/javascript";
 import { STRING_OR_COMMENT } from "./python-text.js";
 
-/** @import { Language } from "../judge/format.js" */
+/** @import { Language } from "./options.js" */
 
 /** @param {string} code @param {Language | undefined} language without one, nothing is a comment */
 export function withoutComments(code, language) {

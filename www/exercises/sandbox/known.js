@@ -3,10 +3,10 @@
 // happens after an action by the user, and at the end of the computed period.
 
 import { notice } from "../../lib/notices.js";
-import { programsOf } from "./options.js";
-import { nodeWithChanges, pastOf } from "./past.js";
+import { programsOf } from "../code/options.js";
+import { nodeWithChanges, pastOf } from "../runtime/past.js";
 import { Sandbox } from "./sandbox.js";
-import { Tree } from "./tree.js";
+import { Tree } from "../runtime/tree.js";
 import { confirmCode } from "./trust.js";
 
 /** How far the sandbox computes ahead of the current moment, in virtual milliseconds. */
@@ -50,7 +50,7 @@ class KnownStates extends Tree {
     return learnt;
   }
 
-  /** Has the sandbox compute a walk. It waits its turn, as `learn` does. @param {import("./walk/types").NodePast} past */
+  /** Has the sandbox compute a walk. It waits its turn, as `learn` does. @param {import("../runtime/walk/types").NodePast} past */
   walk(past) {
     const walked = this.learning.then(async () => {
       if (past.inputs[0].start?.language === "python") await this.loadPython();

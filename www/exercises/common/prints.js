@@ -1,7 +1,7 @@
 // Reads what the learner's nodes have printed in a run. The page and the terminal show the same prints.
 
-import { isSuppliedNotice } from "../../runtime/notice.js";
-import { programsOf } from "../../runtime/options.js";
+import { isSuppliedNotice } from "../code/classes.js";
+import { programsOf } from "../code/options.js";
 
 /**
  * @typedef {object} Print
