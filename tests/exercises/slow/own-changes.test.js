@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runCheck } from "../../../www/exercises/judge/checks.js";
-import { Change, answerOf, waivedExtras } from "../../../www/exercises/workbench/change.js";
+import { waivedExtras } from "../../../www/exercises/engine.js";
+import { Change, answerOf } from "../../../www/exercises/workbench/change.js";
 import { LONG } from "../../common/sample.js";
 import { CORRECT, codeOf } from "../class-clocks-variants.js";
 import { OTHER_SHAPES } from "../class-locks-variants.js";
