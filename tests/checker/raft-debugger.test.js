@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readRecording } from "../../www/extras/recording/file.js";
 import { Playback } from "../../www/extras/recording/playback.js";
-import { laneOf } from "../../www/extras/recording/raft/lanes.js";
+import { Lanes, laneOf } from "../../www/extras/recording/raft/lanes.js";
 import { foldLogs } from "../../www/extras/recording/raft/logs.js";
 import { shortNames } from "../../www/extras/recording/raft/names.js";
-import { matchingEvents } from "../../www/extras/recording/raft/search.js";
+import { matchingEvents, placesInCode } from "../../www/extras/recording/raft/search.js";
 import { entryOf, stateAt } from "../../www/extras/recording/raft/states.js";
 import { eventWords, whenWords } from "../../www/extras/recording/words.js";
 
@@ -34,6 +34,9 @@ async function play(lines, { names = ["0", "1", "2"], files, stalls } = {}) {
       snapshot + log.length,
       restarts,
       added,
+      line.at,
+      line.applied,
+      line.ms,
     ]);
   }
   const whole = {
@@ -198,4 +201,39 @@ test("a stall opens at the last states, which its note compares, and is not mark
   const { headline, broken, source, mark, cause } = playback.story();
   assert.deepEqual([headline, broken, source, cause], ["A fact", false, 0, "c"]);
   assert.deepEqual([playback.player.position, mark.outline], [2, ["node 2 entry 2"]]);
+});
+
+test("the lines are filtered by a function or one of its lines, and the search finds places and commands", async () => {
+  const places = ["Append raft.go:150", "Append raft.go:99", "AppendAll raft.go:7", undefined];
+  const lines = places.map((at, k) => ({ node: 0, term: k + 1, at, log: k === 1 ? [[1, '"put x"']] : [] }));
+  const playback = await play([...lines, "Append raft.go:150"]);
+  const terms = (filter) =>
+    listed(playback, filter)
+      .map((it) => it.match(/term (\d)/)?.[1])
+      .join();
+  assert.deepEqual(placesInCode(playback.excerpt.run.raft), ["Append", places[1], places[0], places[2]]);
+  assert.deepEqual([terms({ at: "Append" }), terms({ at: places[0] })], ["1,2", "1"]);
+  assert.deepEqual([terms({ query: "go:7" }), terms({ query: "PUT X" })], ["3", "2"]);
+  playback.seekEvent(1);
+  assert.equal(playback.story().at, places[1]);
+});
+
+test("a line that changes only `applied` says so, and none is called unchanged", async () => {
+  const playback = await play([0, 3, 1, 1].map((applied) => ({ node: 2, applied })));
+  assert.deepEqual(listed(playback).slice(1), [
+    "Node 2 applies up to 3",
+    "Node 2 lowers its applied index to 1",
+    "Node 2 prints its state again",
+  ]);
+});
+
+test("the scale of the lanes names lines, and their times only if there is one clock", async () => {
+  const ticks = async (msOf) => {
+    const lanes = new Lanes(await play(times(100).map((_, k) => ({ node: k % 3, ms: msOf(k) }))));
+    lanes.width = 800;
+    return lanes.drawScale(0).map(({ values }) => values.at(-1));
+  };
+  assert.deepEqual((await ticks((k) => 5000 + k * k)).slice(0, 2), ["line 1, 0.00 s", "line 21, 0.40 s"]);
+  for (const msOf of [() => null, (k) => (k % 3) * 1e6])
+    assert.match((await ticks(msOf)).join(), /^(line \d+,?){4,}$/);
 });

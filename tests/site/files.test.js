@@ -138,6 +138,17 @@ test("a folder with logs and their program replaces no code, unless the workbenc
   assert.match(refusals.join(), /^raft\.log and README\.md were not opened/);
 });
 
+test("a folder may have thousands of logs, but not thousands of files to store", async () => {
+  const many = (text, ending) => [
+    folderOf(Array.from({ length: 1001 }, (_, k) => new File([text], `${k}.${ending}`))),
+  ];
+  const logs = await sorted("home", [], many('{"role":"leader","term":1}', "log"));
+  assert.deepEqual([logs.opens.length, logs.refusals], [1, []]);
+  const texts = await sorted("editor", [], many("words", "txt"));
+  assert.deepEqual(texts.opens, []);
+  assert.match(texts.refusals.join(), /more than 1,000 files to store/);
+});
+
 test("the core alone opens its own kinds, and refuses the others", async () => {
   const files = [DOCUMENTS["a lesson"], DOCUMENTS["a playlist"]].map((it) => fileAt(it));
   const { opens, refusals } = await sorted("home", files, [], CORE_KINDS);

@@ -6,7 +6,10 @@ import { byId } from "../lib/dom.js";
 import { addKinds } from "../lib/work/kinds.js";
 import { changedRuns, clusters } from "../run/play/stored-runs.js";
 
-/** @typedef {{ go(route: Route): unknown }} Page */
+/**
+ * With `showReading`, a page says itself how the reading of many files goes.
+ * @typedef {{ go(route: Route): unknown, showReading?(words: string): void }} Page
+ */
 
 /**
  * The pages that the shell looks into. The board is a side page, so its type names only what the shell needs.

@@ -1,9 +1,10 @@
 // The page "Check your Raft", and the report of `synod check --html`.
 import { expect, test } from "@playwright/test";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { barriersIn } from "../../common/barriers.js";
+import { drop } from "../../common/drop.js";
 import { failOnErrors } from "../../common/runs.js";
 import { findProgram } from "../../relay/program.js";
 
@@ -142,13 +143,130 @@ test("200 runs open on their table, with the bad ones first, and a failed test i
   await expect(page.locator("#raft-log .recording-head")).toContainText(
     /Test<b>57.*Test failed.*failed to reach/s,
   );
-  await expect(page.locator(".raft-cause")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator("#raft-log .story")).toBeInViewport({ ratio: 1 });
   await page.getByRole("link", { name: "Next run" }).click();
   await expect(page.locator("#raft-log .recording-head")).toContainText("Test<b>107");
   await page.getByRole("link", { name: "All 200 runs" }).click();
   await expect(rows.first()).toBeVisible();
   await page.reload();
-  await expect(page.getByRole("heading", { name: "Check your Raft" })).toBeVisible();
+  await expect(rows).toHaveCount(197);
+});
+
+test("a reload keeps a pasted log and its result, until Clear or Delete everything", async ({ page }) => {
+  const field = page.getByRole("textbox", { name: "Your log" });
+  const stored = () =>
+    page.evaluate(async () => {
+      const answer = (request) =>
+        new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+      const db = await answer(indexedDB.open("synod-raft-log"));
+      return answer(db.transaction("bundles").objectStore("bundles").count()).finally(() => db.close());
+    });
+  const check = async () => {
+    await field.fill(EXAMPLE);
+    await page.reload();
+    await press(page, "Check");
+    await expect(headlineIn(page)).toHaveText(FINDING);
+  };
+  await page.goto("/#/raft-log");
+  await check();
+  await page.reload();
+  await expect(headlineIn(page)).toHaveText(FINDING);
+  await press(page, "Instructions");
+  await page.reload();
+  await page.getByRole("link", { name: "Back to the last result" }).click();
+  await expect(headlineIn(page)).toHaveText(FINDING);
+  await press(page, "Instructions");
+  await press(page, "Clear");
+  await expect.poll(stored).toBe(0);
+  await check();
+  expect(await stored()).toBe(1);
+  await page.goto("/#/work");
+  await press(page, "Delete everything");
+  await Promise.all([
+    page.waitForEvent("load"),
+    page.getByRole("dialog").getByRole("button", { name: "Delete everything" }).click(),
+  ]);
+  await page.goto("/#/raft-log?view=runs");
+  await expect(field).toHaveValue("");
+  expect(await stored()).toBe(0);
+});
+
+test("a folder of 1,200 runs takes the last result out of sight, and its table grows on demand", async ({
+  page,
+}, info) => {
+  const folder = info.outputPath("runs");
+  mkdirSync(folder);
+  for (let run = 0; run < 1200; run++)
+    writeFileSync(`${folder}/${run}.log`, outputOf(`Test${run}`, run % 4 ? "passes" : "breaks", run));
+  await page.goto("/#/raft-log?example=figure-8");
+  await expect(headlineIn(page)).toHaveText(FINDING);
+  await page.evaluate(() => {
+    const status = document.querySelector("#raft-log .recording-start [role=status]");
+    window.said = [];
+    const note = () => status.checkVisibility() && window.said.push(status.textContent);
+    new MutationObserver(note).observe(status, { subtree: true, characterData: true, childList: true });
+  });
+  await drop(page, folder);
+  const rows = page.getByRole("table", { name: "Runs" }).getByRole("row");
+  await expect(rows).toHaveCount(200, { timeout: 60_000 });
+  expect(await page.evaluate(() => window.said)).toContain("Reading the folder…");
+  await press(page, "Show more");
+  await expect(rows).toHaveCount(400);
+  await rows.first().getByText("299 more runs like this").click();
+  await rows.first().getByRole("button", { name: "Show more" }).click();
+  await expect(rows.first().getByRole("link")).toHaveCount(300);
+});
+
+test("a finding names its place in the code, which filters the lines", async ({ page }) => {
+  const at = (line) => (line.includes('"leader"') ? "lead <b>.go:7" : "follow raft.go:9");
+  const log = EXAMPLE.replaceAll(/^.*"node".*$/gm, (line) => line.replace(/\}$/, `,"at":"${at(line)}"}`));
+  await openFiles(page, [fileOf("out.log", log)]);
+  await page.locator("#raft-log .story").getByRole("button", { name: "lead <b>.go:7" }).click();
+  await expect(page.getByRole("combobox", { name: "Place in the code" })).toHaveValue("lead <b>.go:7");
+  const events = page.getByRole("list", { name: "Events" }).getByRole("listitem");
+  await expect(events).toHaveCount(log.match(/lead <b>/g).length);
+  await expect(events.filter({ hasNotText: "lead <b>.go:7" })).toHaveCount(0);
+  expect(await barriersIn(page)).toEqual([]);
+});
+
+test("the lanes of 13,000 lines are zoomed, and follow the current line", async ({ page }) => {
+  const state = (node, term) =>
+    JSON.stringify({ node, term, role: "candidate", vote: node, commit: 0, log: [] });
+  const lines = Array.from({ length: 13_000 }, (_, k) => state(k % 3, k + 1));
+  await openFiles(page, [fileOf("out.log", lines.join("\n"))]);
+  const lanes = page.getByRole("slider", { name: /one lane for each node/ });
+  const firstTick = lanes.locator(".tick text").first();
+  await expect(firstTick).toHaveText("line 1");
+  await press(page, "Now");
+  await expect(firstTick).toHaveText(/^line 1[23],?\d{3}$/);
+  await lanes.press("+");
+  await expect(firstTick).toHaveText(/^line (129[5-9]\d|13000)$/);
+  await lanes.click({ position: { x: 200, y: 15 } });
+  await expect(lanes).toHaveAttribute("aria-valuetext", /^line 129[5-9]\d$/);
+  await lanes.press("Home");
+  await expect(firstTick).toHaveText("line 1");
+  await press(page, "Whole");
+  await lanes.hover();
+  await page.mouse.wheel(0, -1000);
+  await expect(firstTick).toHaveText(/^line [5-7]\d{3}$/);
+});
+
+test("a table of logs that scrolls cuts no role and no term", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("/#/raft-log?example=figure-8");
+  const table = page.getByRole("group", { name: "Nodes and their logs" });
+  const cut = () =>
+    table.evaluate((it) => {
+      const cells = [...it.querySelectorAll("tr")[1].cells].slice(0, 5);
+      const boxes = cells
+        .filter((cell) => cell.checkVisibility({ opacityProperty: true }))
+        .map((cell) => cell.getBoundingClientRect());
+      return boxes.filter((box, k) => k > 0 && box.left < boxes[k - 1].right - 3).length;
+    });
+  for (const left of [20, 60, 1000]) {
+    await table.evaluate((it, left) => it.scrollTo(left, 0), left);
+    await expect.poll(cut).toBe(0);
+  }
 });
 
 test("a click on a lane or an entry goes there, and the lines are searched and filtered", async ({

@@ -35,6 +35,23 @@ test("an anomaly is drawn, judged at another level, and saved", async ({ page })
   await expect(page.locator(".history-case h2")).toHaveText("Write skew G2-item");
 });
 
+test("a reload keeps the chosen level, of an example and of a file, and the next history has its own", async ({
+  page,
+}) => {
+  const level = page.getByLabel("Level", { exact: true });
+  const chooseAndReload = async () => {
+    await page.getByRole("button", { name: /^Snapshot isolation:/ }).click();
+    await expect(page.locator(".history-case")).toContainText("Allowed at the chosen level.");
+    await page.reload();
+    await expect(level).toHaveValue("snapshot-isolation");
+  };
+  await page.goto("./#/histories?lesson=write-skew");
+  await chooseAndReload();
+  await openFile(page, readFileSync("examples/write-skew.edn", "utf8"));
+  await expect(title(page)).toHaveText("Not strict serializable");
+  await chooseAndReload();
+});
+
 test("the folder of a test is judged at its level, and its long keys fit a phone", async ({ page }, info) => {
   const folder = info.outputPath("test");
   mkdirSync(folder);

@@ -1,8 +1,9 @@
 // The one way in for files, with real drops.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { dirname } from "node:path";
 import { expect, test } from "@playwright/test";
+import { drop } from "../../common/drop.js";
 import { failOnErrors } from "../../common/runs.js";
 
 failOnErrors();
@@ -13,15 +14,6 @@ const FINE = "0 :invoke :write 1\n0 :ok :write 1\n";
 const notices = (page) => page.locator("#notices");
 const headline = (page) => page.locator("h1:visible").first();
 const textOf = (page) => page.evaluate(() => window.synod.editor?.view?.state.sliceDoc());
-
-/** Drops files and folders, as from a file manager. */
-async function drop(page, ...paths) {
-  await page.waitForFunction(() => window.synod);
-  const browser = await page.context().newCDPSession(page);
-  const data = { items: [], files: paths.map((it) => resolve(it)), dragOperationsMask: 1 };
-  for (const type of ["dragEnter", "dragOver", "drop"])
-    await browser.send("Input.dispatchDragEvent", { type, x: 600, y: 300, data });
-}
 
 function written(name, content) {
   const path = test.info().outputPath(name);

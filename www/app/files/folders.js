@@ -1,34 +1,46 @@
 // Gives a dropped folder and a chosen one the same form.
 
+import { counted } from "../../lib/format.js";
+import { inSlices } from "../../lib/tasks.js";
+
 /** @import { Folder } from "../../lib/files" */
 
-const FILES_MAX = 1000;
+const FILES_MAX = 50_000;
 /** Hidden files, and the folders of tools. */
 const SKIPPED = /(^|\/)(\.|(node_modules|__pycache__|venv)(\/|$))/;
 
 /**
  * @param {(File | FileSystemDirectoryEntry)[]} given the files of a chosen folder have its name in their paths
+ * @param {(words: string) => void} onProgress
  * @returns {{ files: File[], folders: Folder[] }}
  */
-export function filesAndFolders(given) {
+export function filesAndFolders(given, onProgress) {
   const files = given.filter((it) => "size" in it);
-  const folders = given.filter((it) => "createReader" in it).map(dropped);
+  const folders = given.filter((it) => "createReader" in it).map((it) => dropped(it, onProgress));
   return files[0]?.webkitRelativePath ? { files: [], folders: [chosen(files)] } : { files, folders };
 }
 
 /** @param {File[]} files @returns {Folder} */
 function chosen(files) {
   const [name] = files[0].webkitRelativePath.split("/");
-  const named = files.map((it) => new File([it], it.webkitRelativePath.slice(name.length + 1)));
-  return {
-    name,
-    file: async (path) => named.find((it) => it.name === path),
-    list: async () => limited(named.filter((it) => !SKIPPED.test(it.name))),
+  const byPath = new Map(files.map((it) => [it.webkitRelativePath.slice(name.length + 1), it]));
+  const file = async (/** @type {string} */ path) =>
+    byPath.has(path) ? new File([byPath.get(path) ?? ""], path) : undefined;
+  const list = async () => {
+    const named = [];
+    for await (const [path, it] of inSlices(byPath))
+      if (!SKIPPED.test(path)) named.push(new File([it], path));
+    return limited(named);
   };
+  return { name, file, list };
 }
 
-/** @param {FileSystemDirectoryEntry} root @returns {Folder} */
-function dropped(root) {
+/**
+ * @param {FileSystemDirectoryEntry} root
+ * @param {(words: string) => void} onProgress
+ * @returns {Folder}
+ */
+function dropped(root, onProgress) {
   /** @param {FileSystemEntry} entry @returns {Promise<File>} */
   const fileOf = (entry) =>
     new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject)).then(
@@ -44,10 +56,11 @@ function dropped(root) {
       /** @type {FileSystemEntry[]} */
       const batch = await new Promise((resolve, reject) => readers[0].readEntries(resolve, reject));
       if (batch.length === 0) readers.shift();
-      for (const entry of batch.filter(({ name }) => !SKIPPED.test(name)))
-        if (entry.isFile) files.push(await fileOf(entry));
-        else readers.push(/** @type {FileSystemDirectoryEntry} */ (entry).createReader());
-      limited(files);
+      const entries = batch.filter(({ name }) => !SKIPPED.test(name));
+      for (const entry of entries)
+        if (!entry.isFile) readers.push(/** @type {FileSystemDirectoryEntry} */ (entry).createReader());
+      files.push(...(await Promise.all(entries.filter(({ isFile }) => isFile).map(fileOf))));
+      onProgress(`Found ${counted(limited(files).length, "file")}…`);
     }
     return files.sort((a, b) => a.name.localeCompare(b.name));
   };
@@ -56,6 +69,6 @@ function dropped(root) {
 
 /** @param {File[]} files */
 function limited(files) {
-  if (files.length > FILES_MAX) throw new Error(`It has more than ${FILES_MAX} files.`);
+  if (files.length > FILES_MAX) throw new Error(`It has more than ${counted(FILES_MAX, "file")}.`);
   return files;
 }

@@ -14,9 +14,27 @@ import { Sorting, namesOf } from "./sorting.js";
 
 /** A notice with more characters cannot be read before it disappears. */
 const PASSING_MAX = 120;
+const PROGRESS_MS = 300;
 
 /** The words on the last files stay until the user leaves the page, or opens others. */
 let told = new AbortController();
+
+/**
+ * Returns a function that says how the reading of many files goes: in a notice, unless the page has a place for it.
+ * @param {import("../pages.js").Page} [page]
+ * @returns {(words: string) => void} "" ends it
+ */
+function progressOn(page) {
+  /** @type {{ at: number, shown: AbortController } | undefined} */
+  let last;
+  return (words) => {
+    if (words ? last && performance.now() - last.at < PROGRESS_MS : !last) return;
+    last?.shown.abort();
+    last = { at: performance.now(), shown: new AbortController() };
+    if (page?.showReading) page.showReading(words);
+    else if (words) notice(words, { signal: last.shown.signal });
+  };
+}
 
 /**
  * @param {import("../main.js").Shell} shell
@@ -29,8 +47,12 @@ export async function openFiles(shell, given, drop) {
     return void parent.dispatchEvent(new CustomEvent("synod-files", { detail: { given, drop } }));
   const settled = () => addressSeen().then(() => shell.opening);
   const kinds = [...(await Promise.all(FILE_KINDS.map((load) => load()))).flat(), ...CORE_KINDS];
-  const sorting = new Sorting(kinds, shell.shown);
-  const groups = await sorting.sort(filesAndFolders(given));
+  const here = shell.pages[shell.shown];
+  const tell = progressOn(here);
+  const sorting = new Sorting(kinds, shell.shown, tell);
+  const chosen = filesAndFolders(given, tell);
+  if (chosen.folders.length > 0) tell("Reading the folder…");
+  const groups = await sorting.sort(chosen).finally(() => tell(""));
   // The start page has not read the store.
   await openWork();
   told.abort();
@@ -45,7 +67,6 @@ export async function openFiles(shell, given, drop) {
     return shown || Promise.reject(new Error("Its page did not open."));
   };
   const refuse = (/** @type {string} */ words) => void refused.push(words);
-  const here = shell.pages[sorting.page];
   for (const { kind, files, folder } of groups) {
     const named = folder ? [folder] : files;
     const opening = { from: sorting.page, here, isAlone: groups.length === 1, drop, folder, show, refuse };

@@ -4,14 +4,19 @@
 // opens a log as a text, and Histories judges a scenario. All files that the browser stores are opened. Only one of the
 // others can be shown, so that comes last, and the page's own kind is preferred.
 
-import { listed } from "../../lib/format.js";
+import { counted, formatCount, listed } from "../../lib/format.js";
 import { errorWords } from "../../lib/notices.js";
+import { inSlices } from "../../lib/tasks.js";
 import { sampleOf } from "./sample.js";
 
 /** @import { FileKind, Folder } from "../../lib/files" */
 /** What opens in one go. @typedef {{ kind: FileKind, files: File[], folder?: Folder }} Group */
 
 const NAMES_MAX = 30;
+/** The browser stores at most so many files of a folder. More are likely the wrong folder. */
+const KEPT_MAX = 1000;
+/** So many files are read at once. */
+const BATCH = 16;
 
 /** @param {{ name: string }[]} files */
 export function namesOf(files) {
@@ -28,8 +33,10 @@ export class Sorting {
   /**
    * @param {FileKind[]} kinds a file is of the first that fits
    * @param {string} page the one that is shown
+   * @param {(words: string) => void} [onProgress]
    */
-  constructor(kinds, page) {
+  constructor(kinds, page, onProgress) {
+    this.onProgress = onProgress;
     this.kinds = kinds;
     this.page = page;
   }
@@ -40,7 +47,9 @@ export class Sorting {
    */
   refuse(files, reason) {
     const words = errorWords(reason);
-    this.refused.set(words, [...(this.refused.get(words) ?? []), ...files]);
+    const all = this.refused.get(words) ?? [];
+    for (const file of files) all.push(file);
+    this.refused.set(words, all);
   }
 
   get refusals() {
@@ -69,11 +78,13 @@ export class Sorting {
   async identify(files) {
     /** @type {Group[]} */
     const found = [];
-    for (const file of files)
-      await this.kindOf(file).then(
-        (kind) => found.push({ kind, files: [file] }),
-        (error) => this.refuse([file], error),
-      );
+    for (let done = 0; done < files.length; done += BATCH) {
+      if (done > 0) this.onProgress?.(`Read ${formatCount(done)} of ${counted(files.length, "file")}…`);
+      const batch = files.slice(done, done + BATCH);
+      for (const [k, it] of (await Promise.allSettled(batch.map((file) => this.kindOf(file)))).entries())
+        if (it.status === "fulfilled") found.push({ kind: it.value, files: [batch[k]] });
+        else this.refuse([batch[k]], it.reason);
+    }
     return found;
   }
 
@@ -100,15 +111,20 @@ export class Sorting {
     const library = all
       .find(({ name }) => /(^|\/)synod\/py\.typed$/.test(name))
       ?.name.replace("py.typed", "");
-    const files = all
-      .filter(({ name }) => !library || !name.startsWith(library))
-      .map((file) => new File([file], prefix + file.name));
+    const files = [];
+    for await (const file of inSlices(all))
+      if (!library || !file.name.startsWith(library))
+        files.push(prefix ? new File([file], prefix + file.name) : file);
     if (files.length === 0) throw new Error("The folder is empty.");
     const found = this.ownFirst(await this.identify(files));
-    const guesses = found.filter(({ kind }) => kind.isJoined || (kind.is && !kind.keys));
+    const isGuess = (/** @type {Group} */ { kind }) => kind.isJoined || (kind.is && !kind.keys);
+    const guesses = found.filter(isGuess);
     const main = (guesses.find(({ kind }) => kind.page === this.page || !kind.isKept) ?? guesses[0])?.kind;
+    const isTaken = (/** @type {Group} */ group) => !isGuess(group) || group.kind === main;
+    if (found.filter((it) => isTaken(it) && it.kind.isKept).length > KEPT_MAX)
+      throw new Error(`It has more than ${counted(KEPT_MAX, "file")} to store.`);
     for (const group of found)
-      if (!guesses.includes(group) || group.kind === main) this.add(group);
+      if (isTaken(group)) this.add(group);
       else this.refuse(group.files, `The folder was opened as ${main.what}.`);
   }
 

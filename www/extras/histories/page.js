@@ -13,7 +13,7 @@ import { EXAMPLES } from "./examples.js";
 import { readFolder } from "./folder.js";
 import { Judge, NOT_LOADED } from "./judge.js";
 import { drawPage } from "./layout.js";
-import { optionNotes, readOptions } from "./options.js";
+import { optionNotes, readOptions, writeOptions } from "./options.js";
 import { printable } from "./printable.js";
 import { openServedHistory } from "./served.js";
 import { ALL_KEYS } from "./tools.js";
@@ -35,9 +35,13 @@ import "./histories.css";
 const SHOWN_MAX = 200_000;
 /** The storage key of the text that the user has typed, or of the open file. It survives a reload of the tab. */
 const DRAFT = "synod-history-draft";
+/** That of the level and the options of the last check. Without them, a reload could change the verdict. */
+const CHOICES = "synod-history-choices";
 
 export class HistoriesPage {
   #defaultOffer = new DefaultOffer();
+  /** The level from before a reload, until its history is open again. @type {string | null} */
+  #keptLevel = null;
 
   judge = new Judge(() => this.redraw());
   /** @type {Judgement | null} */
@@ -93,19 +97,30 @@ export class HistoriesPage {
     // A file is on its way, so no other verdict may show.
     if (new URLSearchParams(route.query).has("opening")) return void this.beginOpening();
     const draft = fieldsOf(this.requests === 0 && recall(DRAFT));
-    if (Object.keys(draft).length > 0 && (route.query === "" || draft.address === location.hash)) {
+    const choices = fieldsOf(this.requests === 0 && recall(CHOICES));
+    const hasDraft = Object.keys(draft).length > 0 && (route.query === "" || draft.address === location.hash);
+    const isSame = hasDraft || choices.address === location.hash;
+    this.#keptLevel = isSame && typeof choices.level === "string" ? choices.level : null;
+    if (hasDraft) {
+      writeOptions(this.form, { model: String(choices.model ?? ""), initial: String(choices.initial ?? "") });
       const [name, text] = [String(draft.name), String(draft.text)];
-      if (!("text" in draft))
+      if (!("text" in draft)) {
+        this.#keptLevel = null;
         return this.fail({ message: `The page has not kept ${printable(name)}. Open it again.` });
+      }
       if ("name" in draft) return this.openFile(new File([text], name));
       this.pasted = text;
+      this.#takeKeptLevel();
       return this.judgeInput();
     }
     const linked = new URLSearchParams(route.query).get("history");
     if (linked !== null) {
       this.beginOpening();
       this.hold(linked);
-      return this.ask({ text: linked }, { title: "The history in the link", about: "" });
+      return this.ask(
+        { text: linked, options: { consistency: this.level } },
+        { title: "The history in the link", about: "" },
+      );
     }
     if (route.file !== null) return openServedHistory(this, route.file);
     if (route.run !== null) {
@@ -137,7 +152,7 @@ export class HistoriesPage {
   /** @param {typeof EXAMPLES[number]} example */
   async show({ name, title, about, document, level }) {
     this.hold(typeof document === "string" ? document : JSON.stringify(document, null, 1));
-    this.level = level ?? null;
+    this.level ??= level ?? null;
     await this.ask(
       { text: this.pasted, options: { consistency: this.level } },
       { title, about, example: name },
@@ -227,10 +242,16 @@ export class HistoriesPage {
   /** Puts a text into the text field. @param {string} text */
   hold(text) {
     remember(DRAFT, null);
-    this.file = this.folder = this.level = null;
+    this.file = this.folder = null;
+    this.#takeKeptLevel();
     this.exceptions = {};
     this.tooLong = text.length > SHOWN_MAX;
     this.pasted = this.tooLong ? "" : text;
+  }
+
+  #takeKeptLevel() {
+    this.level = this.#keptLevel;
+    this.#keptLevel = null;
   }
 
   /** Records the text that the user has typed. @param {string} text */
@@ -247,10 +268,13 @@ export class HistoriesPage {
     writeRoute(routeHash("histories"));
   }
 
+  get form() {
+    return /** @type {HTMLFormElement} */ (this.host.querySelector("form"));
+  }
+
   /** The user's options for the next check. */
   get options() {
-    const form = /** @type {HTMLFormElement} */ (this.host.querySelector("form"));
-    return { ...readOptions(form), ...this.exceptions, consistency: this.level };
+    return { ...readOptions(this.form), ...this.exceptions, consistency: this.level };
   }
 
   /** Checks the open file, or else the text in the field, with the user's options. */
@@ -286,6 +310,13 @@ export class HistoriesPage {
    */
   async ask(question, { title, about, example }, asking = this.judge.ask(question)) {
     const request = ++this.requests;
+    const { level, form } = this;
+    remember(CHOICES, {
+      level,
+      model: form.model.value,
+      initial: form.initial.value,
+      address: location.hash,
+    });
     this.#defaultOffer.withdraw();
     this.busy = true;
     this.stopped = false;

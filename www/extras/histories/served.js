@@ -16,19 +16,23 @@ export async function openServedHistory(page, id) {
   const { name, content, judgement, folder, options } = served;
   if (location.hash !== hash || request !== page.requests) return;
   if (!judgement) throw new Error(`${name} is not a history.`);
-  writeOptions(/** @type {HTMLFormElement} */ (page.host.querySelector("form")), options);
+  writeOptions(page.form, options);
   const result = Promise.resolve(printable({ judgement }));
   await page.openFile(new File([content], name), () => {
     const files = Object.entries(folder?.files ?? {}).map(([path, bytes]) => [path, Uint8Array.from(bytes)]);
     page.folder = folder && { ...folder, files: Object.fromEntries(files) };
     /** @type {LevelJudgement[]} */
     const levels = judgement.transactions?.levels ?? [];
+    const kept = page.level;
     page.level = levels.flatMap(({ level, asked }) => (asked ? [level] : [])).join() || null;
     page.exceptions = { anomalies: options?.anomalies, allow: options?.allow };
+    // After a reload, the user's own choice of a level needs a new check.
+    const isServed = !kept || kept === page.level;
+    page.level = kept ?? page.level;
     return page.ask(
       { text: "", bytes: page.file?.bytes, folder: page.folder, options: page.options },
       { title: name, about: "" },
-      result,
+      isServed ? result : undefined,
     );
   });
 }

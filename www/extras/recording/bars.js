@@ -103,8 +103,8 @@ function drawFilter(viewer) {
   </form>`;
 }
 
-/** @param {Viewer} viewer */
-export const drawZoom = ({ diagram }) =>
+/** @param {{ zoom(times: number): void, whole(): void, toNow(): void }} diagram */
+export const drawZoom = (diagram) =>
   html`<button aria-label="Zoom in" title="Zoom in (+)" @click=${() => diagram.zoom(1 / 2)}>+</button>
     <button aria-label="Zoom out" title="Zoom out (−)" @click=${() => diagram.zoom(2)}>−</button>
     <button title="From the start to the end (0)" @click=${() => diagram.whole()}>Whole</button>

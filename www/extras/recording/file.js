@@ -215,6 +215,9 @@ function stateOf(row, id, { actors, logs }) {
       term: count(it[1], what),
       command: textOrNull(it[2]),
     })),
+    at: text(row[11] ?? "", what),
+    applied: count(row[12] ?? 0, what),
+    ms: Number.isFinite(row[13]) ? row[13] : undefined,
   };
 }
 

@@ -168,7 +168,7 @@ export class Playback {
     return { speed: Math.max(idle, 10) / IDLE_MS, stop_ms };
   }
 
-  /** The words and marks of the current moment. @returns {{ headline: string, why: string, mark: Mark, isStep: boolean, broken: boolean, cause?: string, source?: number }} */
+  /** The words and marks of the current moment. @returns {{ headline: string, why: string, mark: Mark, isStep: boolean, broken: boolean, cause?: string, at?: string, source?: number }} */
   story() {
     const step = this.steps[this.index];
     const isOverview = this.index === 0 && !this.hasFindings;
@@ -185,7 +185,7 @@ export class Playback {
       messages: message ? [{ id: message.id }] : [],
       focus: { lacking: event.kind === "failure" },
     };
-    return { ...plain, headline: eventWords(excerpt, event), why, mark };
+    return { ...plain, headline: eventWords(excerpt, event), why, mark, at: state?.at };
   }
 
   summary() {

@@ -7,7 +7,7 @@ import { counted } from "../../lib/format.js";
 import { icon } from "../../lib/icons.js";
 import { firstWhere } from "../../lib/search.js";
 import { oneLine } from "./bodies.js";
-import { drawSearch, fromMatch, withMatches } from "./raft/search.js";
+import { drawSearch, fromMatch, matchingCommands, withMatches } from "./raft/search.js";
 import { eventWords, sizeWords, whenWords, withCode } from "./words.js";
 
 /** @import { Playback } from "./playback.js" */
@@ -79,8 +79,9 @@ function drawEvent(viewer, id, isCurrent) {
     html`<samp>${withMatches(oneLine(isOpen ? line : fromMatch(line, query), most.length), query)}</samp>`;
   const all = excerpt.linesOf(event);
   // In a plain log, a line of the user's own is all that its event has to say.
-  const [own, lines] = isLog ? [all[0], []] : [undefined, all];
+  const own = isLog ? all[0] : undefined;
   const state = excerpt.stateOf(event);
+  const lines = isLog || state ? matchingCommands(state, query) : all;
   const body = isOpen && (state ? excerpt.lineOf(event)?.text : excerpt.messageOf(event)?.body);
   const isFinding = raft?.findings.some((it) => it.state === state);
   const when = whenWords(excerpt, event);
@@ -92,7 +93,10 @@ function drawEvent(viewer, id, isCurrent) {
   >
     <button tabindex="-1" @click=${() => viewer.openEvent(id)}>
       <time title=${isLog ? when : nothing}>${isLog ? excerpt.lineOf(event)?.line || "" : when}</time>
-      <span>${author}${own ? sample(own) : withMatches(eventWords(excerpt, event), query)}</span>
+      <span
+        >${author}${own ? sample(own) : withMatches(eventWords(excerpt, event), query)}
+        ${state?.at ? html`<small translate="no">${withMatches(oneLine(state.at, 200), query)}</small>` : nothing}</span
+      >
     </button>
     ${body ? html`<code tabindex=${state ? 0 : nothing}>${oneLine(body, most.length)}</code>` : nothing}
     ${lines.slice(0, most.lines).map(sample)}
@@ -111,8 +115,9 @@ function drawReport({ hasFindings, index }, { findings, stalls, summary }) {
     ${others.map(
       ({ rule, state, headline, why, cause }) =>
         html`<p>
-          <b>${rule}, ${state.place}:</b> ${headline.replace(/\.?$/, ".")} ${why} The usual cause:
-          ${withCode(cause)}
+          <b>${rule}, ${state.place}:</b> ${withCode(headline.replace(/\.?$/, "."))} ${why}
+          ${state.at && `Printed in ${oneLine(state.at, 200)}.`}
+          ${cause && html`The usual cause: ${withCode(cause)}`}
         </p>`,
     )}`;
 }

@@ -95,6 +95,11 @@ export interface RaftState {
   isRestart: boolean;
   restartsNext: boolean;
   added: RaftEntry[];
+  /** The place in the code that has printed it, such as "AppendEntries raft.go:150", or "". */
+  at: string;
+  applied: number;
+  /** The time on its node's clock. */
+  ms?: number;
   before?: RaftState;
 }
 
@@ -172,7 +177,8 @@ export interface FailureStep {
   headline: string;
   why: string;
   mark: Mark;
-  /** For a Raft: the usual cause, and the event of the line that the step is about. */
+  /** For a Raft: the cause or "", and the place in the code and the event of the line that the step is about. */
   cause?: string;
+  at?: string;
   source?: number;
 }

@@ -8,12 +8,13 @@ import { Store } from "../../lib/store.js";
 import { Stage } from "../../run/stage/stage.js";
 import { Timeline } from "../../run/stage/timeline.js";
 import { drawHead, drawMoves, drawZoom } from "./bars.js";
+import { oneLine } from "./bodies.js";
 import { RecordingDiagram } from "./diagram.js";
 import { NEVER } from "./excerpt.js";
 import { Playback } from "./playback.js";
 import { Lanes } from "./raft/lanes.js";
-import { drawLogs } from "./raft/logs.js";
-import { matchingEvents } from "./raft/search.js";
+import { drawLogs, pinHeads } from "./raft/logs.js";
+import { matchingEvents, placesInCode } from "./raft/search.js";
 import { drawSide } from "./side.js";
 import { whenWords, withCode } from "./words.js";
 
@@ -23,11 +24,12 @@ import { whenWords, withCode } from "./words.js";
 const WORDS_MS = 200;
 /** A headline with more characters gets a smaller font. */
 const HEADLINE_MAX = 64;
-/** `only`, `kind` and `query` choose the events that the list shows. The diagram reads the other fields. */
+/** `only`, `kind`, `query` and `at` choose the events that the list shows. The diagram reads the other fields. */
 const NO_SELECTION = {
   only: /** @type {number | null} */ (null),
   kind: "",
   query: "",
+  at: "",
   marked: -1,
   message: -1,
   cursor: -1,
@@ -65,6 +67,8 @@ export class Viewer {
   lanes = null;
   /** @type {ReturnType<typeof memoizeLast<number[]>>} */
   matches = memoizeLast();
+  /** The places in a Raft's code that have printed its states. @type {string[]} */
+  places = [];
 
   /** @param {HTMLElement} host @param {unknown} [tools] more controls for the top bar */
   constructor(host, tools = nothing) {
@@ -104,8 +108,8 @@ export class Viewer {
   /** The events of the list. */
   get listed() {
     const { excerpt } = this.playback;
-    const { only, kind, query } = this.state.now;
-    return this.matches([only, kind, query].join(), () => matchingEvents(excerpt, this.state.now));
+    const { only, kind, query, at } = this.state.now;
+    return this.matches([only, kind, query, at].join(), () => matchingEvents(excerpt, this.state.now));
   }
 
   /** Shows the shrunk run if there is one. @param {Recording} recording */
@@ -128,6 +132,7 @@ export class Viewer {
     });
     this.written = { at: 0, version: -1, list: "" };
     this.matches = memoizeLast();
+    this.places = run.raft ? placesInCode(run.raft) : [];
     this.state.set(NO_SELECTION);
     this.stage.motion.forget();
   }
@@ -208,7 +213,7 @@ export class Viewer {
 
   /** @param {ReturnType<Playback["story"]>} story */
   drawWords(story) {
-    const { face, side, only, kind, query } = this.state.now;
+    const { face, side, only, kind, query, at } = this.state.now;
     const { raft, isLog } = this.playback.excerpt.run;
     this.part(".stage").hidden = face !== "cluster";
     this.part(".recording-diagram").hidden = face !== "time";
@@ -219,11 +224,11 @@ export class Viewer {
     render(drawHead(this), this.part(".recording-head"));
     this.drawStory(story);
     if (raft) this.drawRaft(raft, story.mark);
-    render(drawZoom(this), this.part(".actions"));
+    render(drawZoom(this.diagram), this.part(".actions"));
     render(drawMoves(this), this.part(".recording-moves"));
     render(drawSide(this), this.part(".recording-side"));
     const { histories, position } = this.playback.player;
-    const list = [histories, position, side, only, kind, query].join();
+    const list = [histories, position, side, only, kind, query, at].join();
     const row = this.part('.recording-events [aria-current="true"]');
     if (row?.parentElement && list !== this.written.list)
       row.parentElement.scrollTop = row.offsetTop - row.parentElement.clientHeight / 2;
@@ -231,7 +236,7 @@ export class Viewer {
   }
 
   /** @param {ReturnType<Playback["story"]>} story */
-  drawStory({ headline, why, broken, cause, source }) {
+  drawStory({ headline, why, broken, cause, at, source }) {
     const { excerpt, player, index } = this.playback;
     const line =
       source !== undefined &&
@@ -239,14 +244,25 @@ export class Viewer {
       html`<button class="link" @click=${() => this.openEvent(source)}>
         Go to ${whenWords(excerpt, excerpt.events[source])}
       </button>`;
+    const place =
+      at &&
+      html`Printed in
+        <button
+          class="link"
+          title="List only the lines from this place"
+          translate="no"
+          @click=${() => this.state.set({ ...NO_SELECTION, at, side: "events" })}
+        >
+          ${oneLine(at, 100)}</button
+        >.`;
     const band = this.part(".story");
     // The band keeps the height of a finding's words. Otherwise the lanes would move away under the pointer.
     band.style.minHeight = excerpt.run.raft && index < 0 ? `${band.getBoundingClientRect().height}px` : "";
     render(
       html`<h1 class=${broken ? "broken" : ""} ?data-long=${headline.length > HEADLINE_MAX}>
-          ${cause ? withCode(headline) : headline}
+          ${cause === undefined ? headline : withCode(headline)}
         </h1>
-        <p>${why} ${line || nothing}</p>
+        <p>${why} ${place} ${line || nothing}</p>
         ${cause ? html`<div class="raft-cause"><b>The usual cause:</b> ${withCode(cause)}</div>` : nothing}`,
       band,
     );
@@ -259,12 +275,12 @@ export class Viewer {
   drawRaft(raft, mark) {
     const [lanes, logs] = [this.part(".raft-lanes"), this.part(".raft-logs")];
     const width = lanes.clientWidth;
-    if (this.lanes?.playback !== this.playback || this.lanes.width !== width)
-      this.lanes = new Lanes(this.playback, width);
-    render(this.lanes.draw(), lanes);
+    if (this.lanes?.playback !== this.playback) this.lanes = new Lanes(this.playback);
+    render(this.lanes.draw(width), lanes);
     if (logs.hidden) return;
     render(drawLogs(this, raft, mark, width), logs);
     const [table, focus] = [this.part(".raft-table"), this.part(".raft-table [data-focus]")];
-    table.scrollLeft = (focus?.offsetLeft ?? 0) - 0.55 * width;
+    table.scrollLeft = (focus?.offsetLeft ?? 0) - 0.65 * width;
+    pinHeads(table);
   }
 }

@@ -11,7 +11,14 @@ import { forgetWork, waitAtMost } from "./store.js";
 /** All our keys and databases begin so. Another site may share the origin. */
 const OURS = "synod";
 /** For a browser that cannot list its databases. */
-const DATABASES = ["synod-work", "synod-text", "synod-annotations", "synod-relay-logs", "synod-secrets"];
+const DATABASES = [
+  "synod-work",
+  "synod-text",
+  "synod-annotations",
+  "synod-relay-logs",
+  "synod-secrets",
+  "synod-raft-log",
+];
 /** The storage keys for the times of the last deletion of a key, and of everything. A tab notes the second in its session. */
 const [DELETED, ERASED] = ["synod-deleted-at", "synod-erased-at"];
 const CHANNEL = "synod-erase";

@@ -120,6 +120,30 @@ function cellsOf(raft, state, columns, singles) {
   return cells;
 }
 
+/**
+ * Keeps the columns before the entries in sight while the table scrolls, as far as they fit into half of it. The others
+ * go under them, and disappear as a whole, because a term 12 without its first digit reads as 2.
+ * @param {HTMLElement} host
+ */
+export function pinHeads(host) {
+  const rows = [...host.querySelectorAll("tr")];
+  const widths = [...rows[0].cells].slice(0, 5).map((cell) => cell.getBoundingClientRect().width);
+  let left = 0;
+  let edge = 0;
+  widths.forEach((width, k) => {
+    const isPinned = k === 0 || left + width <= host.clientWidth / 2;
+    const isCut = !isPinned && left - host.scrollLeft < edge - 1;
+    const style = isPinned
+      ? `left: ${left - 2}px`
+      : isCut
+        ? "opacity: 0; position: static"
+        : "position: static";
+    for (const { cells } of rows) cells[k].style.cssText = style;
+    left += width;
+    if (isPinned) edge = left;
+  });
+}
+
 const rangeWords = (/** @type {Range} */ { from, to }) => (from === to ? String(from) : `${from}–${to}`);
 
 /**
@@ -140,7 +164,13 @@ export function drawLogs(viewer, raft, mark, width) {
     html`<th scope="col" ?data-focus=${it.to === focus}>
       ${it.from === 1 ? "entry " : ""}${rangeWords(it)}
     </th>`;
-  return html`<div class="raft-table" role="group" aria-label="Nodes and their logs" tabindex="0">
+  return html`<div
+      class="raft-table"
+      role="group"
+      aria-label="Nodes and their logs"
+      tabindex="0"
+      @scroll=${(/** @type {Event} */ { target }) => pinHeads(/** @type {HTMLElement} */ (target))}
+    >
       <table style="--command: ${Math.max(COLUMN, (width - HEAD) / columns.length - COLUMN / 2)}px">
         <colgroup>
           <col span="5" />

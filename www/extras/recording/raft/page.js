@@ -3,26 +3,33 @@
 
 import { html, nothing, render, saveBlob, takesText } from "../../../lib/dom.js";
 import { errorWords } from "../../../lib/notices.js";
+import { recall, remember } from "../../../lib/session.js";
+import { waitAtMost } from "../../../lib/work/store.js";
 import { currentVisit, writeRoute } from "../../../run/links/address-bar.js";
 import { routeHash } from "../../../run/links/route.js";
 import { fetchServedFile } from "../../../run/links/served-file.js";
 import { oneLine } from "../bodies.js";
 import { readRecording } from "../file.js";
 import { RecordingPage, fetchExample, fetchFile } from "../page.js";
-import { Checker, drawRuns, placeOf } from "./runs.js";
+import { hasKept, keep, kept } from "./kept.js";
+import { Checker, bundleOf, drawRuns, placeOf } from "./runs.js";
 import { SHOWN_MAX, drawInstructions } from "./start.js";
 
 /** @import { RunList } from "../types" */
+/** @import { Bundle } from "./kept.js" */
 /**
  * What has been checked. `source` has the fields of the address that lead to its files, if any do.
- * @typedef {{ list: RunList, checker: Checker, source: Record<string, string> }} Result
+ * `shown` says for each list of the table how many items it draws.
+ * @typedef {{ list: RunList, checker: Checker, source: Record<string, string>, shown: Map<number, number> }} Result
  */
 
 const PAGE = "raft-log";
+/** The storage key of the texts in the fields. */
+const DRAFT = "synod-raft-log-draft";
 
 export class RaftLogPage extends RecordingPage {
   /** The texts in the fields. @type {string[]} */
-  texts = [];
+  texts = [recall(DRAFT) ?? []].flat().map(String);
   /** @type {Result | null} */
   result = null;
   /** The last one that was started. @type {Checker | undefined} */
@@ -61,8 +68,21 @@ export class RaftLogPage extends RecordingPage {
   /** @param {string[]} texts */
   setTexts(texts) {
     this.texts = texts.slice(0, texts.findLastIndex(Boolean) + 1);
+    // A text that does not fit must not leave an older one.
+    if (!remember(DRAFT, this.texts)) remember(DRAFT, null);
     // A refusal stays in sight while the user mends its line.
     this.drawStart(this.texts.length > 0 ? this.news : {});
+  }
+
+  clearResult() {
+    this.result = null;
+    void keep(null);
+  }
+
+  /** Takes the last result out of sight while the app reads a folder. @param {string} status "" at the end */
+  showReading(status) {
+    if (status) this.showInstructions();
+    this.drawStart({ status });
   }
 
   checkTexts() {
@@ -92,13 +112,17 @@ export class RaftLogPage extends RecordingPage {
     const source = file ? { file } : example ? { example } : {};
     const isKnown = JSON.stringify(source) === JSON.stringify(this.result?.source);
     if (isKnown && (view || file || example)) return this.show(view);
-    if (!file && !example) {
-      writeRoute(routeHash(PAGE)); // A reload has forgotten the runs that the address names.
+    if (!file && !example && !(view && hasKept())) {
+      writeRoute(routeHash(PAGE)); // The address may name the runs of another tab.
       return this.showInstructions();
     }
     const files = file
-      ? fetchServedFile(file).then(({ content, logs }) => (logs ? filesIn(content, logs) : content))
-      : fetchExample(example ?? "", "figure-8", "raft.log").then((blob) => [new File([blob], "raft.log")]);
+      ? fetchServedFile(file).then(({ content, logs }) => (logs ? { content, logs } : content))
+      : example
+        ? fetchExample(example, "figure-8", "raft.log").then((blob) =>
+            bundleOf([new File([blob], "raft.log")]),
+          )
+        : kept();
     if (await this.check(files, source)) await this.show(view);
   }
 
@@ -110,13 +134,18 @@ export class RaftLogPage extends RecordingPage {
     if (files.length === 0) return;
     this.showInstructions();
     const visit = currentVisit();
-    if (!(await this.check(files, {}))) return;
+    this.clearResult();
+    const bundle = bundleOf(files);
+    if (!(await this.check(bundle, {}))) return;
+    const turn = this.opened;
+    await waitAtMost(keep(await bundle));
+    if (turn !== this.opened) return;
     writeRoute(this.addressOf("runs"), { visit, addsEntry: true });
     await this.show(null);
   }
 
   /**
-   * @param {File[] | Promise<File[] | Blob>} given a blob is the recording of one run
+   * @param {Promise<Bundle | Blob>} given a blob is the recording of one run
    * @param {Result["source"]} source
    * @returns {Promise<boolean>} whether there is a new result to show
    */
@@ -130,8 +159,10 @@ export class RaftLogPage extends RecordingPage {
       if (turn !== this.opened) return false;
       Object.assign(this.viewer, { title: "", tools: this.tools });
       if (files instanceof Blob) return this.open(files).then(() => false);
-      const checker = (this.checker = new Checker());
-      this.result = { list: await checker.check(files), checker, source };
+      const checker = (this.checker = new Checker(
+        (status) => turn === this.opened && this.drawStart({ status }),
+      ));
+      this.result = { list: await checker.ask(files), checker, source, shown: new Map() };
     } catch (error) {
       if (turn === this.opened) this.drawStart({ error: errorWords(error) });
     }
@@ -141,14 +172,14 @@ export class RaftLogPage extends RecordingPage {
   /** Shows a run by its number, or else the table. A single run has no table. @param {string | null} view */
   async show(view) {
     if (!this.result) return;
-    const { list, checker } = this.result;
-    const { runs, notes } = list;
+    const { result } = this;
+    const { runs, notes } = result.list;
     const index = runs.length === 1 ? 0 : Number(view) - 1;
     const turn = ++this.opened;
-    if (!runs[index]) return this.drawTable(list, "");
+    if (!runs[index]) return this.drawTable(result, "");
     this.table.ariaBusy = "true";
     try {
-      const recording = await readRecording(await checker.ask(index));
+      const recording = await readRecording(await result.checker.ask(index));
       if (turn !== this.opened) return;
       if (runs.length === 1) recording.whole?.warnings.push(...notes);
       const title =
@@ -159,8 +190,8 @@ export class RaftLogPage extends RecordingPage {
       this.showOnly(this.viewer.host);
     } catch (error) {
       if (turn !== this.opened) return;
-      if (runs.length > 1) return this.drawTable(list, errorWords(error));
-      this.result = null;
+      if (runs.length > 1) return this.drawTable(result, errorWords(error));
+      this.clearResult();
       this.showInstructions();
       this.drawStart({ error: errorWords(error) });
     }
@@ -177,10 +208,11 @@ export class RaftLogPage extends RecordingPage {
   }
 
   /**
-   * @param {RunList} list
+   * @param {Result} result
    * @param {string} error
    */
-  drawTable(list, error) {
+  drawTable(result, error) {
+    const { list, shown } = result;
     this.table.ariaBusy = "false";
     render(
       html`<header>
@@ -189,7 +221,12 @@ export class RaftLogPage extends RecordingPage {
         </header>
         ${list.notes.map((note) => html`<p class="note">${oneLine(note, 1000)}</p>`)}
         <p role="alert">${error}</p>
-        ${drawRuns(list, (index) => this.addressOf(index))}`,
+        ${drawRuns(
+          list,
+          (index) => this.addressOf(index),
+          shown,
+          () => this.drawTable(result, error),
+        )}`,
       this.table,
     );
     this.showOnly(this.table);
@@ -202,14 +239,4 @@ export class RaftLogPage extends RecordingPage {
   instructions(news) {
     return drawInstructions(this, news);
   }
-}
-
-/**
- * `synod open` sends the files of several runs one after another.
- * @param {Blob} content
- * @param {{ name: string, size: number }[]} logs
- */
-function filesIn(content, logs) {
-  let end = 0;
-  return logs.map(({ name, size }) => new File([content.slice(end, (end += size))], name));
 }

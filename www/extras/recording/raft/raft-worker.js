@@ -3,24 +3,34 @@
 
 import { RaftLogs, started } from "../../../wasm/check.js";
 
+/** @import { Bundle } from "./kept.js" */
+
+const PROGRESS_MS = 250;
+
 /** @type {RaftLogs} */
 let logs;
 
-/** @param {File[] | number} question */
+/** @param {Bundle | number} question */
 async function answerTo(question) {
   if (typeof question === "number") return new Blob([logs.recording(question)]);
   // An error without words means that the checker could not be fetched.
   await started().catch(() => Promise.reject(new Error("")));
-  const contents = [];
-  for (const file of question) contents.push(new Uint8Array(await file.arrayBuffer()));
+  const bytes = new Uint8Array(await question.content.arrayBuffer());
+  let end = 0;
+  let told = performance.now();
   logs = new RaftLogs(
-    question.map(({ name }) => name),
-    contents,
+    question.logs.map(({ name }) => name),
+    question.logs.map(({ size }) => bytes.subarray(end, (end += size))),
+    (/** @type {number} */ runs) => {
+      if (performance.now() - told < PROGRESS_MS) return;
+      told = performance.now();
+      postMessage(runs);
+    },
   );
   return JSON.parse(logs.list());
 }
 
-addEventListener("message", (/** @type {MessageEvent<File[] | number>} */ { data, ports: [port] }) =>
+addEventListener("message", (/** @type {MessageEvent<Bundle | number>} */ { data, ports: [port] }) =>
   answerTo(data).then(
     (answer) => port.postMessage({ answer }),
     (error) => port.postMessage({ error: error instanceof Error ? error.message : String(error) }),

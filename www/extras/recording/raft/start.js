@@ -4,6 +4,7 @@ import { live } from "lit-html/directives/live.js";
 import { html, nothing, onSubmit, valueOf } from "../../../lib/dom.js";
 import { counted } from "../../../lib/format.js";
 import { routeHash } from "../../../run/links/route.js";
+import { hasKept } from "./kept.js";
 
 /** @import { RaftLogPage } from "./page.js" */
 
@@ -37,6 +38,12 @@ function drawFields(page) {
   });
 }
 
+/** @param {RaftLogPage} page */
+function clear(page) {
+  page.clearResult();
+  page.setTexts([]);
+}
+
 /**
  * @param {RaftLogPage} page
  * @param {unknown} news
@@ -50,18 +57,19 @@ export const drawInstructions = (page, news) =>
     <form @submit=${onSubmit(() => page.checkTexts())}>
       ${drawFields(page)}
       <button class="primary">Check</button>
-      ${page.texts.length > 0 ? html`<button type="button" @click=${() => page.setTexts([])}>Clear</button>` : nothing}
+      ${page.texts.length > 0 || hasKept() ? html`<button type="button" @click=${() => clear(page)}>Clear</button>` : nothing}
       <button type="button" @click=${page.choose}>Open a file</button>
       <a class="button secondary" href=${routeHash("raft-log", { example: "figure-8" })}
         >See an example with a bug</a
       >
-      ${page.result ? html`<a href=${page.addressOf("runs")}>Back to the last result</a>` : nothing}
+      ${(page.result || hasKept()) && !page.news.status ? html`<a href=${page.addressOf("runs")}>Back to the last result</a>` : nothing}
     </form>
     ${news}
     <h2>What to print</h2>
     <p>
       Copy a printer beside your Raft. Its first lines say how to call it. It prints only what has changed, so
-      long runs stay small. Then save what your tests print: <code>go test -v -run 3B > out.log 2>&1</code>
+      long runs stay small. Then save what your tests print: <code>go test -v -run 3B > out.log 2>&1</code> or
+      <code>cargo test -- --nocapture --test-threads=1 > out.log 2>&1</code>
     </p>
     <p>
       ${["state_printer.go", "state_printer.py", "state_printer.rs"].map((name) => html`<button @click=${() => page.download(name)}>Download ${name}</button> `)}

@@ -37,7 +37,7 @@ export function entryOf({ entries }, { id, node, snapshot, last }, index) {
  * @param {RaftState} state
  */
 export function stateWords({ nameOf, run }, state) {
-  const { node, before, role, term, vote, commit, snapshot, last, added, isRestart } = state;
+  const { node, before, role, term, vote, commit, applied, snapshot, last, added, isRestart } = state;
   const name = `Node ${nameOf(node)}`;
   if (role === "down") return `${name} stops`;
   if (!before || isRestart) return `${name} ${isRestart ? "restarts" : "begins"} as ${role} in term ${term}`;
@@ -56,8 +56,10 @@ export function stateWords({ nameOf, run }, state) {
     added.length > 0 && `adds ${entries(added[0].index, last)}`,
     commit > before.commit && `commits up to ${commit}`,
     commit < before.commit && `lowers its commit index to ${commit}`,
+    applied > before.applied && `applies up to ${applied}`,
+    applied < before.applied && `lowers its applied index to ${applied}`,
   ];
-  return `${name} ${changes.filter(Boolean).join(", ") || "is unchanged"}`;
+  return `${name} ${changes.filter(Boolean).join(", ") || "prints its state again"}`;
 }
 
 /**
@@ -83,6 +85,7 @@ export function findingSteps(excerpt) {
       event,
       source: event,
       cause,
+      at: state.at,
       headline: oneLine(excerpt.withShortNames(headline), 400),
       why: `At ${oneLine(excerpt.withShortNames(state.place))}. ${why}`,
       mark: { outline: [], wrong: [entry ? `${node} entry ${entry}` : node], messages, focus: { entry } },
@@ -105,6 +108,7 @@ function stallStep(excerpt, { state, rule, entry, headline, why, cause }) {
     headline: oneLine(excerpt.withShortNames(headline).replace(/\.$/, ""), 400),
     why,
     cause,
+    at: state.at,
     mark: { outline: [entry ? `${node} entry ${entry}` : node], focus: { entry } },
   };
 }
