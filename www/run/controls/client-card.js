@@ -87,9 +87,8 @@ export function timedResultOf(card, request) {
 export function drawTime(drawing, request, line, before = "") {
   if (request?.took_ms === undefined) return 0;
   const at = { x: line.x + line.width, y: centreOf(line).y };
-  return (
-    drawing.text(before + duration(request.took_ms), at, { size: 13, colour: "soft", align: "end" }).width + 7
-  );
+  const text = before + duration(request.took_ms);
+  return drawing.text(text, at, { size: 13, colour: "soft", align: "end" }).width + 7;
 }
 
 /**

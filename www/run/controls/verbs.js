@@ -134,15 +134,11 @@ function ownNodeVerbs(node, { moment, view }) {
  * @param {Moment} moment
  */
 const moveVerbs = (peer, moment) =>
-  moment.sites.flatMap((site) =>
-    verb(
-      site !== siteOf(moment, peer),
-      `move ${site.name}`,
-      `Move to ${site.name}`,
-      moveTo(peer, site.name),
-      { isRare: moment.sites.length > 3 },
-    ),
-  );
+  moment.sites
+    .filter((site) => site !== siteOf(moment, peer))
+    .flatMap(({ name }, _, { length }) =>
+      verb(true, `move ${name}`, `Move to ${name}`, moveTo(peer, name), { isRare: length > 2 }),
+    );
 
 /**
  * What the user can do to a whole site.
@@ -159,13 +155,11 @@ export function siteMenu(site, { moment, view }) {
     const gesture = siteGesture(deed, site, moment, clients);
     return verb(gesture.length > 0, deed, label, gesture, more);
   };
+  const hasClients = clients.some(({ id }) => site.clients.includes(id));
   const verbs = [
     ...entry("crash", "Crash the site", DANGER),
     ...entry("restart", "Restart the site"),
-    ...entry(
-      "cut",
-      clients.some(({ id }) => site.clients.includes(id)) ? "Cut it off, with its clients" : "Cut it off",
-    ),
+    ...entry("cut", hasClients ? "Cut it off, with its clients" : "Cut it off"),
     ...linkVerbs({ moment }).filter(({ id }) => id === "heal"),
   ];
   return { title: `Site ${site.name}`, text: capital(siteWords(moment, site)), verbs };
@@ -296,11 +290,8 @@ export function slowVerb(moment, from, to) {
     { do: "link", from, to, latency_ms },
     { do: "link", from: to, to: from, latency_ms },
   ]);
-  return {
-    id: isSlow ? "normal" : "slow",
-    label: isSlow ? "Make it normal again" : `Slow it by ${SLOW_MS} ms`,
-    intent,
-  };
+  const label = isSlow ? "Make it normal again" : `Slow it by ${SLOW_MS} ms`;
+  return { id: isSlow ? "normal" : "slow", label, intent };
 }
 
 /** What the user can do to a link that works. @param {Peer} from @param {number} to a node */

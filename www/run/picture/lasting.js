@@ -74,8 +74,9 @@ function drawSlowLink(drawing, { from, to, part }) {
   if (!curve) return;
   drawing.on("bands", () => drawing.curve(curve, { stroke: "warn", width: 5, dash: "2 5" }));
   drawing.part(part, boxAround(pointOn(curve, 0.5), { width: 2, height: 2 }));
-  for (const point of pointsAlong(curve))
-    drawing.links.push({ from: { node: from }, to, line: [point, point] });
+  const points = pointsAlong(curve);
+  drawing.linePoints.push(...points);
+  for (const point of points) drawing.links.push({ from: { node: from }, to, line: [point, point] });
 }
 
 /** The virtual time at which a node's clock shows some time, if nobody sets it again. @param {Moment} moment @param {number} node @param {number} shown_ms */

@@ -34,12 +34,9 @@ const WAIT_MS = 5000;
 export function* replay({ info, branch, simulation, now, edits }, settings) {
   const scenario = /** @type {Scenario} */ (merged(branch.scenario, settings));
   const meaning = edits.planner?.play.replay;
+  const last = meaning?.lastNodes?.(scenario.options ?? {});
   if (scenario.sites && settings.nodes && !("sites" in settings))
-    scenario.sites = resizedSites(
-      branch.scenario,
-      settings.nodes,
-      meaning?.lastNodes?.(scenario.options ?? {}),
-    );
+    scenario.sites = resizedSites(branch.scenario, settings.nodes, last);
   const sim = simulate(info.name, { ...scenario, script: [], expect: undefined });
   const old = simulation.copy();
   const { played } = simulation.progress();

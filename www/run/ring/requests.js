@@ -7,12 +7,12 @@ import { requestsOf } from "../controls/requests.js";
 /** @typedef {Pick<import("../controls/types").ClientCard, "words" | "result" | "partName">} RequestWords */
 
 /**
- * Whether the clients' cards show requests. A lesson chooses for itself, free play has cards with forms, and the
- * requests of a workload pass too fast.
+ * Whether the clients' cards show requests. A lesson chooses for itself, unless it has sites, where the time matters.
+ * Free play has cards with forms, and the requests of a workload pass too fast.
  * @param {Moment} moment
  */
-export const showsRequests = ({ uses, scenario: { clients, script = [] }, clientStates }) =>
-  !uses &&
+export const showsRequests = ({ uses, sites, scenario: { clients, script = [] }, clientStates }) =>
+  (!uses || sites.length > 0) &&
   !clients?.count &&
   !clientStates().some(({ is_own, is_automatic }) => is_own || is_automatic) &&
   script.some((entry) => entry.do === "request");
