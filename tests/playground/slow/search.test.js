@@ -108,6 +108,7 @@ const QUESTIONS = {
   "Can Raft survive the loss of one of two data centers?": /raft\/two-sites/,
   "write latency across regions": /raft\/far-leader/,
   "What is an availability zone?": /glossary\/site/,
+  "partial partition etcd": /raft\/partial-partition/,
   "Is Raft CP or AP?": /learn\/(limits|stand-in)/,
   "How does Raft work?": /six-ways\/raft/,
   "What is Paxos used for?": /six-ways\/paxos/,
