@@ -320,6 +320,17 @@ mod tests {
     }
 
     #[test]
+    fn a_node_that_is_removed_leaves_its_site() {
+        let text = r#"{ "protocol": "raft", "nodes": 4, "script": [{ "at_ms": 1, "do": "move", "node": 3, "site": "A" }],
+            "sites": [{ "name": "A", "nodes": [0, 2] }, { "name": "B", "nodes": [1, 3], "distance_ms": { "A": 9 } }] }"#;
+        let scenario = Scenario::parse(text).expect("it is sound");
+        let less = without_node(&Registry::builtin(), &scenario, 1).expect("nothing needs node 1");
+        assert_eq!(less.sites[0].nodes, [NodeId(0), NodeId(1)]);
+        assert_eq!(less.sites[1].nodes, [NodeId(2)]);
+        assert_eq!(script(&less)[0]["node"], 2);
+    }
+
+    #[test]
     fn tokens_decrease_when_entries_are_removed() {
         let scenario = scenario(
             r#"[

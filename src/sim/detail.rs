@@ -22,8 +22,7 @@ use super::timings::Timings;
 use super::trace::{Body, EventKind, Flight, NONE, Peer, Place};
 use super::traffic::Traffic;
 use crate::base::{
-    ClientId, Context, Core, Effects, InvalidValue, Micros, Milestone, Monitor, NodeId, RequestId,
-    Wire,
+    ClientId, Context, Core, Effects, InvalidValue, Micros, Milestone, Monitor, NodeId, Wire,
 };
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -358,43 +357,7 @@ impl<C: Core> Simulation for Run<C> {
     }
 
     fn history(&self) -> Vec<Operation> {
-        let mut history: Vec<Operation> = Vec::new();
-        for event in &self.trace.events[..self.position() as usize] {
-            match event.kind {
-                EventKind::Request(number) => {
-                    let request = &self.trace.requests[number as usize];
-                    history.push(Operation {
-                        client: request.id.client,
-                        id: request.id.serial,
-                        op: to_value(&request.op),
-                        call: event.at,
-                        returned: None,
-                        result: Value::Null,
-                        error: None,
-                    });
-                }
-                EventKind::Answer(reply) => {
-                    let reply = &self.trace.replies[reply as usize];
-                    let number = reply.request;
-                    let operation = &mut history[number as usize];
-                    operation.returned = Some(event.at);
-                    operation.result = C::result(&reply.reply);
-                }
-                EventKind::Refused(reply) => {
-                    let reply = &self.trace.replies[reply as usize];
-                    let number = reply.request;
-                    let operation = &mut history[number as usize];
-                    operation.returned = Some(event.at);
-                    operation.error = Some(reply.reply.to_string());
-                }
-                EventKind::GiveUp(number) => {
-                    history[number as usize].error = Some("gave up without an answer".to_owned());
-                }
-                _ => {}
-            }
-        }
-        history.retain(|operation| operation.id <= RequestId::BACKGROUND);
-        history
+        self.timings(None).requests.iter().map(|timing| self.operation(timing)).collect()
     }
 
     fn counts(&self) -> Counts {

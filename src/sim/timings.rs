@@ -1,10 +1,13 @@
 //! When each request began and ended, and the longest time in which clients got no answer.
 
 use super::client::RequestStatus;
+use super::json::to_value;
 use super::run::Run;
+use super::simulation::Operation;
 use super::trace::EventKind;
 use crate::base::{ClientId, Core, Micros};
 use serde::Serialize;
+use serde_json::Value;
 
 /// The clients' requests up to some moment, without their contents.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +29,8 @@ pub struct Timing {
     pub end: Option<(u32, Micros)>,
     /// How far it has come.
     pub status: RequestStatus,
+    /// Its number in the trace.
+    number: u32,
 }
 
 /// A span in which clients asked, and none of them got an answer. An error is no answer.
@@ -118,11 +123,27 @@ impl<C: Core> Run<C> {
                 finder.end_request(event.at, status == RequestStatus::Answered);
             } else {
                 let (client, call) = (request.client, (id, event.at));
-                requests.push(Some(Timing { client, call, end: None, status }));
+                requests.push(Some(Timing { client, call, end: None, status, number }));
                 finder.begin_request(event.at);
             }
         }
         Timings { requests: requests.into_iter().flatten().collect(), outage: finder.finish(until) }
+    }
+
+    /// A request with its contents and its response.
+    pub(super) fn operation(&self, timing: &Timing) -> Operation {
+        let request = &self.trace.requests[timing.number as usize];
+        let reply = |number: u32| &self.trace.replies[number as usize].reply;
+        let ending = timing.end.map(|(event, _)| self.trace.events[event as usize].kind);
+        let (result, error) = match ending {
+            Some(EventKind::Answer(number)) => (C::result(reply(number)), None),
+            Some(EventKind::Refused(number)) => (Value::Null, Some(reply(number).to_string())),
+            _ => (Value::Null, ending.map(|_| "gave up without an answer".to_owned())),
+        };
+        let response = timing.end.filter(|_| timing.status != RequestStatus::GaveUp);
+        let (call, returned) = (timing.call.1, response.map(|(_, at)| at));
+        let (client, id, op) = (timing.client, request.id.serial, to_value(&request.op));
+        Operation { client, id, op, call, returned, result, error }
     }
 }
 

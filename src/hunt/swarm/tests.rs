@@ -75,6 +75,44 @@ fn only_allowed_faults_occur() {
     assert!(!names.iter().any(|name| ["crash", "link", "skew"].contains(name)));
 }
 
+fn drafts_with_sites(target: &Target) -> impl Iterator<Item = Draft> {
+    (0..400).map(|n| draft(target, 1, n)).filter(|draft| !draft.scenario.sites.is_empty())
+}
+
+#[test]
+fn only_a_hunt_that_may_change_the_network_has_sites() {
+    for network in [true, false] {
+        let budget = Budget { network, ..Budget::default() };
+        let target = Target::new(&Registry::builtin(), "raft", None, budget).expect("it is there");
+        assert_eq!(drafts_with_sites(&target).next().is_some(), network);
+    }
+}
+
+#[test]
+#[ignore = "slow"]
+fn runs_with_sites_are_safe_and_recover_and_keep_their_distances() {
+    use crate::sim::PeerRecord::Node;
+    let registry = Registry::builtin();
+    for protocol in ["raft", "paxos", "kv", "locks", "pbft", "sequence"] {
+        let target =
+            Target::new(&registry, protocol, None, Budget::default()).expect("it is there");
+        let mut healed = 0;
+        for Draft { scenario, answer_within } in drafts_with_sites(&target).take(12) {
+            let trial = try_out(&registry, &scenario, answer_within, None).expect("it is valid");
+            assert_eq!(trial.breach, None, "{}", serde_json::json!(scenario));
+            let healing = scenario.script.iter().rfind(|it| it.0.action == Action::Heal {});
+            if let (Some(ScriptEntry(healing)), 2..) = (healing, scenario.nodes) {
+                let mut run = registry.build(&scenario, u32::MAX).expect("it is valid");
+                run.advance(healing.at).expect("it has no limit");
+                let [least, _] = run.latency(Node(NodeId(0)), Node(NodeId(1))).expect("a link");
+                assert!(least >= scenario.sites[1].distances["East"], "{protocol}");
+                healed += 1;
+            }
+        }
+        assert!(healed > 0, "{protocol}");
+    }
+}
+
 /// Version 3 lacks the rules for catching up, so the same runs show that the search finds what they mend.
 #[test]
 #[ignore = "slow"]

@@ -3,8 +3,10 @@
 use super::play::{played, refusal, report};
 use serde_json::{Value, json};
 use synod::base::{Micros, NodeId};
-use synod::hunt::{Liveness, check_liveness};
-use synod::scenario::{BUDGET, Scenario, ScriptEntry, Verdict, build, describe, protocols};
+use synod::hunt::{Liveness, check_liveness, shrink, try_out};
+use synod::scenario::{
+    BUDGET, Registry, Scenario, ScriptEntry, Verdict, build, describe, protocols,
+};
 use synod::sim::{Action, Entry, PeerRecord, Simulation};
 
 /// East and Central are 10 ms apart, Central and West 20 ms. Clients 0, 1 and 2 are in the sites in that order.
@@ -216,4 +218,27 @@ fn sites_that_are_too_far_apart_for_the_timeouts_violate_no_liveness() {
     assert_eq!([liveness(5, true), liveness(30, true)], [Liveness::Holds, Liveness::Holds]);
     assert_eq!(liveness(2_000, false), Liveness::Holds);
     assert!(matches!(liveness(2_000, true), Liveness::Undecided(_)), "{:?}", liveness(2_000, true));
+}
+
+#[test]
+fn shrinking_removes_the_sites_that_a_violation_does_not_need() {
+    let mut document = five_nodes(
+        "raft",
+        &[
+            elect(0),
+            json!({ "at_ms": 300, "do": "move", "node": 1, "site": "West" }),
+            json!({ "at_ms": 400, "do": "isolate", "node": 2 }),
+            json!({ "at_ms": 410, "do": "request", "node": 0, "op": { "put": ["x", 1] } }),
+            json!({ "at_ms": 500, "do": "request", "node": 2, "op": { "get": "x" } }),
+        ],
+    );
+    document["options"] = json!({ "reads": "local" });
+    document["until_ms"] = 600.into();
+    let (scenario, registry) =
+        (Scenario::read(document).expect("it is valid"), Registry::builtin());
+    let breach = |it: &Scenario| try_out(&registry, it, Micros::ZERO, None).expect("valid").breach;
+    let stale = breach(&scenario).expect("the read is stale");
+    let small = shrink(&registry, &scenario, &stale, Micros::ZERO, None, 150, &mut |_, _| true);
+    assert_eq!(breach(&small.scenario), Some(stale));
+    assert!(small.scenario.sites.is_empty() && small.scenario.nodes < 5, "{:?}", small.scenario);
 }
