@@ -1,7 +1,7 @@
 // Gives a dropped folder and a chosen one the same form.
 
 import { counted } from "../../lib/format.js";
-import { inSlices } from "../../lib/tasks.js";
+import { nextTask } from "../../lib/tasks.js";
 
 /** @import { Folder } from "../../lib/files" */
 
@@ -20,19 +20,35 @@ export function filesAndFolders(given, onProgress) {
   return files[0]?.webkitRelativePath ? { files: [], folders: [chosen(files)] } : { files, folders };
 }
 
+/**
+ * Yields a few items for each task. Waiting for a file is no break: Chromium handles its answers in one task while more arrive.
+ * @template T
+ * @param {T[]} items
+ */
+export async function* inBatches(items, size = 8) {
+  for (let from = 0; from < items.length; from += size) {
+    if (from > 0) await nextTask();
+    yield items.slice(from, from + size);
+  }
+}
+
+/**
+ * `new File` waits for another process of the browser. With thousands of files, that would block the page.
+ * @param {File} file
+ * @param {string} name
+ */
+export const renamed = (file, name) =>
+  Object.defineProperty(file, "name", { value: name, configurable: true });
+
 /** @param {File[]} files @returns {Folder} */
 function chosen(files) {
   const [name] = files[0].webkitRelativePath.split("/");
-  const byPath = new Map(files.map((it) => [it.webkitRelativePath.slice(name.length + 1), it]));
-  const file = async (/** @type {string} */ path) =>
-    byPath.has(path) ? new File([byPath.get(path) ?? ""], path) : undefined;
-  const list = async () => {
-    const named = [];
-    for await (const [path, it] of inSlices(byPath))
-      if (!SKIPPED.test(path)) named.push(new File([it], path));
-    return limited(named);
+  const named = files.map((it) => renamed(it, it.webkitRelativePath.slice(name.length + 1)));
+  return {
+    name,
+    file: async (path) => named.find((it) => it.name === path),
+    list: async () => limited(named.filter((it) => !SKIPPED.test(it.name))),
   };
-  return { name, file, list };
 }
 
 /**
@@ -44,7 +60,7 @@ function dropped(root, onProgress) {
   /** @param {FileSystemEntry} entry @returns {Promise<File>} */
   const fileOf = (entry) =>
     new Promise((resolve, reject) => /** @type {FileSystemFileEntry} */ (entry).file(resolve, reject)).then(
-      (file) => new File([file], entry.fullPath.slice(root.fullPath.length + 1)),
+      (file) => renamed(file, entry.fullPath.slice(root.fullPath.length + 1)),
     );
   const file = (/** @type {string} */ path) =>
     new Promise((resolve, reject) => root.getFile(path, {}, resolve, reject)).then(fileOf, () => undefined);
@@ -59,8 +75,10 @@ function dropped(root, onProgress) {
       const entries = batch.filter(({ name }) => !SKIPPED.test(name));
       for (const entry of entries)
         if (!entry.isFile) readers.push(/** @type {FileSystemDirectoryEntry} */ (entry).createReader());
-      files.push(...(await Promise.all(entries.filter(({ isFile }) => isFile).map(fileOf))));
-      onProgress(`Found ${counted(limited(files).length, "file")}…`);
+      for await (const some of inBatches(entries.filter(({ isFile }) => isFile))) {
+        files.push(...(await Promise.all(some.map(fileOf))));
+        onProgress(`Found ${counted(limited(files).length, "file")}…`);
+      }
     }
     return files.sort((a, b) => a.name.localeCompare(b.name));
   };

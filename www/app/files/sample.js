@@ -14,7 +14,9 @@ const RECORDS = /^\s*\{.*\}[ \t\r]*\n\s*\S/;
  * @returns {Promise<import("../../lib/files").Sample>}
  */
 export async function sampleOf(file) {
-  const bytes = new Uint8Array(await file.slice(0, START_BYTES).arrayBuffer());
+  const bytes = new Uint8Array(
+    await (file.size > START_BYTES ? file.slice(0, START_BYTES) : file).arrayBuffer(),
+  );
   const start = lossyText(isGzip(bytes) ? await unpackedStart(file) : bytes);
   return {
     ending: /\.(\w+)$/.exec(file.name)?.[1].toLowerCase() ?? "",

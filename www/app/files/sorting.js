@@ -6,7 +6,7 @@
 
 import { counted, formatCount, listed } from "../../lib/format.js";
 import { errorWords } from "../../lib/notices.js";
-import { inSlices } from "../../lib/tasks.js";
+import { inBatches, renamed } from "./folders.js";
 import { sampleOf } from "./sample.js";
 
 /** @import { FileKind, Folder } from "../../lib/files" */
@@ -15,8 +15,6 @@ import { sampleOf } from "./sample.js";
 const NAMES_MAX = 30;
 /** The browser stores at most so many files of a folder. More are likely the wrong folder. */
 const KEPT_MAX = 1000;
-/** So many files are read at once. */
-const BATCH = 16;
 
 /** @param {{ name: string }[]} files */
 export function namesOf(files) {
@@ -78,9 +76,10 @@ export class Sorting {
   async identify(files) {
     /** @type {Group[]} */
     const found = [];
-    for (let done = 0; done < files.length; done += BATCH) {
+    let done = 0;
+    for await (const batch of inBatches(files)) {
       if (done > 0) this.onProgress?.(`Read ${formatCount(done)} of ${counted(files.length, "file")}…`);
-      const batch = files.slice(done, done + BATCH);
+      done += batch.length;
       for (const [k, it] of (await Promise.allSettled(batch.map((file) => this.kindOf(file)))).entries())
         if (it.status === "fulfilled") found.push({ kind: it.value, files: [batch[k]] });
         else this.refuse([batch[k]], it.reason);
@@ -111,10 +110,9 @@ export class Sorting {
     const library = all
       .find(({ name }) => /(^|\/)synod\/py\.typed$/.test(name))
       ?.name.replace("py.typed", "");
-    const files = [];
-    for await (const file of inSlices(all))
-      if (!library || !file.name.startsWith(library))
-        files.push(prefix ? new File([file], prefix + file.name) : file);
+    const files = all
+      .filter(({ name }) => !library || !name.startsWith(library))
+      .map((file) => renamed(file, prefix + file.name));
     if (files.length === 0) throw new Error("The folder is empty.");
     const found = this.ownFirst(await this.identify(files));
     const isGuess = (/** @type {Group} */ { kind }) => kind.isJoined || (kind.is && !kind.keys);

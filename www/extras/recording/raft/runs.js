@@ -16,6 +16,7 @@ const TOO_LARGE = `The page reads at most ${MEGABYTES_MAX} MB, and “synod chec
 
 /** The table draws so many more rows or links at a click. Thousands at once would block the page. */
 const BATCH = 200;
+const PART_FILES = 20;
 
 /**
  * One blob is much quicker to send, read and store than thousands of files.
@@ -23,9 +24,11 @@ const BATCH = 200;
  * @returns {Promise<Bundle>}
  */
 export async function bundleOf(files) {
-  const logs = [];
-  for await (const { name, size } of inSlices(files)) logs.push({ name, size });
-  return { content: new Blob(files), logs };
+  // The browser needs a moment for each part of a new blob.
+  const parts = [];
+  for await (const some of inSlices(Map.groupBy(files, (_, k) => Math.floor(k / PART_FILES)).values()))
+    parts.push(new Blob(some));
+  return { content: new Blob(parts), logs: files.map(({ name, size }) => ({ name, size })) };
 }
 
 export class Checker {
