@@ -87,9 +87,9 @@ test("five nodes in two and in three sites, when one site fails", async ({ page 
   await openOwn(page, "raft");
   await chooseSize(page, "5 nodes");
   await chooseSize(page, "Two sites");
-  await button(page, "Traffic").click();
+  await chooseMore(page, "Traffic");
   await seek(page, 1500);
-  await page.locator("#stage").getByRole("button", { name: /East/ }).first().click();
+  await button(page, "Site East").click();
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await seek(page, 5000);
   await chooseSize(page, "Three sites");
@@ -108,7 +108,7 @@ test("the store with W = 1 and W = 3 across sites, with traffic to the end of bo
   await chooseSize(page, "Three sites");
   const setW = (w) => changeOptions(page, (dialog) => dialog.locator("#option-w").fill(w));
   await setW("1");
-  await button(page, "Traffic").click();
+  await chooseMore(page, "Traffic");
   await setW("3");
   // The first run has planned its traffic for only 24 s.
   await seek(page, 30_000);

@@ -89,7 +89,7 @@ test("crash the leader, see another; go back, branch, and share the very event",
   await expect(page.locator("#branch-name")).toContainText("Branches (2)");
   await playUntil(page, () => window.synod.player.now > 700);
   await page.getByRole("button", { name: "Branches" }).click();
-  await expect(page.getByText(/The first \d+ events are the same/)).toBeVisible();
+  await expect(page.getByRole("button", { name: "Show them side by side" })).toBeEnabled();
   await page.keyboard.press("Escape");
 
   const link = await page.evaluate(() => window.synod.link());

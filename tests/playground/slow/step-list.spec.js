@@ -124,7 +124,7 @@ test("two branches of one's own cluster have readable names, and a slider of the
   const name = page.getByLabel("Name of the branch").first();
   expect(await name.evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
   await button(page, "Show them side by side").click();
-  await expect(page.locator(".comparison input[type=range]")).toHaveAttribute("max", /^\d{3}$/);
+  await expect(page.locator(".comparison input[type=range]")).toHaveAttribute("max", /^1\d{3}$/);
 });
 
 test("the list keeps the actions, and a click on a link offers to cut it", async ({ page }) => {
