@@ -171,6 +171,7 @@ export const STATES = {
     press("Present"),
     (page) => page.keyboard.press("Escape").then(() => press("Break a rule")(page)),
   ],
+  "a fix in numbers": [at("compare?protocol=raft&lesson=partial-partition&rule=2", ".comparison-figures")],
   "the Rust of a step": [at("raft?lesson=leader-crash&step=6&side=rust", ".rust-code [aria-current]")],
   "a lesson from free play": [
     async (page) => {

@@ -227,7 +227,12 @@ export class RandomUser {
     const [count, { origins }, { script }] = [gestures(), tab.player.branch, tab.player.scenario];
     if (count === 0) return;
     const last = origins.lastIndexOf("user");
+    const { id, parent, fork_ms } = tab.player.branch;
     this.press(UNDO);
+    if (tab.player.current !== id) {
+      assert.ok(script[last].at_ms <= fork_ms, "Undo leaves a branch only at its fork");
+      return assertSame([tab.player.current, tab.player.now], [parent, fork_ms], "It returns to the parent");
+    }
     // The time just before an event is no place of a run, so undo may end at the event before.
     const { now, position, simulation } = tab.player;
     const times = [now, simulation.trace(position, position + 1)[0]?.at_ms];

@@ -64,7 +64,7 @@ test("the partial partition with and without pre-vote and check quorum", async (
   expect(figures.map(({ answered }) => answered)).toEqual([43, 71]);
   expect(await barriersIn(page)).toEqual([]);
 
-  const dot = page.locator(".comparison-chart circle").nth(20);
+  const dot = page.locator(".comparison-chart circle", { hasText: /took 398\sms/ });
   const at_ms = (parseFloat(await dot.getAttribute("cx")) * 3500) / 100;
   await dot.click({ force: true });
   for (const now of await times(page)) expect(now).toBeCloseTo(at_ms, 2);

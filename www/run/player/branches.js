@@ -15,6 +15,7 @@
  * @property {Scenario} scenario
  * @property {number} fork_ms the time at which it diverged from its parent
  * @property {number} end_ms how far it has run
+ * @property {number} [forkedBy] the index in the script of the user's action that has begun it
  * @property {number} [left_ms] the time at which the user has left it
  * @property {number | null} parent
  * @property {boolean} touched whether the user has changed this run

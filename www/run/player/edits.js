@@ -257,7 +257,9 @@ export class Edits {
     const { player } = this;
     const { branch, now } = player;
     player.branches = player.branches.map((each) => (each === branch ? { ...before } : each));
-    player.begin({ ...branch, name, fork_ms, end_ms: now, parent: before.id });
+    // A change of settings has no entry, and a switch has none of the user.
+    const forkedBy = player.acted?.now === fork_ms ? branch.origins?.lastIndexOf("user") : undefined;
+    player.begin({ ...branch, name, forkedBy, fork_ms, end_ms: now, parent: before.id });
   }
 
   /** Marks the run as changed. It then has no end. */

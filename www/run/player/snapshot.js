@@ -34,10 +34,11 @@ export function snapshotOf({ branch, position, now, end, acted }) {
     names,
     queued,
     isUnstored,
+    forkedBy,
   } = branch;
   return {
     ...{ format: FORMAT, name, scenario, origins, touched, isOwn, keepsScript, stopped, plan, shared, draft },
-    ...{ names, queued, isUnstored, position, now, end, hasActed: acted?.position === position },
+    ...{ names, queued, isUnstored, forkedBy, position, now, end, hasActed: acted?.position === position },
   };
 }
 
@@ -64,7 +65,9 @@ export function readSnapshot(snapshot, protocol) {
   const shared = fields.shared ? { cluster: cluster === true, cards: cards === true } : undefined;
   const names = Array.isArray(fields.names) ? fields.names.map(String) : undefined;
   const isUnstored = fields.isUnstored === true || undefined;
-  return { origins, isOwn, keepsScript, stopped, plan, touched, shared, draft, names, queued, isUnstored };
+  const forkedBy = isInteger(fields.forkedBy) ? fields.forkedBy : undefined;
+  const played = { origins, keepsScript, stopped, plan, touched, queued, forkedBy };
+  return { ...played, isOwn, shared, draft, names, isUnstored };
 }
 
 /**

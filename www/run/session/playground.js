@@ -180,8 +180,10 @@ export class PlaygroundSession extends Session {
    */
   undo() {
     const { branch, edits } = this.writable;
-    const last = branch.scenario.script?.[branch.origins?.lastIndexOf("user") ?? -1];
-    if (edits.done.length > 0 || branch.parent === null || !last || last.at_ms > branch.fork_ms) super.undo();
+    const last = branch.origins?.lastIndexOf("user") ?? -1;
+    const isAtFork =
+      last === branch.forkedBy || Number(branch.scenario.script?.[last]?.at_ms) < branch.fork_ms;
+    if (edits.done.length > 0 || branch.parent === null || !isAtFork) super.undo();
     else this.showBranch(branch.parent, () => this.pauseAt(branch.fork_ms));
   }
 
