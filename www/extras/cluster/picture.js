@@ -23,6 +23,7 @@ export function paintReports(rows, size) {
   const moment = {
     nodes: rows.map(({ role, term = 0 }, id) => ({ id, epoch: term, status: role ? "up" : "silent" })),
     scenario: {},
+    sites: [],
     cuts: [],
     pausedClients: new Set(),
     mark: { focus: { leases: false } },
