@@ -13,9 +13,9 @@ export function duration(ms) {
   return `${ms.toFixed(1)} ms`;
 }
 
-/** The range of some durations: `5.0 to 15 ms`, or `10 ms` if they are equal. @param {number[]} all in milliseconds */
+/** The range of some durations that somebody has set: `5 to 15 ms`, or `10 ms` if they are equal. @param {number[]} all in milliseconds */
 export function span(all) {
-  const [least, most] = [Math.min, Math.max].map((pick) => duration(pick(...all)));
+  const [least, most] = [Math.min, Math.max].map((pick) => duration(pick(...all)).replace(".0", ""));
   return least === most ? most : `${most.endsWith(" ms") ? least.slice(0, -3) : least} to ${most}`;
 }
 

@@ -4,7 +4,14 @@ import { test } from "node:test";
 import { clientVerbs, nodeVerbs, siteMenu, slowVerb } from "../../../www/run/controls/verbs.js";
 import { linesOf } from "../../../www/run/picture/as-text.js";
 import { cutAlong } from "../../../www/run/picture/drawn-line.js";
-import { centreOf, encloses, overlap, stretchIn } from "../../../www/run/picture/geometry.js";
+import {
+  centreOf,
+  crossingsOf,
+  encloses,
+  overlap,
+  straight,
+  stretchIn,
+} from "../../../www/run/picture/geometry.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { paint, picturesOf } from "../../../www/run/picture/paint.js";
 import { readySites, resizedSites } from "../../../www/run/catalog/sites.js";
@@ -266,6 +273,60 @@ test("a slow link has its words and its look, and becomes normal again", async (
     assert.equal(toggle().headline, "You made the link between nodes 2 and 0 normal again");
     assert.ok(!run.draw().parts.has("slow 0 2"));
   }
+});
+
+test("a link that is slow in one direction says which, and its menu makes it normal", async () => {
+  const run = await cluster("raft", 3, 1);
+  run.act({ do: "link", from: 2, to: 0, latency_ms: [80, 80] });
+  assert.ok(textsOf(run.draw()).includes("Slow from 2 to 0: 80 ms"));
+  run.act(slowVerb(run.moment(), 0, 2).intent);
+  assert.ok(!run.draw().parts.has("slow 2 0"));
+});
+
+test("after a site is cut off, the picture shows the cuts of a node or a client that moves", async () => {
+  const moves = [
+    { do: "move", node: 1, site: "West" },
+    { do: "move", node: 4, site: "East" },
+    { do: "move_client", client: 0, site: "West" },
+  ];
+  for (const sites of [2, 3])
+    for (const move of moves) {
+      const run = await cluster("raft", 5, sites);
+      run.atSite("West", "Cut it off");
+      run.act(move);
+      const { cuts, clientCuts } = run.moment();
+      const cut = new Set([
+        ...cuts.map(([from, to]) => `node ${from} node ${to}`),
+        ...clientCuts.get(0).map((to) => `client 0 node ${to}`),
+      ]);
+      const nodes = [0, 1, 2, 3, 4].map((id) => `node ${id}`);
+      for (const size of [laptop, phone]) {
+        const { parts, ports, walls } = run.draw(size);
+        const at = (name) => centreOf(ports.get(name) ?? parts.get(name));
+        for (const [k, from] of ["client 0", ...nodes].entries())
+          for (const to of nodes.slice(k)) {
+            const isWalled = crossingsOf(walls, straight(at(from), at(to))).length % 2 === 1;
+            const isShown = isWalled || parts.has(`cut ${from} ${to}`);
+            const where = `${from} and ${to}, ${sites} sites, ${JSON.stringify(move)}, ${size.width} px`;
+            assert.equal(isShown, cut.has(`${from} ${to}`), where);
+          }
+      }
+    }
+});
+
+test("a client without a card stands only in its site, and a whole distance has no decimals", async () => {
+  const sites = [
+    { name: "A", nodes: [0, 1] },
+    { name: "B", nodes: [2], clients: [0], distance_ms: { A: 5 } },
+  ];
+  const { player, view } = await directorOf({ protocol: "raft", nodes: 3, sites, clients: { count: 1 } });
+  player.frame();
+  const drawing = paint(view, undefined, momentOf(player), SIZES.laptop);
+  assert.ok(encloses(drawing.parts.get("site B"), drawing.parts.get("client 0")));
+  assert.deepEqual(
+    textsOf(drawing).filter((text) => /^Client| ms$/.test(text)),
+    ["Client 0", "5 ms"],
+  );
 });
 
 test("the user's card shows the time of a request in each system, also on a phone", async () => {

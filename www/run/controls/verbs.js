@@ -282,8 +282,8 @@ export function holdsAll({ script = [], network }, now) {
  * @param {number} to
  */
 export function slowVerb(moment, from, to) {
-  const isSlow = slowLinks(moment).some(
-    (link) => link.from === Math.min(from, to) && link.to === Math.max(from, to),
+  const isSlow = slowLinks(moment).some((link) =>
+    [from, to].every((id) => id === link.from || id === link.to),
   );
   const latency_ms = moment.scenario.network?.latency_ms?.map((ms) => ms + (isSlow ? 0 : SLOW_MS));
   const intent = /** @type {Action[]} */ ([

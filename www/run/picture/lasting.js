@@ -43,8 +43,8 @@ function distantNodes(moment) {
 }
 
 /**
- * The links that are slow in both directions, and that an entry has singled out. A script often delays one direction only to
- * put two messages in order, and a whole network that is slow has no link that stands out.
+ * The slow links that an entry has singled out: a whole network that is slow has no link that stands out. A lesson often
+ * delays one direction only to put two messages in order, so there a link must be slow in both.
  * @param {Moment} moment
  */
 export function slowLinks(moment) {
@@ -55,10 +55,12 @@ export function slowLinks(moment) {
   const slow = new Set(ends.flatMap((from, k) => (k % 2 === 0 ? `${from},${ends[k + 1]}` : [])));
   return [...new Set(named)].flatMap((link) => {
     const [from, to] = link.split(",").map(Number);
-    if (!(from < to && slow.has(link) && slow.has(`${to},${from}`))) return [];
-    const time = span([...moment.latency(from, to), ...moment.latency(to, from)]);
-    const sentence = `Messages between nodes ${from} and ${to} take ${time}.`;
-    return { from, to, part: `slow ${from} ${to}`, note: `Slow: ${time}`, sentence };
+    const oneWay = !slow.has(`${to},${from}`);
+    if (!slow.has(link) || (oneWay ? moment.uses : from > to && named.includes(`${to},${from}`))) return [];
+    const time = span([...moment.latency(from, to), ...(oneWay ? [] : moment.latency(to, from))]);
+    const way = oneWay ? `from node ${from} to node ${to}` : `between nodes ${from} and ${to}`;
+    const note = `Slow${oneWay ? ` from ${from} to ${to}` : ""}: ${time}`;
+    return { from, to, part: `slow ${from} ${to}`, note, sentence: `Messages ${way} take ${time}.` };
   });
 }
 

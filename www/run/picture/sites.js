@@ -2,7 +2,7 @@
 // (ring/sites.js). Any other picture gets a strip of frames below it, which list their nodes.
 
 import { ChevronDown } from "lucide";
-import { duration, listed, nodesListed, span } from "../../lib/format.js";
+import { listed, nodesListed, span } from "../../lib/format.js";
 import { centreOf, columnsOf, grown } from "./geometry.js";
 
 /** @typedef {Moment["sites"][number]} Site */
@@ -25,7 +25,7 @@ function membersOf({ nodes, clients }) {
  */
 export function siteWords({ sites }, site) {
   const far = sites.flatMap((other, k) =>
-    other === site ? [] : `${duration(site.distance_ms[k])} from ${other.name}`,
+    other === site ? [] : `${span([site.distance_ms[k]])} from ${other.name}`,
   );
   return `${membersOf(site)}.${far.length > 0 ? ` It is ${listed(far)}.` : ""}`;
 }
@@ -44,7 +44,8 @@ export function drawSiteFrame(drawing, moment, site, box, line = box, isNameRigh
   const from = drawing.texts.length;
   drawing.on("bands", () => {
     drawing.rect(drawing.part(`site ${name}`, box), { fill: "grid", opacity: 0.45, radius: 12 });
-    if (isDown) drawing.rect(box, { stroke: "bad", dash: "5 4", radius: 12 });
+    const edge = isDown ? { stroke: "bad", dash: "5 4" } : { stroke: "mark", width: 1, opacity: 0.5 };
+    drawing.rect(box, { ...edge, radius: 12 });
   });
   const colour = isDown ? "bad" : "ink";
   const arrow = drawing.canAct ? 16 : 0;

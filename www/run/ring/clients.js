@@ -24,11 +24,13 @@ const GAP = 6;
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {Pick<import("./types").Ring, "client" | "requests" | "hasClients">} ring
+ * @param {boolean} [areSeated] whether they have seats in their sites. A card with only a name would add nothing to those
  */
-export function drawClients(drawing, moment, { client, requests, hasClients }) {
+export function drawClients(drawing, moment, { client, requests, hasClients }, areSeated = false) {
   /** @type {typeof client} */
   const linesOf =
     requests && showsRequests(moment) ? (id, room) => requestLines(moment, requests, id, room) : client;
+  if (areSeated && !linesOf) return drawing.area;
   const [room, rest] = cutClients(drawing, moment, { client: linesOf, hasClients });
   if (room) drawSeats(drawing, moment, room, linesOf);
   return rest;
@@ -76,7 +78,7 @@ function drawSeats(drawing, moment, room, linesOf) {
  * @param {number} id
  * @param {Box} card
  */
-function noteResult(drawing, moment, id, card) {
+export function noteResult(drawing, moment, id, card) {
   const violation = moment.violations.find(({ subject }) => subject.clients?.includes(id));
   if (!violation || moment.mark.notes?.[`client ${id}`]) return;
   const last = moment

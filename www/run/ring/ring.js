@@ -28,9 +28,11 @@ export function drawRing(drawing, moment, ring) {
   const quorums = (ring.quorums ?? []).filter(({ nodes }) => nodes.length > 0).slice(0, QUORUMS_MAX);
   const hasFrames = framesSites(moment, ids);
   if (hasFrames) drawing.area = { ...drawing.area, height: drawing.area.height + SITE_STRIP };
-  const rooms = roomsOf(drawing, moment, ring, ids, drawClients(drawing, moment, ring));
+  const rooms = roomsOf(drawing, moment, ring, ids, drawClients(drawing, moment, ring, hasFrames));
   if (rooms.lacks !== undefined) drawing.wantedHeight = Math.ceil(drawing.height + rooms.lacks);
-  const seats = hasFrames ? drawSites(drawing, moment, rooms.ring) : seatDiscs(drawing, moment, ids, rooms);
+  const seats = hasFrames
+    ? drawSites(drawing, moment, rooms.ring, ring)
+    : seatDiscs(drawing, moment, ids, rooms);
   const from = drawing.texts.length;
   drawDiscs(drawing, moment, discs, seats, rooms);
   if (rooms.rows.size > 0) drawRows(drawing, moment, { ...ring, quorums }, discs, rooms);

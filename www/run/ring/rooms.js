@@ -117,8 +117,8 @@ function needsOf({ log, columns, instead, block, quorums }, ids) {
  * @returns {{ circle?: Box, side: Box, lacks?: number }}
  */
 function cutRing(area, { rows, table, block }, count, frames) {
-  // The frames of a small cluster need as much room as a ring of four.
-  const sizes = sizesFor(frames > 0 ? Math.max(4, count) : count);
+  // The frames of up to five nodes need as much room as a ring of four.
+  const sizes = sizesFor(frames > 0 && count <= 5 ? 4 : count);
   const [least, good] = [sizes.least, sizes.good].map(
     (height) => height + Math.max(0, frames - 1) * SITES.extra,
   );

@@ -9,13 +9,14 @@
 //   |           (2)   |         |       (5)   |       The names and the distances stand at the ring's outside, where no link
 //   +-----------------+  20 ms  +- West ------+       passes. So a frame in the lower half has its head at the bottom.
 
-import { duration } from "../../lib/format.js";
+import { span } from "../../lib/format.js";
 import { drawClient } from "../picture/cards.js";
 import { xy } from "../picture/drawing.js";
 import { boxAround, centreOf, clamp, columnsOf, distance, grown, rowsOf } from "../picture/geometry.js";
 import { packed, spread } from "../picture/layout.js";
 import { SITE_HEAD, drawSiteFrame } from "../picture/sites.js";
 import { siteOf } from "../catalog/sites.js";
+import { noteResult } from "./clients.js";
 import { DISC, HALO, ROLE, SITES } from "./sizes.js";
 
 /**
@@ -66,23 +67,18 @@ function onArc({ box, body, from, turn }, count, side) {
  * @param {Drawing} drawing
  * @param {Moment} moment
  * @param {Box} ring
+ * @param {Pick<import("./types").Ring, "hasClients">} how
  * @returns {Map<number, Box>}
  */
-export function drawSites(drawing, moment, ring) {
+export function drawSites(drawing, moment, ring, { hasClients = true }) {
   const { sites } = moment;
   const frames = framesIn({ ...ring, height: ring.height - HALO }, sites.length);
   const from = drawing.texts.length;
   drawing.wallRooms.push(ring);
-  frames.forEach(({ box, turn }, k) =>
-    drawSiteFrame(
-      drawing,
-      moment,
-      sites[k],
-      box,
-      seatClients(drawing, moment, sites[k], frames[k]),
-      turn < 0,
-    ),
-  );
+  frames.forEach((frame, k) => {
+    const line = seatClients(drawing, moment, sites[k], frame, hasClients && !drawing.hasCards);
+    drawSiteFrame(drawing, moment, sites[k], frame.box, line, frame.turn < 0);
+  });
   drawDistances(drawing, moment, frames);
   // A screen reader gets all that with the frames.
   drawing.rowsAsText.push({ from, to: drawing.texts.length, lines: () => [] });
@@ -103,11 +99,12 @@ export function drawSites(drawing, moment, ring) {
  * @param {Moment} moment
  * @param {Moment["sites"][number]} site
  * @param {Frame} frame
+ * @param {boolean} showsAll also those without a card
  */
-function seatClients(drawing, moment, site, { head, turn }) {
-  const ids = [...new Set([...site.clients, moment.you])].filter(
-    (client) => drawing.parts.has(`client ${client}`) && siteOf(moment, { client }) === site,
-  );
+function seatClients(drawing, moment, site, { head, turn }, showsAll) {
+  const isShown = (/** @type {number | undefined} */ client) =>
+    drawing.parts.has(`client ${client}`) && siteOf(moment, { client }) === site;
+  const ids = showsAll ? site.clients : [...new Set([...site.clients, moment.you])].filter(isShown);
   const count = ids.length * SITES.seat.least > head.width / 2 ? 1 : ids.length;
   const width = Math.min(count * SITES.seat.most, head.width / 2);
   const x = turn < 0 ? head.x + 4 : head.x + head.width - 4 - width;
@@ -115,9 +112,10 @@ function seatClients(drawing, moment, site, { head, turn }) {
   const title = count < ids.length ? `${ids.length} clients` : undefined;
   ids.forEach((id, k) => {
     const name = `client ${id}`;
-    const card = /** @type {Box} */ (drawing.parts.get(name));
+    const card = drawing.parts.get(name);
     if (k < count) drawClient(drawing, moment, id, seats[k], { title });
-    drawing.part(name, card);
+    drawing.part(name, card ?? seats[k % count]);
+    if (!card) noteResult(drawing, moment, id, seats[k % count]);
     drawing.ports.set(name, seats[k % count]);
   });
   return { ...head, x: head.x + (turn < 0 ? width : 0), width: head.width - width };
@@ -135,7 +133,7 @@ function drawDistances(drawing, { sites }, frames) {
   /** @type {(a: number, b: number, at: Point, line: string) => void} */
   const label = (a, b, at, line) => {
     drawing.on("bands", () => drawing.path(`M${xy(at)}${line}`, { stroke: "mark" }));
-    const text = duration(sites[a].distance_ms[b]);
+    const text = span([sites[a].distance_ms[b]]);
     drawing.on("notes", () =>
       drawing.text(text, at, { size: 13, colour: "soft", align: "middle", halo: true }),
     );
