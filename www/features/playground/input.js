@@ -6,8 +6,7 @@ import { inMs } from "../../lib/format.js";
 import { drawNow } from "../../lib/frames.js";
 import { openMenu } from "../../lib/menu.js";
 import { clientVerbs, linkVerbs, messageVerbs, nodeVerbs } from "../../run/controls/verbs.js";
-import { openClientLinks } from "./panels/client-links.js";
-import { openLinks } from "./panels/links.js";
+import { withDialogs } from "./on-demand.js";
 import { TIMELINE } from "../../run/picture/paint.js";
 import { FLAG } from "../../run/frame.js";
 import { StageInput } from "../../run/stage/input.js";
@@ -55,8 +54,8 @@ export class PlaygroundInput extends StageInput {
   show({ show, id }, at) {
     if (show === "node") this.openNode(id);
     else if (show === "client") this.openClient(id, at);
-    else if (show === "links") openLinks(this.session, id);
-    else if (show === "client links") openClientLinks(this.session, id);
+    else if (show === "links") withDialogs((it) => it.openLinks(this.session, id));
+    else if (show === "client links") withDialogs((it) => it.openClientLinks(this.session, id));
     else if (show === "waiting") this.openWaiting(id);
     else this.inspector.reveal();
   }
@@ -77,7 +76,7 @@ export class PlaygroundInput extends StageInput {
     return [
       ...this.items(linkVerbs(this.session.menuContext)),
       { label: "Messages in flight…", run: () => this.listMessages() },
-      { label: "Cut links…", run: () => openLinks(this.session) },
+      { label: "Cut links…", run: () => withDialogs((it) => it.openLinks(this.session)) },
       ...(joins ? this.items([{ id: "join", label: "Add a node", intent: { do: "join" } }]) : []),
     ];
   };

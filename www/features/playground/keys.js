@@ -2,8 +2,7 @@
 
 import { COMMON, asSlides, binding, presenting } from "../../lib/keys.js";
 import { openBranches } from "../../run/panels/branches.js";
-import { openLinks } from "./panels/links.js";
-import { openOptions } from "./panels/options.js";
+import { withDialogs } from "./on-demand.js";
 import { addNode } from "./panels/size.js";
 import { holdsMessages } from "./panels/switches.js";
 import { backOf, nextOf } from "./moves.js";
@@ -45,7 +44,10 @@ export function shortcuts(session, layout, input, { openEvent, toggleEvents, sav
       { ...binding("heal", "Heal all links", "h"), run: () => session.act({ do: "heal" }) },
       { ...binding("join", "Add a node", "n"), run: () => addNode(session) },
       { ...binding("request", "Send a request", "r"), run: () => input.focusRequest() },
-      { ...binding("links", "Cut or heal links", "c"), run: () => openLinks(session) },
+      {
+        ...binding("links", "Cut or heal links", "c"),
+        run: () => withDialogs((it) => it.openLinks(session)),
+      },
       { ...binding("manual", "Hold all messages: on or off", "m"), run: toggleHold },
       { ...binding("messages", "Messages in flight", "w"), run: () => input.listMessages() },
       {
@@ -69,7 +71,7 @@ export function shortcuts(session, layout, input, { openEvent, toggleEvents, sav
       { ...binding("events", "All events", "e"), run: toggleEvents },
       { ...binding("violation", "Go to the first violation", "v"), run: toViolation },
       { ...binding("branches", "Branches", "b"), run: () => openBranches(session) },
-      { ...binding("options", "Options", "o"), run: () => openOptions(session) },
+      { ...binding("options", "Options", "o"), run: () => withDialogs((it) => it.openOptions(session)) },
       { ...COMMON.share, run: share },
       { ...COMMON.help, run: help },
     ],

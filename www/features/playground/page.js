@@ -20,6 +20,7 @@
 //     input.js      the picture and its menus
 //     keys.js       the keyboard
 //     entries.js    the browser's Back
+//     on-demand.js  the dialogs that are fetched when the first one opens
 //     opening.js    from an address or a file to a run, and back to the address
 
 import { byId, nothing, render } from "../../lib/dom.js";
@@ -46,6 +47,7 @@ import { Entries, returnToRun } from "./entries.js";
 import { PlaygroundInput } from "./input.js";
 import { shortcuts } from "./keys.js";
 import { Layout, drawTabs, isPlaygroundShown } from "./layout.js";
+import { withDialogs } from "./on-demand.js";
 import { afterOpen, openOwnScenario, openRoute, writeRun, writeStep } from "./opening.js";
 import { LimitWarning } from "./own.js";
 import { drawAbout } from "./panels/about.js";
@@ -54,11 +56,8 @@ import { drawMoves, drawNamedSteps, drawOpeners } from "./panels/foot.js";
 import { drawPace, drawReturn, drawSlideNote } from "./panels/foot.js";
 import { openGallery } from "./panels/gallery.js";
 import { drawCrumbs, drawPictures, drawTools } from "./panels/head.js";
-import { openHelp } from "./panels/help.js";
 import { drawInspector } from "./panels/inspector.js";
 import { drawRecap } from "./panels/recap.js";
-import { openSaving } from "./panels/saving.js";
-import { openSharing } from "./panels/sharing.js";
 import { SideColumn } from "./panels/side.js";
 import { drawSituation } from "./panels/situation.js";
 import { SpacetimePanel } from "./panels/spacetime.js";
@@ -157,16 +156,18 @@ export class Playground {
     this.layout.reveal("inspect");
   };
 
-  save = () => openSaving(this.session, this.spacetime.diagram);
+  save = () => withDialogs((it) => it.openSaving(this.session, this.spacetime.diagram));
 
   share = () =>
-    void openSharing(this.session, {
-      save: this.save,
-      fields: this.#linkFields,
-      open: (scenario) => openOwnScenario(scenario, this.sessionFor, true),
-    });
+    withDialogs((it) =>
+      it.openSharing(this.session, {
+        save: this.save,
+        fields: this.#linkFields,
+        open: (scenario) => openOwnScenario(scenario, this.sessionFor, true),
+      }),
+    );
 
-  help = () => openHelp(this.session, this.shortcuts());
+  help = () => withDialogs((it) => it.openHelp(this.session, this.shortcuts()));
 
   /** @returns {import("../../lib/keys.js").Command[]} */
   shortcuts = () => {
