@@ -157,6 +157,8 @@ export interface OwnView {
   asks?: (options: ProtocolOptions) => RequestKind[] | undefined;
   /** Lists the properties that these options guarantee, with their scope. The default is all monitored properties. */
   claims?: (names: string[], options: ProtocolOptions) => string[];
+  /** The tallies that count a harm which violates no property, such as "stale reads". A comparison shows them. */
+  anomalies?: string[];
   /** Labels for these marks on the timeline, if they do not mean an election and a commit. */
   marks?: { leadership: string; decision: string };
 }

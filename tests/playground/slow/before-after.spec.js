@@ -34,7 +34,8 @@ async function changeOptions(page, change) {
 /** Opens the comparison, and checks its table against the CLI. Returns the link's scenarios, and their figures. */
 async function compare(page) {
   await button(page, "Compare before and after").click();
-  const rows = page.locator(".comparison-figures tbody tr");
+  // Any further rows say what has gone wrong.
+  const rows = page.locator(".comparison-figures tbody tr:nth-child(-n + 4)");
   await expect(rows).toHaveCount(4);
   const fields = new URLSearchParams(page.url().split("?")[1]);
   const runs = await Promise.all(["left", "right"].map((side) => unpackRun(fields.get(side))));
@@ -79,8 +80,17 @@ test("“Try the fix” ends a scenario, and its recap offers no other rule", as
   await expect(button(page, "Next scenario")).toBeVisible();
   await expect(button(page, "Break a rule")).toHaveCount(0);
   await page.getByRole("button", { name: "Try the fix" }).click();
-  await expect(setups(page)).toHaveText(["Pre-vote: on", "Pre-vote: off"]);
-  await expect(page.getByRole("row", { name: /^Requests answered/ })).toContainText("43");
+  await expect(setups(page)).toHaveText(["Pre-vote: off", "Pre-vote: on"]);
+  await expect(page.getByRole("columnheader")).toHaveText([/^In 3.5/, "Before", "After"]);
+  const cells = page.getByRole("row", { name: /^Requests answered/ }).getByRole("cell");
+  await expect(cells).toHaveText(["43", "71"]);
+});
+
+test("the table names the violation that a fix prevents", async ({ page }) => {
+  await page.goto("./#/raft?lesson=stale-read&step=recap");
+  await page.getByRole("button", { name: "Try the fix" }).click();
+  const cells = page.getByRole("row", { name: /^First violation/ }).getByRole("cell");
+  await expect(cells).toHaveText(["linearizability", "none"]);
 });
 
 test("five nodes in two and in three sites, when one site fails", async ({ page }) => {
@@ -116,6 +126,23 @@ test("the store with W = 1 and W = 3 across sites, with traffic to the end of bo
   const [left, right] = scenarios.map(({ script }) => script.filter(({ at_ms }) => at_ms < 30_000));
   expect(left).toEqual(right);
   expect(figures[0].latency_ms.p90).toBeLessThan(figures[1].latency_ms.p90);
+});
+
+test("traffic and faults that come after the change are in both runs", async ({ page }) => {
+  await openOwn(page, "raft");
+  await chooseSize(page, "5 nodes");
+  await chooseSize(page, "Two sites");
+  await chooseSize(page, "Three sites");
+  await chooseMore(page, "Traffic");
+  await seek(page, 1500);
+  await button(page, "Site East").click();
+  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await seek(page, 5000);
+  const { scenarios, figures } = await compare(page);
+  await expect(setups(page)).toHaveText([/^Sites: 2 [^;]*$/, /^Sites: 3 [^;]*$/]);
+  const [left, right] = scenarios.map(({ script }) => script.filter((entry) => entry.do === "request"));
+  expect(left).toEqual(right);
+  expect(figures.map(({ outage }) => outage.length_ms > 3000)).toEqual([true, false]);
 });
 
 test("runs that part after a minute are compared there", async ({ page }) => {

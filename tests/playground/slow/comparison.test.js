@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { resultsOf } from "../../../www/features/compare/details.js";
+import { harmRows } from "../../../www/features/compare/figures.js";
 import { guidesOf } from "../../../www/features/compare/guides.js";
 import { Pair } from "../../../www/features/compare/pair.js";
-import { bothWays } from "../../../www/run/story/rules.js";
+import { bothWays, fixOf } from "../../../www/run/story/rules.js";
 import { PROTOCOLS, directorOf, lessonsOf, sessionOf } from "../../common/lessons.js";
 import { sampleOf } from "../../common/sample.js";
 
@@ -109,4 +110,42 @@ test("the results do not call one value chosen when two are", async () => {
     results.map((rows) => rows["Learned by running nodes"]),
     ["A", "A and B"],
   );
+});
+
+const faster = (part) => (fixed, plain) => fixed.latency_ms[part] < 0.9 * plain.latency_ms[part];
+const answersMore = (fixed, plain) => fixed.answered > plain.answered;
+
+/** For each scenario with a fix: the row of harm that the fix clears, or how the figures of the two runs must differ. */
+const CURES = {
+  "kv/cart-last-writer": "Writes lost to a later timestamp",
+  "kv/clock-skew": "Writes lost to a later timestamp",
+  "kv/fast-and-stale": "Stale reads",
+  "kv/seen-then-unseen": "Reads gone back",
+  "paxos/duel": answersMore,
+  "raft/disruptive-returner": (fixed, plain) => fixed.outage.length_ms < plain.outage.length_ms / 2,
+  "raft/far-leader": faster("p50"),
+  "raft/partial-partition": faster("p90"),
+  "raft/two-sites": answersMore,
+};
+
+for (const protocol of PROTOCOLS)
+  for (const lesson of lessonsOf(protocol).filter((each) => fixOf(each) >= 0))
+    test(`${protocol}/${lesson.name}: the table of “Try the fix” shows the trouble, and that it is gone`, async () => {
+      const scenarios = bothWays(lesson.scenario, lesson.rules[fixOf(lesson)]);
+      const { players, directors, end } = await pairOf(scenarios, []);
+      for (const player of players) player.judgeNow();
+      const rows = harmRows(directors);
+      for (const [name, fixed] of rows) assert.match(fixed, /^(none|0)$/, name);
+      const cure = CURES[`${protocol}/${lesson.name}`] ?? "First violation";
+      if (typeof cure === "string")
+        assert.ok(rows.map(([name]) => name).includes(cure), `Add it to CURES: ${rows}`);
+      else assert.ok(cure(...players.map(({ simulation }) => simulation.availability(end))));
+      for (const { sim } of players) sim.free();
+    });
+
+test("the results need no report, whose cost grows with the run", async (context) => {
+  const { players, directors } = await pairOf(Array(2).fill(lessonsOf("raft")[0].scenario), []);
+  const report = context.mock.method(players[0].simulation, "report");
+  assert.ok(new Map(resultsOf(directors[0])).has("Leader in the end"));
+  assert.equal(report.mock.callCount(), 0);
 });

@@ -17,7 +17,8 @@ const LISTED_MAX = 12;
 /** Returns the results of a run as table rows. @param {Director} director its player stands at the run's end, and has judged it @returns {Outcome} */
 export function resultsOf({ player, view }) {
   const { simulation, violations, linear } = player;
-  const up = simulation.report().final.filter(({ status }) => status === "up");
+  const nodes = player.frame().everyNode();
+  const up = nodes.flatMap(({ id, status }) => (status === "up" && simulation.node(id)) || []);
   const firsts = violations.filter(
     ({ invariant }, k) => violations.findIndex((each) => each.invariant === invariant) === k,
   );

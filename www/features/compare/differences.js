@@ -25,15 +25,16 @@ export function differencesOf(players) {
     players[0].info,
     players.map(({ scenario }) => scenario),
   );
-  const counts = players.map(
-    ({ branch }) => branch.origins?.filter((origin) => origin === "author").length ?? 0,
-  );
-  const isUnequal = settings[0].length > 0 && counts[0] !== counts[1];
+  const loads = players.map(({ branch: { origins = [] } }) => [
+    counted(origins.filter((origin) => origin === "author").length, "action"),
+    `Traffic: ${origins.includes("traffic") ? "on" : "off"}`,
+    `Random faults: ${origins.includes("faults") ? "on" : "off"}`,
+  ]);
   return players.map(({ scenario: { title = "" } }, k) =>
     [
       ...settings[k].filter((words) => !title?.includes(words)),
-      ...(isUnequal ? [counted(counts[k], "action")] : []),
-    ].join(", "),
+      ...loads[k].filter((words) => settings[0].length > 0 && !loads[1 - k].includes(words)),
+    ].join("; "),
   );
 }
 

@@ -1,7 +1,7 @@
 // What the clients of two runs have got: a table of figures, and for each run a dot for each request. Rust computes both.
 
 import { html, nothing, render, svg } from "../../lib/dom.js";
-import { duration, formatCount } from "../../lib/format.js";
+import { capital, duration, formatCount } from "../../lib/format.js";
 import { table } from "../../lib/table.js";
 
 /** A request, and its place in per cent of the chart. @typedef {{ call_ms: number, words: string, isAnswered: boolean, x: number, y: number }} Dot */
@@ -31,6 +31,22 @@ export function figureRows(figures) {
 }
 
 /**
+ * The rows of what has gone wrong in either run. Without them, a run that answers quickly and wrongly would look best.
+ * @param {Director[]} directors their players have judged their runs, and stand at the time up to which the table counts
+ */
+export function harmRows(directors) {
+  const tallies = directors.map(({ player }) => player.simulation.tallies());
+  const counts = (directors[0].view.anomalies ?? []).map((name) => [
+    capital(name),
+    ...tallies.map((all) => formatCount(all.find((tally) => tally.name === name)?.count ?? 0)),
+  ]);
+  const firsts = directors.map(({ player }) => player.violationNow?.invariant ?? "none");
+  return [["First violation", ...firsts], ...counts].filter(([, ...cells]) =>
+    cells.some((words) => words !== "none" && words !== "0"),
+  );
+}
+
+/**
  * @param {Float64Array} timings
  * @param {number} until_ms the right edge
  * @param {number} slowest_ms the latency at `SLOWEST_Y`
@@ -53,28 +69,33 @@ export function dotsOf(timings, until_ms, slowest_ms) {
 
 /**
  * Returns the element that shows all that, or nothing if nobody has asked.
- * @param {Simulation[]} runs simulated up to `until_ms`
+ * @param {Director[]} directors as for `harmRows`
  * @param {number} until_ms
  * @param {(ms: number) => void} seek
  */
-export function createFigures(runs, until_ms, seek) {
+export function createFigures(directors, until_ms, seek) {
+  const runs = directors.map(({ player }) => player.simulation);
   const figures = runs.map((run) => run.availability(until_ms));
   if (figures.every(({ asked }) => asked === 0)) return null;
+  const names = directors.map(
+    ({ player }, k) => player.scenario.title?.match(/^(Before|After): /)?.[1] ?? NAMES[k],
+  );
   // Both charts have the same scales.
   const slowest_ms = Math.max(1, ...figures.map(({ latency_ms }) => latency_ms?.max ?? 0));
   const charts = runs.map((run, k) => {
     const dots = dotsOf(run.timings(until_ms), until_ms, slowest_ms);
     return html`<figure>
       <figcaption>
-        ${NAMES[k]}: each request by time and
+        ${names[k]}: each request by time and
         latency${dots.every((dot) => dot.isAnswered) ? nothing : html`; <b>×</b> no answer`}
       </figcaption>
       ${drawChart(dots, until_ms, slowest_ms, seek)}
     </figure>`;
   });
   const host = Object.assign(document.createElement("div"), { className: "comparison-figures" });
-  const head = [`In ${duration(until_ms)}`, ...NAMES];
-  render([charts[0], table(figureRows(figures), { kind: "compare", head }), charts[1]], host);
+  const head = [`In ${duration(until_ms)}`, ...names];
+  const rows = [...figureRows(figures), ...harmRows(directors)];
+  render([charts[0], table(rows, { kind: "compare", head }), charts[1]], host);
   return host;
 }
 

@@ -5,7 +5,7 @@ import { withAndWithout } from "../../run/links/address.js";
 import { findStep, ruleIndex, stepField } from "../../run/links/place.js";
 import { unpackRun } from "../../run/links/share.js";
 import { lessonsOf } from "../../run/story/lessons.js";
-import { bothWays } from "../../run/story/rules.js";
+import { bothWays, fixOf } from "../../run/story/rules.js";
 import { TITLES } from "../../run/catalog/titles.js";
 import { leftOut, loadProtocol, viewOf } from "../../run/catalog/views.js";
 import { protocolInfo } from "../../wasm/simulator.js";
@@ -36,9 +36,14 @@ async function readLesson(protocol, name, number) {
   const lessons = Object.hasOwn(TITLES, protocol) ? await lessonsOf(protocol) : [];
   const lesson = lessons.find((each) => each.name === name);
   if (!lesson) throw new Error(`There is no scenario “${name}” of ${protocol} here.`);
-  const rule = lesson.rules[ruleIndex(lesson, number)];
+  const rule = lesson.rules[number === "fix" ? fixOf(lesson) : ruleIndex(lesson, number)];
   if (!rule) throw new Error(`The scenario “${name}” has no rule “${number}”.`);
-  return bothWays(lesson.scenario, rule);
+  const [kept, leftOut] = bothWays(lesson.scenario, rule);
+  if (number !== "fix") return [kept, leftOut];
+  return [
+    { ...leftOut, title: `Before: ${lesson.scenario.title}` },
+    { ...kept, title: `After: ${rule.rule}` },
+  ];
 }
 
 /** Returns a mutant's stored counterexample with and without the rule. @param {string} protocol @param {string} mutant */

@@ -10,6 +10,7 @@ import { COMMON, asSlides, listenForKeys, presenting } from "../../lib/keys.js";
 import { menuButton } from "../../lib/menu.js";
 import { notice } from "../../lib/notices.js";
 import { Store } from "../../lib/store.js";
+import { nextTask } from "../../lib/tasks.js";
 import { lectureControls } from "../../common/lecture/controls.js";
 import { writeRoute } from "../../run/links/address-bar.js";
 import { momentAddress } from "../../run/links/address.js";
@@ -101,6 +102,8 @@ export class ComparePage {
       await simulateVisibly({ scenario: scenarios[k], end }, isLeft);
       if (isLeft()) return;
       const wrong = await scene.open(scenarios[k], { ahead_ms: end, play: plays[k] });
+      // Opening has checked the run's whole history, which is enough for one task.
+      await nextTask();
       if (turns !== this.turns) return;
       if (wrong) throw new Error(wrong);
       // A run that has reached the simulator's limit has said so.
@@ -124,8 +127,10 @@ export class ComparePage {
     if (parting === undefined) return;
     differencesOf(sessions.map(({ player }) => player)).forEach((words, k) => (sides[k].setup = words));
     this.counted_ms = Math.min(until, end);
+    for (const session of sessions) session.seek(this.counted_ms);
+    const directors = sessions.map(({ director }) => director);
     this.figures =
-      protocol === "custom" ? null : createFigures(runs, this.counted_ms, (ms) => this.pauseAt(ms));
+      protocol === "custom" ? null : createFigures(directors, this.counted_ms, (ms) => this.pauseAt(ms));
     const hasRecap = sides.map((_, k) => guides?.[k]?.isWhole === true);
     const pair = (this.pair = new Pair(sessions, hasRecap, end, now_ms, parting));
     this.query = route.query;

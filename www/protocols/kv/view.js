@@ -60,6 +60,12 @@ export const kv = {
   },
   asks,
   claims,
+  anomalies: [
+    "stale reads",
+    "reads gone back",
+    "writes lost to a later timestamp",
+    "writes lost with a disk",
+  ],
   marks: { leadership: "a conflict is found", decision: "a write is confirmed" },
 };
 

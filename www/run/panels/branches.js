@@ -7,6 +7,7 @@ import { compareAddress } from "../links/address.js";
 import { pageAddress } from "../links/route.js";
 import { playOf } from "../player/shared.js";
 import { differingSettings } from "../words/settings.js";
+import { workVisibly } from "./progress.js";
 import { copyText } from "../../lib/copying.js";
 import { openDialog, redrawDialog } from "../../lib/dialog.js";
 import { notice } from "../../lib/notices.js";
@@ -25,11 +26,7 @@ export function drawBranchName(session) {
   if (others.length === 0 || (session.player.isOwn && branch.parent === null)) return nothing;
   const name =
     branch.parent === null ? `“${branch.name}”` : `Your branch: ${branch.name.replace(/^You /, "")}`;
-  const isChange = isChangeOf(
-    session,
-    branch,
-    branches.find(({ id }) => id === branch.parent),
-  );
+  const isChange = isChangeIn(session.player, lastPair(session.player));
   return html`<span title=${branch.name}>${name}</span>
     <button class="link" @click=${() => openBranches(session)}>Branches (${branches.length})</button>
     <button
@@ -41,14 +38,15 @@ export function drawBranchName(session) {
 }
 
 /**
- * Whether a branch has come from another one by a change of settings.
- * @param {Session} session
- * @param {Branch} branch
- * @param {Branch | undefined} other
+ * Whether the second of two branches has come from the first by a change of settings.
+ * @param {Player} player
+ * @param {number[]} pair
  */
-const isChangeOf = ({ player }, branch, other) =>
-  branch.parent === other?.id &&
-  differingSettings(player.info, [other.scenario, branch.scenario])[0].length > 0;
+function isChangeIn({ info, branches }, pair) {
+  const [first, second] = pair.map((id) => branches.find((branch) => branch.id === id));
+  if (!first || second?.parent !== first.id) return false;
+  return differingSettings(info, [first.scenario, second.scenario])[0].length > 0;
+}
 
 /** The branch that was left, or any other one, and the one that is shown. @param {Player} player */
 function lastPair({ branch, branches, current }) {
@@ -60,9 +58,11 @@ function lastPair({ branch, branches, current }) {
 /** Shows two branches with one clock. @param {Session} session @param {number[]} pair */
 async function openBeside(session, pair) {
   session.pause();
-  const branches = session.runsToCompare(pair);
+  const [{ player }, { hash }] = [session, location];
+  const isChange = isChangeIn(player, pair);
+  const branches = await workVisibly(session.runsToCompare(pair, isChange), () => location.hash !== hash);
+  if (!branches) return;
   // The comparison names the settings itself, and the name of the older branch may tell of an even older change.
-  const isChange = isChangeOf(session, branches[1], branches[0]);
   const [left, right] = branches.map(({ scenario, name }, k) => ({
     ...scenario,
     title: isChange ? `${k === 0 ? "Before" : "After"}: ${scenario.title ?? name}` : name,
@@ -72,7 +72,7 @@ async function openBeside(session, pair) {
   const plays = branches.map((branch) =>
     playOf({ ...branch, shared: branch.shared ?? (shared && { cluster: false, cards: true }) }),
   );
-  location.hash = await compareAddress(left, right, session.player.now, plays);
+  location.hash = await compareAddress(left, right, player.now, plays);
 }
 
 /** @param {Session} session */

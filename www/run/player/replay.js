@@ -27,7 +27,7 @@ const WAIT_MS = 5000;
 
 /**
  * Returns a new simulation at the player's place in the script. Throws if the settings are invalid.
- * @param {Player} player
+ * @param {Pick<Player, "info" | "branch" | "simulation" | "now" | "edits">} player
  * @param {import("./types").RunSettings} settings
  * @returns {import("./slices.js").Work<Replayed>}
  */

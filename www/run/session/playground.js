@@ -11,6 +11,7 @@ import { packRun } from "../links/share.js";
 import { TIMELINE, pictureName } from "../picture/paint.js";
 import { KeptRun } from "../play/kept-run.js";
 import { OwnCluster } from "../play/own-cluster.js";
+import { replay } from "../player/replay.js";
 import { isByUser, itemsFrom, withItems } from "../player/script.js";
 import { playOf } from "../player/shared.js";
 import { restoreSnapshot } from "../player/snapshot.js";
@@ -133,18 +134,33 @@ export class PlaygroundSession extends Session {
   /**
    * Returns two branches as runs that end at the same time. Each has its traffic and random faults up to there, also
    * if the user has left it long before.
+   *
+   * Suppose that the user changes W, and only then starts traffic. The run before has had no requests, so its figures
+   * would say nothing about W. In its place comes a replay of the current run with the old settings.
    * @param {number[]} ids
+   * @param {boolean} isChange whether the second has come from the first by a change of settings
+   * @returns {import("../player/slices.js").Work<Branch[]>}
    */
-  runsToCompare(ids) {
+  *runsToCompare(ids, isChange) {
     const player = this.writable;
     player.remember();
     const pair = ids.map((id) => player.branches.find((branch) => branch.id === id) ?? player.branch);
-    const until_ms = Math.ceil(Math.max(...pair.map((branch) => lengthOf(branch, player.branches))));
-    return pair.map((branch) => {
+    let until_ms = Math.ceil(Math.max(...pair.map((branch) => lengthOf(branch, player.branches))));
+    const [first, second] = pair.map((branch) => {
       const more = player.edits.planner?.extend({ branch, end: branch.end_ms }, until_ms)?.items ?? [];
-      const whole = more.length > 0 ? withItems(branch, 0, [...itemsFrom(branch, 0), ...more]) : branch;
-      return { ...branch, ...whole, scenario: { ...whole.scenario, until_ms } };
+      return { ...branch, ...(more.length > 0 && withItems(branch, 0, [...itemsFrom(branch, 0), ...more])) };
     });
+    if (isChange && second.id === player.current && doneIn(first, until_ms) !== doneIn(second, until_ms)) {
+      const { info, simulation, now, edits } = player;
+      const branch = { ...second, scenario: { ...first.scenario, script: second.scenario.script } };
+      const replayed = yield* replay({ info, branch, simulation, now, edits }, {});
+      const { sim, origins } = /** @type {import("../player/replay.js").Replayed} */ (replayed);
+      Object.assign(first, { scenario: sim.scenario(), origins });
+      sim.free();
+      // An action may have waited for the slower run.
+      until_ms = Math.max(until_ms, Math.ceil(lengthOf(first, player.branches)));
+    }
+    return [first, second].map((branch) => ({ ...branch, scenario: { ...branch.scenario, until_ms } }));
   }
 
   /** A branch of the same run opens at the current time. Any other has its own time, and its own scenario. @override @type {Session["showBranch"]} */
@@ -494,8 +510,7 @@ export class PlaygroundSession extends Session {
     const { lesson, rule } = this.director;
     const isAtEnd = this.guide.isRecap || (this.player.isOver && !this.player.touched);
     if (!lesson || lesson.source || rule >= 0 || !isAtEnd || fixOf(lesson) < 0) return "";
-    const fields = { protocol: this.info.name, lesson: lesson.name, rule: String(fixOf(lesson) + 1) };
-    return routeHash("compare", fields);
+    return routeHash("compare", { protocol: this.info.name, lesson: lesson.name, rule: "fix" });
   }
 
   openSequel() {
@@ -534,6 +549,16 @@ function lengthOf(branch, branches) {
   const own = origins || isOwn ? acted + EFFECT_MS : Number(scenario.until_ms ?? 0);
   return Math.max(end_ms, own, parent ? lengthOf(parent, branches) : 0);
 }
+
+/**
+ * Who has done something up to a time, in order. A gesture counts once: in other sites, it has other entries.
+ * @param {Branch} branch
+ * @param {number} until_ms
+ */
+const doneIn = (branch, until_ms) =>
+  itemsFrom(branch, 0)
+    .flatMap(({ entry, origin }) => (entry.at_ms > until_ms || origin.endsWith("gesture") ? [] : origin))
+    .join();
 
 /** Whether an entry of a script can be read with that many nodes. @param {ScriptEntry} entry @param {number} nodes */
 function fits(entry, nodes) {
