@@ -11,7 +11,7 @@
 //			IsLeader: rf.role == Leader, IsCandidate: rf.role == Candidate,
 //			Commit: rf.commitIndex, Applied: rf.lastApplied, Snapshot: int(rf.lastIncludedIndex),
 //			Entries: len(rf.log) - 1, // rf.log[0] is a placeholder
-//			Entry:   func(i int) (int, any) { return int(rf.log[i+1].Term), rf.log[i+1].Command },
+//			Entry:   func(i int) (int, interface{}) { return int(rf.log[i+1].Term), rf.log[i+1].Command },
 //		}
 //	})
 //
@@ -100,8 +100,8 @@ var (
 	stateWrapper = regexp.MustCompile(`^(with|un)?[lL]ock|(Lock|Unlock|Locked)$|^(?i:print|dump|trace|debug|logState|send$)`)
 )
 
-// place is the field "at", such as "AppendEntries raft.go:150", or "" if we cannot tell. The state has changed before that
-// line: in this function, or in one that it has called.
+// place is the field "at", such as "AppendEntries raft.go:150", or "" if we cannot tell. It says where the state is printed.
+// The change itself may be elsewhere.
 //
 // We want the innermost function that was running at Lock and still is. So a method that only unlocks never counts.
 // One that both locks and unlocks, such as withLock, can only be told by its name.

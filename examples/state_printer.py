@@ -86,10 +86,10 @@ def _json(value: object, **options: object) -> str:
 
 
 def _place(frame: FrameType) -> str:
-    """The field `at`, such as "on_append raft.py:150", or "" if we cannot tell. The state has changed before that line.
+    """The field `at`, such as "on_append raft.py:150", or "" if we cannot tell. It says where the state is printed.
 
     We pass over the method that holds the call of `print`, context managers, and helpers such as `send`. If a timer or
-    an event loop of Python's library has called them, the function that changed the state has already returned.
+    an event loop of Python's library has called them, no function of the protocol is running.
     """
     if _only_reads(frame.f_code):
         frame = frame.f_back

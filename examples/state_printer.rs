@@ -24,13 +24,14 @@
 //! in it; `log` then starts behind it. Other fields, such as `applied` and `group`, are printed as they are.
 //! If a node's threads or timers outlive its crash, call `self.printer.stop()` at the crash.
 //!
-//! Fields need `Debug`. Commands need `Hash` too, which keeps out a `HashMap`: each node would print it in another order.
+//! Fields need `Debug`. A newtype such as `Term(3)` or `Term { value: 3 }` counts as its number.
+//! Commands need `Hash` too, which keeps out a `HashMap`: each node would print it in another order.
 //! If your commands cannot have both, pass `()` in their place.
 
 #![allow(dead_code)]
 
 use std::collections::hash_map::{DefaultHasher, RandomState};
-use std::fmt::{Debug, Display};
+use std::fmt::Debug;
 use std::hash::{BuildHasher, Hash, Hasher};
 use std::io::Write;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -110,7 +111,7 @@ impl StatePrinter {
     }
 
     /// Prints a line if the state has changed. `log` has a pair (term, command) for each entry.
-    pub fn print<T: Display + Hash, C: Debug + Hash>(
+    pub fn print<T: Debug + Hash, C: Debug + Hash>(
         &self,
         at: At,
         log: impl IntoIterator<Item = (T, C)>,
@@ -151,8 +152,8 @@ impl StatePrinter {
 }
 
 /// Ends a line. Each entry gets its term. The room that is left goes to `at`, and then to the newest commands.
-fn with_log(mut line: String, at: At, entries: &[(impl Display, impl Debug)]) -> String {
-    let mut items: Vec<_> = entries.iter().map(|(term, _)| term.to_string()).collect();
+fn with_log(mut line: String, at: At, entries: &[(impl Debug, impl Debug)]) -> String {
+    let mut items: Vec<_> = entries.iter().map(|(term, _)| field_json("term", term)).collect();
     let needed = line.len() + ",\"log\":[]}\n".len() + items.join(",").len();
     let mut room = LINE_BYTES_MAX.saturating_sub(needed);
     let at = format!(",\"at\":{}", quoted(&at.text()));
@@ -169,20 +170,34 @@ fn with_log(mut line: String, at: At, entries: &[(impl Display, impl Debug)]) ->
     format!("{line},\"log\":[{}]}}\n", items.join(","))
 }
 
-/// `Some(2)` becomes 2, and a role with data, such as `Leader { next_index: … }`, becomes "leader".
+/// `Some(2)` and `Term(2)` become 2, and a role with data, such as `Leader { next_index: … }`, becomes "leader".
 fn field_json(name: &str, value: &dyn Debug) -> String {
     let text = format!("{value:?}");
     let text = text.strip_prefix("Some(").and_then(|it| it.strip_suffix(')')).unwrap_or(&text);
     if text == "None" {
         "null".into()
-    } else if text.parse::<i128>().is_ok() {
-        text.into()
     } else if name == "role" {
         let word = unquoted(text).split([' ', '(']).next().unwrap_or_default();
         quoted(&word.to_lowercase())
+    } else if let Some(number) = number_in(text) {
+        number.to_string()
+    } else if ["term", "commit", "applied", "snapshot"].contains(&name) {
+        // A `Debug` of your own may print `T3`.
+        let number = number_in(unquoted(text).trim_start_matches(char::is_alphabetic));
+        number.unwrap_or_else(|| panic!("`{name}` is {text}. Pass its number.")).to_string()
     } else {
         quoted(unquoted(text))
     }
+}
+
+/// The integer in a `Debug` text, if there are only types with a single field around it.
+fn number_in(text: &str) -> Option<i128> {
+    text.parse().ok().or_else(|| {
+        let rest = text.trim_start_matches(|it: char| it.is_alphanumeric() || it == '_');
+        let in_tuple = rest.strip_prefix('(').and_then(|it| it.strip_suffix(')'));
+        let in_struct = || Some(rest.strip_prefix(" { ")?.strip_suffix(" }")?.split_once(": ")?.1);
+        number_in(in_tuple.or_else(in_struct)?)
+    })
 }
 
 /// A long command becomes its start and a checksum.

@@ -21,7 +21,7 @@ const (
 
 type Entry struct {
 	Term    uint64
-	Command any
+	Command interface{}
 }
 
 // Raft has no method killed, as in the lab of 2026.
@@ -40,7 +40,7 @@ func (rf *Raft) start(me int, peers []int) *Raft {
 			IsLeader: rf.role == Leader, IsCandidate: rf.role == Candidate,
 			Commit: rf.commitIndex, Applied: rf.lastApplied, Snapshot: int(rf.lastIncludedIndex),
 			Entries: len(rf.log) - 1, // rf.log[0] is a placeholder
-			Entry:   func(i int) (int, any) { return int(rf.log[i+1].Term), rf.log[i+1].Command },
+			Entry:   func(i int) (int, interface{}) { return int(rf.log[i+1].Term), rf.log[i+1].Command },
 		}
 	})
 	return rf
@@ -60,7 +60,7 @@ func states() {
 			Node, Vote, Commit, Snapshot int
 			Term                         uint64
 			Role                         string
-			Log                          [][2]any
+			Log                          [][2]interface{}
 			Starts                       bool
 		}
 		must(input.Decode(&state))
@@ -98,7 +98,7 @@ func commands() {
 	gob.Register(Op{})
 	gob.Register(struct{ Rate float64 }{})
 	log := []Entry{{}}
-	for _, command := range []any{
+	for _, command := range []interface{}{
 		int64(math.MaxInt64), "a\n\"b\"", nil, struct{ Rate float64 }{math.NaN()},
 		Op{Keys: []string{}, Bytes: []byte{}, Shards: map[int][]string{1: {}}, Count: new(int), Key: "k", hidden: 1},
 		&Op{Key: "\xff"}, strings.Repeat("é", 1<<20) + "a", strings.Repeat("é", 1<<20) + "b",
@@ -109,7 +109,7 @@ func commands() {
 	var copied []Entry
 	must(gob.NewEncoder(&message).Encode(log))
 	must(gob.NewDecoder(&message).Decode(&copied))
-	circle := map[string]any{}
+	circle := map[string]interface{}{}
 	circle["next"] = circle
 	for node, log := range [][]Entry{log, copied} {
 		log = append(log, Entry{1, WaitingOp{make(chan int)}}, Entry{1, circle})

@@ -105,6 +105,23 @@ fn commands() {
     StatePrinter::new().print(here!(), [(1, long.clone() + "a"), (1, long + "b")], fields);
 }
 
+#[allow(dead_code)]
+fn newtypes() {
+    #[derive(Debug, Hash)]
+    struct Term {
+        value: u64,
+    }
+    #[derive(Debug)]
+    struct Id64<T>(T);
+    #[derive(Debug)]
+    struct Pair(u8, u8);
+    #[rustfmt::skip]
+    StatePrinter::new().print(here!(), [(Term { value: 3 }, ())], &[
+        ("node", &Id64(1)), ("term", &Term { value: 3 }), ("vote", &Some(Id64(2))),
+        ("commit", &format_args!("I1")), ("applied", &Id64(Id64(0))), ("group", &Pair(1, 2)),
+    ]);
+}
+
 fn stop() {
     let mut raft = Raft::new();
     raft.term = 2;
@@ -117,6 +134,8 @@ fn main() {
     match std::env::args().nth(1).unwrap().as_str() {
         "states" => states(),
         "commands" => commands(),
+        "newtypes" => newtypes(),
+        "no-number" => StatePrinter::new().print(here!(), [((1, 2), ())], &[]),
         "stop" => stop(),
         _ => Raft::new().elect(),
     }

@@ -14,6 +14,9 @@ const program = await findProgram();
 
 const rustc = (...args) => execFileSync("rustc", args, { cwd: folder });
 
+// The labs declare this version of the language, which has no `any`.
+const GO_MOD = "module mock\n\ngo 1.15\n";
+
 const PRINTERS = {
   python: {
     extension: "py",
@@ -28,8 +31,7 @@ const PRINTERS = {
     build() {
       const printer = readFileSync("examples/state_printer.go", "utf8");
       writeFileSync(join(folder, "state_printer.go"), printer.replace(/^package raft$/m, "package main"));
-      // The lab of 2024 asks for this version of the language.
-      writeFileSync(join(folder, "go.mod"), "module mock\n\ngo 1.18\n");
+      writeFileSync(join(folder, "go.mod"), GO_MOD);
       execFileSync("go", ["build"], { cwd: folder });
     },
     struct: { Key: "k" },
@@ -220,6 +222,16 @@ for (const [language, { extension, command, build, skip, struct, encode = JSON.s
         assert.deepEqual(check(text).findings, []);
       });
 
+    if (language === "rust")
+      test("a newtype is its number, and a term without a number is never printed", () => {
+        const [{ node, term, vote, commit, applied, group, log }] = parse(print("newtypes"));
+        assert.deepEqual([node, term, vote, commit, applied, log], [1, 3, 2, 1, 0, [3]]);
+        assert.equal(group, "Pair(1, 2)");
+        const { status, stderr } = spawnSync(command[0], ["no-number"], { encoding: "utf8" });
+        assert.ok(status !== 0 && !stderr.includes('"log"'));
+        assert.match(stderr, /`term` is \(1, 2\)\. Pass its number/);
+      });
+
     test("a stopped node does not print", () => {
       const states = parse(print("stop")).map(({ term, vote }) => `${term} ${vote}`);
       assert.deepEqual(states, ["1 null", "2 null"]);
@@ -253,6 +265,7 @@ for (const [language, { extension, command, build, skip, struct, encode = JSON.s
             return rf
           }`;
         writeFileSync(join(lab, "raft.go"), raft);
+        writeFileSync(join(lab, "go.mod"), GO_MOD);
         cpSync("examples/state_printer.go", join(lab, "state_printer.go"));
         execFileSync("go", ["vet"], { cwd: lab });
       });
