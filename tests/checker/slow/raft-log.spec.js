@@ -77,7 +77,7 @@ test("a pasted log and several files are checked without a request, and their te
   page.on("request", (request) => request.method() !== "GET" && posted.push(request.url()));
   await page.getByRole("textbox", { name: "Your log" }).fill(EXAMPLE + EXAMPLE);
   await page.getByRole("button", { name: "Check", exact: true }).click();
-  await expect(page.locator("#raft-log [role=alert]")).toContainText("go test -run");
+  await expect(page.locator("#raft-log [role=alert]")).toContainText("one test at a time");
 
   const marked = EXAMPLE.replaceAll(/(?<="(node|vote)":)0/g, '"<img src=x>"').replace(
     "applies",

@@ -103,7 +103,14 @@ fn two_tests_in_one_file_are_refused() {
     let refusal =
         check(&format!("=== RUN   TestA\n{run}=== RUN   TestB\n{run}")).expect_err("two tests");
     assert_eq!(refusal.line, 14);
-    assert!(refusal.advice.contains("-run"));
+    assert!(
+        refusal
+            .advice
+            .ends_with("one test at a time, or print a `boot` that is new at each start.")
+    );
+    let run_with_boot = run.replace('{', r#"{"boot":1,"#);
+    let text = format!("=== RUN   TestA\n{run_with_boot}=== RUN   TestB\n{run_with_boot}");
+    assert!(check(&text).expect_err("two tests").advice.ends_with("name as `run`."));
     let one = format!("=== RUN   TestA\n=== RUN   TestA/small\n{run}=== RUN   TestB\nPASS\n");
     assert_eq!(outcome(&check(&one)), "ok");
     // Neither test prints `boot`, and another node wins the second.

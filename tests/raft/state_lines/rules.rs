@@ -58,6 +58,61 @@ fn terms_and_votes() {
 }
 
 #[test]
+fn a_vote_that_is_carried_into_a_new_term_proves_nothing() {
+    // Node 1 raises its term, and still has its vote for node 0.
+    let raises = "1 2 C 0 0 [1]";
+    let rivals = "0 2 C 0 1 [1]; 2 2 C 2 0 [1]; 1 2 F 0 0 [1]";
+    expect(&[
+        (&format!("{raises}; 1 2 C 1 0 [1]"), "ok"),
+        (&format!("{raises}; 1 2 F 0 0 [1] boot=2; 1 2 C 1 0 [1] boot=2"), "ok"),
+        (&format!("{rivals}; 1 2 F 2 0 [1]"), "ok"),
+        // Node 0 wins without it.
+        (&format!("0 2 C 0 1 [1]; 2 2 F 0 0 []; 0 2 L 0 1 [1]; {raises}; 1 2 C 1 0 [1]"), "ok"),
+        // The candidate of the old vote is now behind.
+        (
+            "0 1 L 0 1 [1,1]; 2 2 C 2 0 [1]; 1 2 F 2 0 [1]; 1 2 F 2 0 [1,1]; 2 3 C 2 0 [1]; 1 3 F 2 0 [1,1]",
+            "ok",
+        ),
+        // The vote changes twice, or is given anew. Or node 0 needed it, or the node leads with it.
+        (&format!("{rivals}; 1 2 F 2 0 [1]; 1 2 F 0 0 [1]"), "two-votes:14"),
+        (&format!("{rivals}; 1 2 F - 0 [1]; 1 2 F 0 0 [1]; 1 2 F 2 0 [1]"), "two-votes:15"),
+        (
+            &format!("{rivals}; 0 2 L 0 1 [1]; 1 2 F 2 0 [1]; 2 2 L 2 0 [1]"),
+            "two-votes:14 election-safety:15",
+        ),
+        (
+            "0 2 F 0 1 [1]; 1 2 F 0 0 [1]; 0 2 L 0 1 [1]; 2 2 C 2 0 [1]; 0 2 F 2 1 [1]",
+            "two-votes:14",
+        ),
+    ]);
+    let clears = check(&lines(&format!("{START}; {raises}; 1 2 F - 0 [1]"))).expect("a report");
+    assert_eq!(clears.notes, [""; 0]);
+}
+
+#[test]
+fn a_node_that_keeps_its_boot_has_not_restarted() {
+    let with = |boot: &str, end: &str| {
+        let start = "0 1 C 0 0 [] nodes=3; 1 1 F 0 0 []; 2 1 F 0 0 []; 0 1 L 0 0 []; 1 2 C 1 0 []; 0 2 F - 0 []; 2 2 F - 0 []";
+        outcome(&check(&lines(
+            &format!("{start}; {end};").replace(';', &format!(" {boot};")).trim_end_matches(';'),
+        )))
+    };
+    let (random, counter) = ("boot=5e1a7c93bc9f", "boot=1");
+    let two = "0 1 F 1 0 []; 1 1 L 1 0 []";
+    let all = format!("{two}; 2 1 F 1 0 []");
+    for (boot, end) in [(random, two), (random, &all), (counter, two)] {
+        let found = with(boot, end);
+        assert!(
+            found.starts_with("term-falls:8") && found.contains("election-safety:9"),
+            "{found}"
+        );
+    }
+    assert_eq!(with(random, "2 0 F - 0 []"), "term-falls:8");
+    // These may be a second test.
+    assert_eq!([with(counter, &all), with("", two)], ["refused:10", "refused:9"]);
+}
+
+#[test]
 fn logs() {
     expect(&[
         ("1 1 F 0 1 [1]; 1 1 F 0 1 []", "cuts-committed:11 cuts-matching:11"),

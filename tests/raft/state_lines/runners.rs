@@ -107,14 +107,31 @@ fn a_compilers_error_is_quoted() {
         ("go-build", sync),
         ("go-json-build", sync),
         ("cargo-build", "mismatched types at bad.rs:1:16"),
+        ("go-download", "go: example.com/x@v1.0.0: module lookup disabled by GOPROXY=off"),
+        ("cargo-download", "error: no matching package named `x` found"),
     ] {
         let text = output(file);
-        assert!(
-            is_testers(&text) && runs_in(&text).runs[0].lines().concat().contains(error),
-            "{file}"
-        );
+        let [said] = &runs_in(&text).runs[0].lines()[..] else { panic!("{file}") };
+        assert!(is_testers(&text) && said.contains("The tests did not start"), "{said}");
+        assert!(said.ends_with(&format!("{error}\".")), "{said}");
     }
+    let notices = "go: downloading example.com/x v1.0.0\ngo: found example.com/x\n";
+    let runs = runs_in(&format!("{notices}{}go: to bed\n", lines(START)));
+    assert_eq!(runs.counts(), "1 run: 1 is clean.");
     assert!(!is_testers(include_str!("../../../examples/stale-read.log")));
+}
+
+#[test]
+fn advice_names_only_the_users_runner() {
+    for (text, wanted) in [
+        ("running 1 test\ntest a ... ok\n", "`cargo test -- --nocapture 2>&1`"),
+        ("=== test session starts ===\nt.py::test_a PASSED\n", "`pytest -s 2>&1`"),
+        ("--- FAIL: TestA (0s)\n", "`go test -v 2>&1`"),
+        ("test_a (t.T.test_a) ... ok\n", "`2>&1`"),
+    ] {
+        let said = runs_in(text).runs[0].lines().concat();
+        assert!(said.contains(&format!("show their output: {wanted}. Print")), "{said}");
+    }
 }
 
 #[test]

@@ -100,6 +100,47 @@ fn a_heading_within_one_run_cuts_nothing() {
 }
 
 #[test]
+fn each_unit_test_is_a_run_and_is_not_bad_if_it_passes() {
+    let tests = [
+        START,
+        "1 0 F - 0 [] nodes=3; 1 1 F - 0 [1,1]",
+        "1 0 F - 0 [] nodes=3; 1 5 F - 0 []",
+        "1 4 F 2 1 [1,3] nodes=3",
+        "1 0 F - 0 [] nodes=3; 1 1 C 1 0 []",
+        "1 0 F - 0 [] nodes=3; 1 1 L 1 0 [0]",
+    ];
+    let text = |head: &str, end: &str| -> String {
+        let test = |(at, states): (usize, &&str)| {
+            let end = end.replace("WORD", if at == 4 { "FAIL" } else { "PASS" });
+            (head.to_owned() + &with(states, &format!("boot={at}")) + &end)
+                .replace("NAME", &format!("t{at}"))
+        };
+        tests.iter().enumerate().map(test).collect()
+    };
+    let cargo = text("test NAME ... ", "WORD\n").replace("PASS", "ok").replace("FAIL", "FAILED");
+    for text in
+        [format!("running 6 tests\n{cargo}"), text("=== RUN   NAME\n", "--- WORD: NAME (0s)\n")]
+    {
+        let runs = runs_in(&[("a.log", &text)]);
+        let names = Vec::from_iter(runs.runs.iter().map(|it| it.name()));
+        assert_eq!(names, ["t0", "t1", "t2", "t3", "t4", "t5"]);
+        let [bad] = &runs.totals()[..] else { panic!("{:?}", runs.totals()) };
+        assert!(bad.starts_with("Bad runs: t4 (") && !bad.contains(','), "{bad}");
+    }
+}
+
+#[test]
+fn tests_that_share_a_cluster_are_one_run() {
+    let after = |states: &str| {
+        let first = format!("=== RUN TestA\n{}--- PASS: TestA\n", clean(1));
+        split(&format!("{first}=== RUN TestB\n{}--- PASS: TestB\n", lines(states))).len()
+    };
+    // The second test begins with a restart. Another node lives on, or this one has its state.
+    assert_eq!(after("2 1 F - 0 [1] boot=2; 1 1 F 0 1 [1] boot=1"), 1);
+    assert_eq!(after("1 1 F 0 0 [1] boot=2"), 1);
+}
+
+#[test]
 fn lost_disks_never_pass() {
     let after = |states: &str| split(&format!("{}  ... Passed\n{}", clean(1), lines(states)));
     // Node 2 lives on.

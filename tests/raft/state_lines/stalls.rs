@@ -3,7 +3,7 @@
 use super::{START, check, check_files, lines};
 use serde_json::json;
 use synod::check::Answer;
-use synod::check::raft::{Logs, NO_NETWORK, Report};
+use synod::check::raft::{Input, Logs, NO_NETWORK, Report, Runs};
 
 const FAILED: &str = "--- FAIL: TestAgree (12.00s)\n";
 
@@ -70,11 +70,11 @@ fn a_majority_has_an_entry_that_its_leader_has_not_committed() {
         "A majority has entry 2 of term 1. Its leader, node 0, has not committed it. Its commit index is 1 (line 10)."
     );
     // Only the leader has the entries, they are of an earlier term, or the majority is not known.
-    expect("0 1 L 0 1 [1,1,1,1]; 1 1 F 0 1 [1]", "follower-behind", "");
-    expect("0 1 L 0 1 [1,1,1,1]; 1 1 F 0 1 [1,1]", "not-committed follower-behind", "");
+    expect("0 1 L 0 1 [1,1,1,1]; 1 1 F 0 1 [1]", "follower-behind old-term", "");
+    expect("0 1 L 0 1 [1,1,1,1]; 1 1 F 0 1 [1,1]", "not-committed follower-behind old-term", "");
     // A node that is down or a learner does not count, and neither does a guess of the size while a node is missing.
-    expect("0 1 L 0 1 [1,1]; 1 1 F 0 1 [1,1]; 1 1 D - 0 []", "", "");
-    expect("0 1 L 0 1 [1,1]; 3 1 learner - 1 [1,1]", "follower-behind", "");
+    expect("0 1 L 0 1 [1,1]; 1 1 F 0 1 [1,1]; 1 1 D - 0 []", "old-term", "");
+    expect("0 1 L 0 1 [1,1]; 3 1 learner - 1 [1,1]", "follower-behind old-term", "");
     let partial = lines("0 1 L 0 0 [1,1,1]; 1 1 F 2 0 [1,1,1]");
     assert_eq!(kinds_of(&check(&partial).expect("a report")), "");
     let old = "0 2 C 0 1 [1,1]; 1 2 F 0 1 [1,1]; 0 2 L 0 1 [1,1]";
@@ -238,6 +238,33 @@ fn leaders_come_and_go_without_a_commit() {
         text(&terms(LEVEL, 5, each)),
         "Since the last commit (line 9), 5 terms had a leader. The last of them is term 6 (line 26)."
     );
+}
+
+#[test]
+fn a_node_stays_in_an_old_term() {
+    let later = format!("{LEVEL}; 1 8 C 1 1 [1]; 2 8 F 1 1 [1]; 1 8 L 1 1 [1,8]; 2 8 F 1 1 [1,8]");
+    expect(&later, "not-committed", "");
+    let committed = format!("{later}; 1 8 L 1 2 [1,8]; 2 8 F 1 2 [1,8]");
+    expect(&committed, "old-term", "");
+    expect(&format!("{committed}; 0 1 D - 0 []"), "", "");
+    let fact = "Node 0 last printed at line 9, as a leader in term 1. Node 1 has committed entry 2 in term 8 (line 16).";
+    assert_eq!(text(&committed), fact);
+
+    // A finding hides neither that nor the last states, also among several runs.
+    let log = lines(&format!("{START}; {committed}; 2 8 F 1 2 [1]; 2 8 F 1 2 [1,8]")) + FAILED;
+    let runs = Runs::check(&[Input::of_bytes("a.log".to_owned(), log.as_bytes())], &|_| ());
+    let said = Runs::paragraphs(&runs.ranked())[0].1.concat();
+    assert!(
+        ["cuts-committed", fact, "The last state of each node"].iter().all(|it| said.contains(it)),
+        "{said}"
+    );
+}
+
+#[test]
+fn votes_are_split_also_if_the_term_rises_before_the_vote() {
+    let each = "1 T C 2 1 [1]; 2 T C 2 1 [1]; 1 T C 1 1 [1]; 1 T F 2 1 [1]";
+    let found = report(&terms("1 1 F 2 1 [1]; 2 1 F 2 1 [1]", 3, each), FAILED);
+    assert_eq!(kinds_of(&found), "split-votes");
 }
 
 #[test]

@@ -8,6 +8,9 @@
 //! 3. The cluster starts over: each node's first line has one of the first terms, and no entries until a leader appears.
 //! 4. The part before had a candidate, a leader or a verdict. Within a test that the runner names, only a verdict counts.
 //!
+//! A unit test sets up one node by hand, in any term and with any log. So 3 and 4 are not needed where the runner starts a
+//! test by name, and all of that test's nodes are new.
+//!
 //! A test that fails may skip its clean-up, so its nodes print during later tests. Their `boot` gives them away, and `split`
 //! leaves them out. Only after `--- FAIL` does that happen before a cut, because the whole can then no longer pass.
 
@@ -31,6 +34,8 @@ pub struct Gap {
     /// Whether it has a heading or a verdict behind the last state.
     pub is_marked: bool,
     pub has_verdict: bool,
+    /// Whether the runner has started a test by name since the last state.
+    pub is_named: bool,
 }
 
 /// The run before a possible cut.
@@ -120,6 +125,36 @@ impl Past {
 
     fn is_early(&self, state: &State) -> bool {
         state.term <= 2 && !self.has_entries(state)
+    }
+
+    /// Whether a state is from a new process that does not go on where a node of this cluster has stopped.
+    pub fn is_stranger(&self, state: &State) -> bool {
+        let is_same = |it: &Last| (it.term, it.last) == (state.term, state.last());
+        let resumes =
+            self.is_whole() && self.has_entries(state) && self.node(state).is_some_and(is_same);
+        state.boot.is_some() && !self.has_boot(state) && !resumes
+    }
+
+    /// Whether only strangers print until the current test ends. If the lines end before that, the error says so far.
+    pub fn has_only_strangers<'a>(
+        &self,
+        lines: impl Iterator<Item = Ahead<'a>>,
+    ) -> Result<bool, bool> {
+        let mut printed = BTreeSet::new();
+        for line in lines {
+            match line {
+                Ahead::State(state) => {
+                    if self.has_boot(state)
+                        || printed.insert(&state.node) && !self.is_stranger(state)
+                    {
+                        return Ok(false);
+                    }
+                }
+                Ahead::Tester(Said { kind: Kind::Start | Kind::Close, .. }) => return Ok(true),
+                Ahead::Tester(_) => {}
+            }
+        }
+        Err(true)
     }
 
     /// What one line can tell. It rules out nearly all lines, so that few need a look ahead.

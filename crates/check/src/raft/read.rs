@@ -18,6 +18,8 @@ use synod_types::words::counted;
 const NODES_MAX: usize = 64;
 const LINES_MAX: usize = 1_000_000;
 const REPLICAS_MAX: usize = 10_000_000;
+/// A `boot` of so many characters is random or a time. A process id has at most 7.
+const UNIQUE_BOOT_MIN: usize = 8;
 
 pub(super) fn refusal(file: &str, line: u32, (problem, advice): Problem) -> Refusal {
     Refusal { file: file.to_owned(), line, problem, advice }
@@ -115,8 +117,14 @@ impl Reader {
     /// Takes note that the next state is in another test, by the lines of their `=== RUN`.
     pub(super) fn note_second_test(&mut self, first: u32, second: u32) {
         let problem = format!("it has two tests, at line {first} and at line {second}");
-        let advice = "Their nodes cannot be told apart. Print a `boot` that is new at each start, \
-            or check one test at a time: go test -run '^TestName$'";
+        let advice = match self.run.shows_restarts {
+            true => {
+                "Their nodes cannot be told apart. Check one test at a time, or print each test's name as `run`."
+            }
+            false => {
+                "Their nodes cannot be told apart. Check one test at a time, or print a `boot` that is new at each start."
+            }
+        };
         self.second_start.get_or_insert((self.run.lines.len() as LineId, (problem, advice.into())));
     }
 
@@ -228,13 +236,14 @@ impl Reader {
             self.lives[usize::from(node)].has_stopped = true;
             self.run.shows_restarts = true;
         } else {
-            self.note_boot(node, state.boot.take())?;
+            line.keeps_boot = self.note_boot(node, state.boot.take())?;
             self.check_commit(&line, state)?;
             let from = set_bounds(&mut line, state, &before)?;
             let life = &mut self.lives[usize::from(node)];
             life.check_names(&line, &before, state)?;
             // The node has started again, and has not read its disk yet.
-            if (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0) {
+            let is_blank = (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0);
+            if is_blank && (!line.keeps_boot || self.run.has_short_boots) {
                 (life.has_stopped, life.is_blank) = (true, true);
                 return Ok(());
             }
@@ -324,18 +333,22 @@ impl Reader {
         Ok(id as NodeId)
     }
 
-    fn note_boot(&mut self, node: NodeId, boot: Option<String>) -> Result<(), Rejection> {
+    /// Returns whether `boot` says that the node has not restarted.
+    fn note_boot(&mut self, node: NodeId, boot: Option<String>) -> Result<bool, Rejection> {
         let life = &mut self.lives[usize::from(node)];
-        let is_new = |boot: &String| !self.run.is_test && Some(boot) != life.boot.as_ref();
-        let Some(boot) = boot.filter(is_new) else { return Ok(()) };
+        let Some(boot) = boot.filter(|_| !self.run.is_test) else { return Ok(false) };
+        if Some(&boot) == life.boot.as_ref() {
+            return Ok(!life.has_stopped);
+        }
+        self.run.has_short_boots |= boot.len() < UNIQUE_BOOT_MIN;
         if !life.boots.insert(boot.clone()) {
             let problem = format!("node {} goes back to an earlier `boot`", self.run.name(node));
             let advice = "A stopped node must not print, and `boot` must be new at each start. \
-                If several tests or clusters print at once, print `run` or `group`, or give `cargo test` --test-threads=1.";
+                If several tests or clusters print at once, print `run` or `group`.";
             return refuse(problem, advice);
         }
         (life.boot, life.has_stopped, self.run.shows_restarts) = (Some(boot), true, true);
-        Ok(())
+        Ok(false)
     }
 
     /// Compares the log with that of the line before, and stores what has changed.

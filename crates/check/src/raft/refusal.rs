@@ -18,12 +18,12 @@ pub struct Refusal {
 
 impl Refusal {
     /// A file without states may have the tester's lines. Then the format of a state is not what the user lacks.
-    pub(super) fn explain_silence(&mut self, test: &Test, has_passed_tests: bool) {
-        let advice = "Let the tests show their output: `cargo test -- --nocapture`, `pytest -s` or `go test -v`, with 2>&1.";
-        if test.failure.is_some() && test.name.is_none() {
-            self.advice = "The tests did not get that far.".to_owned();
+    pub(super) fn explain_silence(&mut self, test: &Test, has_passed_tests: bool, command: &str) {
+        if let Some(words) = test.failure_words().filter(|_| test.name.is_none()) {
+            self.advice = words;
         } else if test.result.is_some() || has_passed_tests {
-            self.advice = format!("{advice} {}", self.advice);
+            self.advice =
+                format!("Let the tests show their output: `{command}2>&1`. {}", self.advice);
         }
     }
 }

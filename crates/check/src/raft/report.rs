@@ -4,11 +4,11 @@ use super::rules::{Breach, Kind, NOTES, RULES, Rule, cause_of};
 use super::run::{Index, Line, LineId, Role, Run, Term, Vote};
 use super::stalls::{self, CUT_OFF, NO_NETWORK, Stall};
 use super::survey::Survey;
-use super::tester::{Ending, Quote, Test};
+use super::tester::{Ending, Test};
 use crate::report::judgement::Answer;
 use serde::Serialize;
 use std::collections::BTreeSet;
-use synod_types::words::{counted, listed};
+use synod_types::words::{counted, flag, listed};
 
 pub(super) const UNFINISHED: &str = "The test began, and the tester never gave its verdict.";
 
@@ -97,7 +97,7 @@ impl Report {
         let below_first = lines.len().min(1);
         lines.splice(below_first..below_first, self.explanation.iter().map(|it| format!("  {it}")));
         lines.push(self.summary.clone());
-        lines.extend(self.test.failure.iter().filter(|_| !self.findings.is_empty()).map(failed));
+        lines.extend(self.test.failure_words().filter(|_| !self.findings.is_empty()));
         lines.extend(self.stall_lines());
         lines.extend(self.notes.iter().map(|note| format!("Note: {note}")));
         [lines, self.facts.clone()].concat()
@@ -109,10 +109,9 @@ impl Report {
         for (at, stall) in self.stalls.iter().enumerate() {
             lines.push(format!("Note: {}", stall.text));
             lines.extend((at == 0).then(|| format!("  {}", self.stall_caveat)));
+            let Stall { node, line, at: code, .. } = stall;
             lines.extend(
-                stall.at.iter().map(|at| {
-                    format!("  Node {} printed line {} in {at}.", stall.node, stall.line)
-                }),
+                code.iter().map(|it| format!("  Node {node} printed line {line} in {it}.")),
             );
             lines.extend(cause_line(stall.cause).map(|it| format!("  {it}")));
         }
@@ -154,18 +153,15 @@ impl Run {
             0 => commit,
             count => format!("{commit} {terms}: {count}, of which {led} had a leader."),
         });
+        let findings = Vec::from_iter(broken.iter().map(|it| self.finding(&survey, it.0, &it.1)));
+        let first = findings.first().zip(broken.first());
+        let explanation = first.map_or_default(|(finding, it)| self.explanation(finding, &it.1));
         Report {
             verdict,
             summary,
             test: self.test.clone(),
-            findings: broken
-                .iter()
-                .map(|(rule, breach)| self.finding(&survey, rule, breach))
-                .collect(),
-            explanation: broken
-                .first()
-                .map(|(rule, it)| self.explanation(&survey, rule, it))
-                .unwrap_or_default(),
+            findings,
+            explanation,
             stalls: stalls::find(&survey),
             stall_caveat: if self.is_test { CUT_OFF } else { NO_NETWORK },
             notes: notes(&survey, guessed.as_ref()),
@@ -224,7 +220,7 @@ impl Run {
     }
 
     /// Shows each node's latest line. The line before the finding is there too, and so is the line that the finding names.
-    fn explanation(&self, survey: &Survey, rule: &Rule, breach: &Breach) -> Vec<String> {
+    fn explanation(&self, finding: &Finding, breach: &Breach) -> Vec<String> {
         let mut latest = vec![None; self.nodes.len()];
         for line in self.in_order().take_while(|line| line.id != breach.line) {
             latest[usize::from(line.node)] = Some(line.id);
@@ -234,11 +230,10 @@ impl Run {
         );
         let of_node = |node| ids.iter().map(|id| self.line(*id)).filter(move |it| it.node == node);
         let lines = Vec::from_iter(self.members().into_iter().flat_map(of_node));
-        let at = self.at(self.line(breach.line));
-        let mut text = Vec::from_iter(at.map(|at| format!("Printed in {at}.")));
-        text.push(format!("The rule: {}", rule.demand));
+        let mut text = Vec::from_iter(finding.at.iter().map(|at| format!("Printed in {at}.")));
+        text.push(format!("The rule: {}", finding.demand));
         text.extend(self.table(&lines, Some(breach)));
-        text.extend(cause_line(&cause_of(survey, rule, breach)));
+        text.extend(cause_line(&finding.cause));
         text
     }
 }
@@ -304,10 +299,6 @@ fn early_ends(survey: &Survey) -> Option<String> {
     ))
 }
 
-pub(super) fn failed(Quote { line, text, .. }: &Quote) -> String {
-    format!("The test failed at line {line}: \"{text}\".")
-}
-
 fn verdict(
     survey: &Survey,
     guessed: Option<&Survey>,
@@ -315,36 +306,25 @@ fn verdict(
 ) -> (Answer, String) {
     let (nodes, lines) = (survey.members().len(), counted(survey.lines.len(), "state line"));
     let size = format!("{lines} of {}", counted(nodes, "node"));
-    match broken.len() {
-        0 => match (&survey.test.failure, left_open(survey, guessed)) {
-            (Some(quote), Some(why)) => {
-                (Answer::Unknown, format!("{} No verdict on {size}: {why}", failed(quote)))
-            }
-            (Some(quote), None) => (
-                Answer::Unknown,
-                format!("{} No broken rule explains it, in {size}.", failed(quote)),
-            ),
-            (None, why) if survey.test.result == Some(Ending::Unfinished) => {
-                let rest = why.map_or(format!("No rule of Raft is broken in {size}."), |why| {
-                    format!("No verdict on {size}: {why}")
-                });
-                (Answer::Unknown, format!("{UNFINISHED} {rest}"))
-            }
-            (None, Some(why)) => (Answer::Unknown, format!("No verdict on {size}: {why}")),
-            (None, None) => (Answer::Yes, format!("No rule of Raft is broken in {size}.")),
-        },
-        count => {
-            // Missing lines can hide a broken property.
-            let is_broken = broken.iter().any(|(rule, _)| rule.kind == Kind::Property);
-            let harm = match is_broken || survey.lacks_nodes {
-                true => "",
-                false => " No harm was done in this run: the five safety properties hold.",
-            };
-            (
-                Answer::No,
-                format!("The run breaks {} of Raft, in {size}.{harm}", counted(count, "rule")),
-            )
-        }
+    if !broken.is_empty() {
+        // Missing lines can hide a broken property.
+        let is_harmless =
+            !survey.lacks_nodes && broken.iter().all(|it| it.0.kind != Kind::Property);
+        let harm =
+            flag(is_harmless, "No harm was done in this run: the five safety properties hold.");
+        let rules = counted(broken.len(), "rule");
+        return (Answer::No, format!("The run breaks {rules} of Raft, in {size}.{harm}"));
+    }
+    let (test, open) = (&survey.test, left_open(survey, guessed));
+    let own = match &open {
+        Some(why) => format!("No verdict on {size}: {why}"),
+        None if test.failure.is_some() => format!("No broken rule explains it, in {size}."),
+        None => format!("No rule of Raft is broken in {size}."),
+    };
+    let unfinished = (test.result == Some(Ending::Unfinished)).then(|| UNFINISHED.to_owned());
+    match test.failure_words().or(unfinished) {
+        Some(testers) => (Answer::Unknown, format!("{testers} {own}")),
+        None => (if open.is_some() { Answer::Unknown } else { Answer::Yes }, own),
     }
 }
 

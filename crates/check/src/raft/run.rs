@@ -67,6 +67,8 @@ pub struct Line {
     pub role: Role,
     pub vote: Vote,
     pub is_restart: bool,
+    /// Whether it has the `boot` of the line before.
+    pub keeps_boot: bool,
     /// Whether the node printed term 0 and an empty log just before. That line is not kept.
     pub follows_blank: bool,
     /// Whether `from` looks wrong: it lies inside the snapshot, or puts a real entry at index 0.
@@ -122,6 +124,8 @@ pub struct Run {
     /// Whether `nodes` says that the members change. Then no rule counts nodes.
     pub(super) has_changing_members: bool,
     pub(super) shows_restarts: bool,
+    /// Whether a `boot` is so short that it may be a counter or a process id. Those can come again in the next test.
+    pub(super) has_short_boots: bool,
     /// Whether `synod test` ran the nodes. Then each has a file, and their restarts and the order of lines are known.
     pub(super) is_test: bool,
     /// What the tester says about the run.
@@ -226,6 +230,12 @@ impl Run {
         let old = if line.snapshot < before.snapshot { 0 } else { before.committed.min(line.kept) };
         let line = *line;
         (old.max(line.snapshot) + 1..=line.committed).filter_map(move |at| self.entry(&line, at))
+    }
+
+    /// Whether a line's vote is unchanged since an earlier term. Some programs raise the term first, and then set the vote.
+    pub(super) fn carries_vote(&self, line: &Line) -> bool {
+        let earlier = self.around(line).0.iter().rev().map(|id| self.line(*id));
+        earlier.take_while(|it| it.vote == line.vote).any(|it| it.term != line.term)
     }
 
     /// The earliest term to which a change on this line may belong.

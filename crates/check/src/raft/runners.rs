@@ -17,6 +17,15 @@ pub use watch::{Watch, is_testers};
 
 /// A quote or a name has at most so many characters.
 const WORDS_MAX: usize = 300;
+/// The errors with which cargo ends before any test. They have no place in the code, and a program prints `error:` too.
+const CARGO_STOPS: [&str; 6] = [
+    "could not compile",
+    "could not find `Cargo.toml`",
+    "no matching package",
+    "failed to get `",
+    "failed to download `",
+    "failed to select a version",
+];
 
 /// What a line of the tester means.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,7 +41,7 @@ pub enum Kind {
     /// `Test (3B): basic agreement ...`
     Title,
     Verdict(Ending, Detail),
-    /// A compiler's error, which is no test's.
+    /// An error of a compiler or a build tool, which is no test's.
     Build,
     /// A panic or an exception that no failure has claimed.
     Aside,
@@ -50,7 +59,7 @@ pub struct Said {
 impl Said {
     /// Whether this reason is a panic or an exception, and not only what a test has logged.
     fn is_error(&self) -> bool {
-        !matches!(self.kind, Kind::Verdict(_, Detail::Message))
+        !matches!(self.kind, Kind::Verdict(_, Detail::Remark | Detail::Message))
     }
 }
 
@@ -71,9 +80,11 @@ enum Pending {
     Failures,
 }
 
-/// Reads the lines of one file, in their order.
+/// Reads the lines of one file, in their order. Its readers return `Some(())` if they have taken the line.
 #[derive(Default)]
 pub struct Tester {
+    /// How to make this runner show what its tests print, with a space behind it. It is empty if no runner is known.
+    pub command: &'static str,
     said: Vec<Said>,
     line: u32,
     /// The test whose output this is. It is empty if the runner does not say so.
@@ -86,9 +97,10 @@ pub struct Tester {
     /// How many tests `cargo test` runs.
     count: Option<u32>,
     has_failure: bool,
+    has_states: bool,
     reasons: BTreeMap<String, Said>,
     pending: Pending,
-    /// An exception with no state or verdict behind it. It may have ended the program.
+    /// An exception or a message of the tool `go`, with no state or verdict behind it. It may have ended the program.
     last_exception: Option<Said>,
 }
 
@@ -96,12 +108,14 @@ impl Tester {
     pub fn read(&mut self, number: u32, line: &str, has_state: bool) -> Vec<Said> {
         self.line = number;
         if has_state {
-            self.last_exception = None;
+            (self.has_states, self.last_exception) = (true, None);
             // Only cargo prints a test's output between its failure and the reason.
             self.is_below_failure &= self.count.is_some();
             // A runner leaves its line open after the test's name, so the first state lands there.
             let prefix = &line[..line.find('{').unwrap_or(0)];
-            (!prefix.is_empty()).then(|| self.inline_test(cleaned(prefix.into()).trim()));
+            if !prefix.is_empty() {
+                self.inline_test(cleaned(prefix.into()).trim());
+            }
         } else if !line.trim().is_empty() {
             let line = cleaned(line.trim_end().into());
             let text = line.trim_start();
@@ -117,11 +131,10 @@ impl Tester {
 
     /// What only the end of the file decides.
     pub fn finish(self) -> Vec<Said> {
-        let last = self.last_exception;
-        let left = self.reasons.into_values();
-        let left = left
-            .filter(|it| it.is_error() && last.as_ref().is_none_or(|last| last.line != it.line));
-        left.map(|it| Said { kind: Kind::Aside, ..it }).chain(last.clone()).collect()
+        let last_line = self.last_exception.as_ref().map(|it| it.line);
+        let left =
+            self.reasons.into_values().filter(|it| it.is_error() && Some(it.line) != last_line);
+        left.map(|it| Said { kind: Kind::Aside, ..it }).chain(self.last_exception).collect()
     }
 
     fn quote(&self, kind: Kind, name: Option<&str>, text: &str) -> Said {
@@ -156,7 +169,9 @@ impl Tester {
     }
 
     fn section(&mut self, name: &str, has_failed: bool, text: &str) -> Option<()> {
-        has_failed.then(|| self.verdict(Ending::Failed, name, text));
+        if has_failed {
+            self.verdict(Ending::Failed, name, text);
+        }
         self.turn_to(Kind::Section, name, text);
         self.is_below_failure = has_failed;
         Some(())
@@ -179,15 +194,9 @@ impl Tester {
     /// Reads the rest of a reason. Other threads may print in between.
     fn go_on(&mut self, line: &str) -> Option<()> {
         let text = line.trim_start();
-        let placed = |said: Said, place: &str| match said.kind {
-            Kind::Verdict(ending, _) => {
-                let text = format!("{} at {place}", said.text);
-                Said { kind: Kind::Verdict(ending, Detail::Place), text, ..said }
-            }
-            _ => Said { text: format!("{} at {place}", said.text), ..said },
-        };
         let word = text.split(' ').next().filter(|it| it.len() < WORDS_MAX).unwrap_or_default();
         match std::mem::take(&mut self.pending) {
+            // A trace has two lines for each call: the function, and then its place, which is indented.
             Pending::GoPlace(said, true) if line != text && word.contains(".go:") => {
                 return self.say(placed(said, word));
             }
@@ -211,15 +220,10 @@ impl Tester {
                 return Some(());
             }
             Pending::Exception(place) if line != text => {
-                let inner = text.strip_prefix("File \"").and_then(|it| it.split_once("\", line "));
-                let inner =
-                    inner.filter(|it| !it.0.contains("/lib/python") && !it.0.contains("\\Lib\\"));
-                let inner = inner.map(|(file, rest)| {
-                    format!("{file}:{}", rest.split(',').next().unwrap_or(rest))
-                });
-                self.pending = Pending::Exception(inner.unwrap_or(place));
+                self.pending = Pending::Exception(place_in_traceback(text).unwrap_or(place));
                 return Some(());
             }
+            // An exception is one word, or has a colon behind its first. So this line is from another thread.
             Pending::Exception(place) if word != text && !word.ends_with(':') => {
                 self.pending = Pending::Exception(place);
             }
@@ -251,6 +255,7 @@ impl Tester {
             marks.iter().find_map(|mark| Some((&mark[4..], from(text, mark)?)))
         });
         if let Some((mark, text)) = marked {
+            self.command = "go test -v ";
             let name = text.split_whitespace().nth(2).unwrap_or_default();
             match mark {
                 "RUN" | "CONT" => return self.turn_to(Kind::Start, name, text),
@@ -275,6 +280,11 @@ impl Tester {
         if place.is_some_and(|it| it.1.trim_end_matches(':').parse::<u32>().is_ok()) {
             return self.say(self.quote(Kind::Build, None, text));
         }
+        // The tool's notices look like its errors, such as a failed download. Only an error is its last word.
+        if line.starts_with("go: ") && !line.starts_with("go: downloading") && !self.has_states {
+            self.last_exception = Some(self.quote(Kind::Build, None, text));
+            return Some(());
+        }
         // A program's own "FAIL to send" is no total. After a panic, Go's total follows tests that have not ended.
         let has_failed =
             text == "FAIL" && self.inline.is_none() || starts(text, &["FAIL\t", "FAIL  "]);
@@ -282,29 +292,20 @@ impl Tester {
     }
 
     /// `    config.go:600: …`. Go indents it, unlike a program's own log. A print without a line end may stand before it.
-    /// The last one is the reason, except that Go adds "race detected" below the test's own.
     fn go_message(&mut self, line: &str) -> Option<()> {
         let (before, after) = line.contains(".go:").then(|| line.split_once(".go:"))??;
         let (start, file) = before.rsplit_once([' ', '\t'])?;
-        after
-            .split_once(':')
-            .filter(|it| !it.1.starts_with(char::is_numeric))?
-            .0
-            .parse::<u32>()
-            .ok()?;
-        (start.ends_with("   ") || start.trim().is_empty()).then_some(())?;
-        let text = &line[before.len() - file.len()..];
-        let said = self.quote(
-            Kind::Verdict(ending_in_lab(text), Detail::Message),
-            Some(&self.current),
-            text,
-        );
-        if self.is_below_failure {
-            self.say(said);
-        } else if file != "testing" || !self.reasons.contains_key(&self.current) {
-            self.reasons.insert(self.current.clone(), said);
+        let (number, message) = after.split_once(':')?;
+        let is_indented = start.ends_with("   ") || start.trim().is_empty();
+        if !is_indented || number.parse::<u32>().is_err() || message.starts_with(char::is_numeric) {
+            return None;
         }
-        Some(())
+        let text = &line[before.len() - file.len()..];
+        let detail = if file == "testing" { Detail::Remark } else { Detail::Message };
+        self.reason(
+            self.current.clone(),
+            self.quote(Kind::Verdict(ending_in_lab(text), detail), None, text),
+        )
     }
 
     /// Cargo, pytest and unittest print a test's name, then its output if they do not capture it, and then one word.
@@ -329,7 +330,7 @@ impl Tester {
     fn cargo(&mut self, text: &str) -> Option<()> {
         let count = between(text, "running ", " tests").or(between(text, "running ", " test"));
         if let Some(count) = count.and_then(|it| it.parse().ok()) {
-            self.count = Some(count);
+            (self.count, self.command) = (Some(count), "cargo test -- --nocapture ");
             self.turn_to(Kind::Open, "", text)
         } else if let Some(result) = text.strip_prefix("test result: ") {
             self.total(result.starts_with("FAILED"), text)
@@ -348,7 +349,7 @@ impl Tester {
             // A test has returned an error.
             let said = self.quote(Kind::Verdict(Ending::Failed, Detail::Message), None, text);
             self.reason(self.current.clone(), said)
-        } else if text.starts_with("error: could not compile") {
+        } else if text.strip_prefix("error: ").is_some_and(|it| starts(it, &CARGO_STOPS)) {
             self.say(self.quote(Kind::Build, None, text))
         } else {
             starts(text, &["error[", "error: "]).then(|| {
@@ -375,10 +376,13 @@ impl Tester {
         }
     }
 
+    /// Below a failure, a reason counts at once. Otherwise the first error waits for the verdict, or else the last message.
     fn reason(&mut self, test: String, said: Said) -> Option<()> {
         if self.is_below_failure {
             return self.say(Said { name: Some(test), ..said });
-        } else if self.reasons.get(&test).is_none_or(|it| !it.is_error()) {
+        }
+        let is_remark = matches!(said.kind, Kind::Verdict(_, Detail::Remark));
+        if self.reasons.get(&test).is_none_or(|it| !it.is_error() && !is_remark) {
             self.reasons.insert(test, said);
         }
         Some(())
@@ -394,6 +398,7 @@ impl Tester {
             self.pending = Pending::Exception(String::new());
             self.go_on(&format!(" {text}"))
         } else if framed == "test session starts" {
+            self.command = "pytest -s ";
             self.turn_to(Kind::Open, "", text)
         } else if text.starts_with('=') && ["FAILURES", "ERRORS", "PASSES"].contains(&framed) {
             self.lists_failures = framed != "PASSES";
@@ -444,6 +449,21 @@ impl Tester {
             self.say(self.quote(Kind::Title, None, text))
         }
     }
+}
+
+/// `File "raft.py", line 7, in vote` becomes `raft.py:7`, unless it is in Python's library.
+fn place_in_traceback(text: &str) -> Option<String> {
+    let (file, rest) = text.strip_prefix("File \"")?.split_once("\", line ")?;
+    let number = rest.split(',').next()?;
+    (!file.contains("/lib/python") && !file.contains("\\Lib\\")).then(|| format!("{file}:{number}"))
+}
+
+/// The same reason, with its file and line.
+fn placed(mut said: Said, place: &str) -> Said {
+    if let Kind::Verdict(_, detail) = &mut said.kind {
+        *detail = Detail::Place;
+    }
+    Said { text: format!("{} at {place}", said.text), ..said }
 }
 
 fn starts(text: &str, marks: &[&str]) -> bool {

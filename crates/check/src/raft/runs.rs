@@ -64,6 +64,7 @@ struct Reading {
     has_history: bool,
     silent: Vec<String>,
     asides: Vec<String>,
+    command: &'static str,
     /// It checks the last runs, while the next one is read.
     thread: Option<JoinHandle<Vec<Checked>>>,
 }
@@ -91,7 +92,7 @@ impl Runs {
                 if let Checked { result: Err(refusal), test, .. } = &mut reading.runs[0]
                     && !reading.has_traces
                 {
-                    refusal.explain_silence(test, !reading.silent.is_empty());
+                    refusal.explain_silence(test, !reading.silent.is_empty(), reading.command);
                 }
                 logs.push(reading);
             } else if let Some(failed) = reading.runs.into_iter().find(|it| it.is_bare_test) {
@@ -179,6 +180,7 @@ impl Reading {
         }
         reading.check_ended(&mut splitter, places, false);
         reading.has_states = splitter.states > 0;
+        reading.command = splitter.command;
         (reading.silent, reading.asides) = (splitter.silent, splitter.asides);
         reading
     }

@@ -84,6 +84,8 @@ pub struct Splitter {
     pub silent: Vec<String>,
     /// The panics and exceptions that belong to no failure.
     pub asides: Vec<String>,
+    /// See [`Tester::command`].
+    pub command: &'static str,
     tester: Tester,
     queue: VecDeque<(u32, Item, String)>,
     queued_bytes: usize,
@@ -145,6 +147,7 @@ impl Splitter {
         if let Some(cut) = self.now.cut.take() {
             self.push(cut, Item::Object(Found::Broken { is_cut: true }), "");
         }
+        self.command = self.tester.command;
         for said in std::mem::take(&mut self.tester).finish() {
             self.push(said.line, Item::Tester(said), "");
         }
@@ -215,17 +218,8 @@ impl Splitter {
     fn drain(&mut self, is_at_end: bool) {
         while let Some((_, item, _)) = self.queue.front() {
             let mut is_cut = false;
-            if let Some((part, gap)) = self.before_cut(item) {
-                let is_reused =
-                    matches!(item, Item::Object(Found::State(it)) if part.reuses_boot(it));
-                let ahead = self.queue.iter().filter_map(|(_, item, _)| match item {
-                    Item::Object(Found::State(it)) if it.cluster == part.cluster => {
-                        (is_reused || !part.is_stray(it, &self.now)).then_some(Ahead::State(it))
-                    }
-                    Item::Tester(said) => Some(Ahead::Tester(said)),
-                    Item::Object(_) => None,
-                });
-                is_cut = match part.past.ends_before(ahead, gap) {
+            if let Some((part, state, gap)) = self.before_cut(item) {
+                is_cut = match self.ends_here(part, state, gap) {
                     Ok(is_cut) => is_cut,
                     Err(guess) if is_at_end || self.is_queue_full() => guess,
                     Err(_) => return,
@@ -237,19 +231,42 @@ impl Splitter {
         }
     }
 
+    /// Whether a run ends before the queue, which starts with `first`. If that takes more lines, the error has the best guess.
+    fn ends_here(&self, part: &Part, first: &State, gap: Gap) -> Result<bool, bool> {
+        let is_reused = part.reuses_boot(first);
+        let ahead = self.queue.iter().filter_map(|(_, item, _)| match item {
+            Item::Object(Found::State(it)) if it.cluster == part.cluster => {
+                (is_reused || !part.is_stray(it, &self.now)).then_some(Ahead::State(it))
+            }
+            Item::Tester(said) => Some(Ahead::Tester(said)),
+            Item::Object(_) => None,
+        });
+        let starts_over = match part.past.may_end_before(first, gap) {
+            true => part.past.ends_before(ahead.clone(), gap),
+            false => Ok(false),
+        };
+        if starts_over == Ok(true) || !gap.is_named {
+            return starts_over;
+        }
+        let strangers = part.past.has_only_strangers(ahead);
+        if strangers == Ok(false) { starts_over } else { strangers }
+    }
+
     /// The run that may end before this line. The field `run` settles that by itself.
-    fn before_cut(&self, item: &Item) -> Option<(&Part, Gap)> {
+    fn before_cut<'a>(&self, item: &'a Item) -> Option<(&Part, &'a State, Gap)> {
         let Item::Object(Found::State(state)) = item else { return None };
         (self.splitting == Splitting::ByTesterToo && state.cluster.run.is_none()).then_some(())?;
         let part = &self.open[self.place_of(state)?];
-        let is_marked = self.now.mark > part.printed.0;
-        let gap = Gap { is_marked, has_verdict: part.test.result.is_some() };
-        let is_within_test =
-            !gap.has_verdict && self.now.named.is_some_and(|line| line <= part.printed.0);
-        (!is_within_test
-            && part.past.may_end_before(state, gap)
-            && !part.is_stray(state, &self.now))
-        .then_some((part, gap))
+        let gap = Gap {
+            is_marked: self.now.mark > part.printed.0,
+            has_verdict: part.test.result.is_some(),
+            is_named: self.now.named.is_some_and(|line| line > part.printed.0),
+        };
+        let is_within_test = self.now.named.is_some() && !gap.is_named && !gap.has_verdict;
+        let may_end =
+            part.past.may_end_before(state, gap) || gap.is_named && part.past.is_stranger(state);
+        (may_end && !is_within_test && !part.is_stray(state, &self.now))
+            .then_some((part, state, gap))
     }
 
     fn place_of(&self, state: &State) -> Option<usize> {

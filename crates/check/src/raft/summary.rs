@@ -1,8 +1,8 @@
 //! The results of many runs in few words: the bad ones first, each kind of them once, and counts at the end.
 
-use super::report::{Report, UNFINISHED, failed};
+use super::report::{Report, UNFINISHED};
 use super::runs::{Checked, Runs};
-use super::tester::is_same_test;
+use super::tester::{Ending, is_same_test};
 use crate::report::judgement::Answer;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -44,6 +44,13 @@ impl Checked {
         }
     }
 
+    /// A unit test often drives one node by hand. If it passes, it is not bad just because its lines are too few to judge.
+    fn is_bad(&self) -> bool {
+        let has_few_lines = self.result.as_ref().map_or(self.nodes == 1, |it| it.has_too_few_lines);
+        let is_unit_test = has_few_lines && self.test.result == Some(Ending::Passed);
+        self.standing() == Standing::Invalid || self.standing() != Standing::Valid && !is_unit_test
+    }
+
     /// The name of its test, with its `run` and `group`.
     pub fn label(&self) -> Option<String> {
         let is_new =
@@ -69,14 +76,17 @@ impl Checked {
 
     /// Its report as lines. The first one is the first finding, the summary or the refusal.
     pub fn lines(&self) -> Vec<String> {
-        let failure = self.test.failure.as_ref().map(failed);
+        let failure = self.test.failure_words();
         match &self.result {
             Ok(report) => report.lines(),
             Err(_) if self.is_bare_test => {
                 let silent = flag(self.test.label().is_some(), "No state lines were found for it.");
                 vec![failure.unwrap_or(UNFINISHED.to_owned()) + &silent]
             }
-            Err(refusal) => [refusal.to_string()].into_iter().chain(failure).collect(),
+            Err(refusal) => [refusal.to_string()]
+                .into_iter()
+                .chain(failure.filter(|it| *it != refusal.advice))
+                .collect(),
         }
     }
 
@@ -224,10 +234,9 @@ impl Runs {
             if !lines[0].starts_with(&heading) {
                 lines.insert(0, heading);
             }
-            if let Ok(report) = &runs[0].result {
-                // The last states explain only a stall.
-                let is_stall = runs[0].standing() == Standing::Failed;
-                lines.truncate(lines.len() - if is_stall { 0 } else { report.facts.len() });
+            // The last states matter only if the test has failed.
+            if let (Ok(report), None) = (&runs[0].result, &runs[0].test.failure) {
+                lines.truncate(lines.len() - report.facts.len());
             }
             if runs.len() > 1 {
                 lines.push(format!("This happens in {} runs. Besides the one above:", runs.len()));
@@ -255,7 +264,7 @@ impl Runs {
             ", ",
         );
         let mut bad = self.ranked();
-        bad.retain(|run| run.standing() != Standing::Valid);
+        bad.retain(|run| run.is_bad());
         let bad = some_of(bad.iter().map(|run| run.name_and_place()), 3);
         let lines = [("Broken rules", rules), ("Bad runs", bad)].into_iter();
         lines.filter(|it| !it.1.is_empty()).map(|(what, all)| format!("{what}: {all}.")).collect()

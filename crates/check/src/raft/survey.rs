@@ -277,6 +277,11 @@ impl<'a> Survey<'a> {
         self.majority.is_ok_and(|majority| nodes.count_ones() < majority)
     }
 
+    /// Whether a leader is known to have no majority without a node's vote.
+    pub fn needs_vote(&self, reign: &Reign, node: NodeId) -> bool {
+        self.are_too_few(reign.voters & !(1 << node), reign.first)
+    }
+
     /// The last lines of the other files, unless they are later than this line. A file that was copied a moment too early
     /// lacks its node's last votes and copies. A higher term or a later `ms` shows that it was not. For an election, so does
     /// any vote in its term.

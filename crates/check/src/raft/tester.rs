@@ -52,12 +52,16 @@ pub enum Detail {
     Total,
     /// `--- FAIL: TestAgree`, or `... Passed`.
     Test,
+    /// Go's own `testing.go:1: race detected`, which follows the test's reason.
+    Remark,
     /// `config.go:600: one(7) failed to reach agreement`
     Message,
     /// `Fatal: …` or `panic: …`
     Cause,
     /// The same, with its file and line.
     Place,
+    /// An error of the compiler or of the build tool.
+    Build,
 }
 
 /// Whether two names mean the same test. One may lack the other's file, module or class, as `test_agree` and
@@ -84,13 +88,6 @@ impl Ending {
     }
 }
 
-impl Quote {
-    /// Go adds "race detected" below the test's own reason.
-    pub(super) fn is_by_go(&self) -> bool {
-        self.text.starts_with("testing.go:")
-    }
-}
-
 impl Test {
     /// The name and the title, as far as they are known.
     pub fn label(&self) -> Option<String> {
@@ -99,6 +96,15 @@ impl Test {
             (Some(name), Some(about)) => Some(format!("{name}: {about}")),
             _ => self.name.clone().or(self.title.clone()),
         }
+    }
+
+    /// The failure as a sentence.
+    pub(super) fn failure_words(&self) -> Option<String> {
+        let Quote { line, text, .. } = self.failure.as_ref()?;
+        Some(match self.detail {
+            Detail::Build => format!("The tests did not start. Line {line} says: \"{text}\"."),
+            _ => format!("The test failed at line {line}: \"{text}\"."),
+        })
     }
 
     pub(super) fn is_silent(&self) -> bool {
@@ -134,8 +140,8 @@ impl Test {
 
     /// Takes a verdict. The first failure stays, unless a later line says more.
     pub(super) fn end(&mut self, ending: Ending, detail: Detail, quote: &Quote) {
-        let is_later = detail == Detail::Message && self.detail == detail && !quote.is_by_go();
-        let says_more = detail > self.detail || is_later;
+        // Of the lines that a test logs, the last one is its reason.
+        let says_more = detail > self.detail || [detail, self.detail] == [Detail::Message; 2];
         if !ending.is_failure() {
             let is_doubt = ending == Ending::Unfinished && self.failure.is_none();
             self.result = self.result.filter(|_| !is_doubt).or(Some(ending));

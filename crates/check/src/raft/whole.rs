@@ -62,12 +62,15 @@ pub fn resolve_votes(run: &mut Run) -> Result<(), (LineId, Problem)> {
 }
 
 /// Finds where a second test begins: its nodes seem to restart with nothing. One such node may have crashed before its
-/// first write to disk, and so may two, unless a former leader has lost its state too.
+/// first write to disk, and so may two, unless a former leader has lost its state too. If a node keeps its `boot`, that is a
+/// bug and no new test, unless the `boot` may be a counter and all nodes go back.
 pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
-    let is_alone = run.size.unwrap_or(run.members().len() as u32) == 1;
+    let size = run.size.map_or(run.members().len(), |it| it as usize);
+    let (is_alone, mut keeps_boot) = (size == 1, false);
     let (mut leaders, mut emptied, mut had_leader) = (BTreeSet::new(), BTreeSet::new(), false);
     let line = run.in_order().find(|line| {
-        let is_restart = line.is_restart || has_fallen_back(run, line, is_alone);
+        let may_be_new = !line.keeps_boot || run.has_short_boots;
+        let is_restart = line.is_restart || may_be_new && has_fallen_back(run, line, is_alone);
         let is_early = is_restart && goes_back_to_start(run, line, is_alone);
         // A node that is alone may lead, and add an entry, before its first line.
         let is_empty = is_early && line.last <= first_of(run, line).last + u32::from(is_alone);
@@ -77,16 +80,17 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
         if line.role == Role::Leader {
             leaders.insert(line.node);
         }
-        emptied.len() >= if is_alone { 1 } else { 3 - usize::from(had_leader) }
+        keeps_boot |= is_new && line.keeps_boot;
+        emptied.len() >= if is_alone || keeps_boot { size } else { 3 - usize::from(had_leader) }
     })?;
     let problem = format!("node {} starts again with nothing", run.name(line.node));
     let advice = match run.test.label() {
         Some(_) => {
-            "The tester starts no new test there, so the nodes do not store their state, or do not read it at a start. \
-            If a new cluster starts there, add -v to `go test` or --test-threads=1 to `cargo test`, or print `run`."
+            "The tester starts no new test there. If a new cluster starts there, print a `run` that is new for each. \
+            If not, the nodes do not store their state, or do not read it at a start."
         }
         None => {
-            "If a new test starts here, keep the tester's lines in the log (2>&1, and -v for `go test`, pytest and unittest), or print `run`. \
+            "If a new test starts here, keep the tester's lines in the log (2>&1), let it name each test, or print `run`. \
             If this is one test, the nodes do not store their state."
         }
     };

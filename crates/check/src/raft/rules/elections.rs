@@ -55,7 +55,9 @@ pub fn takes_back_own_vote(survey: &Survey) -> Option<Breach> {
 pub fn clears_vote(survey: &Survey) -> Option<Breach> {
     survey.in_order().filter(|it| it.vote == Vote::Nobody && !it.is_restart).find_map(|line| {
         let (before, term) = (survey.before(line), line.term);
-        let name = survey.vote(before).filter(|_| before.term == term && term > 0)?;
+        let name = survey
+            .vote(before)
+            .filter(|_| before.term == term && term > 0 && !survey.carries_vote(before))?;
         let text = format!(
             "clears its vote for {name} within term {term}. That allows a second vote in that term"
         );
@@ -133,12 +135,17 @@ fn first_vote_for_behind(survey: &Survey, is_doubtful: bool) -> Option<Breach> {
     })
 }
 
-/// The candidate that a line votes for, if the line before does not.
+/// The candidate that a line votes for, if the line before does not. A vote that is only carried into a new term proves
+/// nothing, unless the node stands with it, or a leader had no majority without it.
 fn changed_vote(survey: &Survey, line: &Line) -> Option<NodeId> {
     let before = survey.before(line);
     let is_new = line.is_restart || (before.term, before.vote) != (line.term, line.vote);
     let (Vote::For(candidate), true) = (line.vote, is_new) else { return None };
-    Some(candidate)
+    let is_proven = match survey.reign(candidate, line.term) {
+        Some(reign) => candidate == line.node || survey.needs_vote(reign, line.node),
+        None => candidate == line.node && line.role == Role::Candidate,
+    };
+    (is_proven || !survey.carries_vote(line)).then_some(candidate)
 }
 
 /// A new vote for one of two leaders of a term. Their majorities overlap, so a node with a vote for each is the likely
@@ -154,7 +161,7 @@ fn new_vote(survey: &Survey, line: &Line) -> Option<NodeId> {
     let candidate = changed_vote(survey, line)?;
     let is_vote = match survey.reign(candidate, line.term) {
         _ if candidate == line.node => true,
-        Some(reign) => survey.are_too_few(reign.voters & !(1 << line.node), reign.first),
+        Some(reign) => survey.needs_vote(reign, line.node),
         // It may lead, without a line that says so.
         None => {
             let has_hidden_leader = survey.reigns(line.term..=line.term).is_empty()

@@ -30,8 +30,7 @@ fn lost_vote(survey: &Survey, line: &Line) -> Option<Breach> {
             return None;
         }
         let is_kept = line.term > term || line.term == term && survey.may_vote(line, reign);
-        let is_needed = leader == line.node
-            || survey.are_too_few(reign.voters & !(1 << line.node), reign.first);
+        let is_needed = leader == line.node || survey.needs_vote(reign, line.node);
         let elects_rival = || {
             let mut lines =
                 later.iter().map(|id| survey.line(*id)).take_while(|it| it.term <= term);
@@ -39,7 +38,8 @@ fn lost_vote(survey: &Survey, line: &Line) -> Option<Breach> {
                 it.term == term && vote_for_rival(survey, it).is_some_and(|it| it != leader)
             })
         };
-        let is_needed = is_needed || last.vote == Vote::For(leader) && elects_rival();
+        let is_needed = is_needed
+            || last.vote == Vote::For(leader) && !survey.carries_vote(last) && elects_rival();
         if is_kept || !is_needed || line.term == term && last.vote == Vote::NotPrinted {
             return None;
         }

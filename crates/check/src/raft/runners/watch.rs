@@ -25,13 +25,9 @@ impl Watch {
             )
         };
         // A test may hang after a panic, so that is told before its verdict.
-        let panics = self
-            .tester
-            .reasons
-            .values()
-            .chain(&self.tester.last_exception)
-            .filter(|it| it.is_error());
-        let all = said.iter().filter(is_news).chain(panics.filter(|_| !has_state));
+        let waiting = self.tester.reasons.values().chain(&self.tester.last_exception);
+        let panics = waiting.filter(|it| it.is_error() && !has_state);
+        let all = said.iter().filter(is_news).chain(panics);
         all.map(|it| (it.line, it.text.clone())).filter(|it| self.told.insert(it.clone())).collect()
     }
 }

@@ -25,7 +25,7 @@ impl Splitter {
             Kind::Build if self.now.bare.last().is_some_and(|it| it.1.name.is_none()) => {}
             Kind::Build => {
                 let mut test = Test::default();
-                test.end(Ending::Crashed, Detail::Cause, &quote);
+                test.end(Ending::Crashed, Detail::Build, &quote);
                 self.now.bare.push((line, test));
             }
             Kind::Aside => self.asides.push(format!("{}:{line}: {}", quote.file, quote.text)),
@@ -34,6 +34,7 @@ impl Splitter {
         (self.now.mark, self.now.heading) = (self.now.mark.max(line), None);
     }
 
+    /// A line that begins a test, or its output. Only the runner gives a `name`; a title is the test's own print.
     fn head(&mut self, kind: Kind, name: Option<String>, Quote { line, text, .. }: &Quote) {
         if name.is_some() || self.now.test.result.is_some() {
             self.now.end_test();
@@ -59,6 +60,7 @@ impl Splitter {
         now.heading.get_or_insert(*line);
     }
 
+    /// The runner's session ends, so each of its runs that has not failed has passed.
     fn close(&mut self) {
         let opened = self.now.opened.take();
         let is_over = |it: &&mut Part| match opened {
@@ -98,6 +100,7 @@ impl Splitter {
             let goes_on = it.test.failure.is_none() && it.printed.0 > self.now.mark;
             (it.test.name.is_none() || goes_on) && it.awaited.iter().all(String::is_empty)
         };
+        // The four steps at the top of this file.
         all(&|it| it.cluster.run.iter().chain(&it.cluster.group).any(|run| is_run_of(run, name)))
             .or_else(|| all(&|it| it.awaited.contains(name)))
             .or_else(|| all(&has_failed))
@@ -116,12 +119,9 @@ impl Splitter {
             open.for_each(|part| part.test.result = Some(Ending::Unfinished));
         }
         let now = &mut self.now;
-        let is_current = name.is_none()
-            || now.test.name.as_ref().is_none_or(|own| name.iter().any(|it| is_same_test(own, it)));
         // The labs' `... Passed` ends only a heading. The runner's own verdict follows.
         let ends_unnamed = name.is_some() || now.opened.is_none();
-        let mut named = Test::default();
-        named.name.clone_from(&name);
+        let named = Test { name: name.clone(), ..Test::default() };
         let parts = self.open.iter_mut().chain(&mut self.waiting).zip(&meant);
         for (part, _) in parts.filter(|it| *it.1) {
             let is_known = name.is_some() || part.is_of_other_test(now.test.name.as_deref());
@@ -132,28 +132,18 @@ impl Splitter {
                 part.failed.get_or_insert(quote.line);
             }
         }
+        let is_current = match (&now.test.name, &name) {
+            (Some(own), Some(name)) => is_same_test(own, name),
+            _ => true,
+        };
         if meant.is_empty() {
-            let has_begun = name.is_none() || now.test.label().is_some();
-            let test = match name.as_ref().and_then(|name| now.bare_test(name)) {
-                Some(at) => &mut now.bare[at].1,
-                None if is_current && has_begun => &mut now.test,
-                None => &mut now.bare.push_mut((quote.line, Test::default())).1,
-            };
-            test.name = test.name.take().or(named.name);
-            test.end(ending, detail, quote);
+            now.test_without_run(named.name, is_current, quote.line).end(ending, detail, quote);
         } else if is_current && now.test.result.is_none() {
+            // The runs have taken its names, so the next run must not.
             now.test.title = None;
             now.test.name.take_if(|_| name.is_some());
         }
-        now.has_failure |= ending.is_failure();
-        if now.awaited.as_ref().is_some_and(|it| it.is_empty() || Some(it) == name.as_ref()) {
-            (now.named, now.awaited) = (None, now.opened.map(|_| String::new()));
-        }
-        for name in name.iter().filter(|it| is_subtest(it)) {
-            for (at, _) in name.match_indices('/') {
-                *now.parents.entry(name[..at].to_owned()).or_default() |= ending.is_failure();
-            }
-        }
+        now.note_verdict(name.as_deref(), ending.is_failure());
     }
 
     /// At the end of a file: the bare tests that have failed or never ended, each with its line.
@@ -180,6 +170,30 @@ impl Splitter {
 }
 
 impl Now {
+    /// The test that keeps a verdict which no run has taken: an earlier bare one, the current one, or a new one.
+    fn test_without_run(&mut self, name: Option<String>, is_current: bool, line: u32) -> &mut Test {
+        let has_begun = name.is_none() || self.test.label().is_some();
+        let test = match name.as_ref().and_then(|name| self.bare_test(name)) {
+            Some(at) => &mut self.bare[at].1,
+            None if is_current && has_begun => &mut self.test,
+            None => &mut self.bare.push_mut((line, Test::default())).1,
+        };
+        test.name = test.name.take().or(name);
+        test
+    }
+
+    /// Later states no longer wait for this verdict. A subtest's verdict is also noted for each test above it.
+    fn note_verdict(&mut self, name: Option<&str>, has_failed: bool) {
+        self.has_failure |= has_failed;
+        if self.awaited.as_deref().is_some_and(|it| it.is_empty() || Some(it) == name) {
+            (self.named, self.awaited) = (None, self.opened.map(|_| String::new()));
+        }
+        let Some(subtest) = name.filter(|it| is_subtest(it)) else { return };
+        for (at, _) in subtest.match_indices('/') {
+            *self.parents.entry(subtest[..at].to_owned()).or_default() |= has_failed;
+        }
+    }
+
     /// A runner may have very many tests without states. So of those that have passed, only the last ones are compared.
     fn bare_test(&self, name: &str) -> Option<usize> {
         let is_same = |test: &Test| test.name.as_ref().is_some_and(|it| is_same_test(it, name));

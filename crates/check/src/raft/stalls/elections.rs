@@ -15,7 +15,7 @@ const BARE_MAJORITY: &str = "Each time it was a bare majority, and no candidate 
 /// What a node printed in one term.
 struct Part<'a> {
     first: &'a Line,
-    /// Its first line with a vote. Many programs clear the vote later.
+    /// Its first line with a vote. Many programs clear the vote later. One from the term before gives way to a new one.
     vote: Option<&'a Line>,
     is_candidate: bool,
     /// Its first line as a candidate with its own vote, and the place of that in the run's order. Some programs take the
@@ -94,7 +94,10 @@ impl<'a> Tally<'a> {
             }
             let new = Part { first: line, vote: None, is_candidate: false, stands: None };
             let part = elections.entry(line.term).or_default().entry(line.node).or_insert(new);
-            part.vote = part.vote.or(matches!(line.vote, Vote::For(_)).then_some(line));
+            let is_free = |it: &Line| it.vote != line.vote && survey.carries_vote(it);
+            if matches!(line.vote, Vote::For(_)) && part.vote.is_none_or(is_free) {
+                part.vote = Some(line);
+            }
             part.is_candidate |= line.role == Role::Candidate;
             let stands = line.role == Role::Candidate
                 && [Vote::NotPrinted, Vote::For(line.node)].contains(&line.vote);

@@ -80,6 +80,7 @@ pub fn find(survey: &Survey) -> Vec<Stall> {
     if stalls.is_empty() {
         stalls.extend(end.no_leader().or_else(|| end.leaders_change()));
     }
+    stalls.extend(end.old_term());
     stalls
 }
 
@@ -134,6 +135,24 @@ impl<'a> End<'a> {
         };
         let text = format!("{since} {terms} terms had a leader. {}", self.last_of_them(last));
         Some(self.stall("leaders-change", last, None, text))
+    }
+
+    /// The other notes compare only the nodes of the leader's term.
+    fn old_term(&self) -> Option<Stall> {
+        let survey = self.survey;
+        let commit = self.commit.filter(|_| self.has_failed && !survey.has_changing_members)?;
+        let old = self.lasts.iter().filter(|it| it.role != Role::Down && it.term < commit.term);
+        let stall = |line: &&Line| {
+            let (name, place, role) =
+                (survey.name(line.node), survey.place(line), line.role.name());
+            let (other, later) = (survey.name(commit.node), survey.place(commit));
+            let text = format!(
+                "Node {name} last printed at {place}, as a {role} in term {}. Node {other} has committed entry {} in term {} ({later}).",
+                line.term, commit.commit, commit.term
+            );
+            self.stall("old-term", line, None, text)
+        };
+        self.first_of(old.map(stall).collect())
     }
 
     fn last_of_them(&self, line: &Line) -> String {
