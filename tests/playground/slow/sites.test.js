@@ -71,8 +71,8 @@ for (const protocol of ["raft", "paxos", "kv"])
             const where = `${nodes} nodes in ${sites} sites, ${size.width} px, ${deed}`;
             const drawing = run.draw(size);
             checkFrames(drawing, run.moment(), where);
-            const distances = textsOf(drawing).filter((text) => /^\d+ ms$/.test(text));
-            assert.deepEqual(distances, sites === 2 ? ["20 ms"] : ["10 ms", "10 ms", "20 ms"], where);
+            const distances = textsOf(drawing).filter((text) => /^\+\d+ ms$/.test(text));
+            assert.deepEqual(distances, sites === 2 ? ["+20 ms"] : ["+10 ms", "+10 ms", "+20 ms"], where);
             assert.equal(drawing.walls.length > 0, deed !== "", where);
             for (const [a, , b] of drawing.walls)
               assert.ok(
@@ -101,14 +101,14 @@ test("each picture of each protocol names the sites of a scenario, and says who 
         assert.deepEqual(faultsOf(drawing), [], where);
         assert.ok(!Object.values(drawing.markup).join().includes("<b>"), where);
         assert.ok(
-          textsOf(drawing).some((text) => text.startsWith("15 ms")),
+          textsOf(drawing).some((text) => text.startsWith("+15 ms")),
           where,
         );
         assert.deepEqual(
           linesOf(drawing).filter((line) => line.startsWith("Site")),
           [
-            `Site <b>Oslo</b>: nodes 0 and 2, client 0. It is 15 ms from ${sites[1].name}.`,
-            `Site ${sites[1].name}: nodes 1 and 3. It is 15 ms from <b>Oslo</b>.`,
+            `Site <b>Oslo</b>: nodes 0 and 2, client 0. A message takes 15 ms longer to ${sites[1].name}.`,
+            `Site ${sites[1].name}: nodes 1 and 3. A message takes 15 ms longer to <b>Oslo</b>.`,
           ],
           where,
         );
@@ -325,7 +325,7 @@ test("a client without a card stands only in its site, and a whole distance has 
   assert.ok(encloses(drawing.parts.get("site B"), drawing.parts.get("client 0")));
   assert.deepEqual(
     textsOf(drawing).filter((text) => /^Client| ms$/.test(text)),
-    ["Client 0", "5 ms"],
+    ["Client 0", "+5 ms"],
   );
 });
 

@@ -19,15 +19,15 @@ function membersOf({ nodes, clients }) {
 }
 
 /**
- * Who is in a site, and how far the others are: "nodes 0 and 1, client 0. It is 20 ms from West."
+ * Who is in a site, and how far the others are: "nodes 0 and 1, client 0. A message takes 20 ms longer to West."
  * @param {Moment} moment
  * @param {Site} site
  */
 export function siteWords({ sites }, site) {
   const far = sites.flatMap((other, k) =>
-    other === site ? [] : `${span([site.distance_ms[k]])} from ${other.name}`,
+    other === site ? [] : `${span([site.distance_ms[k]])} longer to ${other.name}`,
   );
-  return `${membersOf(site)}.${far.length > 0 ? ` It is ${listed(far)}.` : ""}`;
+  return `${membersOf(site)}.${far.length > 0 ? ` A message takes ${listed(far)}.` : ""}`;
 }
 
 /**
@@ -87,7 +87,7 @@ export function drawWithSites(drawing, moment, drawPicture) {
     drawing.text(texts, { x: boxes[k].x + PAD, y: strip.y + 32 }, style);
   });
   if (sites.length === 1) return;
-  const apart = span(sites.flatMap(({ distance_ms }, k) => distance_ms.slice(0, k)));
-  const texts = [`${apart} between the sites`, `${apart} apart`, apart];
+  const apart = `+${span(sites.flatMap(({ distance_ms }, k) => distance_ms.slice(0, k)))}`;
+  const texts = [`${apart} between the sites`, apart];
   drawing.text(texts, centreOf(boxes[sites.length]), { ...style, align: "middle" });
 }

@@ -133,7 +133,8 @@ function drawDistances(drawing, { sites }, frames) {
   /** @type {(a: number, b: number, at: Point, line: string) => void} */
   const label = (a, b, at, line) => {
     drawing.on("bands", () => drawing.path(`M${xy(at)}${line}`, { stroke: "mark" }));
-    const text = span([sites[a].distance_ms[b]]);
+    // A distance adds to the latency of the network.
+    const text = `+${span([sites[a].distance_ms[b]])}`;
     drawing.on("notes", () =>
       drawing.text(text, at, { size: 13, colour: "soft", align: "middle", halo: true }),
     );
