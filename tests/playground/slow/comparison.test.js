@@ -13,7 +13,10 @@ import { sampleOf } from "../../common/sample.js";
 async function pairOf(scenarios, lessons) {
   const end = Math.max(...scenarios.map(({ until_ms }) => until_ms));
   const directors = [await directorOf(scenarios[0]), await directorOf(scenarios[1])];
-  const guides = guidesOf(scenarios, lessons);
+  const guides = guidesOf(
+    directors.map(({ player }) => player.scenario),
+    lessons,
+  );
   directors.forEach((director, side) => {
     director.begin(guides?.[side]?.lesson);
     director.player.seek(end);

@@ -96,7 +96,8 @@ test("a prediction plays up to its question, and on to its end once it is answer
 test("a comparison plays both runs on one clock, and passes each stop", async () => {
   const lesson = lessonNamed("figure-8");
   const scenarios = bothWays(lesson.scenario, lesson.rules[0]);
-  const guides = guidesOf(scenarios, [lesson]);
+  const loaded = await Promise.all(scenarios.map(async (each) => (await directorOf(each)).player.scenario));
+  const guides = guidesOf(loaded, [lesson]);
   const directors = [];
   for (const [side, scenario] of scenarios.entries()) {
     directors.push(await directorOf(scenario, guides[side].lesson));

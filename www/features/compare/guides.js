@@ -15,7 +15,7 @@ import { withSimulation } from "../../wasm/simulator.js";
 
 /**
  * Returns the steps of both runs, or null unless they show a ready scenario with and without a rule.
- * @param {Scenario[]} scenarios their protocol must be loaded
+ * @param {Scenario[]} scenarios as their players have them, with all defaults
  * @param {Lesson[]} lessons of that protocol
  * @returns {(RunGuide | null)[] | null}
  */
@@ -33,16 +33,14 @@ export function guidesOf(scenarios, lessons) {
   return found?.matches.map((match, k) => match && guideOf(found.lesson, match, scenarios[k])) ?? null;
 }
 
-/** The time before which two runs must be the same. @param {Scenario[]} scenarios */
+/** The time before which two runs must be the same. @param {Scenario[]} scenarios with all defaults */
 export function surelySameUntil(scenarios) {
   const [a, b] = scenarios.map(recipeOf);
   return a.setup === b.setup ? sameUntil(a.script, b.script) : 0;
 }
 
-/** @param {Scenario} scenario @returns {Recipe} */
-function recipeOf(scenario) {
-  // The simulator fills in all defaults.
-  const full = withSimulation(scenario.protocol ?? "", scenario, (sim) => sim.scenario());
+/** @param {Scenario} full with all defaults @returns {Recipe} */
+function recipeOf(full) {
   const { version, nodes, seed, options, network, clients, sites, invariants, script = [] } = full;
   return {
     setup: JSON.stringify([version, nodes, seed, options, network, clients, sites, invariants]),
@@ -54,7 +52,10 @@ function recipeOf(scenario) {
 function matchesOf(lesson, recipes) {
   const variants = [-1, ...lesson.rules.keys()].map((rule) => ({
     rule,
-    ...recipeOf(scenarioOf(lesson, rule)),
+    // The simulator fills in all defaults.
+    ...recipeOf(
+      withSimulation(lesson.scenario.protocol ?? "", scenarioOf(lesson, rule), (sim) => sim.scenario()),
+    ),
   }));
   return recipes.map((recipe) =>
     variants

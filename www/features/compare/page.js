@@ -112,7 +112,8 @@ export class ComparePage {
     // A user's code runs only on request. Without the ready scenarios, the headlines come from the trace.
     const lessons = protocol === "custom" ? [] : await lessonsOf(protocol).catch(console.warn);
     if (turns !== this.turns) return;
-    const guides = lessons?.length ? guidesOf(scenarios, lessons) : null;
+    const loaded = sides.map(({ scene }) => /** @type {Player} */ (scene.player).scenario);
+    const guides = lessons?.length ? guidesOf(loaded, lessons) : null;
     const sessions = sides.map((side, k) => {
       const session = /** @type {Pair["session"]} */ (side.scene.session);
       session.setLesson(guides?.[k]?.lesson);
@@ -122,7 +123,7 @@ export class ComparePage {
       return session;
     });
     const runs = sessions.map(({ player }) => player.simulation);
-    const same_ms = protocol === "custom" ? 0 : surelySameUntil(scenarios);
+    const same_ms = protocol === "custom" ? 0 : surelySameUntil(loaded);
     const parting = await workVisibly(findParting(runs, same_ms), isLeft);
     if (parting === undefined) return;
     differencesOf(sessions.map(({ player }) => player)).forEach((words, k) => (sides[k].setup = words));

@@ -49,7 +49,8 @@ export function* replay({ info, branch, simulation, now, edits }, settings) {
       while (items[end]?.origin.endsWith("gesture")) end++;
       const { entry, origin } = items[first];
       // `add` simulates up to each entry that is not planned.
-      if (!isPlanned(origin)) yield* approach(sim, entry.at_ms + run.delay - 1, now);
+      if (isPlanned(origin)) yield Math.min(1, sim.now_ms / (now || 1));
+      else yield* approach(sim, entry.at_ms + run.delay - 1, now);
       if (!run.add(items.slice(first, end), first)) leftOut++;
       if (first < played) delayNow = run.delay;
     }

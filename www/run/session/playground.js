@@ -31,8 +31,11 @@ import { Session } from "./session.js";
 /** A row of "Six ways to agree". @typedef {{ name: string, title: string, deeper: Link, cells: Record<string, { until_ms?: number, also?: Link }> }} Situation */
 /** What a panel needs of the session. @template {keyof PlaygroundSession} K @typedef {Readonly<Pick<PlaygroundSession, K>>} Part */
 
-/** A comparison goes on at least this long after the user's last action, to show its effect. In virtual milliseconds. */
-const EFFECT_MS = 1000;
+/**
+ * A comparison goes on at least this long after the user's last action, to show its effect. In virtual milliseconds. The
+ * client of the traffic may need a second to find a node that runs, and that must not look like an outage without end.
+ */
+const EFFECT_MS = { quiet: 1000, traffic: 4000 };
 
 export class PlaygroundSession extends Session {
   /** The protocol's ready scenarios, once they have arrived. @type {Lesson[]} */
@@ -150,7 +153,7 @@ export class PlaygroundSession extends Session {
       const more = player.edits.planner?.extend({ branch, end: branch.end_ms }, until_ms)?.items ?? [];
       return { ...branch, ...(more.length > 0 && withItems(branch, 0, [...itemsFrom(branch, 0), ...more])) };
     });
-    if (isChange && second.id === player.current && doneIn(first, until_ms) !== doneIn(second, until_ms)) {
+    if (isChange && second.id === player.current && hasGoneOn([first, second], until_ms)) {
       const { info, simulation, now, edits } = player;
       const branch = { ...second, scenario: { ...first.scenario, script: second.scenario.script } };
       const replayed = yield* replay({ info, branch, simulation, now, edits }, {});
@@ -543,22 +546,31 @@ export class PlaygroundSession extends Session {
  */
 function lengthOf(branch, branches) {
   const { scenario, end_ms, origins, isOwn, fork_ms } = branch;
-  const acted = itemsFrom(branch, 0).findLast(isByUser)?.entry.at_ms ?? 0;
+  const items = itemsFrom(branch, 0);
+  const traffic = items.find(({ origin }) => origin === "traffic");
+  const acted = Math.max(items.findLast(isByUser)?.entry.at_ms ?? 0, traffic?.entry.at_ms ?? 0);
   // Other settings have replayed the parent's script, so that is to be seen as far as there.
   const parent = fork_ms === 0 && branches.find(({ id }) => id === branch.parent);
-  const own = origins || isOwn ? acted + EFFECT_MS : Number(scenario.until_ms ?? 0);
+  const own =
+    origins || isOwn ? acted + EFFECT_MS[traffic ? "traffic" : "quiet"] : Number(scenario.until_ms ?? 0);
   return Math.max(end_ms, own, parent ? lengthOf(parent, branches) : 0);
 }
 
 /**
- * Who has done something up to a time, in order. A gesture counts once: in other sites, it has other entries.
- * @param {Branch} branch
+ * Whether the second run has got other actions or traffic since the change. If it has lost an action that did not fit, the
+ * first run must keep that. A gesture counts once: in other sites, it has other entries.
+ * @param {Branch[]} pair
  * @param {number} until_ms
  */
-const doneIn = (branch, until_ms) =>
-  itemsFrom(branch, 0)
-    .flatMap(({ entry, origin }) => (entry.at_ms > until_ms || origin.endsWith("gesture") ? [] : origin))
-    .join();
+function hasGoneOn(pair, until_ms) {
+  const done = pair.map((branch) =>
+    itemsFrom(branch, 0).flatMap(({ entry, origin }) =>
+      entry.at_ms > until_ms || origin.endsWith("gesture") ? [] : origin,
+    ),
+  );
+  const [before, after] = done.map((origins) => origins.filter((origin) => origin === "user").length);
+  return String(done[0]) !== String(done[1]) && (after >= before || !pair[1].origins);
+}
 
 /** Whether an entry of a script can be read with that many nodes. @param {ScriptEntry} entry @param {number} nodes */
 function fits(entry, nodes) {
