@@ -57,6 +57,7 @@ test("the partial partition with and without pre-vote and check quorum", async (
     await dialog.getByLabel("Pre-vote").check();
     await dialog.getByLabel("Check quorum").check();
   });
+  expect(await page.evaluate(() => window.synod.player.remainingScript.isOn), "Run the script").toBe(true);
   const { figures } = await compare(page);
   await expect(setups(page)).toHaveText([
     /Pre-vote: off.*Check quorum: off/,
@@ -84,6 +85,8 @@ test("“Try the fix” ends a scenario, and its recap offers no other rule", as
   await expect(page.getByRole("columnheader")).toHaveText([/^In 3.5/, "Before", "After"]);
   const cells = page.getByRole("row", { name: /^Requests answered/ }).getByRole("cell");
   await expect(cells).toHaveText(["43", "71"]);
+  // The last request of the healthy run is only on its way.
+  await expect(page.locator(".comparison-chart").last().locator(".unanswered")).toHaveCount(0);
 });
 
 test("the table names the violation that a fix prevents", async ({ page }) => {
@@ -133,6 +136,9 @@ test("traffic and faults that come after the change are in both runs", async ({ 
   await chooseSize(page, "5 nodes");
   await chooseSize(page, "Two sites");
   await chooseSize(page, "Three sites");
+  await button(page, "Compare before and after").click();
+  await expect(page.locator(".comparison-figures")).toContainText("No client has asked anything");
+  await page.goBack();
   await chooseMore(page, "Traffic");
   await seek(page, 1500);
   await button(page, "Site East").click();
@@ -142,6 +148,7 @@ test("traffic and faults that come after the change are in both runs", async ({ 
   await expect(setups(page)).toHaveText([/^Sites: 2 [^;]*$/, /^Sites: 3 [^;]*$/]);
   const [left, right] = scenarios.map(({ script }) => script.filter((entry) => entry.do === "request"));
   expect(left).toEqual(right);
+  await expect(page.locator(".comparison-chart .deed")).toHaveText(Array(2).fill("crashed the site East"));
   expect(figures.map(({ outage }) => outage.length_ms > 3000)).toEqual([true, false]);
 });
 

@@ -1,5 +1,6 @@
 // The clients' cards. Where a script sends the requests, a picture without the user's cards lists them too.
 
+import { duration } from "../../lib/format.js";
 import { requestsOf } from "../../run/controls/requests.js";
 import { drawClient } from "../../run/picture/cards.js";
 import { resultWords } from "../common/operations.js";
@@ -50,8 +51,12 @@ export function requestLines(moment) {
   if (!areScripted(moment) && !showsValues(moment)) return undefined;
   /** @param {CardRequest} request */
   const lineOf = (request) => ({
-    text: [requestWords, effectOf].map(
-      (words) => `${serialWords(moment, request.id)}${words(request.op)}: ${outcomeOf(request)}`,
+    // A lesson's steps are about the results. Elsewhere the time comes too, if it fits.
+    text: [...(moment.uses || !request.took_ms ? [] : [` · ${duration(request.took_ms)}`]), ""].flatMap(
+      (time) =>
+        [requestWords, effectOf].map(
+          (words) => `${serialWords(moment, request.id)}${words(request.op)}: ${outcomeOf(request)}${time}`,
+        ),
     ),
     colour: request.status === "waiting" ? "soft" : "ink",
     part: [`operation ${request.event}`, `client ${request.id.client} ${partName(request.op)}`],

@@ -303,7 +303,7 @@ export class PlaygroundSession extends Session {
     if (error) return error;
     const { branch, scenario } = this.player;
     // As a changed run, it outlasts a reload together with the one before. It still stops at the scenario's end.
-    Object.assign(branch, { parent: before.id, touched: true });
+    Object.assign(branch, { parent: before.id, touched: true, keepsScript: true });
     this.renameBranch(branch, differingSettings(this.info, [before.scenario, scenario])[1].join(", "));
     this.play();
     const dropped = script.length - fitting.length;
