@@ -54,7 +54,7 @@ export const locks = {
     return { grants: (1000 * grants.length) / (CYCLES.counted * cycleOf(settings)) };
   },
   answer: ({ value }) =>
-    `In simulated time, 16 clients get ${figure(value("own_lock", 16, "grants"))} locks a second if each has its own, and ${figure(value("herd", 16, "grants"))} if they share one. Real nodes, on the shorter links of one machine, reach 3,412 and 952.`,
+    `In simulated time, 16 clients get ${figure(value("own_lock", 16, "grants"))} locks a second if each has its own, and ${figure(value("herd", 16, "grants"))} if they share one. On the shorter links of one machine, real nodes were measured at 3,412 and 952.`,
   featured: () => ["herd", 4],
   findings: [
     ({ value }, settings) =>
