@@ -10,6 +10,7 @@ use super::agenda::Due;
 use super::clock::Clock;
 use super::in_flight::InFlight;
 use super::network::Loss;
+use super::sites::round_from;
 use super::trace::{Body, EventKind, Flight, NONE, Peer, Place, Reply, Request, Trace};
 use super::world::World;
 use crate::base::{
@@ -180,8 +181,7 @@ impl<C: Core> World<C> {
 
     /// The first node from `first` on that takes `op`.
     fn server_from(&self, first: NodeId, op: &C::Op) -> NodeId {
-        let count = self.nodes.len();
-        let mut nodes = (0..count).map(|k| NodeId(((first.index() + k) % count) as u16));
+        let mut nodes = round_from(first, self.nodes.len());
         nodes.find(|node| C::serves(&self.setup.options, op, *node)).unwrap_or(first)
     }
 
@@ -226,7 +226,8 @@ impl<C: Core> World<C> {
             (None, Target::All) => (None, true),
             _ => (node, false),
         };
-        let target = first.or(client.favourite).unwrap_or(any);
+        let nearest = || self.network.sites.nearest(number, any, members as usize);
+        let target = first.or(client.favourite).unwrap_or_else(nearest);
         let stamp = C::stamp(&self.setup.options, &client.memory, id, &op);
         let target = self.server_from(target, &op);
         self.start_keep_alive(number);
@@ -283,6 +284,7 @@ impl<C: Core> World<C> {
         let place = Place::Client(number as u16);
         let cause = asking.sent_by;
         let attempts = self.setup.clients.attempts;
+        let is_first_timeout = asking.attempt == 1 && !asking.backing_off;
         if asking.backing_off {
             asking.backing_off = false;
         } else {
@@ -298,6 +300,9 @@ impl<C: Core> World<C> {
         }
         let nodes = self.nodes.len() as u16;
         let (request, next) = (asking.request, NodeId((asking.target.0 + 1) % nodes));
+        // The whole site may be down. Later attempts take the nodes in turn, so that none is left out.
+        let elsewhere = || self.network.sites.elsewhere(asking.target, nodes.into());
+        let next = is_first_timeout.then(elsewhere).flatten().unwrap_or(next);
         let target = self.server_from(next, &trace.requests[request as usize].op);
         let event = self.event(trace, place, cause, EventKind::Retry(request));
         if let Some(asking) = &mut self.clients[number as usize].asking {

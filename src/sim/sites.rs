@@ -67,6 +67,11 @@ fn slot(peer: Peer) -> (usize, usize) {
     }
 }
 
+/// Each of `count` nodes once, beginning with `first`.
+pub(super) fn round_from(first: NodeId, count: usize) -> impl Iterator<Item = NodeId> {
+    (0..count).map(move |k| NodeId(((first.index() + k) % count) as u16))
+}
+
 fn refuse<T>(path: &str, found: String, expected: &str) -> Result<T, InvalidValue> {
     Err(InvalidValue::new(path, found, expected))
 }
@@ -196,6 +201,18 @@ impl Sites {
         }
         let [from, to] = [from, to].map(|peer| self.home(peer).unwrap_or(0));
         self.distances[from * self.names.len() + to].unwrap_or_default()
+    }
+
+    /// The node that is nearest to a client. Among equals it is the first from `first` on, so without sites it is `first`.
+    pub(super) fn nearest(&self, client: ClientId, first: NodeId, nodes: usize) -> NodeId {
+        let distance = |node: &NodeId| self.distance((Peer::Client(client), Peer::Node(*node)));
+        round_from(first, nodes).min_by_key(distance).unwrap_or(first)
+    }
+
+    /// The next node after `node` that is in another site.
+    pub(super) fn elsewhere(&self, node: NodeId, nodes: usize) -> Option<NodeId> {
+        let site = |node| self.home(Peer::Node(node)).unwrap_or(0);
+        round_from(node, nodes).find(|other| site(*other) != site(node))
     }
 
     /// The greatest distance between two sites.

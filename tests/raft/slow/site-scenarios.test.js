@@ -76,10 +76,11 @@ test("three sites: each commit waits for a second site, and the cluster goes on 
   const lost = waiting.filter(({ kind, name }) => kind === "lose" && name === "Request");
   assert.deepEqual(
     lost.map(({ node }) => node),
-    [0, 1],
+    [0],
   );
-  const [first, second] = waiting.filter(({ kind }) => kind === "retry");
-  assertSays(rules[0], "answers-again", `waited ${Math.round(second.at_ms - first.at_ms)} ms for each`);
+  const retry = waiting.find(({ kind }) => kind === "retry");
+  const { call_ms } = outcome.history.findLast((it) => it.call_ms < retry.at_ms);
+  assertSays(rules[0], "answers-again", `waited ${Math.round(retry.at_ms - call_ms)} ms`);
 });
 
 test("three sites survive the loss of any one", () => {

@@ -71,6 +71,25 @@ fn a_write_to_the_store_waits_for_the_nearest_w_copies() {
     assert_eq!(write(3), 2.0 * 2.0 + 2.0 * (1.0 + 30.0));
 }
 
+/// How long a write of client 1 takes, with W = 1, if it chooses the node itself.
+fn free_write_ms(seed: u64, crashed: &[u16]) -> f64 {
+    let crashes = crashed.iter().map(|node| json!({ "at_ms": 1, "do": "crash", "node": node }));
+    let write = json!({ "at_ms": 10, "do": "request", "client": 1, "op": { "put": ["x", 1] } });
+    let mut document = five_nodes("kv", &Vec::from_iter(crashes.chain([write])));
+    document["seed"] = seed.into();
+    document["options"] = json!({ "n": 5, "w": 1 });
+    document["clients"]["timeout_ms"] = 300.into();
+    report(document).availability.latency.expect("it is answered").max.as_ms()
+}
+
+#[test]
+fn a_client_asks_its_own_site_first_and_another_one_after_a_timeout() {
+    for seed in 0..8 {
+        assert_eq!(free_write_ms(seed, &[]), 2.0 * 2.0, "{seed}");
+        assert_eq!(free_write_ms(seed, &[2, 3]), 300.0 + 2.0 * (2.0 + 20.0), "{seed}");
+    }
+}
+
 #[test]
 fn a_move_changes_what_a_write_costs() {
     let after = |entry: Value| write_ms(five_nodes("raft", &[elect(0), entry]), 0, 0);
