@@ -94,7 +94,7 @@ fn a_node_that_keeps_its_boot_has_not_restarted() {
     let with = |boot: &str, end: &str| {
         let start = "0 1 C 0 0 [] nodes=3; 1 1 F 0 0 []; 2 1 F 0 0 []; 0 1 L 0 0 []; 1 2 C 1 0 []; 0 2 F - 0 []; 2 2 F - 0 []";
         outcome(&check(&lines(
-            &format!("{start}; {end};").replace(';', &format!(" {boot};")).trim_end_matches(';'),
+            format!("{start}; {end};").replace(';', &format!(" {boot};")).trim_end_matches(';'),
         )))
     };
     let (random, counter) = ("boot=5e1a7c93bc9f", "boot=1");

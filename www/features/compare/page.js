@@ -303,7 +303,7 @@ export class ComparePage {
     );
     return html`${pictures.length > 1 ? html`<div class="segments" role="group" aria-label="How the runs are shown">${buttons}</div>` : nothing}
       <button class="quiet" @click=${() => state.set({ presents: true })}>Present</button>
-      <button class="quiet" @click=${() => void this.copyLink()}>Copy link</button>
+      <button class="quiet" @click=${() => void this.copyLink()}>Copy the link</button>
       ${menuButton("More", () => this.moreItems(pair), { kind: "quiet" })}`;
   }
 
