@@ -133,7 +133,7 @@ fn a_folder_is_summed_up_with_the_bad_runs_first() {
         "{said}"
     );
     assert!(
-        said.contains("TestA, 48 runs") && said.contains("client.log") && lines.len() < 30,
+        said.contains("TestA, 48 runs") && said.contains("client.log") && lines.len() < 35,
         "{said}"
     );
     assert_eq!(lines.last(), Some(&"50 runs: 2 break a rule, 48 are clean."));

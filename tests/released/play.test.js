@@ -24,8 +24,9 @@ setViews({ loadView, viewOf });
 
 /** Opens a stored cluster. No frame is played, so its time stands still. */
 async function openCluster(protocol, items = stored) {
-  useStorage({ ...items });
   const director = await directorOf({ protocol });
+  // An earlier test's cluster stores itself on a timer. So nothing is awaited between these two lines.
+  useStorage({ ...items });
   assert.equal(new OwnCluster(director.player, director.view).open(), "");
   director.begin(null);
   return director;

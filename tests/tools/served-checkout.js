@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { basename, delimiter, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -76,7 +76,11 @@ export async function servedCheckout({ hasRealModules = false } = {}) {
   });
   const preload = join(bin, "preload.cjs");
   writeFileSync(preload, hasRealModules ? KEEP_PRIORITY : "");
-  const save = (/** @type {string} */ source) => writeFileSync(join(root, "src/lib.rs"), source);
+  /** Saves in one step. On a busy machine the server could see the emptied file too, and compile once more than the test expects. */
+  function save(source, path = "src/lib.rs") {
+    writeFileSync(join(root, "saving"), source);
+    renameSync(join(root, "saving"), join(root, path));
+  }
   save("one");
 
   /** @type {Queue<{ what: string, pid: number, gone: Promise<unknown>, end: (isGood?: boolean) => void }>} */

@@ -85,15 +85,16 @@ test("each of the user's lines has its number, whatever ends the lines", async (
 });
 
 test("a stall may print many lines: all are kept that fit, and always the last ones", async () => {
+  const name = "TestLeaderChanges";
   const failure = "    config.go:600: one(7) failed to reach agreement";
   const output = (count) =>
-    [...BEFORE_THE_BUG, "S0 heartbeat\n".repeat(count), "--- FAIL: TestAgree (9s)", failure].join("\n");
+    [...BEFORE_THE_BUG, "S0 heartbeat\n".repeat(count), `--- FAIL: ${name} (9s)`, failure].join("\n");
   assert.equal((await open(output(50_000))).excerpt.run.leftOut.logs, 0);
   const { logs, leftOut, verdict, raft } = (await open(output(420_000))).excerpt.run;
   assert.deepEqual([logs.at(-1).text, logs.at(-1).line], [failure, 420_023]);
   assert.equal(logs.length + leftOut.logs, 420_022);
   assert.ok(leftOut.logs > 0);
-  assert.deepEqual([verdict, raft.test], ["unknown", { name: "TestAgree", failure: failure.trim() }]);
+  assert.deepEqual([verdict, raft.test], ["unknown", { name, failure: failure.trim() }]);
 });
 
 test("a history passes only if the states of a Raft in its file pass too", () => {

@@ -72,7 +72,7 @@ const VARYING = /^synod test /;
 /** How many runs and steps fit into a search's budget changes with each new move of its strategy. */
 const SEARCH_COUNT = /\d[\d,]*(?= (?:runs reached|runs, [\d,]+ steps|steps, \d+ of))/g;
 /** Blocks in these languages are data or excerpts. */
-const NOT_RUN = ["json", "python", "go", "html"];
+const NOT_RUN = ["json", "python", "go", "rust", "html"];
 const HAS_VIRTUAL_TIME = process.platform === "linux" && process.arch === "x64";
 /** A limit for a command that never ends, not for a busy machine. */
 const HANG_MS = 900_000;

@@ -1,7 +1,7 @@
 // Which wasm modules `./build.sh serve` serves after a change of Rust. tests/tools/slow/builds.spec.js tests the open page.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { constants, getPriority } from "node:os";
 import { join } from "node:path";
 import test from "node:test";
@@ -69,7 +69,7 @@ test(
 );
 
 test("the Rust source is served only while the modules are compiled from it", LIMIT, async (t) => {
-  const { root, save, compiler, finish, printed, start } = await checkout(t);
+  const { save, compiler, finish, printed, start } = await checkout(t);
   const address = await start("first one");
   const path = "src/protocol/raft/commit.rs";
   const source = () => fetch(address + path);
@@ -80,7 +80,7 @@ test("the Rust source is served only while the modules are compiled from it", LI
   compiling.end(false);
   await printed("The server keeps serving the last good modules");
   assert.equal((await source()).status, 409);
-  writeFileSync(join(root, path), "fn edited() {}");
+  save("fn edited() {}", path);
   await finish("two", ["raft"]);
   await printed("Rust: built in");
   assert.equal(await (await source()).text(), "fn edited() {}");
