@@ -212,6 +212,7 @@ test("the space bar plays after a click on a node, in a diagram or in a dialog",
     },
     dialog: async () => {
       await page.getByRole("button", { name: "Help" }).click();
+      await expect(page.getByRole("dialog")).toBeVisible();
       await page.keyboard.press("Tab");
       await page.keyboard.press("Escape");
     },

@@ -1,5 +1,5 @@
 // From a change of settings to a link that shows what it costs.
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { figureRows } from "../../../www/features/compare/figures.js";
@@ -44,7 +44,9 @@ async function compare(page) {
   const [program, file] = [await findProgram(), test.info().outputPath("run.json")];
   const figures = scenarios.map((scenario) => {
     writeFileSync(file, JSON.stringify(scenario));
-    return JSON.parse(execFileSync(program, ["run", "--json", file], { encoding: "utf8" })).availability;
+    // Traffic skips its turn while its client waits, so the verdict may be "undecided".
+    const { stdout } = spawnSync(program, ["run", "--json", file], { encoding: "utf8", maxBuffer: 2 ** 28 });
+    return JSON.parse(stdout).availability;
   });
   const cells = await rows.evaluateAll((all) => all.map((row) => [...row.cells].map((it) => it.innerText)));
   expect(cells.map((row) => row.map((words) => words.replace(/\s/g, " ")))).toEqual(figureRows(figures));

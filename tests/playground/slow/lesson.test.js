@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { test } from "node:test";
-import { Pair } from "../../../www/features/compare/pair.js";
+import { Pair, findParting } from "../../../www/features/compare/pair.js";
 import { EXAMPLE } from "../../../www/extras/playlist/example.js";
 import { loadView, viewOf } from "../../../www/app/views.js";
 import { FormState } from "../../../www/run/controls/form-state.js";
@@ -192,8 +192,10 @@ test("a comparison stops at each side's own action", async () => {
     run.stops(3);
     directors.push(await receiverOf(run));
   }
-  const pair = new Pair(directors.map(sessionOf), [false, false], 2000, 0);
-  pair.seek(pair.parting.at_ms);
+  const runs = directors.map(({ player }) => player.simulation);
+  const { value: parting } = findParting(runs, 0).next();
+  const pair = new Pair(directors.map(sessionOf), [false, false], 2000, 0, parting);
+  pair.seek(parting.at_ms);
   const headlines = directors.map((director) => screenOf(director).headline);
   assert.deepEqual(headlines, ["You crashed node 1", "You crashed node 0"]);
 });

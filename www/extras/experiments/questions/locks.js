@@ -21,7 +21,7 @@ export const locks = {
   about: `Clients acquire a lock from three nodes and release it, over and over. The count starts once they have found the leader, and lasts as long as ${CYCLES.counted} requests in a row. The link latency also holds for clients. No lease or request times out.`,
   controls: [
     { key: "latency", label: "Link latency", initial: 1, least: 1, most: 20, unit: "ms" },
-    { key: "pause", label: "Clients’ pause", initial: 0, least: 0, most: 100, unit: "ms" },
+    { key: "pause", label: "Pause of a client", initial: 0, least: 0, most: 100, unit: "ms" },
   ],
   x: () => ({ label: "Clients", log: true }),
   measures: [{ key: "grants", label: "Grants per simulated second", log: true }],
