@@ -40,6 +40,8 @@ pub(super) struct Client<C: Core> {
     alarm: Micros,
     /// The node that responded last.
     favourite: Option<NodeId>,
+    /// The node at which it last gave up.
+    silent: Option<NodeId>,
     asking: Option<PendingRequest<C>>,
     /// Created by a script or a user: it sends no requests on its own.
     scripted: bool,
@@ -80,6 +82,7 @@ impl<C: Core> Client<C> {
             serial: 0,
             alarm: Micros::NEVER,
             favourite: None,
+            silent: None,
             asking: None,
             scripted,
             is_own: false,
@@ -226,8 +229,11 @@ impl<C: Core> World<C> {
             (None, Target::All) => (None, true),
             _ => (node, false),
         };
-        let nearest = || self.network.sites.nearest(number, any, members as usize);
-        let target = first.or(client.favourite).unwrap_or_else(nearest);
+        let (sites, members) = (&self.network.sites, members as usize);
+        let target = first.or(client.favourite).unwrap_or_else(|| match client.silent {
+            Some(silent) => sites.elsewhere(silent, any, members).unwrap_or(any),
+            None => sites.nearest(number, any, members),
+        });
         let stamp = C::stamp(&self.setup.options, &client.memory, id, &op);
         let target = self.server_from(target, &op);
         self.start_keep_alive(number);
@@ -294,14 +300,14 @@ impl<C: Core> World<C> {
         let hops_max = attempts.saturating_mul(HOPS_PER_ATTEMPT);
         if attempts > 0 && (asking.attempt > attempts || asking.hops > hops_max) {
             let request = asking.request;
-            client.favourite = None;
+            (client.favourite, client.silent) = (None, Some(asking.target));
             self.end_request(number, cause, EventKind::GiveUp(request), trace);
             return self.client_goes_on(number);
         }
         let nodes = self.nodes.len() as u16;
         let (request, next) = (asking.request, NodeId((asking.target.0 + 1) % nodes));
         // The whole site may be down. Later attempts take the nodes in turn, so that none is left out.
-        let elsewhere = || self.network.sites.elsewhere(asking.target, nodes.into());
+        let elsewhere = || self.network.sites.elsewhere(asking.target, next, nodes.into());
         let next = is_first_timeout.then(elsewhere).flatten().unwrap_or(next);
         let target = self.server_from(next, &trace.requests[request as usize].op);
         let event = self.event(trace, place, cause, EventKind::Retry(request));

@@ -209,10 +209,10 @@ impl Sites {
         round_from(first, nodes).min_by_key(distance).unwrap_or(first)
     }
 
-    /// The next node after `node` that is in another site.
-    pub(super) fn elsewhere(&self, node: NodeId, nodes: usize) -> Option<NodeId> {
+    /// The first node from `first` on that is in another site than `node`.
+    pub(super) fn elsewhere(&self, node: NodeId, first: NodeId, nodes: usize) -> Option<NodeId> {
         let site = |node| self.home(Peer::Node(node)).unwrap_or(0);
-        round_from(node, nodes).find(|other| site(*other) != site(node))
+        round_from(first, nodes).find(|other| site(*other) != site(node))
     }
 
     /// The greatest distance between two sites.

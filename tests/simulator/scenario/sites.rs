@@ -91,6 +91,21 @@ fn a_client_asks_its_own_site_first_and_another_one_after_a_timeout() {
 }
 
 #[test]
+fn a_client_that_has_given_up_in_its_own_site_asks_another_one() {
+    let crashes = [2, 3].map(|node| json!({ "at_ms": 1, "do": "crash", "node": node }));
+    let writes = [10, 1_000].map(
+        |at_ms| json!({ "at_ms": at_ms, "do": "request", "client": 1, "op": { "put": ["x", 1] } }),
+    );
+    for seed in 0..8 {
+        let mut document = five_nodes("kv", &[crashes.clone(), writes.clone()].concat());
+        document["seed"] = seed.into();
+        document["options"] = json!({ "n": 5, "w": 1 });
+        document["clients"]["attempts"] = 1.into();
+        assert_eq!(report(document).availability.answered, 1, "{seed}");
+    }
+}
+
+#[test]
 fn a_move_changes_what_a_write_costs() {
     let after = |entry: Value| write_ms(five_nodes("raft", &[elect(0), entry]), 0, 0);
     assert_eq!(after(json!({ "at_ms": 900, "do": "move", "node": 4, "site": "East" })), 6.0);
