@@ -29,6 +29,8 @@ export function withoutSentences(player) {
     trace: (from, to) => player.simulation.trace(from, to).map(hideEvent),
     trace_without_traffic: (from, to) => player.simulation.trace_without_traffic(from, to).map(hideEvent),
     node: (id) => hideTexts(player.simulation.node(id)),
+    sites: () => player.simulation.sites(),
+    slow_links: () => player.simulation.slow_links(),
     message(id) {
       const message = hideIn(player.simulation.message(id), "text", "why");
       const request = message.request && hideIn(message.request, "words");
