@@ -157,6 +157,18 @@ test("a text that is deleted from the list closes in its editors, and stays dele
   expect(await titlesOf(page)).not.toContain("memo");
 });
 
+for (const doc of ["memo", "notes"])
+  test(`an editor does not go back to “${doc}” while another tab is still deleting it`, async ({
+    device,
+  }) => {
+    const editor = await written(device, doc, "Words.");
+    const other = await editor.context().newPage();
+    await other.goto("./#/six-ways");
+    // A deletion begins with this announcement. Here it gets no further.
+    await other.evaluate((it) => localStorage.setItem("synod-deleted-text", JSON.stringify(it)), doc);
+    await expect(editor).toHaveURL(doc === "memo" ? /doc=notes&/ : /doc=notes\+2&/);
+  });
+
 test("the texts of earlier releases go through a backup whole", async ({ device }) => {
   const { doc, stored_text } = readJson("88185d29", "expected.json").editor;
   const fills = [

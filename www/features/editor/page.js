@@ -94,6 +94,8 @@ export class EditorPage {
   changedAt = 0;
   /** The route that the page was last asked to open. @type {Route | null} */
   route = null;
+  /** The text that this page is leaving because another tab deletes it. The storage may list it for a moment longer. */
+  deleted = "";
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   rest;
   restMs = UPDATE_MS;
@@ -151,7 +153,9 @@ export class EditorPage {
       if (doc !== this.doc || !text || !(text.suspended || text.online)) return;
       void this.close(false);
       render(nothing, this.host);
-      if (!text.suspended) navigate(routeHash("editor"));
+      if (text.suspended) return;
+      this.deleted = doc;
+      navigate(routeHash("editor"));
     });
     onMerge((doc) => doc === this.doc && this.text?.comeBack());
     inMemory.texts = () => [
@@ -232,7 +236,9 @@ export class EditorPage {
     if (location.hash !== hash) return;
     // A deleted sample must not come straight back.
     const isFirstVisit = texts?.length === 0 && this.doc === "" && CAN_SYNC;
-    return this.open(route, isFirstVisit ? SAMPLE_DOC : texts?.[0]?.doc);
+    const last = texts?.find(({ doc }) => doc !== this.deleted);
+    this.deleted = "";
+    return this.open(route, isFirstVisit ? SAMPLE_DOC : (last?.doc ?? freeName(DEFAULT_DOC, texts ?? [])));
   }
 
   /**
