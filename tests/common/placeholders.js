@@ -31,6 +31,7 @@ export function withoutSentences(player) {
     node: (id) => hideTexts(player.simulation.node(id)),
     sites: () => player.simulation.sites(),
     slow_links: () => player.simulation.slow_links(),
+    latency_ms: (from, to) => player.simulation.latency_ms(from, to),
     message(id) {
       const message = hideIn(player.simulation.message(id), "text", "why");
       const request = message.request && hideIn(message.request, "words");

@@ -145,5 +145,5 @@ test("the output of several tests opens on their table, and a run's address can 
   await page.getByRole("table", { name: "Runs" }).getByRole("link").first().click();
   await expect(page.getByRole("link", { name: /^All \d+ runs$/ })).toBeVisible();
   await page.reload();
-  await expect(page.locator("#raft-log .story")).toContainText("node 0 has not applied 104");
+  await expect(page.locator("#raft-log .story")).toContainText("Node 0 last printed at line 40");
 });

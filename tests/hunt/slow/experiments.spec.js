@@ -236,7 +236,7 @@ test("each question has its page, from the list", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto("./#/experiments");
   await expect(page.getByRole("listitem").getByRole("link")).toHaveCount(7);
-  await expect(page.locator(".experiment-list .sketch:has(path)")).toHaveCount(7);
+  await expect(page.locator(".experiment-list .sketch:has(path, rect)")).toHaveCount(7);
   await page.getByRole("link", { name: /How does consensus scale/ }).click();
   await expect(page.locator("#experiment-question")).toHaveText("How does consensus scale?");
   // The list was scrolled down to the link.

@@ -172,7 +172,7 @@ test("while a system loads, the page says so, and does not show the previous one
   await expect(page.locator("#loading")).toHaveText("Loading PBFT…");
   for (const part of ["#headline", "#stage"]) await expect(page.locator(part)).toBeHidden();
   await (await request).continue();
-  await expect(page.locator("#watch")).toHaveText(/^PBFT .* keeps one order .* Send a request/);
+  await expect(page.locator("#watch")).toHaveText(/^PBFT .* keeps one order .* Write, or click/);
   await expect(page.locator("#stage")).toBeVisible();
   await expect(page.locator("#loading")).toBeEmpty();
 });
