@@ -43,7 +43,7 @@ test("a position replaces one's own cluster with a notice that brings it back", 
   await chooseOnNode(page, 2, "Crash");
   await page.goto("./#/position?protocol=raft&text=1+2/1+2/1/1/-");
   await button(page, "Play from here").click();
-  await expect(page).toHaveURL(/#\/raft\?cluster=own$/);
+  await expect(page).toHaveURL(/#\/raft\?cluster=own&view=logs$/);
   await expect(page.locator("#notices")).toContainText("replaces your earlier Raft cluster");
   expect(await nodeCount(page)).toBe(5);
   await button(page, "Bring it back").click();

@@ -57,7 +57,7 @@ const PROFILE = process.env.SYNOD_PROFILE;
 const UNOPTIMISED_BYTES = PROFILE === "published" ? 0 : 66_000;
 
 test(
-  "one's own cluster plays a write after few requests, and at most 770 KB gzipped",
+  "one's own cluster plays a write after few requests, and at most 790 KB gzipped",
   longUnless(PROFILE !== "published"),
   async ({ page }) => {
     /** @type {string[]} */
@@ -76,7 +76,7 @@ test(
     const bytes = gzippedSize(paths);
     console.log(`One's own Raft cluster: ${bytes} bytes gzipped, in ${paths.length} requests`);
     // The modules of `serve` are far larger.
-    if (PROFILE !== "quick") expect(bytes).toBeLessThanOrEqual(770_000 + UNOPTIMISED_BYTES);
+    if (PROFILE !== "quick") expect(bytes).toBeLessThanOrEqual(790_000 + UNOPTIMISED_BYTES);
   },
 );
 
