@@ -1,4 +1,6 @@
 // Other people's systems: their histories, the logs of their Raft, and their tests.
+import { mkdirSync, writeFileSync } from "node:fs";
+import { drop } from "../../tests/common/drop.js";
 import { treeBroadcast } from "../../tests/harness/recordings.js";
 import { check } from "../../www/package/node.js";
 import { registers, transactions } from "../histories/made.mjs";
@@ -42,21 +44,72 @@ function turns(count, perKey = count) {
 const recording = (messages) =>
   JSON.stringify({ synod_recording: 1, whole: treeBroadcast(25, messages / 50), shrunk: null });
 
+/** @param {number} count */
+function stateLines(count) {
+  const lines = states("changes");
+  return Array.from({ length: count }, () => `${lines.next().value}\n`).join("");
+}
+
+/**
+ * Writes the output of passing Go tests, each into a file of its own, and returns their folder.
+ * @param {Input} input
+ */
+function folderOfTests({ file, count }) {
+  const folder = `${file}-tests-${count}`;
+  const lines = stateLines(100);
+  mkdirSync(folder, { recursive: true });
+  for (let k = 0; k < count; k++)
+    writeFileSync(`${folder}/${k}.log`, `=== RUN   Test${k}\n${lines}--- PASS: Test${k} (1.00s)\nPASS\n`);
+  return folder;
+}
+
+/** @type {Feature} */
+const raftLog = {
+  name: "a Raft's log of # lines",
+  size: 10_000,
+  ending: "log",
+  make: stateLines,
+  web: { route: "#/raft-log", act: opensAs(/No rule of Raft is broken/) },
+  args: ({ file }) => ["check", file],
+};
+
+/** @returns {Feature} */
+function raftTests() {
+  let folder = "";
+  return {
+    name: "a folder of # Raft tests",
+    size: 1000,
+    web: {
+      route: "#/raft-log",
+      prepare: async (_, input) => (folder = folderOfTests(input)),
+      async act(page) {
+        await drop(page, folder);
+        await shows(page, "h1", /\d runs/);
+      },
+    },
+    args: (input) => ["check", folderOfTests(input)],
+  };
+}
+
 /** @type {Feature[]} */
 export const CHECKS = [
   historyOf("a history of # operations", (count) => registers(count, count), /^Linearizable/),
   historyOf("# transactions", (count) => transactions(count, "serializable"), /^Strict.serializable/i),
+  raftLog,
   {
-    name: "a Raft's log of # lines",
-    size: 10_000,
-    ending: "log",
-    make(count) {
-      const lines = states("changes");
-      return Array.from({ length: count }, () => `${lines.next().value}\n`).join("");
+    ...raftLog,
+    name: "zooming the lanes of # lines",
+    args: undefined,
+    web: {
+      route: "#/raft-log",
+      prepare: opensAs(/No rule of Raft is broken/),
+      async act(page) {
+        for (const name of ["Zoom in", "Zoom in", "Whole"])
+          await page.getByRole("group", { name: "Zoom of the lanes" }).getByRole("button", { name }).click();
+      },
     },
-    web: { route: "#/raft-log", act: opensAs(/No rule of Raft is broken/) },
-    args: ({ file }) => ["check", file],
   },
+  raftTests(),
   {
     ...historyOf("a history with # keys", (keys) => turns(10 * keys, 10), /^Linearizable/),
     size: 1000,

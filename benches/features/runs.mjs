@@ -2,7 +2,7 @@
 import { run } from "../../www/package/node.js";
 import { packRun } from "../../www/run/links/share.js";
 import { STEADY } from "../../www/run/player/pace.js";
-import { showClocks } from "./actions.mjs";
+import { press, showClocks } from "./actions.mjs";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Feature } from "./list.mjs" */
@@ -70,6 +70,12 @@ const age = (page, minutes) =>
     minutes * 60_000 * STEADY,
   );
 
+/**
+ * @param {Page} page
+ * @param {import("../../www/run/session/session.js").Settings} setup
+ */
+const changeSetup = (page, setup) => page.evaluate((it) => window.synod.page.session.changeSetup(it), setup);
+
 /** @param {string} protocol @returns {Feature} */
 const reloadOf = (protocol) => ({
   name: `${protocol}, a reload after # minutes`,
@@ -91,10 +97,7 @@ const resizeOf = (protocol, nodes) => ({
   web: {
     route: `#/${protocol}?cluster=own`,
     prepare: (page, { count }) => age(page, count),
-    act: (page) =>
-      untilDrawn(page, () => page.evaluate((count) => window.synod.page.session.resize(count), nodes), {
-        nodes,
-      }),
+    act: (page) => untilDrawn(page, () => changeSetup(page, { nodes }), { nodes }),
   },
 });
 
@@ -154,6 +157,54 @@ function comparison() {
   };
 }
 
+/** @type {Feature} */
+const beforeAndAfter = {
+  name: "before and after a change, # minutes of traffic",
+  size: 6,
+  web: {
+    route: "#/raft?cluster=own",
+    async prepare(page, { count }) {
+      await age(page, count);
+      await untilDrawn(page, () => changeSetup(page, { nodes: 5 }), { nodes: 5 });
+    },
+    async act(page) {
+      await press(page, "Compare before and after");
+      await page.locator(".comparison-figures table").waitFor();
+    },
+  },
+};
+
+/** @type {Feature} */
+const rustTab = {
+  name: "the Rust of a step, # nodes",
+  size: 5,
+  web: {
+    route: "#/raft?cluster=new",
+    prepare: async (page, { count }) => openEnd(page, `#/raft?run=${await packedRaft(count, 11)}`),
+    async act(page) {
+      await page.locator("#side-button button").click();
+      await page.getByRole("tab", { name: "Rust" }).click();
+      await page.locator(".rust-code").waitFor();
+    },
+  },
+};
+
+/** @type {Feature} */
+const acrossSites = {
+  ...runOf("raft", 5),
+  name: "raft in three sites, # nodes for 10 s",
+  make(nodes, seed = 11) {
+    const names = ["East", "Central", "West"];
+    const sites = names.map((name, k) => ({
+      name,
+      nodes: Array.from({ length: nodes }, (_, node) => node).filter((node) => node % 3 === k),
+      distance_ms: Object.fromEntries(names.slice(0, k).map((other) => [other, 10])),
+    }));
+    const scenario = { version: 4, protocol: "raft", seed, nodes, sites, clients: { count: 2 } };
+    return JSON.stringify({ ...scenario, until_ms: 10_000 });
+  },
+};
+
 /** @type {Feature[]} */
 export const RUNS = [
   ...["raft", "paxos", "kv", "locks", "sequence"].map((protocol) => runOf(protocol, 5)),
@@ -165,6 +216,9 @@ export const RUNS = [
   ...["raft", "sequence"].map(framesOf),
   timeline,
   comparison(),
+  beforeAndAfter,
+  rustTab,
+  acrossSites,
   {
     name: "fuzzing Raft for # events",
     size: 100_000,

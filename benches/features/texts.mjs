@@ -1,4 +1,5 @@
 // The editor and the text library.
+import { drop } from "../../tests/common/drop.js";
 import { packText } from "../../www/features/editor/storage/files/synod-file.js";
 import { TextReplica } from "../../www/package/node.js";
 import { openFile, pasteInto, press, save, shows } from "./actions.mjs";
@@ -155,5 +156,12 @@ export const TEXTS = [
   withHistory("a backup", async (page) => {
     await page.goto("#/work");
     await save(page, "Back up everything");
+  }),
+  withHistory("saving and opening a backup", async (page, { file }) => {
+    await page.goto("#/work");
+    const [download] = await save(page, "Back up everything");
+    await download.saveAs(`${file}.json`);
+    await drop(page, `${file}.json`);
+    await shows(page, "#notices", /nothing new/);
   }),
 ];
