@@ -1,7 +1,7 @@
 // Finds the files of the exercises. Ours are in www/content/exercises. A teacher can add more in `exercises/`, at the top of the
 // checkout. A file there takes the place of ours with the same path, and the two lists in `index.json` are joined.
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { listOf, shape } from "../lib/data/shapes.js";
 import { readData } from "./data-file.js";
 import { filesBelow } from "./files.js";
@@ -18,9 +18,19 @@ const existing = (root, path, extra) =>
     .map((folder) => join(folder, path))
     .filter(existsSync);
 
-/** Returns where a file is stored. @param {string} root @param {string} path such as `raft/exercise.json` @param {string} [extra] */
-export const exerciseFile = (root, path, extra) =>
-  existing(root, path, extra).at(-1) ?? join(extra ?? join(root, TEACHERS_FOLDER), path);
+/**
+ * Returns where a file is stored. A missing one belongs beside its `exercise.json`, or else into the teacher's folder.
+ * @param {string} root
+ * @param {string} path such as `raft/exercise.json`
+ * @param {string} [extra]
+ */
+export function exerciseFile(root, path, extra) {
+  const main = existing(root, join(dirname(path), "exercise.json"), extra).at(-1);
+  const missing = main
+    ? join(dirname(main), basename(path))
+    : join(extra ?? join(root, TEACHERS_FOLDER), path);
+  return existing(root, path, extra).at(-1) ?? missing;
+}
 
 /** Returns the paths of all files, each below its exercises folder. @param {string} root the checkout */
 export const exercisePaths = (root) => [...new Set(existing(root, "").flatMap(filesBelow))];

@@ -75,3 +75,16 @@ test("the build and the grader give the same place of a mistake", () => {
     assert.notEqual(status, 0);
   }
 });
+
+test("a missing file is named in the folder of its exercise", () => {
+  write("index.json", JSON.stringify([mirror]));
+  write("mirror/exercise.json", block("json"));
+  for (const [id, folder] of Object.entries({ mirror: "exercises", echo: "www/content/exercises" })) {
+    const path = join(folder, id, "solution.py");
+    const text = read(path);
+    rmSync(join(root, path));
+    const { stderr } = node("tools/grade.js", join(folder, id, "solution.js"), id);
+    writeFileSync(join(root, path), text);
+    assert.ok(stderr.includes(`${join(root, path)}”`), stderr);
+  }
+});
