@@ -145,7 +145,8 @@ test("a slow upload is no lost connection, and another tab does not repeat it", 
   const ann = await open("owner", { net, browser: "shared", onState: () => states.add(ann.sync.status) });
   const tab = await open("owner", { browser: "shared" });
   await converged(ann, tab);
-  await until(() => tab.text.room.peers.size === 1);
+  // Just after loading the room, a tab sends at once whatever the relay lacks. So let it pass that first check.
+  await until(() => tab.text.room.peers.size === 1 && tab.sync.othersSince === Infinity);
   // Like the system's buffer, this takes all bytes at once.
   const buffer = [];
   net.up = (bytes) => (buffer.push(bytes), []);
