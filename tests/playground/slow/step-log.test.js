@@ -184,6 +184,17 @@ test("the reason below the headline is never one of an earlier action, or of ano
   assert.doesNotMatch(two.story().reason ?? "", /x = 42/);
 });
 
+test("the reason is never that of a node which the headline's node cannot reach", async () => {
+  const cutOff = { do: "isolate", node: 2 };
+  for (const faults of [[cutOff], [cutOff, { do: "crash", node: 1 }]]) {
+    const run = await played("raft", [...faults, 300]);
+    const { headline, watch, reason } = run.story();
+    assert.match(linesOf(run).join(), /Node 2 times out/);
+    assert.match(headline, /^Node 0 leads term 1/);
+    assert.doesNotMatch(reason ?? watch, /times out/);
+  }
+});
+
 test("a lost write no longer waits, in the list or below the headline", async () => {
   const run = await played("raft", [{ do: "isolate", node: 0 }, write(0), 100, { do: "heal" }, 70]);
   assert.ok(run.player.waiting.length > 0);

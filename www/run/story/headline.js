@@ -5,6 +5,7 @@
 import { PROTOCOLS } from "../catalog/titles.js";
 import { lastingFaults } from "../picture/lasting.js";
 import { momentOf } from "../picture/moment.js";
+import { reachedBy } from "../picture/reach.js";
 import { headlineOf } from "./view-state.js";
 import { partsAtFault } from "../words/broken.js";
 import { timerWords } from "./actions.js";
@@ -58,7 +59,7 @@ export function freeStory(free, hasStops) {
   const lasting = [...faults.slice(0, LASTING_MAX), story.lasting].filter(Boolean).join(" ");
   const sentenceWith = (/** @type {string} */ first) =>
     [first, timer && timerSentence(moment, timer), lasting].filter(Boolean).join(" ");
-  const main = latest && !waits && mainStep(free, moment);
+  const main = latest && !waits && mainStep(free, moment, story.node);
   // A reason refers to its title, as in "It has promised ballot 1.2".
   const reason = main
     ? sentenceWith(main.headline === story.headline ? main.why : `${main.headline}. ${main.why}`)
@@ -69,15 +70,19 @@ export function freeStory(free, hasStops) {
 
 /**
  * The step whose reason stands below the headline. It must not tell of an earlier action, or of another request than the
- * open one, because the headline and the picture have moved on.
+ * open one, because the headline and the picture have moved on. Without a request, it must be on the headline's side of a cut.
  * @param {import("./free-stepper.js").FreeStepper} free
  * @param {Moment} moment
+ * @param {number | null} [subject] the node that the headline is about
  */
-function mainStep({ log: { explained, deciding, acted }, view, player }, moment) {
+function mainStep({ log: { explained, deciding, acted }, view, player }, moment, subject) {
+  const near = subject == null ? [] : reachedBy(moment, { node: subject });
+  const isApart = (/** @type {number | null} */ id) =>
+    id !== null && near.length > 0 && moment.nodes[id]?.status === "up" && !near.includes(id);
   const open = followedRequests(view, moment, player.isCluster);
-  const isCurrent = (/** @type {FreeStop} */ { from, request }) =>
+  const isCurrent = (/** @type {FreeStop} */ { from, request, event }) =>
     from >= (acted?.from ?? 0) &&
-    (!request || open.length === 0 || open.some((each) => isSameRequest(each, request)));
+    (request ? open.length === 0 || open.some((each) => isSameRequest(each, request)) : !isApart(event.node));
   return [explained, deciding].find((stop) => stop?.why && isCurrent(stop));
 }
 
