@@ -43,11 +43,30 @@ test("sites outlast another size and a reload, and a node moves by its menu or b
   await expect(page.locator("#size")).toHaveText("5 nodes");
   await chooseOnNode(page, 3, "Move to West");
   await expect(text(page)).toContainText("Site West: nodes 3 and 4.");
+  await page.locator("#size").click();
+  await expect(page.getByRole("menuitemcheckbox", { name: "Three sites 2 + 1 + 2" })).toBeChecked();
+  await page.keyboard.press("Escape");
   const { x, y } = await site(page, "Central").boundingBox();
   await drag(page, await centre(page, 1), { x: x + 5, y: y + 150 });
   await expect(headline(page)).toHaveText("You moved node 1 to Central");
   await page.reload();
   await expect(text(page)).toContainText("Site Central: nodes 1 and 2.");
+});
+
+test("a note crosses no site's frame, and a note on the run keeps the bar in one line", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openSites(page, "5 nodes", "Three sites");
+  await chooseMore(page, "Traffic");
+  await page.evaluate(() => window.synod.page.session.pauseAt(500));
+  await site(page, "East").click();
+  await page.getByRole("menuitem", { name: /^Cut/ }).click();
+  const note = page.locator("#stage svg").getByText(/^Client 1 reaches only/);
+  const [words, name] = [await note.boundingBox(), await site(page, "East").boundingBox()];
+  const frame = await page.evaluate(() => window.synod.page.stage.drawing.sites[0].box);
+  expect(words.x + words.width).toBeLessThan(name.x + name.width - frame.width + 8);
+  const { height } = await page.locator(".run-status").boundingBox();
+  await page.locator("#verdict").evaluate((verdict) => verdict.append("45 notes on this run, or more"));
+  expect((await page.locator(".run-status").boundingBox()).height).toBe(height);
 });
 
 test("a link's menu slows it, and the form of the links makes it normal again", async ({ page }) => {

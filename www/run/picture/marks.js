@@ -59,12 +59,19 @@ export const markedParts = ({ outline = [], wrong = [], notes = {} }) => [
 
 /** Places and draws either the optional notes or the others. @param {Drawing} drawing @param {boolean} optional */
 export function drawNotes(drawing, optional) {
+  // A quiet note stays on one side of a site's frame.
+  const edges = drawing.sites.flatMap(({ box }) => [
+    ...[box.x, box.x + box.width].map((x) => ({ ...box, x, width: 1 })),
+    ...[box.y, box.y + box.height].map((y) => ({ ...box, y, height: 1 })),
+  ]);
   for (const { text, near, colour = "ink", isQuiet = false, onPlace } of drawing.notes.filter(
     (note) => Boolean(note.optional) === optional,
   )) {
     const placeOf = (/** @type {string} */ words) => {
       const blocks = WIDTHS.map((room) => blockOf(words, room, isQuiet));
-      return findPlace(drawing, blocks, near, optional ? REACH : Infinity);
+      const space =
+        isQuiet && edges.length > 0 ? { ...drawing, taken: [...drawing.taken, ...edges] } : drawing;
+      return findPlace(space, blocks, near, optional ? REACH : Infinity);
     };
     // A note that must be shown can do without its second line.
     const place = placeOf(text) ?? (optional ? null : placeOf(text.split("\n")[0]));

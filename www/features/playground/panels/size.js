@@ -45,11 +45,13 @@ function sizeItems(session) {
 
 /** @param {Session} session @returns {import("../../../lib/menu.js").MenuItem[]} */
 function siteItems(session) {
-  const { nodes = 0, sites = [] } = session.player.scenario;
+  const { nodes = 0 } = session.player.scenario;
+  const sites = session.player.simulation.sites();
   return (session.view.play?.hasSites ? ["One site", "Two sites", "Three sites"] : []).map((label, k) => {
     const ready = readySites(k + 1, nodes);
-    const hint = ready.map((site) => site.nodes?.length).join(" + ");
     const checked = Math.max(1, sites.length) === k + 1;
+    // Nodes may have moved or joined.
+    const hint = (checked ? sites : ready).map((site) => site.nodes?.length).join(" + ");
     return { group: "Sites", label, hint, checked, run: () => session.changeSetup({ sites: ready }) };
   });
 }
