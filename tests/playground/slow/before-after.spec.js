@@ -91,6 +91,16 @@ test("“Try the fix” ends a scenario, and its recap offers no other rule", as
   await expect(page.locator(".comparison-chart").last().locator(".unanswered")).toHaveCount(0);
 });
 
+test("on a phone, the menu has the tools that would take a further row", async ({ page }) => {
+  await page.goto("./#/raft?lesson=partial-partition&step=recap");
+  await page.getByRole("button", { name: "Try the fix" }).click();
+  await expect(button(page, "Copy the link")).toBeVisible();
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect((await page.locator(".comparison-tools").boundingBox()).height).toBeLessThan(50);
+  await button(page, "More").click();
+  await expect(page.getByRole("menuitem", { name: "Copy the link" })).toBeVisible();
+});
+
 test("the table names the violation that a fix prevents", async ({ page }) => {
   await page.goto("./#/raft?lesson=stale-read&step=recap");
   await page.getByRole("button", { name: "Try the fix" }).click();

@@ -110,13 +110,15 @@ function textsByPart({ parts, texts }) {
   return new Map([...parts].map(([name, box]) => [name, textsIn(box)]));
 }
 
-/** Returns the markup of a sign for each part, on a corner without text. Parts inside a marked part get none. @param {Drawing} drawing @param {string[]} names */
+/** Returns the markup of a sign for each part, on a corner that covers no text, no cell and no other sign. Parts inside a marked part get none. @param {Drawing} drawing @param {string[]} names */
 function badgesOf({ parts, texts, width, height }, names) {
   const marked = [...parts].filter(([name]) => names.includes(name));
   const isInside = (/** @type {Box} */ box) =>
     marked.some(([, other]) => encloses(grown(other, 1), box) && !encloses(grown(box, 1), other));
-  const isFree = (/** @type {Point} */ point) =>
-    !texts.some(({ box }) => contains(grown(box, BADGE_RADIUS - 1), point));
+  const words = texts.map(({ box }) => box);
+  const cells = [...parts].flatMap(([name, box]) => (/^node \d+ \w+ \d+$/.test(name) ? [box] : []));
+  const isOff = (/** @type {Box[]} */ boxes) => (/** @type {Point} */ point) =>
+    !boxes.some((box) => contains(grown(box, BADGE_RADIUS - 1), point));
   return marked
     .filter(([, box]) => !isInside(box))
     .map(([name, box]) => {
@@ -124,13 +126,15 @@ function badgesOf({ parts, texts, width, height }, names) {
       const edge = BADGE_RADIUS + 1;
       // A part as low as a line of text has no free corner.
       const aside = box.height < 2 * edge ? BADGE_RADIUS : 0;
-      const corners = [box.x + box.width + aside, box.x - aside].flatMap((x) =>
+      const xs = [box.x + box.width + aside, box.x - aside, box.x + box.width + BADGE_RADIUS];
+      const corners = xs.flatMap((x) =>
         [box.y, box.y - BADGE_RADIUS, box.y + box.height].map((y) => ({
           x: clamp(x, edge, width - edge),
           y: clamp(y, edge, height - edge),
         })),
       );
-      const centre = corners.find(isFree) ?? corners[0];
+      const centre = corners.find(isOff([...words, ...cells])) ?? corners.find(isOff(words)) ?? corners[0];
+      cells.push(grown({ ...centre, width: 0, height: 0 }, BADGE_RADIUS));
       badge.circle(centre, BADGE_RADIUS, { fill: "accent", stroke: "paper" });
       badge.icon(EqualNot, centre, 13, "on");
       return `<g data-part="${escaped(name)}">${markupOf(badge)}</g>`;

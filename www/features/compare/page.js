@@ -301,10 +301,14 @@ export class ComparePage {
     const buttons = pictures.map(([name, { title }]) =>
       toggle(title, name === shown, () => this.change(() => state.set({ view: name }))),
     );
+    const tools = [
+      { label: "Present", run: () => state.set({ presents: true }) },
+      { label: "Copy the link", run: () => void this.copyLink() },
+    ];
+    const areHidden = () => this.host.querySelector(".comparison-tool")?.clientWidth === 0;
     return html`${pictures.length > 1 ? html`<div class="segments" role="group" aria-label="How the runs are shown">${buttons}</div>` : nothing}
-      <button class="quiet" @click=${() => state.set({ presents: true })}>Present</button>
-      <button class="quiet" @click=${() => void this.copyLink()}>Copy the link</button>
-      ${menuButton("More", () => this.moreItems(pair), { kind: "quiet" })}`;
+    ${tools.map(({ label, run }) => html`<button class="quiet comparison-tool" @click=${run}>${label}</button>`)}
+    ${menuButton("More", () => [...(areHidden() ? tools : []), ...this.moreItems(pair)], { kind: "quiet" })}`;
   }
 
   /** @param {Pair} pair @returns {import("../../lib/menu.js").MenuItem[]} */
