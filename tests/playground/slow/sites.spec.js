@@ -62,7 +62,7 @@ test("a note crosses no site's frame, and a note on the run keeps the bar in one
   await page.getByRole("menuitem", { name: /^Cut/ }).click();
   const note = page.locator("#stage svg").getByText(/^Client 1 reaches only/);
   const [words, name] = [await note.boundingBox(), await site(page, "East").boundingBox()];
-  const frame = await page.evaluate(() => window.synod.page.stage.drawing.sites[0].box);
+  const frame = await page.evaluate(() => window.synod.page.input.stage.drawing.sites[0].box);
   expect(words.x + words.width).toBeLessThan(name.x + name.width - frame.width + 8);
   const { height } = await page.locator(".run-status").boundingBox();
   await page.locator("#verdict").evaluate((verdict) => verdict.append("45 notes on this run, or more"));
