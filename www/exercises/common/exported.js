@@ -3,9 +3,10 @@
 import { withUnixLines } from "../../lib/encoding.js";
 import { counted } from "../../lib/format.js";
 import { exerciseFor, summaryOf } from "../engine.js";
-import { CLASSES, classesIn, driving } from "../code/classes.js";
+import { driving } from "../code/classes.js";
 import { withRaft } from "../code/imports.js";
 import { isMarkOf, verdictsOf } from "./mark.js";
+import { RAFT, raftIn } from "./own-raft.js";
 import { isStarter } from "./styles.js";
 import { codesOf } from "./work.js";
 
@@ -24,10 +25,9 @@ export function exportedCodes(works, exercise, language) {
   const all = [...new Set(work ? codesOf(work).map(withUnixLines) : [])];
   if (language !== "python") return all.slice(0, 1);
   const edited = all.filter((code) => !isStarter(exercise, language, code));
-  const stored = works[CLASSES.RaftNode]?.python;
-  const raft = [stored?.code, stored?.set_aside].find((it) => it && classesIn(it).includes("RaftNode"));
+  const raft = withUnixLines(raftIn(works[RAFT]?.python));
   const codes = edited.length > 0 ? edited : all.slice(0, 1);
-  return codes.map((code) => withRaft(driving(code, exercise.class), withUnixLines(raft ?? "")));
+  return codes.map((code) => withRaft(driving(code, exercise.class), raft));
 }
 
 /**

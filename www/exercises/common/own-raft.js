@@ -16,6 +16,13 @@ export const RAFT = CLASSES.RaftNode;
  */
 
 /**
+ * The code of a work that has the class `RaftNode`, or "".
+ * @param {ReturnType<Shelf["workOn"]>} work
+ */
+export const raftIn = (work) =>
+  [work?.code, work?.set_aside].find((it) => it && classesIn(it).includes("RaftNode")) ?? "";
+
+/**
  * Makes the text that runs from a learner's code.
  * @param {{ id: string, class?: string }} exercise
  * @param {import("../engine.js").Language} language
@@ -28,8 +35,7 @@ export function assembled(exercise, language, edited, shelf) {
   const code = driving(edited, exercise.class);
   const module = shelf && exercise.id !== RAFT && missingRaft(code);
   if (!module) return { code, raft: null };
-  const work = shelf.workOn(RAFT, "python");
-  const stored = [work?.code, work?.set_aside].find((it) => it && classesIn(it).includes("RaftNode")) ?? "";
+  const stored = raftIn(shelf.workOn(RAFT, "python"));
   const raft = { module, stored, code: withRaft(code, stored) };
   return { code: raft.code, raft };
 }
