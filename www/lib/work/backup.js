@@ -120,9 +120,6 @@ export async function backUp() {
   return { left };
 }
 
-/** @param {unknown} json */
-export const isBackup = (json) => "synod_backup" in fieldsOf(json);
-
 /**
  * Merges a backup into this browser's work. Throws a sentence if the file is none.
  * @param {unknown} json

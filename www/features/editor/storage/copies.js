@@ -39,7 +39,7 @@ const REMARK = /^(comment|version\/)/;
  * @param {Entry[]} entries
  * @returns {Outline}
  */
-export function outlineOf(replica, entries) {
+function outlineOf(replica, entries) {
   const stored = entries.find(({ key }) => key === IDENTITY)?.value;
   const earlier = earlierIdentity(replica, entries);
   return {

@@ -83,7 +83,7 @@ async function takeLeftDrafts(text) {
  * Publishes the drafts of closed tabs. Returns their number, and that of the drafts whose tabs are open or may be reloading.
  * @param {TextParts} text
  */
-export async function publishLeftDrafts(text) {
+async function publishLeftDrafts(text) {
   let [published, held] = [0, 0];
   for (const draft of await draftsOf(text)) {
     // A tab can begin or end its reload while the question is on its way.
