@@ -16,8 +16,6 @@ pub struct SourceLine {
     pub kind: LineKind,
     /// The rule, the kind of the milestone or message, or the reason to ignore the input. It may be empty.
     pub name: &'static str,
-    /// In how many of the events that were asked for it has done that.
-    pub count: u32,
 }
 
 /// The calls of a run. A run has millions of them, but few different ones, so each of those is stored once.
@@ -52,21 +50,13 @@ impl Lines {
 
     /// The different calls of some events, in the order of their first appearance.
     pub fn of(&self, events: Range<u32>) -> Vec<SourceLine> {
-        let (mut lines, mut rows) = (Vec::new(), vec![None; self.different.len()]);
+        let (mut lines, mut is_seen) = (Vec::new(), vec![false; self.different.len()]);
         let rest = &self.calls[self.start_of(events.start)..];
         for (_, index) in rest.iter().take_while(|(event, _)| *event < events.end) {
-            let row = *rows[*index as usize].get_or_insert_with(|| {
+            if !std::mem::replace(&mut is_seen[*index as usize], true) {
                 let Call { at, kind, name } = self.different[*index as usize];
-                lines.push(SourceLine {
-                    file: in_crate(at.file()),
-                    line: at.line(),
-                    kind,
-                    name,
-                    count: 0,
-                });
-                lines.len() - 1
-            });
-            lines[row].count += 1;
+                lines.push(SourceLine { file: in_crate(at.file()), line: at.line(), kind, name });
+            }
         }
         lines
     }

@@ -235,7 +235,7 @@ impl WebSimulation {
         self.run.explain();
     }
 
-    /// The lines of Rust that the recorded events `from..to` have run, in order, and how often. They belong to the event
+    /// The lines of Rust that the recorded events `from..to` have run, in order. They belong to the event
     /// of the input, not to the milestones that follow from it. Only a run that explains itself has them.
     ///
     /// # Errors

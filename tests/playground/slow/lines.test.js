@@ -117,9 +117,8 @@ for (const protocol of SYSTEMS) {
 test("a line leads to its events, also after going back, and forgets a future that is cut off", async () => {
   const { scenario } = lessonsOf("raft").find(({ name }) => name === "leader-crash");
   const sim = await played("raft", scenario);
-  const { file, line, count } = sim.lines(0, sim.length).find(({ name }) => name === "elected");
+  const { file, line } = sim.lines(0, sim.length).find(({ name }) => name === "elected");
   const elections = sim.trace_without_traffic(0, sim.length, ["elected"]).map(({ cause }) => cause);
-  assert.equal(count, elections.length);
   sim.seek_ms(0);
   sim.seek_ms(scenario.until_ms);
   assert.deepEqual([...sim.events_at_line(file, line)], elections);
