@@ -19,8 +19,7 @@ pub(super) fn automatic_from(scenario: &Scenario, place: usize) -> Scenario {
     let mut at = changed.script.last().map_or(Micros::ZERO, |last| last.0.at);
     let mut put = |script: &mut Vec<ScriptEntry>, after: Micros, action| {
         at += after;
-        let after = 0;
-        script.push(ScriptEntry(Entry { at, after, action }));
+        script.push(ScriptEntry(Entry::new(at, action)));
     };
     match place {
         0 => changed.network.manual = false,
@@ -51,8 +50,7 @@ pub(super) fn in_phases(scenario: &Scenario, rng: &mut Draws) -> Scenario {
     let mut current: Vec<Vec<NodeId>> = Vec::new();
     let mut at = Micros::ZERO;
     let mut put = |at, action| {
-        let after = 0;
-        changed.script.push(ScriptEntry(Entry { at, after, action }));
+        changed.script.push(ScriptEntry(Entry::new(at, action)));
     };
     let mut rest = &scenario.script[..];
     let mut automatic = false;

@@ -41,7 +41,7 @@ pub(super) fn with_original_times(base: &Scenario, played: Vec<(Micros, Action)>
 }
 
 pub(super) fn at_step(action: Action, tick: u64) -> ScriptEntry {
-    ScriptEntry(Entry { at: Micros(STEP_TIME.0 * tick), after: 0, action })
+    ScriptEntry(Entry::new(Micros(STEP_TIME.0 * tick), action))
 }
 
 /// Whether an action controls message delivery.

@@ -415,8 +415,7 @@ impl Shrinker<'_> {
         let asks = |entry: &ScriptEntry| matches!(entry.0.action, Action::Request { .. });
         changed.script.retain(|entry| !asks(entry));
         for (at, action) in run.asked() {
-            let after = 0;
-            changed.script.push(ScriptEntry(Entry { at, after, action }));
+            changed.script.push(ScriptEntry(Entry::new(at, action)));
         }
         changed.script.sort_by_key(|entry| entry.0.at);
         self.take(best, changed);

@@ -177,7 +177,7 @@ impl Generator<'_> {
     }
 
     fn put(&mut self, at_ms: u64, action: Action) {
-        self.script.push(Entry { at: Micros::from_ms(at_ms), after: 0, action });
+        self.script.push(Entry::new(Micros::from_ms(at_ms), action));
     }
 
     /// Adds a request to the script.

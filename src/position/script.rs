@@ -426,7 +426,7 @@ impl Script {
         let wakes = Micros::from_ms(CLIENT_TIMEOUT_MS + arrival.at.0 / HASTE / 1_000 + 1);
         // The page would make a stop of each action at the opening.
         let opens = wakes + Micros::from_ms(1);
-        let at = |at, action: &Action| ScriptEntry(Entry { at, after: 0, action: action.clone() });
+        let at = |at, action: &Action| ScriptEntry(Entry::new(at, action.clone()));
         let history = history.iter().map(|entry| at(Micros(entry.at.0 / HASTE), &entry.action));
         let restarts = restarts.iter().map(|entry| at(wakes, &entry.action));
         let release = at(wakes, &Action::Manual { on: false });

@@ -131,11 +131,14 @@ pub struct ScriptEntry(pub Entry);
 
 impl Serialize for ScriptEntry {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Entry { at, after, action } = &self.0;
+        let Entry { at, after, optional, action } = &self.0;
         let mut object = Map::new();
         object.insert("at_ms".into(), number(at.as_ms()));
         if *after > 0 {
             object.insert("after".into(), (*after).into());
+        }
+        if *optional {
+            object.insert("optional".into(), true.into());
         }
         object.extend(action_object(action));
         object.serialize(serializer)
@@ -283,8 +286,7 @@ impl Scenario {
         }
         let (mut places, mut script) = read_script(document.script)?;
         if bandwidth.is_some() {
-            let limit =
-                Entry { at: Micros::ZERO, after: 0, action: Action::Bandwidth { mbps: bandwidth } };
+            let limit = Entry::new(Micros::ZERO, Action::Bandwidth { mbps: bandwidth });
             script.insert(0, ScriptEntry(limit));
             places.insert(0, 0); // It is valid, so no error names it.
         }
@@ -458,8 +460,10 @@ fn read_entry(path: &str, mut object: Map<String, Value>) -> Result<Entry, Inval
     };
     let at: Micros = read(&join(path, "at_ms"), at)?;
     let after = object.remove("after").map_or(Ok(0), |after| read(&join(path, "after"), after))?;
+    let optional =
+        object.remove("optional").map_or(Ok(false), |it| read(&join(path, "optional"), it))?;
     let action = read_action(path, object)?;
-    Ok(Entry { at, after, action })
+    Ok(Entry { at, after, optional, action })
 }
 
 /// A value in a few words, for an error.
@@ -518,6 +522,7 @@ impl schemars::JsonSchema for ScriptEntry {
                     "after".into(),
                     serde_json::json!({ "type": "integer", "minimum": 0, "maximum": u32::MAX, "description": after }),
                 );
+                properties.insert("optional".into(), serde_json::json!({ "type": "boolean" }));
             }
             if let Some(Value::Array(required)) = variant.get_mut("required") {
                 required.push("at_ms".into());

@@ -296,8 +296,17 @@ pub struct Entry {
     /// agenda (arrivals, timers, alarms of clients), including entries without an event. Zero comes
     /// first. Set when a user acted in the middle of a microsecond.
     pub after: u32,
+    /// Whether the run is complete without its effect, as with generated traffic.
+    pub optional: bool,
     /// The action.
     pub action: Action,
+}
+
+impl Entry {
+    /// An entry that comes first in its microsecond, and is not optional.
+    pub const fn new(at: Micros, action: Action) -> Entry {
+        Entry { at, after: 0, optional: false, action }
+    }
 }
 
 impl Action {

@@ -1,9 +1,9 @@
-//! Finds the entries of a script that have had no effect.
+//! Finds the entries of a script that have had no effect. Optional entries do not count.
 
-use super::Action;
 use super::run::Run;
 use super::simulation::IdleEntry;
 use super::trace::EventKind;
+use super::{Action, Entry};
 use crate::base::Core;
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ impl<C: Core> Run<C> {
             let is_skipped = !sets_state(&self.script.entries()[*entry as usize].action);
             (*entry, self.idle_entry(*entry, reason.clone(), is_skipped))
         };
-        let mut entries: BTreeMap<u32, IdleEntry> = recorded.map(idle).collect();
+        let mut entries: BTreeMap<_, _> = recorded.map(idle).collect();
         // For each request, the entry that sent it.
         let mut senders = Vec::new();
         for event in &trace.events[..self.position() as usize] {
@@ -37,19 +37,19 @@ impl<C: Core> Run<C> {
                 _ => {}
             }
         }
-        entries.into_values().collect()
+        entries.into_values().flatten().collect()
     }
 
     /// The entries after this moment.
     pub(super) fn not_played(&self) -> Vec<IdleEntry> {
         let reason = format!("the run ends at {} ms", self.world.now.as_ms());
         let later = self.world.script_done..self.script.entries().len();
-        later.map(|entry| self.idle_entry(entry as u32, reason.clone(), true)).collect()
+        later.filter_map(|entry| self.idle_entry(entry as u32, reason.clone(), true)).collect()
     }
 
-    fn idle_entry(&self, entry: u32, reason: String, is_skipped: bool) -> IdleEntry {
-        let at = self.script.entries()[entry as usize].at;
-        IdleEntry { at, text: self.entry_words(entry), reason, is_skipped }
+    fn idle_entry(&self, entry: u32, reason: String, is_skipped: bool) -> Option<IdleEntry> {
+        let Entry { at, optional, .. } = self.script.entries()[entry as usize];
+        (!optional).then(|| IdleEntry { at, text: self.entry_words(entry), reason, is_skipped })
     }
 }
 

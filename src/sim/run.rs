@@ -343,7 +343,7 @@ impl<C: Core> Run<C> {
         let at = self.world.now;
         let agenda = &self.world.agenda;
         let after = if agenda.has_begun(at) { agenda.taken() } else { 0 };
-        self.script.insert(self.world.script_done, Entry { at, after, action }, step);
+        self.script.insert(self.world.script_done, Entry { after, ..Entry::new(at, action) }, step);
         self.ask_for_bookmark();
         self.proceed();
         self.touch();

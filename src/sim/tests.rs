@@ -23,11 +23,7 @@ fn setup(nodes: usize, clients: u16) -> Setup<Toy> {
 }
 
 fn script(entries: &[(u64, Action)]) -> Vec<Entry> {
-    let entry = |(at, action): &(u64, Action)| Entry {
-        at: Micros::from_ms(*at),
-        after: 0,
-        action: action.clone(),
-    };
+    let entry = |(at, action): &(u64, Action)| Entry::new(Micros::from_ms(*at), action.clone());
     entries.iter().map(entry).collect()
 }
 

@@ -164,7 +164,7 @@ impl<'a> Author<'a> {
     }
 
     fn put(&mut self, action: Action) {
-        self.script.push(ScriptEntry(Entry { at: Micros::from_ms(self.now), after: 0, action }));
+        self.script.push(ScriptEntry(Entry::new(Micros::from_ms(self.now), action)));
     }
 
     /// Draws a node. Node 0 is the first primary, and the first that people click.

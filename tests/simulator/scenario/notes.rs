@@ -50,6 +50,19 @@ fn each_entry_without_an_effect_has_a_note_with_its_reason() {
 }
 
 #[test]
+fn an_optional_entry_needs_no_effect_and_changes_no_trace() {
+    let run = |optional: bool| {
+        let get = |at_ms: u32| json!({ "at_ms": at_ms, "do": "request", "client": 0, "op": { "get": "x" }, "optional": optional });
+        let script = [get(5), get(6), get(101)];
+        report(json!({ "version": 4, "protocol": "raft", "until_ms": 100, "script": script }))
+    };
+    let (needed, optional) = (run(false), run(true));
+    assert_eq!((needed.verdict, needed.left_out.len()), (scenario::Verdict::Undecided, 2));
+    assert_eq!((optional.verdict, optional.notes.len()), (scenario::Verdict::Ok, 0));
+    assert_eq!(needed.trace_hash, optional.trace_hash);
+}
+
+#[test]
 fn a_join_that_the_cluster_refuses_has_a_note() {
     let join = json!({ "at_ms": 1_000, "do": "join" });
     let notes = report(

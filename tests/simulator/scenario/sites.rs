@@ -227,7 +227,7 @@ fn a_move_needs_its_site_and_its_node() {
         run.apply(action.clone()).expect_err("no sites").expected,
         "a scenario with `sites`"
     );
-    let entry = Entry { at: Micros::from_ms(20), after: 0, action };
+    let entry = Entry::new(Micros::from_ms(20), action);
     assert_eq!(run.replace_script(0, vec![entry]).expect_err("no sites").path, "script[0].site");
 }
 
