@@ -9,6 +9,9 @@ const START_BYTES = 2 ** 21;
 /** JSON Lines: a whole object on the first line, and more after it. */
 const RECORDS = /^\s*\{.*\}[ \t\r]*\n\s*\S/;
 
+/** @param {File} file */
+export const endingOf = (file) => /\.(\w+)$/.exec(file.name)?.[1].toLowerCase() ?? "";
+
 /**
  * @param {File} file
  * @returns {Promise<import("../../lib/files").Sample>}
@@ -19,7 +22,7 @@ export async function sampleOf(file) {
   );
   const start = lossyText(isGzip(bytes) ? await unpackedStart(file) : bytes);
   return {
-    ending: /\.(\w+)$/.exec(file.name)?.[1].toLowerCase() ?? "",
+    ending: endingOf(file),
     start,
     keys: keysOf(start),
     isText: !isGzip(bytes) && !start.includes("\0"),

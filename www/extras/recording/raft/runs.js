@@ -28,7 +28,11 @@ export async function bundleOf(files) {
   const parts = [];
   for await (const some of inSlices(Map.groupBy(files, (_, k) => Math.floor(k / PART_FILES)).values()))
     parts.push(new Blob(some));
-  return { content: new Blob(parts), logs: files.map(({ name, size }) => ({ name, size })) };
+  let content = new Blob(parts);
+  // Without a copy, the checker and the database would each open all files. The checker says why a file cannot be read.
+  if (parts.length > 1 && content.size <= MEGABYTES_MAX * 2 ** 20)
+    content = await new Response(content.stream()).blob().catch(() => content);
+  return { content, logs: files.map(({ name, size }) => ({ name, size })) };
 }
 
 export class Checker {
