@@ -288,6 +288,23 @@ test("a file may be compressed or in another encoding, and a damaged one is refu
   await assert.rejects(read('{"synod_recording":2}'), /version 2/);
 });
 
+test("long lists are parsed in pieces, whatever their texts hold", async (t) => {
+  const { whole } = sample();
+  const texts = Array.from({ length: 50_000 }, (_, k) => `${k} ${['],["', "\\", '\\"}é', "{[,"][k % 4]}`);
+  whole.logs = texts.map((text, k) => [k, 0, text]);
+  whole.faults = texts.map((_, time) => ({ time, kind: "partition", of: [[0, 1]] }));
+  const json = JSON.stringify({ synod_recording: 1, whole });
+  const parse = t.mock.method(JSON, "parse");
+  for (const file of [json, JSON.stringify({ synod_recording: 1, whole }, null, 1)]) {
+    const { logs, faults } = (await read(file)).whole;
+    assert.deepEqual([logs.map(({ text }) => text), faults.length], [texts, texts.length]);
+  }
+  assert.ok(parse.mock.calls.every((call) => call.arguments[0].length < 1e6));
+  const damaged = ["[}", "[{]}", "[}}", "]}", "[1}]}", "[[]}", '["]}', "[1][2]}"];
+  for (const file of [json.slice(0, -2), ...damaged.map((end) => `${json.slice(0, -1)},"more":${end}`)])
+    await assert.rejects(read(file), /incomplete/, file.slice(-20));
+});
+
 test("a recording with any one wrong field is refused clearly, or plays", async () => {
   const { whole } = sample();
   /** @param {any} parent @returns {[any, string][]} */

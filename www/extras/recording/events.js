@@ -1,5 +1,6 @@
 // Puts a run's messages, log lines and faults into one order of events.
 
+import { nextTask } from "../../lib/tasks.js";
 import { isLost } from "./bodies.js";
 import { authorsOf } from "./raft/names.js";
 
@@ -7,6 +8,7 @@ import { authorsOf } from "./raft/names.js";
 
 /** A log line belongs to the message that its node received at most this long before, in milliseconds. */
 const HANDLING_MS = { virtual: 2, real: 20 };
+const LINES_PER_TASK = 20_000;
 
 /** @type {WeakMap<Run, ReturnType<typeof sortedEvents>>} */
 const known = new WeakMap();
@@ -24,7 +26,6 @@ export function eventsOf(run) {
  *   wrote. All other lines are events.
  */
 function sortedEvents(run) {
-  if (run.isLog && run.raft) return { events: linesOf(run, run.raft), logsOf: new Map() };
   /** @type {RunEvent[]} */
   const events = run.faults.map(({ at, node }, about) => ({ at, kind: "fault", actor: node, about }));
   for (const message of run.messages) {
@@ -58,19 +59,22 @@ function sortedEvents(run) {
 }
 
 /**
- * In a plain log, each line is an event.
+ * In a plain log, each line is an event. To find their nodes takes long, so this prepares them for `eventsOf`.
  * @param {Run} run
  * @param {RaftLog} raft
- * @returns {RunEvent[]}
  */
-function linesOf(run, { states, files }) {
+export async function prepareLines(run, { states, files }) {
   const stateIn = new Map(states.map(({ row, id }) => [row, id]));
   const authorOf = authorsOf(run, files);
-  return run.logs.map((line, row) => {
-    const [{ at, node }, state] = [line, stateIn.get(row)];
-    if (state === undefined) return { at, kind: "log", actor: authorOf(line), about: row };
-    return { at, kind: "state", actor: node, about: state };
-  });
+  /** @type {RunEvent[]} */
+  const events = [];
+  for (const line of run.logs) {
+    const [{ at, node }, row, state] = [line, events.length, stateIn.get(events.length)];
+    if (row % LINES_PER_TASK === 0) await nextTask();
+    if (state === undefined) events.push({ at, kind: "log", actor: authorOf(line), about: row });
+    else events.push({ at, kind: "state", actor: node, about: state });
+  }
+  known.set(run, { events, logsOf: new Map() });
 }
 
 /** @param {RunEvent[]} all @param {number} handling_ms */

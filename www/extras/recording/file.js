@@ -2,14 +2,17 @@
 
 import { isGzip, streamBytes } from "../../lib/bytes.js";
 import { encodingProblem, lossyText } from "../../lib/encoding.js";
-import { nextTask } from "../../lib/tasks.js";
-import { eventsOf } from "./events.js";
+import { inSlices, nextTask } from "../../lib/tasks.js";
+import { eventsOf, prepareLines } from "./events.js";
 
 /** @import { Failure, Fault, Message, Operation, RaftLog, RaftState, Recording, Run, StoryStep } from "./types" */
 
 const VERSION = 1;
 /** A string in Chromium cannot be much longer. */
 const MEGABYTES_MAX = 500;
+/** So much of a list is parsed at once. */
+const PIECE_BYTES = 2 ** 19;
+const [QUOTE, ESCAPE, COMMA, OPEN, CLOSE, BRACE, UNBRACE] = new TextEncoder().encode('"\\,[]{}');
 const NODES_MAX = 1000;
 const FATES = /** @type {const} */ (["delivered", "partitioned", "receiver_down", "in_flight"]);
 const FAULTS = /** @type {const} */ (["partition", "heal", "kill", "restart", "pause", "resume"]);
@@ -29,12 +32,10 @@ export async function readRecording(file) {
   const problem = encodingProblem(bytes);
   if (problem) throw new Error(problem);
   await nextTask();
-  let data;
-  try {
-    data = JSON.parse(json);
-  } catch {
-    throw new Error(INCOMPLETE);
-  }
+  const isUtf16 = bytes[0] >= 0xfe;
+  const data = await parsed(isUtf16 ? new TextEncoder().encode(json) : bytes).catch(() =>
+    Promise.reject(new Error(INCOMPLETE)),
+  );
   const version = count(data.synod_recording, "the version");
   if (version !== VERSION)
     throw new Error(
@@ -44,19 +45,50 @@ export async function readRecording(file) {
   const whole = data.whole == null ? null : await runOf(data.whole);
   const shrunk = data.shrunk == null ? null : await runOf(data.shrunk);
   await nextTask();
+  for (const run of [whole, shrunk]) if (run?.isLog && run.raft) await prepareLines(run, run.raft);
   eventsOf(shrunk ?? whole ?? refuse("the run"));
   await nextTask();
   return { whole, shrunk };
 }
 
+/**
+ * Like `JSON.parse`, in short tasks. It parses each outermost list in pieces. In the rest of the text, a number stands for its items.
+ * @param {Uint8Array} bytes in UTF-8, which are far quicker to search than a string
+ */
+async function parsed(bytes) {
+  /** The pieces of each list. @type {unknown[][][]} */
+  const lists = [];
+  let [rest, from] = ["", 0];
+  for await (const at of inSlices(cutsIn(bytes))) {
+    const piece = lossyText(bytes.subarray(from, at));
+    if (bytes[at] === OPEN) rest += `${piece}[${lists.push([]) - 1}`;
+    else lists[lists.length - 1].push(JSON.parse(`[${piece}]`));
+    from = bytes[at] === CLOSE ? at : at + 1;
+  }
+  rest += lossyText(bytes.subarray(from));
+  return JSON.parse(rest, (_, it) => (Array.isArray(it) ? lists[it[0]].flat() : it));
+}
+
+/** Yields the places of the brackets of each outermost list, and of a few commas between its items. @param {Uint8Array} bytes */
+function* cutsIn(bytes) {
+  for (let at = 0, depth = 0, last = 0; at < bytes.length; at++) {
+    const byte = bytes[at];
+    if (byte === QUOTE) while (++at < bytes.length && bytes[at] !== QUOTE) at += bytes[at] === ESCAPE ? 1 : 0;
+    else if (byte === COMMA && depth === 1 && at - last > PIECE_BYTES) yield (last = at);
+    else if ((byte === OPEN && depth++ === 0) || (byte === CLOSE && --depth === 0)) yield (last = at);
+    else if (depth > 0) depth += byte === BRACE ? 1 : byte === UNBRACE ? -1 : 0;
+  }
+}
+
 /** @param {Blob} file */
 async function unpacked(file) {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  const stream = isGzip(start) ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream();
-  const bytes = await streamBytes(stream, MEGABYTES_MAX * 2 ** 20).catch(() => {
-    throw new Error(INCOMPLETE);
-  });
-  if (bytes !== null) return bytes;
+  const most = MEGABYTES_MAX * 2 ** 20;
+  const reading = isGzip(start)
+    ? streamBytes(file.stream().pipeThrough(new DecompressionStream("gzip")), most)
+    : file.size <= most && file.arrayBuffer().then((it) => new Uint8Array(it));
+  const bytes = reading && (await reading.catch(() => Promise.reject(new Error(INCOMPLETE))));
+  if (bytes) return bytes;
   throw new Error(`This file is too large. The page reads at most ${MEGABYTES_MAX} MB after unpacking.`);
 }
 

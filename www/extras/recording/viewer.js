@@ -133,6 +133,7 @@ export class Viewer {
     this.written = { at: 0, version: -1, list: "" };
     this.matches = memoizeLast();
     this.places = run.raft ? placesInCode(run.raft) : [];
+    this.lanes = run.raft && new Lanes(this.playback);
     this.state.set(NO_SELECTION);
     this.stage.motion.forget();
   }
@@ -275,8 +276,7 @@ export class Viewer {
   drawRaft(raft, mark) {
     const [lanes, logs] = [this.part(".raft-lanes"), this.part(".raft-logs")];
     const width = lanes.clientWidth;
-    if (this.lanes?.playback !== this.playback) this.lanes = new Lanes(this.playback);
-    render(this.lanes.draw(width), lanes);
+    render(this.lanes?.draw(width), lanes);
     if (logs.hidden) return;
     render(drawLogs(this, raft, mark, width), logs);
     const [table, focus] = [this.part(".raft-table"), this.part(".raft-table [data-focus]")];

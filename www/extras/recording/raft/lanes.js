@@ -44,9 +44,8 @@ export function laneOf(excerpt, node) {
       spans.push({ event, at, role, term, isRestart });
     if (state.commit > (state.before?.commit ?? 0)) commits.push(at);
     // A log does not say when a node has crashed. It may be down from its last state on.
-    const next = events[excerpt.positionAt(at)];
-    if (run.isLog && state.restartsNext && role !== "down" && next)
-      spans.push({ event, at: next.at, role: "silent", term, isRestart: false });
+    const next = run.isLog && state.restartsNext && role !== "down" && events[excerpt.positionAt(at)];
+    if (next) spans.push({ event, at: next.at, role: "silent", term, isRestart: false });
   }
   for (const { event, at } of faults.filter((it) => it.node === node && it.kind === "kill"))
     spans.push({ event, at, role: "down", term: 0, isRestart: false });
