@@ -63,6 +63,18 @@ test("a burst of typing is one action, and the caret stays at its letter when ed
   expect(await texts(page)).toEqual(Array(3).fill("😀 help你!"));
 });
 
+test("a text that merges have made too long reaches each field, and can be shortened", async ({ page }) => {
+  await openOwn(page, "sequence");
+  await field(page, 0).fill("a".repeat(1100));
+  await field(page, 1).fill("b".repeat(1100));
+  await settle(page);
+  for (const node of [0, 1, 2]) await expect(field(page, node)).toHaveValue(/^[ab]{2200}$/);
+  await field(page, 2).press("ControlOrMeta+End");
+  await page.keyboard.press("Backspace");
+  await settle(page);
+  for (const node of [0, 1, 2]) await expect(field(page, node)).toHaveValue(/^[ab]{2199}$/);
+});
+
 test("deleted letters are shown struck, or not at all", async ({ page }) => {
   await open(page, "deletion-meets-insertion", 1400);
   const struck = page.locator(".seq-rows .is-deleted");

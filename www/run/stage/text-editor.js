@@ -2,7 +2,7 @@
 
 import { html, render } from "../../lib/dom.js";
 import { formatCount } from "../../lib/format.js";
-import { drawNow } from "../../lib/frames.js";
+import { drawNow, drawSoon } from "../../lib/frames.js";
 import { changeBetween, changed, joinedChange, movedChange, movedPlace } from "../controls/edits.js";
 
 /** @typedef {Drawing["editors"][number]} PlacedEditor */
@@ -102,8 +102,15 @@ export class TextEditor {
       if (field.getAttribute(name) !== value) field.setAttribute(name, value);
     root.classList.toggle("is-blocked", blocked !== "");
     // A new value would end the composition, so others' edits wait for its end.
-    if (hasChanged && !this.isComposing && !this.isAhead) this.fill(lettersOf(editor));
+    if (!hasChanged) return;
+    // A very long text takes as long as the whole picture, so it gets its own frame.
+    if (editor.letters.length > editor.maxLength) drawSoon(this.refill);
+    else this.refill();
   }
+
+  refill = () => {
+    if (this.editor && !this.isComposing && !this.isAhead) this.fill(lettersOf(this.editor));
+  };
 
   /** Puts letters into the field, and keeps the selection beside its letters. @param {Shown[]} letters */
   fill(letters) {
