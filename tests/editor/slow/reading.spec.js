@@ -98,7 +98,7 @@ test("a long text's preview appears in parts, whole, and at the editor's place",
   await expect(previewOf(page).locator("p").nth(4001)).toBeInViewport();
   const parts = await page.evaluate(() => [...window.parts]);
   expect(parts[0][0]).toBeLessThan(500);
-  expect(parts[0][1]).toMatch(/Rendering: .*6.* %/);
+  expect(parts[0][1]).toMatch(/Rendering: .*3.* %/);
   expect(parts.at(-1)[1]).toBe("none");
 });
 
@@ -135,7 +135,7 @@ test("the parts of a long paragraph have no gaps, and long code is rendered only
   const [first, last] = [await parts[0].boundingBox(), await parts.at(-1).boundingBox()];
   expect(parts.length).toBeGreaterThan(2);
   expect(last.y + last.height - first.y).toBe(1000 * 26);
-  expect(await page.evaluate(() => window.updates)).toBeLessThan(10);
+  expect(await page.evaluate(() => window.updates)).toBeLessThan(11);
 });
 
 test("the preview keeps its selection, focus and folds while others write", async ({ context }) => {

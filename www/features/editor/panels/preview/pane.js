@@ -17,7 +17,7 @@ const PAUSE_MS = 500;
  * One update lengthens the shown text by at most this much. So a long text appears in parts, and blocks no key.
  * Lines count too, because a short block costs almost as much as a long one.
  */
-const PART = { characters: 30_000, lines: 700 };
+const PART = { characters: 30_000, lines: 400 };
 
 export class PreviewPane {
   #rendering = new Rendering();
