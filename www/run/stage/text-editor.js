@@ -2,7 +2,8 @@
 
 import { html, render } from "../../lib/dom.js";
 import { formatCount } from "../../lib/format.js";
-import { drawNow, drawSoon } from "../../lib/frames.js";
+import { drawNow } from "../../lib/frames.js";
+import { nextTask } from "../../lib/tasks.js";
 import { changeBetween, changed, joinedChange, movedChange, movedPlace } from "../controls/edits.js";
 
 /** @typedef {Drawing["editors"][number]} PlacedEditor */
@@ -103,8 +104,8 @@ export class TextEditor {
     root.classList.toggle("is-blocked", blocked !== "");
     // A new value would end the composition, so others' edits wait for its end.
     if (!hasChanged) return;
-    // A very long text takes as long as the whole picture, so it gets its own frame.
-    if (editor.letters.length > editor.maxLength) drawSoon(this.refill);
+    // Several very long texts would block the page, so each gets its own task.
+    if (editor.letters.length > editor.maxLength) void nextTask().then(this.refill);
     else this.refill();
   }
 
