@@ -1,6 +1,6 @@
 // From a change of settings to a link that shows what it costs.
-import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { figureRows } from "../../../www/features/compare/figures.js";
 import { packRun, unpackRun } from "../../../www/run/links/share.js";
@@ -44,8 +44,7 @@ async function compare(page) {
   const [program, file] = [await findProgram(), test.info().outputPath("run.json")];
   const figures = scenarios.map((scenario) => {
     writeFileSync(file, JSON.stringify(scenario));
-    // Traffic skips its turn while its client waits, so the verdict may be "undecided".
-    const { stdout } = spawnSync(program, ["run", "--json", file], { encoding: "utf8", maxBuffer: 2 ** 28 });
+    const stdout = execFileSync(program, ["run", "--json", file], { encoding: "utf8", maxBuffer: 2 ** 28 });
     return JSON.parse(stdout).availability;
   });
   const cells = await rows.evaluateAll((all) => all.map((row) => [...row.cells].map((it) => it.innerText)));
@@ -162,6 +161,24 @@ test("traffic and faults that come after the change are in both runs", async ({ 
   expect(left).toEqual(right);
   await expect(page.locator(".comparison-chart .deed")).toHaveText(Array(2).fill("crashed the site East"));
   expect(figures.map(({ outage }) => outage.length_ms > 3000)).toEqual([true, false]);
+});
+
+test("a saved cluster with traffic and a partition has a verdict on all that was seen", async ({ page }) => {
+  await openOwn(page, "raft");
+  await chooseSize(page, "Three sites");
+  await chooseMore(page, "Traffic");
+  await seek(page, 500);
+  await button(page, "Site East").click();
+  await page.getByRole("menuitem", { name: /^Cut/ }).click();
+  await seek(page, 12_000);
+  await button(page, "Share").click();
+  const saved = page.waitForEvent("download");
+  await button(page, "Save as a file").click();
+  const file = await (await saved).path();
+  expect(JSON.parse(readFileSync(file)).until_ms).toBe(12_000);
+  const report = execFileSync(await findProgram(), ["run", "--json", file], { maxBuffer: 2 ** 28 });
+  expect(JSON.parse(report)).toMatchObject({ verdict: "ok", notes: [] });
+  await expect(page.locator("#verdict")).not.toContainText("on this run");
 });
 
 test("runs that part after a minute are compared there", async ({ page }) => {

@@ -1,5 +1,6 @@
 // Plans traffic and random faults as entries of the script. Time is divided into periods. The entries of a period depend
-// on the seed, the period's number and the plan, but not on when they are made.
+// on the seed, the period's number and the plan, but not on when they are made. They are optional: traffic
+// skips its turn while its client waits, and the script reaches past the run's end.
 
 import { isConnection } from "../clients.js";
 import { SCRIPT_MAX, scriptOf } from "../player/script.js";
@@ -83,7 +84,7 @@ export class Planner {
     const fill = (origin, length, make) => {
       for (let k = Math.floor(plan.to_ms / length) + 1; k * length <= to_ms && items.length < room; k++)
         for (const entry of make(randomOf([seed % 2 ** 32, Number(origin === "faults"), k]), k))
-          items.push({ entry, origin });
+          items.push({ entry: { ...entry, optional: true }, origin });
     };
     if (plan.faults) fill("faults", FAULT_MS, (random, period) => this.fault(plan, random, period));
     if (plan.traffic)

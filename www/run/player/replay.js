@@ -101,8 +101,9 @@ class Rerun {
     const [{ entry, origin }] = items;
     const at_ms = Math.round((entry.at_ms + this.delay) * 1000) / 1000;
     const after = entry.after || at_ms === this.actedAt ? AFTER_ALL : 0;
+    const optional = entry.optional ?? false;
     const append = (/** @type {Action} */ action) =>
-      this.write(origin, () => sim.replace_script(origins.length, [{ ...action, at_ms, after }]));
+      this.write(origin, () => sim.replace_script(origins.length, [{ ...action, at_ms, after, optional }]));
     if (isPlanned(origin)) {
       const action = translator.renumbered(actionIn(entry));
       if (action) append(action);

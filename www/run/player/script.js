@@ -66,7 +66,7 @@ export const actorOf = (origin) =>
   origin === "script" || origin === "traffic" || origin === "faults" ? origin : "user";
 
 /** @param {ScriptEntry} entry */
-export const actionIn = ({ at_ms: _, after: __, ...action }) => /** @type {Action} */ (action);
+export const actionIn = ({ at_ms: _, after: __, optional: ___, ...action }) => /** @type {Action} */ (action);
 
 /** The actions of the user's gesture that begins with an entry; none if none does. @param {Branch} branch @param {number} first */
 export function gestureAt(branch, first) {
@@ -84,7 +84,9 @@ export function resumed(stopped, now) {
   return stopped.entries.map((entry) => {
     // An entry at this very time could come before events that have already happened.
     const at_ms = Math.round(Math.max(entry.at_ms + pause, now + TICK_MS) * 1000) / 1000;
-    return at_ms === entry.at_ms ? entry : { ...actionIn(entry), at_ms };
+    return at_ms === entry.at_ms
+      ? entry
+      : { ...actionIn(entry), at_ms, ...(entry.optional && { optional: true }) };
   });
 }
 

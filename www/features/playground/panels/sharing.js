@@ -26,7 +26,10 @@ import { errorWords, notice } from "../../../lib/notices.js";
  */
 export async function openSharing(session, { save: savePicture, open, fields }) {
   if (!session.player.sim) return notice("The run is still loading. Try again in a moment.");
-  const scenario = session.player.simulation.scenario();
+  const { simulation, touched, now, scenario: branch } = session.player;
+  const scenario = simulation.scenario();
+  // A changed run has no end. Its file must hold all that the user has seen.
+  if (touched) scenario.until_ms = Math.max(branch.until_ms ?? 0, Math.ceil(now));
   const bare =
     lessonLink(session.director, session.selection.picture) || pageAddress() + (await session.link());
   const json = JSON.stringify(scenario, null, 2);
