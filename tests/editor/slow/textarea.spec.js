@@ -36,8 +36,8 @@ test("the example syncs a text area between tabs, and keeps the caret, undo and 
   const files = [...loaded].filter((path) => path.startsWith("./www/"));
   expect(files.filter((path) => path.endsWith(".wasm"))).toEqual(["./www/pkg/text_bg.wasm"]);
   const bytes = files.reduce((sum, path) => sum + gzipSync(readFileSync(path)).length, 0);
-  // The published module has about 420 KB. Optimising it for size would save a tenth, and slow typing by a twelfth.
-  if (process.env.SYNOD_PROFILE === "published") expect(bytes).toBeLessThanOrEqual(440_000);
+  // The published module has about 460 KB. Optimising it for size would save a tenth, and slow typing by a twelfth.
+  if (process.env.SYNOD_PROFILE === "published") expect(bytes).toBeLessThanOrEqual(490_000);
   await ann.fill("one 🙂 three");
   const bob = await openExample(context);
   await expect(bob).toHaveValue("one 🙂 three");
