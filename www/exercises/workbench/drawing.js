@@ -30,11 +30,11 @@ const drawFailureLink = (stage) =>
     Go to the failure
   </button>`;
 
-/** Fills the stage while its nodes start, which takes seconds in Python. @param {string} [failure] what the run will show */
+/** Fills the stage while its nodes start, which takes seconds in Python. @param {string} [failure] what the check has found */
 export const drawWaiting = (failure) =>
   html`<div class="exercise-waiting">
     <progress aria-label="Preparing the run"></progress>
-    ${failure ? html`<p>${failure}</p>` : nothing}
+    ${failure ? html`<p>${failure}<br />Synod shortens this run, so it may fail with other values.</p>` : nothing}
   </div>`;
 
 /** The caption of the run that the stage shows at first. @param {string} name of its check */
