@@ -44,9 +44,10 @@ export function openHomework({ id, title }) {
           <h2>Grade it</h2>
           <p>
             Download the submissions, for example from Moodle or Canvas. Put them into a checkout of Synod as
-            <code>homework.zip</code>, and run there:
+            <code>homework.zip</code>. Run <code>./build.sh build</code> there once, and then:
           </p>
           ${drawCommand(`node www/package/synod.js grade homework.zip --exercise ${id} --csv marks.csv`)}
+          <p class="soft">If you have installed the npm package, run <code>npx synod grade</code> instead.</p>
         </section>`,
   );
 }
