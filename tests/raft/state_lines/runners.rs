@@ -222,6 +222,18 @@ fn a_finding_and_the_recording_have_the_place_in_the_code() {
     let logs = runs_in(&text).runs[0].logs(&inputs).expect("a run");
     let row = logs.recording(&report)["whole"]["raft"]["states"][10].take();
     assert_eq!(json!([row[11], row[12], row[13]]), json!(["raft.go:150", 0, 7.0]));
+    assert_eq!(runs_in(&text).table()["runs"][0]["finding_place"], "a.log:11");
+}
+
+/// A node that is stuck prints nothing, so its last line is from other code.
+#[test]
+fn a_stall_names_no_place_in_the_code() {
+    let text =
+        lines(&format!("{START}; 2 1 F 0 0 [] at=RequestVote")) + "--- FAIL: TestA (1.00s)\n";
+    let runs = runs_in(&text);
+    let report = runs.runs[0].result.as_ref().expect("a report");
+    assert_eq!(report.stalls[0].at.as_deref(), Some("RequestVote"));
+    assert!(!report.lines().concat().contains("RequestVote"));
 }
 
 #[test]

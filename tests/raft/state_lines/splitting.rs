@@ -155,6 +155,25 @@ fn lost_disks_never_pass() {
 }
 
 #[test]
+fn tests_of_go_without_v_get_that_advice_and_no_finding() {
+    let blank = "0 0 F - 0 []; 1 0 F - 0 []; 2 0 F - 0 []";
+    // The second test may end before most of its nodes have left term 0.
+    for second in ["1 1 C 1 0 []", "2 1 C 2 0 []; 1 1 F 2 0 []; 2 1 L 2 0 []", "0 1 C 0 0 []"] {
+        for end in ["PASS\n", "--- FAIL: TestB (1.00s)\nFAIL\n"] {
+            let second = with(&format!("{blank}; {second}"), "boot=second-boot");
+            let text = format!("{}{second}{end}", with(START, "boot=first-boot"));
+            let refusal = check(&text).expect_err("two tests");
+            assert!(refusal.advice.contains("`go test -v`"), "{refusal}");
+        }
+    }
+    // All nodes print before they read their disks. A bug after that is still found.
+    let again =
+        with(&format!("{blank}; 0 1 F 0 0 [1]; 1 1 F 0 0 [1]; 1 1 F 2 0 [1]"), "boot=second-boot");
+    let report = check(&(with(START, "boot=first-boot") + &again)).expect("one test");
+    assert_eq!(report.findings[0].rule, "two-votes");
+}
+
+#[test]
 fn the_nodes_of_earlier_tests_are_left_out_with_a_note() {
     let (all, old) =
         (|boot| lines(&format!("2 1 F 0 1 [1] boot={boot}")), lines("1 4 L 1 0 [] boot=1"));

@@ -8,7 +8,8 @@ use super::run::{Index, Line, LineId, NO_LINE, Node, NodeId, Replica, Role, Run,
 use super::slips::{self, Sorting};
 use super::tester::Test;
 use super::whole::{
-    SIZE_ADVICE, VOTE_ADVICE, extra_node, put_in_order, resolve_votes, second_cluster, second_test,
+    SIZE_ADVICE, VOTE_ADVICE, blank_cluster, extra_node, put_in_order, resolve_votes,
+    second_cluster, second_test,
 };
 use crate::read::values::shortened;
 use serde_json::Value;
@@ -56,6 +57,8 @@ pub struct Reader {
     sorting: Sorting,
     /// The first state below a second `=== RUN`.
     second_start: Option<(LineId, Problem)>,
+    /// See [`blank_cluster`].
+    blank_starts: Vec<LineId>,
 }
 
 #[derive(Default)]
@@ -245,6 +248,17 @@ impl Reader {
             let is_blank = (line.term, line.last) == (0, 0) && (before.term, before.last) != (0, 0);
             if is_blank && (!line.keeps_boot || self.run.has_short_boots) {
                 (life.has_stopped, life.is_blank) = (true, true);
+                let has_begun =
+                    |it: &Node| it.lines.last().is_some_and(|id| self.run.line(*id).term > 0);
+                if self
+                    .run
+                    .nodes
+                    .iter()
+                    .zip(&self.lives)
+                    .all(|(it, life)| life.is_blank || !has_begun(it))
+                {
+                    self.blank_starts.push(id);
+                }
                 return Ok(());
             }
             line.is_restart = std::mem::take(&mut life.has_stopped) && previous != NO_LINE;
@@ -439,6 +453,7 @@ impl Reader {
         match second_test(run) {
             Some(second) => start.or(order).or(Some(second)),
             None => (start.or(order).or_else(|| extra_node(run)).or_else(|| second_cluster(run)))
+                .or_else(|| blank_cluster(run, &self.blank_starts))
                 .filter(|_| run.has_finding()),
         }
     }

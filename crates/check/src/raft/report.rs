@@ -109,10 +109,6 @@ impl Report {
         for (at, stall) in self.stalls.iter().enumerate() {
             lines.push(format!("Note: {}", stall.text));
             lines.extend((at == 0).then(|| format!("  {}", self.stall_caveat)));
-            let Stall { node, line, at: code, .. } = stall;
-            lines.extend(
-                code.iter().map(|it| format!("  Node {node} printed line {line} in {it}.")),
-            );
             lines.extend(cause_line(stall.cause).map(|it| format!("  {it}")));
         }
         lines

@@ -287,6 +287,7 @@ impl Runs {
                 "headline": headline.unwrap_or_else(|| run.lines().swap_remove(0)),
                 "rule": finding.map(|it| it.rule), "kind": *kinds.entry(run.kind()).or_insert(next),
                 "test": run.test, "states": run.states, "nodes": run.nodes, "notes": notes,
+                "finding_place": finding.map(|_| run.place()),
             })
         });
         json!({

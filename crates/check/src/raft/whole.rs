@@ -5,7 +5,7 @@ use super::run::{Line, LineId, Node, Role, Run, Vote};
 use std::collections::BTreeSet;
 
 pub const VOTE_ADVICE: &str = "Print the vote as that node prints `node`, and null for none.";
-pub const SIZE_ADVICE: &str = "If a new test starts here, keep the tester's lines in the log, \
+pub const SIZE_ADVICE: &str = "If a new test starts here, keep the tester's lines in the log (`go test -v`), \
     or print `run`. If several clusters print at once, print `group`. If the members change, print \"nodes\":\"changing\".";
 
 /// Orders the lines by `ms`. Several files without it are merged by how far their nodes have come.
@@ -83,18 +83,22 @@ pub fn second_test(run: &Run) -> Option<(LineId, Problem)> {
         keeps_boot |= is_new && line.keeps_boot;
         emptied.len() >= if is_alone || keeps_boot { size } else { 3 - usize::from(had_leader) }
     })?;
+    Some(starts_again(run, line))
+}
+
+/// Where all nodes were blank at once, one that has lost its state is enough. `starts` has the line after each such moment.
+pub fn blank_cluster(run: &Run, starts: &[LineId]) -> Option<(LineId, Problem)> {
+    let is_first = |line: &&Line| starts.iter().any(|it| line.previous < *it && *it <= line.id);
+    let mut firsts = run.in_order().filter(|line| line.follows_blank).filter(is_first);
+    firsts.find(|line| goes_back_to_start(run, line, false)).map(|line| starts_again(run, line))
+}
+
+fn starts_again(run: &Run, line: &Line) -> (LineId, Problem) {
     let problem = format!("node {} starts again with nothing", run.name(line.node));
-    let advice = match run.test.label() {
-        Some(_) => {
-            "The tester starts no new test there. If a new cluster starts there, print a `run` that is new for each. \
-            If not, the nodes do not store their state, or do not read it at a start."
-        }
-        None => {
-            "If a new test starts here, keep the tester's lines in the log (2>&1), let it name each test, or print `run`. \
-            If this is one test, the nodes do not store their state."
-        }
-    };
-    Some((line.id, (problem, advice.to_owned())))
+    let advice = "If a new test starts here, let the tester name it: use `go test -v` or `pytest -sv`, with `2>&1`. \
+        If one test starts several clusters, print a `run` that is new for each. \
+        If this is one cluster, the nodes do not store their state, or do not read it at a start.";
+    (line.id, (problem, advice.to_owned()))
 }
 
 /// Whether a node seems to have started again, although no `boot` says so: its term falls, or all that it had committed is gone.
