@@ -15,7 +15,7 @@
 //		}
 //	})
 //
-// 3. Run: go test -v -run 3B 2>&1 | tee out.log | synod check
+// 3. Run: go test -v 2>&1 | tee out.log | synod check
 //    In the lab of 2026, put make RUN="-run 3B" raft1 in place of go test.
 //
 // Leave out Snapshot until you take snapshots, and Applied if you change it without the lock.

@@ -197,9 +197,11 @@ test("the search takes plain text in any case, and Back skips the user's lines",
 
 test("a stall opens at the last states, which its note compares, and is not marked as wrong", async () => {
   const stalls = [{ state: 0, kind: "follower-behind", entry: 2, headline: "A fact.", why: "", cause: "c" }];
-  const playback = await play([{ node: 2, log: [1] }, { node: 0, log: [1, 1] }, "FAIL"], { stalls });
-  const { headline, broken, source, mark, cause } = playback.story();
-  assert.deepEqual([headline, broken, source, cause], ["A fact", false, 0, "c"]);
+  const playback = await play([{ node: 2, log: [1], at: "Vote" }, { node: 0, log: [1, 1] }, "FAIL"], {
+    stalls,
+  });
+  const { headline, broken, source, mark, cause, at } = playback.story();
+  assert.deepEqual([headline, broken, source, cause, at], ["A fact", false, 0, "c", undefined]);
   assert.deepEqual([playback.player.position, mark.outline], [2, ["node 2 entry 2"]]);
 });
 

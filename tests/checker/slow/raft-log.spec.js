@@ -127,6 +127,33 @@ test("a log is pasted node by node, mended by a paste, and found again", async (
   await expect(field).toBeVisible();
 });
 
+test("a paste after a check replaces the old log, unless it is from another node", async ({ page }) => {
+  const fields = page.locator("#raft-log textarea");
+  const outputs = (ending) => outputOf("TestA", "passes", 1) + outputOf("TestB", ending, 2);
+  await page.goto("/#/raft-log");
+  await fields.fill(outputs("breaks"));
+  await press(page, "Check");
+  await expect(page.getByRole("row").first()).toContainText(/The pasted text:24\s.*term-falls/s);
+  await press(page, "Instructions");
+  await fields.last().focus();
+  await paste(page, outputs("passes"));
+  await expect(fields.first()).toHaveValue(outputs("passes"));
+  await press(page, "Check");
+  await expect(page.getByRole("heading", { name: "2 runs: 2 are clean" })).toBeVisible();
+
+  // A text without states is refused, and is then replaced too.
+  await paste(page, "build failed");
+  await press(page, "Check");
+  await expect(page.locator("#raft-log .recording-start [role=alert]")).toContainText("no state line");
+  await paste(page, linesOf(0));
+  await expect(fields.first()).toHaveValue(linesOf(0));
+  await press(page, "Check");
+  await expect(headlineIn(page)).toBeVisible();
+  await paste(page, linesOf(1));
+  await expect(fields.first()).toHaveValue(linesOf(0));
+  await expect(fields.nth(1)).toHaveValue(linesOf(1));
+});
+
 test("200 runs open on their table, with the bad ones first, and a failed test is not green", async ({
   page,
 }) => {

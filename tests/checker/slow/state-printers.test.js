@@ -240,7 +240,7 @@ for (const [language, { extension, command, build, skip, struct, encode = JSON.s
     if (language === "go")
       test("the guide's pipe gives each test its verdict", () => {
         cpSync("tests/checker/printers/mock_test.go", join(folder, "mock_test.go"));
-        const pipe = 'synod() { "$0" "$@"; }; go test -v -run 3B 2>&1 | tee out.log | synod check';
+        const pipe = 'synod() { "$0" "$@"; }; go test -v 2>&1 | tee out.log | synod check';
         const { status, stdout } = spawnSync("sh", ["-c", pipe, program], { cwd: folder, encoding: "utf8" });
         assert.equal(status, 3, stdout);
         assert.match(stdout, /^TestFails3B[^]*no agreement[^]*passes[^]*^2 runs: 1 failed/m);

@@ -43,9 +43,9 @@ const RUN_ELSEWHERE = {
     "tests/grader/slow/workspace-grade.test.js",
     "--watch grades each save",
   ],
-  "go test -v -run 3B 2>&1 | tee out.log | synod check": [
+  "go test -v 2>&1 | tee out.log | synod check": [
     "tests/checker/slow/state-printers.test.js",
-    "go test -v -run 3B 2>&1 | tee out.log | synod check",
+    "go test -v 2>&1 | tee out.log | synod check",
   ],
   "cargo test -- --nocapture --test-threads=1 2>&1 | tee out.log | synod check": [
     "tests/checker/slow/state-printers.test.js",

@@ -61,6 +61,8 @@ export interface RunList {
     verdict: "invalid" | "failed" | "refused" | "unknown" | "valid";
     headline: string;
     rule: string | null;
+    /** Such as "out.log:66". */
+    finding_place: string | null;
     notes: string[];
     /** It is equal for runs with the same finding or failure. */
     kind: number;

@@ -27,6 +27,12 @@ const PAGE = "raft-log";
 /** The storage key of the texts in the fields. */
 const DRAFT = "synod-raft-log-draft";
 
+/** Whether both texts name nodes, and none is in both. @param {string[]} texts */
+function areOtherNodes(...texts) {
+  const [old, added] = texts.map((text) => new Set(text.match(/(?<=\bnode\\?["']: ?)[^,}]+/g)));
+  return old.size > 0 && added.size > 0 && ![...added].some((node) => old.has(node));
+}
+
 export class RaftLogPage extends RecordingPage {
   /** The texts in the fields. @type {string[]} */
   texts = [recall(DRAFT) ?? []].flat().map(String);
@@ -45,16 +51,24 @@ export class RaftLogPage extends RecordingPage {
     addEventListener("paste", (event) => host.hidden || this.paste(event));
   }
 
-  /** A paste into a text edits it. Any other paste fills the next field. @param {ClipboardEvent} event */
+  hasChecked() {
+    return Boolean(this.result || hasKept() || this.news.error);
+  }
+
+  /**
+   * A paste into a text edits it. Any other paste fills the next field. After a check, it replaces the texts instead,
+   * unless it is from other nodes.
+   * @param {ClipboardEvent} event
+   */
   paste(event) {
     const { target } = event;
     const text = event.clipboardData?.getData("text") ?? "";
     const field = target instanceof HTMLTextAreaElement ? target : null;
     if (!text || (field ? field.value && text.length <= SHOWN_MAX : takesText(target))) return;
     event.preventDefault();
-    // A text that is pasted over a result begins anew, unless that result may lack a node.
-    if (this.start.hidden && this.result?.list.runs[0].verdict !== "unknown") this.texts = [];
+    const isNew = !field?.value && this.hasChecked() && !areOtherNodes(this.texts.join("\n"), text);
     if (this.start.hidden) this.showInstructions();
+    if (isNew) this.setTexts([]);
     const fields = [...this.start.querySelectorAll("textarea")];
     if (!field?.value) this.setTexts([...this.texts.filter(Boolean), text]);
     else {

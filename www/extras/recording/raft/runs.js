@@ -58,8 +58,9 @@ export class Checker {
   }
 }
 
-/** A run's name and where it starts. @param {RunList["runs"][number]} run */
-export function placeOf({ name, files, line }) {
+/** Where a run's finding is, or else where it starts. @param {RunList["runs"][number]} run */
+export function placeOf({ name, files, line, finding_place }) {
+  if (finding_place) return finding_place;
   if (files.length > 1) return `${files[0]} and ${counted(files.length - 1, "more file")}`;
   return name === files[0] ? "" : `${files[0]}:${line}`;
 }

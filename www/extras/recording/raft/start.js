@@ -1,6 +1,7 @@
 // The instructions of "Check your Raft", with the fields for pasted logs.
 
 import { live } from "lit-html/directives/live.js";
+import { commandCode } from "../../../lib/command.js";
 import { html, nothing, onSubmit, valueOf } from "../../../lib/dom.js";
 import { counted } from "../../../lib/format.js";
 import { routeHash } from "../../../run/links/route.js";
@@ -24,7 +25,9 @@ function drawFields(page) {
     const hint =
       k === 0
         ? "Paste what your tests printed, or drop files or a folder"
-        : "If each node has its own log, paste the next one here";
+        : page.hasChecked()
+          ? "Paste a new log here. It replaces the text above, unless it is from another node"
+          : "If each node has its own log, paste the next one here";
     return html`<textarea
       aria-label=${k === 0 ? "Your log" : `Log ${k + 1}`}
       placeholder=${isLong ? `${counted(text.trimEnd().split("\n").length, "line")} pasted` : hint}
@@ -68,8 +71,8 @@ export const drawInstructions = (page, news) =>
     <h2>What to print</h2>
     <p>
       Copy a printer beside your Raft. Its first lines say how to call it. It prints only what has changed, so
-      long runs stay small. Then save what your tests print: <code>go test -v -run 3B > out.log 2>&1</code> or
-      <code>cargo test -- --nocapture --test-threads=1 > out.log 2>&1</code>
+      long runs stay small. Then save what your tests print: ${commandCode("go test -v > out.log 2>&1")} or
+      ${commandCode("cargo test -- --nocapture --test-threads=1 > out.log 2>&1")}
     </p>
     <p>
       ${["state_printer.go", "state_printer.py", "state_printer.rs"].map((name) => html`<button @click=${() => page.download(name)}>Download ${name}</button> `)}

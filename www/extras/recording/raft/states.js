@@ -95,6 +95,7 @@ export function findingSteps(excerpt) {
 
 /**
  * A note on a stall compares the nodes' last states. So its step shows the end of the run, and not the line that it names.
+ * It names no place in the code: a node that is stuck prints nothing, so its last line is from other code.
  * @param {Excerpt} excerpt
  * @param {RaftFinding} stall
  * @returns {FailureStep}
@@ -108,7 +109,6 @@ function stallStep(excerpt, { state, rule, entry, headline, why, cause }) {
     headline: oneLine(excerpt.withShortNames(headline).replace(/\.$/, ""), 400),
     why,
     cause,
-    at: state.at,
     mark: { outline: [entry ? `${node} entry ${entry}` : node], focus: { entry } },
   };
 }
