@@ -48,9 +48,23 @@ test("a violation leads to the step in which the mutant acted, and a failed fetc
   await expect(page.locator(".rust [role=alert]")).toContainText("could not be loaded");
   await page.unroute("**/follower.rs");
   await press(page, "Where it acted");
-  await expect(lit(page)).toContainText("left_out");
-  await page.locator(".rust-bug + button").click();
   await expect(page.locator(".rust-code .is-bug")).toContainText("Mutant::NoLogCheck");
+  await expect(page.locator(".rust-code .is-bug")).toBeInViewport();
+  await press(page, "on_request_vote");
+  await expect(page.locator(".rust-code")).toContainText("left_out");
+});
+
+test("a line that was chosen in one run does not decide where the next one scrolls", async ({ page }) => {
+  await openRun(page, "paxos?lesson=two-proposers&step=a-is-refused&side=rust");
+  await expect(lit(page)).toBeInViewport();
+  await page.goto("./#/raft?lesson=leader-crash&step=6&side=rust");
+  await expect(lit(page)).toContainText("Committed");
+  await press(page, "Whole file");
+  await expect(page.getByRole("button", { name: "Only the function" })).toBeVisible();
+  await page.locator(".rust-code li").last().scrollIntoViewIfNeeded();
+  await page.goto("./#/paxos?lesson=two-proposers&step=a-is-refused");
+  await expect(lit(page)).toContainText("refused");
+  await expect(lit(page)).toBeInViewport();
 });
 
 test("on a phone, a link shows its function, apart from those that ran", async ({ page }) => {

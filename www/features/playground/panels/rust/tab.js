@@ -81,13 +81,16 @@ export class RustTab {
     this.#choice = undefined;
   }
 
-  /** Goes to the step in which the mutant has led to the violation. Without one, it shows the mutant's lines. */
+  /** Goes to the step in which the mutant has led to the violation, if there is one, and shows the mutant's line nearest to it. */
   async showBug() {
     const session = this.side.current();
     const cause = causeOfViolation(session.player);
     if (cause) session.seekEvent(cause.event);
     const first = await this.#findBug();
-    await this.#showSpot(cause ?? first);
+    const [nearest] = this.#bug.spots
+      .filter(({ file }) => file === cause?.file)
+      .sort((a, b) => Math.abs(a.line - Number(cause?.line)) - Math.abs(b.line - Number(cause?.line)));
+    await this.#showSpot(nearest ?? first ?? cause);
   }
 
   /** @param {Spot} [spot] */
@@ -117,6 +120,7 @@ export class RustTab {
     } else if (mutantOf(player) !== this.#bug.mutant)
       // The user has chosen a bug in "Break a rule".
       void this.#findBug().then((first) => this.#showSpot(player.isOwn ? first : undefined));
+    if (!side.code) this.reset();
     // The user's own choice is known already, so this one is a link's.
     if (side.code && !this.#choice) this.#isSought = true;
     if (side.code && (this.#choice ??= { moment: this.#moment }).moment !== this.#moment) side.showCode("");
