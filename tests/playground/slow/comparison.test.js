@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { resultsOf } from "../../../www/features/compare/details.js";
+import { DifferenceMarks } from "../../../www/features/compare/differences.js";
 import { harmRows } from "../../../www/features/compare/figures.js";
 import { guidesOf } from "../../../www/features/compare/guides.js";
 import { Pair } from "../../../www/features/compare/pair.js";
@@ -152,3 +153,50 @@ test("the results need no report, whose cost grows with the run", async (context
   assert.ok(new Map(resultsOf(directors[0])).has("Leader in the end"));
   assert.equal(report.mock.callCount(), 0);
 });
+
+/** The parts that get a mark in a comparison of two Raft runs, in which node 0 stands for election at once. */
+async function markedAt(ms, picture, ...changes) {
+  const directors = [];
+  for (const { script = [], ...change } of changes) {
+    const director = await directorOf({
+      ...{ protocol: "raft", nodes: 3, network: { latency_ms: [10, 10] }, clients: { count: 0 }, ...change },
+      script: [{ at_ms: 0, do: "timeout", node: 0, timer: "election" }, ...script],
+    });
+    director.player.seek(ms);
+    directors.push(director);
+  }
+  const scene = { state: { now: { picture } } };
+  return DifferenceMarks.prototype.differingParts.call({ scene }, directors, { width: 620, height: 350 });
+}
+
+test("sites alone mark nothing", async () => {
+  const sites = [
+    { name: "East", nodes: [0] },
+    { name: "Central", nodes: [1], distance_ms: { East: 10 } },
+    { name: "West", nodes: [2], distance_ms: { East: 20, Central: 10 } },
+  ];
+  assert.deepEqual(await markedAt(5, "cluster", {}, { sites }), []);
+});
+
+test("more nodes mark no node whose state is the same", async () => {
+  const marked = await markedAt(5, "cluster", {}, { nodes: 9 });
+  assert.ok(marked.includes("node 8"));
+  assert.deepEqual(
+    marked.filter((name) => /^node [12]/.test(name)),
+    [],
+  );
+});
+
+for (const picture of ["cluster", "logs"])
+  test(`${picture}: a log that has only scrolled gets no mark`, async () => {
+    const write = (k) => ({ at_ms: 50 + 5 * k, do: "request", client: k, node: 0, op: { put: ["x", k] } });
+    const runOf = (length) => ({
+      script: [{ at_ms: 45, do: "crash", node: 2 }, ...Array.from({ length }, (_, k) => write(k))],
+    });
+    const marked = await markedAt(300, picture, runOf(2), runOf(20));
+    assert.ok(marked.includes("node 0"));
+    assert.deepEqual(
+      marked.filter((name) => /^(node 2|entry)/.test(name)),
+      [],
+    );
+  });

@@ -14,6 +14,8 @@ import { differingSettings } from "../../run/words/settings.js";
 const BADGE_RADIUS = 9;
 /** During playback, the runs are compared at this interval, in real milliseconds. */
 const COMPARE_MS = 200;
+/** The names of the parts of a log, which scrolls. */
+const OF_LOG = /^(node \d+ )?(log|entry|slot|snapshot|conflict)\b/;
 
 /**
  * Names for each run the settings that differ, unless its title does. Other faults or requests would spoil such a
@@ -90,17 +92,33 @@ export class DifferenceMarks {
   /** Draws both runs in this scene's way, and compares the texts of each part. @param {Director[]} directors @param {Size} size */
   differingParts(directors, size) {
     const { session, state } = this.scene;
-    const [left, right] = directors.map(({ player, view }) => {
+    const nodes = differingNodes(directors).map(({ id }) => `node ${id}`);
+    // More nodes get fewer words each, so only their states can be compared.
+    if (new Set(directors.map(({ player }) => player.frame().everyNode().length)).size > 1) return nodes;
+    const drawings = directors.map(({ player, view }) => {
       player.frame();
       const moment = momentOf(player, { mark: { focus: session?.caption.mark.focus } });
       const drawing = new Drawing(size);
+      // Sites change how much of each node a picture tells.
+      moment.sites = [];
       view.pictures[pictureName(view, moment.options, state.now.picture)].draw(drawing, moment);
-      return textsByPart(drawing);
+      return drawing;
     });
+    const [left, right] = drawings.map(textsByPart);
+    // Logs that show other columns have other texts, even if they are equal.
+    const isAligned = new Set(drawings.map(columnsOf)).size === 1;
     const names = [...new Set([...left.keys(), ...right.keys()])];
-    const nodes = differingNodes(directors).map(({ id }) => `node ${id}`);
-    return names.filter((name) => left.get(name) !== right.get(name) || nodes.includes(name));
+    // A timer surrounds the texts of its node, which has a mark of its own.
+    return names
+      .filter((name) => !name.endsWith(" timer") && (isAligned || !OF_LOG.test(name)))
+      .filter((name) => left.get(name) !== right.get(name) || nodes.includes(name));
   }
+}
+
+/** Which columns the logs show, and how wide they are. The picture "Logs" tells that only by its cells. @param {Drawing} drawing */
+function columnsOf({ columns, parts }) {
+  const cells = [...parts].filter(([name]) => name.startsWith("node 0 entry"));
+  return JSON.stringify([columns, cells], ["index", "width"]);
 }
 
 /** @param {Drawing} drawing */
