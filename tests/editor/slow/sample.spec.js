@@ -167,8 +167,22 @@ test("the cursor keeps its height when the look inside opens, and the lines wrap
 test("the sample's headline counts the editors of other tabs", async ({ context }) => {
   const [page, other] = [await visit(context), await visit(context)];
   await expect(page.locator("#editor-story h1")).toHaveText("4 editors share one text");
+  await expect(page.locator("#editor-story")).not.toContainText("Open a second tab");
   await other.close();
   await expect(page.locator("#editor-story h1")).toHaveText("Two editors share one text");
+  await expect(page.locator("#editor-story")).toContainText("Open a second tab");
+});
+
+test("the second editor shows nothing until its code has arrived", async ({ page }) => {
+  const { promise: arrival, resolve: arrive } = Promise.withResolvers();
+  await page.route("**/*.js", async (route) => {
+    if (route.request().frame().parentFrame()) await arrival;
+    await route.continue();
+  });
+  await page.goto("./#/editor", { waitUntil: "commit" });
+  await expect(page.locator(".editor-second iframe")).toHaveCSS("opacity", "0");
+  arrive();
+  await expect(page.locator(".editor-second iframe")).toHaveCSS("opacity", "1");
 });
 
 test("two first visits at once get the sample once, and a later visit finds what was typed", async ({

@@ -72,7 +72,14 @@ export function drawPage(open, parts) {
 /** The second editor is a separate page, which syncs with this one like another tab. @param {OpenText} open */
 function drawSecond({ doc }) {
   const address = `${location.pathname}${routeHash("editor", { doc, beside: "1" })}`;
-  return html`<iframe title="A second editor of the same text" src=${address}></iframe>`;
+  // Until its code has started, every page looks like the playground.
+  const reveal = (/** @type {{ target: HTMLIFrameElement }} */ { target }) => {
+    target.contentDocument?.body.classList.add("beside");
+    target.contentDocument?.body.setAttribute("data-page", "editor");
+    target.style.opacity = "";
+  };
+  const title = "A second editor of the same text";
+  return html`<iframe title=${title} src=${address} style="opacity: 0" @load=${reveal}></iframe>`;
 }
 
 /**

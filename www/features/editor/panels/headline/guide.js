@@ -63,7 +63,7 @@ export class SampleGuide {
         next: { label: "Go online again", sign: Wifi, run: reconnect },
       };
     }
-    const tab = { label: OPEN_TAB, run: () => this.panes.openTab() };
+    const tab = count > 2 ? [] : [{ label: OPEN_TAB, run: () => this.panes.openTab() }];
     const isNew = isUnedited(text);
     if (this.wasOffline && !isNew) {
       const isInSync = syncWords(text).tone === "good" && !this.awaitsMerge();
@@ -73,7 +73,7 @@ export class SampleGuide {
           isInSync ? `${all} editors show the same text again` : "The editors are syncing",
           "The text is a CRDT: edits merge without a server.",
         ],
-        links: [{ label: "Why this order?", run: () => this.inside.explain() }, tab],
+        links: [{ label: "Why this order?", run: () => this.inside.explain() }, ...tab],
         next: { label: "Start your own text", sign: Plus, run: () => this.panes.offerNewText() },
       };
     }
@@ -84,7 +84,7 @@ export class SampleGuide {
     const goOffline = { label: "Go offline", sign: WifiOff, run: disconnect };
     return {
       words: [headline, "Take one offline, type in both, and watch the edits merge."],
-      links: isNew ? [goOffline, tab] : [tab],
+      links: isNew ? [goOffline, ...tab] : tab,
       next: isNew
         ? { label: "Play a merge", sign: Play, run: () => this.play(), isDisabled: !editors[1]?.view }
         : goOffline,
