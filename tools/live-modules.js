@@ -43,6 +43,8 @@ export class LiveModules extends EventEmitter {
   #isFresh = new Map();
   /** The modules that pages wait for. @type {Set<string>} */
   #awaited = new Set();
+  /** The modules that wasm-bindgen prepares for a page. @type {Set<string>} */
+  #preparing = new Set();
   /** The step that compiles the other modules' drafts. @type {import("./run.js").Step | undefined} */
   #completing;
   /** Each kind of job waits for the one before it. */
@@ -55,7 +57,8 @@ export class LiveModules extends EventEmitter {
 
   /** What the open pages show. */
   get status() {
-    return { error: this.error, isAwaited: this.#awaited.size > 0, progress: this.#completing?.progress };
+    const progress = this.#awaited.size > 0 ? this.#completing?.progress : undefined;
+    return { error: this.error, isAwaited: this.#awaited.size + this.#preparing.size > 0, progress };
   }
 
   /** Whether each module that a page can get was compiled from the files as they are now. */
@@ -94,10 +97,12 @@ export class LiveModules extends EventEmitter {
       }
       this.#awaited.delete(name);
       const profile = this.isOptimised ? "quick" : "draft";
-      if (modules.changedModules(profile, [name]).length > 0)
-        await new Steps(1).take(`Preparing the module “${name}”`, (step) =>
-          modules.wrapModules(step, profile, [name]),
-        );
+      if (modules.changedModules(profile, [name]).length > 0) {
+        this.#preparing.add(name);
+        await new Steps(1)
+          .take(`Preparing the module “${name}”`, (step) => modules.wrapModules(step, profile, [name]))
+          .finally(() => this.#preparing.delete(name));
+      }
       return modules.packageOf(profile);
     };
     const job = (this.#wrapping.get(name) ?? Promise.resolve()).then(wrap, wrap);

@@ -32,8 +32,9 @@ name=$(basename "$2" .wasm)
 echo "$2" >>wrapped
 cp "$2" "$1/$name"_bg.wasm
 echo "export let initSync, run, setProgram, Simulation, profile = '$(cat "$2")';" >"$1/$name.js"`;
-/** Gives the page modules that run. */
+/** Gives the page modules that run. It waits while the checkout has a file "hold". */
 const REAL_BINDGEN = `
+while [ -e hold ]; do sleep 0.1; done
 shift $(($# - 2))
 name=$(basename "$2" .wasm)
 cp "${resolve("www/pkg")}/$name.js" "${resolve("www/pkg")}/$name"_bg.wasm "$1"`;

@@ -1,6 +1,6 @@
 // What an open page does under ./build.sh serve when files change. Cargo is a mock, and the wasm modules are those of www/pkg.
 import { expect, test } from "@playwright/test";
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { servedCheckout } from "../served-checkout.js";
 import { installed } from "../../common/service-worker.js";
@@ -108,7 +108,10 @@ test("the start page, Raft and the editor need only the first modules, and the o
       name,
     );
   };
-  await page.goto(address);
+  writeFileSync(file("hold"), "");
+  await page.goto(address, { waitUntil: "commit" });
+  await expect(page.locator("#notices")).toContainText("still being built. ");
+  rmSync(file("hold"));
   await expect(page.locator("#home svg text").first()).toBeVisible();
   await open("raft");
   await page.goto(`${address}#/editor`);
