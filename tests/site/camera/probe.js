@@ -97,9 +97,18 @@ export function installProbe() {
     }
   };
 
+  // The page cuts long work into tasks with a message to itself (www/lib/tasks.js).
+  const UntrackedChannel = MessageChannel;
+  window.MessageChannel = class extends MessageChannel {
+    constructor() {
+      super();
+      after(this.port2, "postMessage", () => track(event(this.port1, "message")));
+    }
+  };
+
   const nextTask = () =>
     new Promise((done) => {
-      const { port1, port2 } = new MessageChannel();
+      const { port1, port2 } = new UntrackedChannel();
       port1.onmessage = () => done(port1.close());
       port2.postMessage(null);
     });
