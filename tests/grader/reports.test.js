@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { csvParse } from "d3-dsv";
+import manifest from "../../package.json" with { type: "json" };
 import { gradescopeOf } from "../../www/exercises/grader/gradescope.js";
 import { Progress } from "../../www/exercises/grader/progress.js";
 import { undecided } from "../../www/exercises/judge/stages.js";
@@ -45,7 +46,7 @@ test("extra parts, coverage and figures stand beside the marks", () => {
     "Extra: 0 of 1 check. 40 runs reached 2 of 3 coverage goals; 1 line never ran. 31 locks per second.";
   assert.match(line, /2 of 2 +passes/);
   assert.deepEqual([cells.passed, cells.checks, cells.result, cells.note], ["2", "2", "passes", note]);
-  assert.ok(line.endsWith(note) && results.output.includes(`${note}\nGraded with Synod 0.1.`));
+  assert.ok(line.endsWith(note) && results.output.includes(`${note}\nGraded with Synod ${manifest.version}`));
   assert.deepEqual(
     [entry.marks, entry.extra],
     [
