@@ -138,20 +138,6 @@ test("a folder with logs and their program replaces no code, unless the workbenc
   assert.match(refusals.join(), /^raft\.log and README\.md were not opened/);
 });
 
-test("of thousands of like logs only the first are read, and files with another ending keep their kind", async (t) => {
-  const logs = Array.from({ length: 2000 }, (_, k) => new File(['{"role":"leader","term":1}'], `${k}.log`));
-  const read = t.mock.method(Blob.prototype, "arrayBuffer");
-  const { opens } = await sorted("home", [], [folderOf([...logs, fileAt(DOCUMENTS["an export"])])]);
-  assert.deepEqual(opens, [
-    "exercises: exercises.json",
-    `raft-log: ${logs.map(({ name }) => name).join(" ")}`,
-  ]);
-  assert.ok(read.mock.callCount() < 200);
-  const history = fileAt("examples/stale-read.log");
-  const { refusals } = await sorted("raft-log", [history, ...logs, history]);
-  assert.match(refusals.join(), /^stale-read\.log and stale-read\.log were not opened/);
-});
-
 test("a folder may have thousands of logs, but not thousands of files to store", async () => {
   const many = (text, ending) => [
     folderOf(Array.from({ length: 1001 }, (_, k) => new File([text], `${k}.${ending}`))),

@@ -9,9 +9,6 @@ const START_BYTES = 2 ** 21;
 /** JSON Lines: a whole object on the first line, and more after it. */
 const RECORDS = /^\s*\{.*\}[ \t\r]*\n\s*\S/;
 
-/** @param {File} file */
-export const endingOf = (file) => /\.(\w+)$/.exec(file.name)?.[1].toLowerCase() ?? "";
-
 /**
  * @param {File} file
  * @returns {Promise<import("../../lib/files").Sample>}
@@ -22,7 +19,7 @@ export async function sampleOf(file) {
   );
   const start = lossyText(isGzip(bytes) ? await unpackedStart(file) : bytes);
   return {
-    ending: endingOf(file),
+    ending: /\.(\w+)$/.exec(file.name)?.[1].toLowerCase() ?? "",
     start,
     keys: keysOf(start),
     isText: !isGzip(bytes) && !start.includes("\0"),

@@ -7,7 +7,7 @@
 import { counted, formatCount, listed } from "../../lib/format.js";
 import { errorWords } from "../../lib/notices.js";
 import { inBatches, renamed } from "./folders.js";
-import { endingOf, sampleOf } from "./sample.js";
+import { sampleOf } from "./sample.js";
 
 /** @import { FileKind, Folder } from "../../lib/files" */
 /** What opens in one go. @typedef {{ kind: FileKind, files: File[], folder?: Folder }} Group */
@@ -15,8 +15,6 @@ import { endingOf, sampleOf } from "./sample.js";
 const NAMES_MAX = 30;
 /** The browser stores at most so many files of a folder. More are likely the wrong folder. */
 const KEPT_MAX = 1000;
-/** After so many logs or histories with one ending, the others are not read here. Their page names any that does not fit. */
-const ALIKE = 100;
 
 /** @param {{ name: string }[]} files */
 export function namesOf(files) {
@@ -78,21 +76,11 @@ export class Sorting {
   async identify(files) {
     /** @type {Group[]} */
     const found = [];
-    /** By ending, the kinds of the files that were read. @type {Map<string, FileKind[]>} */
-    const read = new Map(files.map((file) => [endingOf(file), []]));
-    const kindOf = async (/** @type {File} */ file) => {
-      const kinds = read.get(endingOf(file)) ?? [];
-      if (kinds.length >= ALIKE && kinds.every((it) => it === kinds[0] && it.isJoined && !it.isKept))
-        return kinds[0];
-      const kind = await this.kindOf(file);
-      kinds.push(kind);
-      return kind;
-    };
     let done = 0;
     for await (const batch of inBatches(files)) {
       if (done > 0) this.onProgress?.(`Read ${formatCount(done)} of ${counted(files.length, "file")}…`);
       done += batch.length;
-      for (const [k, it] of (await Promise.allSettled(batch.map(kindOf))).entries())
+      for (const [k, it] of (await Promise.allSettled(batch.map((file) => this.kindOf(file)))).entries())
         if (it.status === "fulfilled") found.push({ kind: it.value, files: [batch[k]] });
         else this.refuse([batch[k]], it.reason);
     }
