@@ -128,7 +128,12 @@ function textsByPart({ parts, texts }) {
   return new Map([...parts].map(([name, box]) => [name, textsIn(box)]));
 }
 
-/** Returns the markup of a sign for each part, on a corner that covers no text, no cell and no other sign. Parts inside a marked part get none. @param {Drawing} drawing @param {string[]} names */
+/**
+ * Returns the markup of a sign for each part, on a corner that covers no text, no cell and no other sign.
+ * Parts inside a marked part get none.
+ * @param {Drawing} drawing
+ * @param {string[]} names
+ */
 function badgesOf({ parts, texts, width, height }, names) {
   const marked = [...parts].filter(([name]) => names.includes(name));
   const isInside = (/** @type {Box} */ box) =>
