@@ -181,7 +181,7 @@ for (const [what, stubs] of [
   );
 }
 
-const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+const { version, devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 let isReleased = false;
 
 /** Returns the path of the release's file with this ending. The first call makes the release. */
@@ -326,7 +326,7 @@ async function bundled(folder) {
     join(folder, "index.html"),
     '<link rel="icon" href="data:,"><script type="module" src="use.js"></script>',
   );
-  run("npm", ["install", "--no-save", "vite@8.3.4"], folder);
+  run("npm", ["install", "--no-save", `vite@${devDependencies.vite}`], folder);
   run("npx", ["vite", "build"], folder);
   await new Steps(1).take("Finding a browser", needChromium);
   const browser = await chromium.launch({
