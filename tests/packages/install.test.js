@@ -39,8 +39,8 @@ const env = {
   CARGO_PROFILE_RELEASE_OPT_LEVEL: "0",
   CARGO_PROFILE_RELEASE_LTO: "off",
   CARGO_PROFILE_RELEASE_CODEGEN_UNITS: "16",
-  // Without any optimisation, the crate with the page would exceed the size limit.
-  CARGO_PROFILE_PUBLISHED_OPT_LEVEL: "1",
+  // At the levels 0 and 1, the crate with the page would exceed the size limit.
+  CARGO_PROFILE_PUBLISHED_OPT_LEVEL: "s",
   CARGO_PROFILE_PUBLISHED_LTO: "off",
   CARGO_PROFILE_PUBLISHED_CODEGEN_UNITS: "16",
 };
