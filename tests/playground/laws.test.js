@@ -20,8 +20,11 @@ import "./laws/start.js";
 const { SYNOD_SEED, SYNOD_RUNS, SYNOD_LONG } = process.env;
 const RUNS = SYNOD_RUNS ?? (SYNOD_LONG && 100);
 const SEEDS = SYNOD_SEED?.split(",").map(Number) ?? (RUNS && Array.from({ length: RUNS }, (_, k) => k + 1));
-/** The seeds of the default suite. Together they have each kind of start (see `begin`), and 79 ends on a random fault. */
-const SAMPLE = { raft: [1, 79], paxos: [1, 2], pbft: [1], locks: [1], kv: [3], sequence: [1] };
+/**
+ * The seeds of the default suite. Together they have each kind of start (see `begin`), and 79 ends on a random fault.
+ * In 45, a request that had to wait begins a branch.
+ */
+const SAMPLE = { raft: [1, 45, 79], paxos: [1, 2], pbft: [1], locks: [1], kv: [3], sequence: [1] };
 const MOVES = 4;
 
 /** A short counterexample of each system. That of Raft has a stale read, which no event reports. */

@@ -1,5 +1,6 @@
 // A user who plays at random. After each move it checks the laws that must hold at that point.
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import { isConnection } from "../../../www/run/clients.js";
 import { momentOf } from "../../../www/run/picture/moment.js";
 import { StepLogs } from "../../../www/run/story/step-log.js";
@@ -14,6 +15,10 @@ const [UNDO, REDO, NEXT, BACK] = ["Ctrl+Z", "Ctrl+Shift+Z", "ArrowDown", "ArrowU
 /** A tab that opens at a distant moment reads only the last events, so its list may be shorter. */
 const withListOf = (tab, shown) =>
   tab.director.hasEarlierStops ? { ...shown, words: { ...shown.words, list: wordsIn(tab).list } } : shown;
+
+/** The user's entries without their times. A request waits for its client's earlier one, so other gestures may overtake it. */
+const gesturesIn = ({ scenario: { script = [] }, origins = [] }) =>
+  script.filter((_, k) => origins[k] === "user").map((it) => ({ ...it, at_ms: 0, after: 0 }));
 
 export class RandomUser {
   /** What the user has done, for the message of a failure. */
@@ -223,14 +228,19 @@ export class RandomUser {
   /** After a reload only the script is left, and undo takes whole gestures out of it. */
   checkUndoAfterReload() {
     const { tab } = this;
-    const gestures = () => tab.player.branch.origins.filter((origin) => origin === "user").length;
+    const gestures = () => gesturesIn(tab.player.branch).length;
     const [count, { origins }, { script }] = [gestures(), tab.player.branch, tab.player.scenario];
     if (count === 0) return;
     const last = origins.lastIndexOf("user");
     const { id, parent, fork_ms } = tab.player.branch;
+    const left = gesturesIn(tab.player.branch);
     this.press(UNDO);
     if (tab.player.current !== id) {
-      assert.ok(script[last].at_ms <= fork_ms, "Undo leaves a branch only at its fork");
+      for (const kept of gesturesIn(tab.player.branch)) {
+        const at = left.findIndex((it) => isDeepStrictEqual(it, kept));
+        if (at >= 0) left.splice(at, 1);
+      }
+      assert.ok(left.length <= 1, "Undo leaves a branch only if its parent lacks just one gesture");
       return assertSame([tab.player.current, tab.player.now], [parent, fork_ms], "It returns to the parent");
     }
     // The time just before an event is no place of a run, so undo may end at the event before.
